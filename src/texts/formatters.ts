@@ -33,7 +33,10 @@ import { describeConditionClaim, describeWhyNotSubject } from './say/why-not.ts'
 import type { TextTemplates } from './texts.ts';
 import type { EventText, HostNamer } from './types.ts';
 
-/** What a language can say about things of a run: the case is chosen once for all of them. */
+/**
+ * Binds the formatters for events, messages and actions to a language's texts. The selection logic is shared by all
+ * languages.
+ */
 export function createTextFormatters(texts: TextTemplates) {
   return {
     describe: (

@@ -4,8 +4,9 @@ import type { Messages } from './table.ts';
 export type { Messages } from './table.ts';
 
 /**
- * The languages beside English: a folder each, and a line here. The first table is what the first picture says; the
- * whole one is everything. English is there from the start, whoever reads another language waits for its first table.
+ * Loaders for the languages other than English, each of which has a folder and an entry here. `first` has only the
+ * texts of the first render, and `whole` has all. The initial English texts are bundled; other languages wait for
+ * `first`.
  */
 const LANGUAGE_LOADERS = {
   'zh-Hans': {
@@ -15,36 +16,36 @@ const LANGUAGE_LOADERS = {
   },
 };
 
-/** A language of the page, by its tag (BCP 47). */
+/** A supported language, as a BCP 47 tag. */
 export type Language = 'en' | keyof typeof LANGUAGE_LOADERS;
 
-/** The table of each language as far as it has been loaded; a panel that comes later waits for `loadMessages`. */
+/** The texts loaded so far for each language. Lazily loaded panels await `loadMessages`. */
 const tables: { en: Messages; [language: string]: Messages } = { en: first as unknown as Messages };
 
-/** The table of a language; English as long as it has not come. */
+/** Returns a language's message table, or the English one until it has loaded. */
 export function getMessages(language: Language): Messages {
   return tables[language] ?? tables.en;
 }
 
-/** The language of the page that a tag such as `zh-TW` asks for; null when there is none. */
+/** Returns the supported language that matches a tag such as `zh-TW`, or null. */
 export function matchLanguageTag(tag: string): Language | null {
   const [primary] = tag.toLowerCase().split('-');
   return listLanguages().find((language) => language.split('-')[0] === primary) ?? null;
 }
 
-/** All languages, English first. */
+/** Returns all supported languages, English first. */
 export function listLanguages(): readonly Language[] {
   return ['en', ...(Object.keys(LANGUAGE_LOADERS) as (keyof typeof LANGUAGE_LOADERS)[])];
 }
 
-/** Brings the words of the first picture. */
+/** Loads the texts needed for the first render. */
 export async function loadInitialMessages(language: Language): Promise<void> {
   if (language !== 'en' && tables[language] === undefined) {
     tables[language] = (await LANGUAGE_LOADERS[language].first()) as unknown as Messages;
   }
 }
 
-/** Brings the words that the first picture does not need. Whoever shows them waits for it. */
+/** Loads a language's complete message table. Await this before showing any text beyond the first render. */
 export async function loadMessages(language: Language): Promise<void> {
   if (language === 'en') {
     tables.en = (await import('./en/index.ts')).en;

@@ -1,7 +1,7 @@
 import { getMessages, type Language, loadMessages } from './index.ts';
 import { loadLessonFormatters } from './say/lesson-formatters.ts';
 
-/** What small protocols and their scenes say, by language. */
+/** Loaders for the texts of lesson protocols and their scenes, by language. */
 const LESSON_TEXT_LOADERS = {
   en: () => import('./en/lesson-texts.ts'),
   'zh-Hans': () => import('./zh-Hans/lesson-texts.ts'),
@@ -15,7 +15,7 @@ const SCENE_TRANSLATIONS = {
 
 let isNeeded = false;
 
-/** Brings the words of small protocols, and adds them to the table of the language. */
+/** Loads the lesson texts and merges them into the language's message table. */
 export async function loadLessonTexts(language: Language): Promise<void> {
   isNeeded = true;
   const [own, { scenes }] = await Promise.all([
@@ -29,7 +29,7 @@ export async function loadLessonTexts(language: Language): Promise<void> {
   Object.assign(sayings, scenes);
 }
 
-/** Brings every word that the page has needed so far, in the language that it is about to speak. */
+/** Loads all texts that the page has needed so far, in the language that it is about to switch to. */
 export async function loadTextsForLanguage(language: Language): Promise<void> {
   await (isNeeded ? loadLessonTexts(language) : loadMessages(language));
 }

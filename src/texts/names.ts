@@ -1,4 +1,4 @@
 import type { Language } from './index.ts';
 
-/** Each language by its own name, so that whoever is lost in another one finds it. */
+/** Each language's native name, so that users can find theirs from any other language. */
 export const LANGUAGE_NAMES: { readonly [L in Language]: string } = { en: 'English', 'zh-Hans': '中文' };

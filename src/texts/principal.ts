@@ -1,6 +1,6 @@
 import type { FactType, TraceEvent } from '../engine/cluster/types.ts';
 
-/** What a step is told by, the most telling first; what is not named here comes last, in the order of the trace. */
+/** Event types from most to least significant for describing a step. Unlisted types come last, in trace order. */
 const EVENT_PRIORITY: readonly FactType[] = [
   'Did',
   'EditedByHand',
@@ -65,13 +65,13 @@ const EVENT_PRIORITY: readonly FactType[] = [
 ];
 
 function getRank({ fact }: TraceEvent): number {
-  // Leading is more than the vote that brought it; a commit by counting more than a match.
+  // Becoming leader outranks the vote that caused it.
   if (fact.type === 'RoleChanged' && fact.to === 'leader') return -1;
   const index = EVENT_PRIORITY.indexOf(fact.type);
   return index < 0 ? EVENT_PRIORITY.length : index;
 }
 
-/** The event that a step is told by; null for a step without events. */
+/** Returns the most significant event of a step, which is used to describe the step. Null if there are no events. */
 export function pickPrincipalEvent(events: readonly TraceEvent[]): TraceEvent | null {
   let best: TraceEvent | null = null;
   for (const event of events) if (best === null || getRank(event) < getRank(best)) best = event;

@@ -1,4 +1,4 @@
 import type { en } from './en/index.ts';
 
-/** All text of the page in one language: what English says, every other language has to say. */
+/** All texts of the page in one language. English defines the shape that every other language must implement. */
 export type Messages = typeof en;

@@ -1,6 +1,6 @@
 /**
- * A sentence is a text with the names of its values in braces: `{who} votes for {candidate}`. `{count:entry|entries}`
- * puts the first word for 1 and the second for every other number; `{a message}` puts `a` or `an` before the value.
+ * A template has named placeholders in braces: `{who} votes for {candidate}`. `{count:entry|entries}` picks the first
+ * word for 1 and the second otherwise, and `{a message}` prefixes the value with `a` or `an`.
  */
 type PlaceholderName<Placeholder extends string> = Placeholder extends `a ${infer Name}`
   ? Name
@@ -8,14 +8,14 @@ type PlaceholderName<Placeholder extends string> = Placeholder extends `a ${infe
     ? Name
     : Placeholder;
 
-/** The names of the values that a sentence needs. */
+/** The names of the placeholders in a template. */
 export type PlaceholderNames<Text> = Text extends `${string}{${infer Placeholder}}${infer Rest}`
   ? PlaceholderName<Placeholder> | PlaceholderNames<Rest>
   : never;
 
 export type TemplateValues<Name extends string = string> = { readonly [N in Name]: string | number };
 
-/** A sentence with its values. A missing value does not compile. */
+/** Fills in a template's placeholders. A missing value is a compile error. */
 export function fillTemplate<const Text extends string>(
   text: Text,
   values: TemplateValues<PlaceholderNames<Text>>,
@@ -23,7 +23,7 @@ export function fillTemplate<const Text extends string>(
   return fillTemplateUnchecked(text, values);
 }
 
-/** The same for a sentence whose values were checked where it was chosen. */
+/** Like `fillTemplate`, for templates whose values were type-checked where the template was chosen. */
 export function fillTemplateUnchecked(text: string, values: TemplateValues): string {
   const filled = text.replace(
     /\{(a )?(\w+)(?::([^|}]*)\|([^}]*))?\}/g,
@@ -36,19 +36,19 @@ export function fillTemplateUnchecked(text: string, values: TemplateValues): str
   return normalizeCjkSpacing(filled);
 }
 
-/** `1 entry`, `3 entries`. */
+/** Formats a count with its noun, such as `1 entry` or `3 entries`. */
 export function formatCountWithNoun(number: number, one: string, many: string): string {
   return `${number} ${number === 1 ? one : many}`;
 }
 
-/** Chinese characters stand without spaces, but with one beside Latin letters and digits, whichever value comes there. */
+/** Removes spaces between Chinese characters, and adds one between them and Latin letters or digits. */
 export function normalizeCjkSpacing(text: string): string {
   return text
     .replace(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
     .replace(/(?<=\p{Script=Han})(?=[A-Za-z0-9])|(?<=[A-Za-z0-9])(?=\p{Script=Han})/gu, ' ');
 }
 
-/** What a translation of a table has to be: every sentence, each with the same values as in English. */
+/** The type that a translated table must satisfy: every text is present and has the same placeholders as in English. */
 export type Translated<English, Translation> = {
   readonly [K in keyof English]: K extends keyof Translation
     ? English[K] extends string
@@ -59,7 +59,7 @@ export type Translated<English, Translation> = {
     : English[K];
 };
 
-/** The names that stand for themselves: a translation may do without those that only choose an ending. */
+/** The placeholders whose value is displayed. A translation may omit those that only select a plural form. */
 type DisplayedPlaceholders<Text> = Text extends `${string}{${infer Placeholder}}${infer Rest}`
   ? (Placeholder extends `${string}:${string}` ? never : PlaceholderName<Placeholder>) | DisplayedPlaceholders<Rest>
   : never;

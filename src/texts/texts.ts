@@ -1,4 +1,4 @@
 import type { texts as english } from './en/texts.ts';
 
-/** The sentences of a language: the English ones say which there are, and which values each needs. */
+/** The text templates of a language. The English ones define which exist and which placeholders each has. */
 export type TextTemplates = typeof english;

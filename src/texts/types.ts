@@ -2,14 +2,14 @@ import type { Address } from '../engine/simulation/types.ts';
 import type { ComparisonRole } from '../raft/rules/explain.ts';
 import type { RuleId } from '../raft/rules.ts';
 
-/** What the page calls a server, client or process. */
+/** Returns the display name of a server, client or process. */
 export interface HostNamer {
   (address: Address): string;
-  /** The servers run a small protocol: they have no roles, disks or timers of Raft. */
+  /** True if the hosts run a lesson protocol, and so have none of Raft's roles, disks or timers. */
   readonly isLesson?: boolean;
 }
 
-/** One line of the table of what a rule compared: the comparison, its two values, and whether it is true. */
+/** One row of the table of a rule's comparisons: its label, the two values and whether it holds. */
 export interface RuleComparisonRow {
   readonly name: string;
   readonly theirs: string | number;
@@ -18,23 +18,23 @@ export interface RuleComparisonRow {
   readonly weight: ComparisonRole;
 }
 
-/** How a rule decided, in words. */
+/** A localized explanation of how a rule decided. */
 export interface DecisionExplanation {
   readonly rule: RuleId;
   readonly why: string;
-  /** What the two columns of values are. */
+  /** The headers of the two value columns. */
   readonly theirs: string;
   readonly own: string;
   readonly rows: readonly RuleComparisonRow[];
-  /** Which rule was broken on purpose, when the decision is not what the rule says. */
+  /** A sentence that names the deliberately broken rule, if the decision deviates from the rule. Otherwise null. */
   readonly broken: string | null;
 }
 
-/** An event in words. */
+/** The localized description of an event. */
 export interface EventText {
-  /** Short, without a full stop: `S5 grants its vote to S3`. */
+  /** A short title without a full stop, such as `S5 grants its vote to S3`. */
   readonly title: string;
-  /** One or two sentences that can stand alone. */
+  /** One or two self-contained sentences. */
   readonly sentence: string;
   readonly ruling: DecisionExplanation | null;
 }

@@ -1,6 +1,9 @@
 import type { RaftVoteCodeLine, SlideVoteCodeLine } from '../engine/cluster/vote-code.ts';
 
-/** The code is the same in every language: field names and the words of programs stay. Two blanks are one step in. */
+/**
+ * The pseudocode is not translated, since it consists of field names and keywords. It is indented by two spaces per
+ * level.
+ */
 export const slideVoteCode: { readonly [L in SlideVoteCodeLine]: string } = {
   on: 'on RequestVote(candidate, term)',
   newer: '  if currentTerm < term',

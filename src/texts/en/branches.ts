@@ -1,4 +1,4 @@
-/** What a user did, in the imperative: `crash S1`. */
+/** Describes a user action in the imperative, such as `crash S1`. */
 export const actionTexts = {
   crash: 'crash {server}',
   restart: 'restart {server}',
@@ -41,7 +41,7 @@ export const actionTexts = {
   duplicateMessage: 'duplicate {copy} of message {ordinal} from {from} to {to}',
 } as const;
 
-/** The tree of what-ifs, what was done in each, and two of them side by side. */
+/** Texts for the branch tree, the action list and the side-by-side comparison. */
 export const branches = {
   title: 'What-ifs',
   about:

@@ -1,6 +1,6 @@
 const PASSES_ON = '{who} passes the question on to {to}';
 
-/** What Chord does. A key is a place on the ring of identifiers. */
+/** Event texts for Chord. A key is a position on the identifier ring. */
 export const chordTitles = {
   hashes: 'SHA-1 gives {name} the key {key}',
   asksHolder: PASSES_ON,

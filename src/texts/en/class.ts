@@ -1,4 +1,4 @@
-/** A class that answers with cards or phones, and plays the servers. */
+/** Texts for the class tool, in which students answer with cards or phones and role-play the servers. */
 export const theClass = {
   command: 'Ask the class…',
   title: 'Ask the class',
@@ -126,7 +126,7 @@ export const theClass = {
     },
   },
 
-  /** The page of a phone gets these as data, so they are plain texts. */
+  /** These are sent to the phones' page as data, so they must be plain strings. */
   phone: {
     class: 'Class',
     enterCode: 'Enter the code that the room shows',

@@ -1,6 +1,6 @@
 import { formatCountWithNoun } from '../text.ts';
 
-/** The place in which the logs of a real cluster are opened. */
+/** Texts for the page that opens the logs of a real cluster. */
 export const logsWindow = {
   title: 'What went wrong?',
   about: 'Open the logs of a cluster, or the trace of your own Raft. The files stay in your browser.',
@@ -43,7 +43,7 @@ export const logsWindow = {
   playNote: (left: number) =>
     `This cluster starts as the logs show the real one, with usual timeouts.${left === 0 ? '' : ` ${formatCountWithNoun(left, 'server is', 'servers are')} left out, as scenarios have at most 9.`}`,
   lanes: 'All servers over time',
-  /** Read aloud in place of the drawing. */
+  /** Text alternative of the drawing for screen readers. */
   lanesAbout: 'The servers over time. The report tells the same in words.',
   legend:
     'Thick: leader. Broken: candidate. Hatched: not running. Shaded: no leader, lighter: perhaps none. Number and colour: term.',
@@ -51,13 +51,13 @@ export const logsWindow = {
   wholeTime: 'The whole time',
   noLeader: 'No leader',
   notRunning: 'not running',
-  /** Where the logs do not show how long a cut lasted. */
+  /** Shown when the logs do not reveal how long a link was cut. */
   endUnknown: 'end unknown',
   counted: 'only counted',
   unknown: 'unknown',
   noLog: 'no log',
   cutOff: 'cut off',
-  /** What several logs tell only together is a conclusion. */
+  /** A finding that needs several logs combined is labelled as an inference. */
   lines: (lines: number, logs: number) =>
     logs > 1
       ? `Concluded from ${lines} lines of ${logs} logs`

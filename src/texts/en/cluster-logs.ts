@@ -1,4 +1,4 @@
-/** What the logs of a real cluster tell. `{from}` and `{to}` are times. */
+/** Findings from the logs of a real cluster. `{from}` and `{to}` are times. */
 const found = {
   started: '{servers} started.',
   led: '{leader} was the leader.',
@@ -49,7 +49,7 @@ const found = {
   clockMeasured: '{server} measured that its clock and the clock of {peer} differ by {by}.',
 } as const;
 
-/** How long there was no leader, where the logs leave room. */
+/** How long there was no leader, when the logs give only bounds. */
 const lengths = {
   atLeast: 'at least {least}',
   atMost: 'up to {most}',
@@ -70,7 +70,7 @@ const reasons = {
   error: 'it reported an error',
 } as const;
 
-/** What servers say outright to be wrong. */
+/** Errors that the servers reported themselves. */
 const complaints = {
   certificate: '{servers} reported that a certificate was not accepted.',
   certificateAddress: '{servers} reported a certificate that is valid only for other addresses.',
@@ -92,7 +92,7 @@ const members = {
   removed: '{peer} was removed from the cluster.',
 } as const;
 
-/** Why a leader led no longer. */
+/** Why a leader lost its leadership. */
 const causes = {
   stopped: '{leader}, the leader, was told to stop.',
   failed: 'The process of {leader}, the leader, ended with an error.',
@@ -149,7 +149,7 @@ const losses = {
   notMember: 'Others refused their votes, because {server} is not a voter in their configuration.',
 } as const;
 
-/** The counts are those of the log: lines may be missing in it. */
+/** The counts come from the log, which may be missing lines. */
 const slow = {
   disk: 'The disk of {server} was slow: the log reports {count} {count:write|writes} that took too long.',
   diskFull: 'The disk of {server} was full: the log reports {count} {count:write|writes} that failed.',
@@ -162,7 +162,7 @@ const slow = {
   latest: 'The longest time without one was {worst}.',
 } as const;
 
-/** What Raft does not allow. `{peer}` is another server. */
+/** Violations of Raft's rules. `{peer}` is another server. */
 const violations = {
   twoLeaders: '{server} and {peer} both led term {term}. A term has one leader at most.',
   twoVotes: '{server} voted for {candidate} and for {peer} in term {term}. A server has one vote in a term.',
@@ -193,7 +193,7 @@ const violations = {
   gaps: 'Lines of this trace are missing or were changed, because in {count} {count:place|places} they do not fit together.',
 } as const;
 
-/** What stands above the findings. */
+/** The summary shown above the findings. */
 const summary = {
   title: 'What happened to the cluster',
   span: 'The logs of {servers} go from {from} to {to}.',
@@ -237,7 +237,7 @@ const counted = {
   longest: 'In that time a server needed up to {duration} to find a leader.',
 } as const;
 
-/** The report about the logs of a real cluster. */
+/** Texts of the report on a real cluster's logs. */
 export const clusterLogs = {
   found,
   lengths,

@@ -1,6 +1,6 @@
 import { departures } from './departures.ts';
 
-/** Why a rule decided as it did. The values are those that the rule compared, by their names in the trace. */
+/** Explanations of rule decisions. The placeholders are the values that the rule compared, named as in the trace. */
 const whys = {
   newerTerm:
     'The message is from term {messageTerm}, and {who} is in term {currentTerm}. A server adopts a newer term before it does anything else: it has not voted in it yet, and knows no leader of it.',
@@ -190,7 +190,7 @@ const whys = {
     'The client has seen everything up to index {minIndex}, and {who} has applied up to index {lastApplied}. So the client sees no older state than before. Other clients may have seen a newer one.',
 } as const;
 
-/** What a rule compares: beside each comparison the page says whether it is so. */
+/** Labels of the comparisons that rules make. The page shows beside each whether it holds. */
 const comparisons = {
   newerTermRule: 'the message is from a newer term',
   staleRequestRule: 'the request is from an older term',
@@ -288,7 +288,7 @@ export const decisions = {
   whys,
   comparisons,
   departures,
-  /** Above the values that came with the message or that are needed, and above those of the server. */
+  /** Column headers for the values that were received or required, and for the server's own values. */
   needed: 'needed or received',
   own: '{who} has',
   none: 'none',

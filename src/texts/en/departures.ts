@@ -1,6 +1,6 @@
 /**
- * In a run that is not Raft, a server may be wrong about the others, and what Raft concludes from a decision may be false.
- * These stand for the explanations of the same name, and say only what the server has compared.
+ * Variants of the explanations with the same keys, for runs that are not correct Raft. They state only what the server
+ * compared, because its view of the others and Raft's usual conclusions may be wrong there.
  */
 const uncertain = {
   newerTerm:
@@ -58,7 +58,7 @@ const uncertain = {
   leaseRuns: '{who}’s lease runs until {leaseUntilUs} by its own clock, which now shows {localUs}.',
 } as const;
 
-/** What the values are where a server decides against them. The usual explanation would go on with what Raft does. */
+/** Describes only the values when a server decides against them. The usual explanation would add what Raft does. */
 const values = {
   votedBefore: '{who} already voted for {candidateId} in term {currentTerm}.',
   outsider: '{candidateId} is not in the configuration of {who}.',
@@ -82,7 +82,7 @@ const values = {
   leaseIsVoid: '{who} has asked another server to take over, and the voters may help with that at any time.',
 } as const;
 
-/** What Raft does with these values, and what the server does instead. */
+/** What Raft would do with these values, and what the server does instead. */
 const deeds = {
   voteGiven: 'Raft would refuse the vote, but {who} gives it.',
   voteRefused: 'Raft would give the vote, but {who} refuses it.',

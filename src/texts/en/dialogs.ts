@@ -2,7 +2,7 @@ import type { ReadMode } from '../../raft/command.ts';
 import type { SwitchName } from '../../raft/switches.ts';
 import { eventWords } from './event-words.ts';
 
-/** The windows over the page. */
+/** Texts of the dialogs. */
 export const dialogs = {
   close: 'Close',
   cancel: 'Cancel',
@@ -81,7 +81,7 @@ export const dialogs = {
     rules: 'Rules',
     preset: 'Preset',
     ownChoice: 'own choice',
-    /** The table of switches (raft/switches.ts), in its order. */
+    /** Labels of the switches, in the order of raft/switches.ts. */
     switches: {
       maxEntriesPerAppend: 'Most entries in one AppendEntries',
       noOpOnElection: 'A new leader appends an empty entry',
@@ -111,7 +111,7 @@ export const dialogs = {
       sessionLimit: 'Most sessions that a server keeps (0: all)',
       sessionTimeoutMs: 'Time after which an unused session ends, in ms (0: never)',
     } satisfies Record<SwitchName, string>,
-    /** What the ways of a switch with several ways are called; a way that is not here is called as in a scenario. */
+    /** Labels of the options of multi-valued switches. Options not listed here are shown as written in a scenario. */
     options: {
       ...eventWords.readModes,
       off: 'off',
@@ -242,7 +242,7 @@ export const dialogs = {
   },
 };
 
-/** What was set by hand, and why a value cannot be set. */
+/** Describes manual edits, and why a value cannot be set. */
 export const editTexts = {
   nobody: 'nobody',
   none: 'none',
@@ -264,12 +264,12 @@ export const editTexts = {
   },
 } as const;
 
-/** The fields by which a value is set, in the inspector and in a window. */
+/** Labels of the form for editing a value, in the Details panel and in the dialog. */
 export const edits = {
   title: (who: string) => `Set a value of ${who} by hand`,
   about: 'No server does this by itself, so what follows is not Raft. The safety rules are still checked.',
   field: 'Value',
-  /** What a value of the state machine is called. All others are called as in the paper. */
+  /** The label for a value of the state machine. All other fields use their names from the Raft paper. */
   contents: 'key',
   edit: (field: string, value: string) => `Edit ${field}: ${value}`,
   of: 'For',
@@ -288,11 +288,11 @@ export const edits = {
   wrongValue: 'Expected a whole number or a word.',
 };
 
-/** What there is to say about a link or a file that was opened. */
+/** Messages about a link or file that was opened. */
 export const links = {
   differs: (step: number) =>
     `This link was made by another version of the engine, which computed another state at event ${step}. What you see is what today’s engine computes.`,
-  /** A link that cannot be opened: what is wrong, and the way out. */
+  /** Errors for a link that cannot be opened. Each says what is wrong and what to do. */
   problems: {
     foreign: 'This is not a link of Raftlight. Ask for the link again. Here is a cluster to start with.',
     newer: 'This link was made by a newer Raftlight. Open it there, or ask for the scenario as a file.',
@@ -304,7 +304,7 @@ export const links = {
   },
   noScene: (name: string, meant: string | null) =>
     `There is no scene “${name}”. ${meant === null ? 'Choose one under “Learn”.' : `Did you mean “${meant}”? You find it under “Learn”.`}`,
-  /** Of a link that was written by hand: a part that was left out, and why. */
+  /** For a handwritten link: reports a part that was ignored, and why. */
   leftOut: 'The part “{written}” of this link was not understood, and is left out.',
   moreLeftOut: '{count} more {count:part is|parts are} left out, too.',
   meant: 'Did you mean “{meant}”?',
@@ -327,7 +327,7 @@ export const links = {
     `${file} is open. Something in it probably does not do what it should: ${found}.`,
 };
 
-/** The page in a frame of another one, and what the share window offers for it. */
+/** Texts for the embedded page, and for the embedding options in the share dialog. */
 export const embed = {
   openWhole: 'Open in Raftlight',
   clickForKeys: 'Click to use the keys',
@@ -353,7 +353,7 @@ export const embed = {
 
   qr: 'QR code',
   qrOf: (title: string) => `QR code: ${title}`,
-  /** What stands in place of the picture for whoever cannot see it. */
+  /** Text alternative of the QR code for screen readers. */
   qrImage: (url: string) => `QR code of the link ${url}`,
   qrLarge: 'Show the code large',
   qrTooLong: 'This link is too long for a code that a phone reads from a seat. A scene’s link is short enough.',

@@ -1,4 +1,4 @@
-/** The page that decides whether logs are possible. */
+/** Texts for the page that checks whether a set of logs is possible in Raft. */
 export const drawnLogs = {
   title: 'Are these logs possible?',
   about:

@@ -1,4 +1,4 @@
-/** What happened, in one or two whole sentences. An event that is not here is told by its title alone. */
+/** Describes each event in one or two full sentences. Events not listed here are described by their title alone. */
 export const eventSentences = {
   MessageSent: '{from} sends {to} {thing}.',
   MessageReceived: '{to} receives {thing} from {from}.',

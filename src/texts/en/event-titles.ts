@@ -1,4 +1,4 @@
-/** What happened, in a few words and without a full stop. `{who}` is the server, client or process. */
+/** Short event titles, without a full stop. `{who}` is the server, client or process. */
 export const eventTitles = {
   MessageSent: '{from} sends {a message} to {to}',
   MessageReceived: '{to} receives {a message} from {from}',

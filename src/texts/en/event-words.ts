@@ -1,12 +1,12 @@
-/** Words that the sentences about events are made of. */
+/** Phrases from which event descriptions are composed. */
 export const eventWords = {
   and: '{others} and {last}',
   betweenNames: ', ',
   betweenSentences: ' ',
   fullStop: '.',
-  /** What breaking a rule costs. */
+  /** The consequence of breaking a rule. */
   brokenFalls: 'the safety {count:rule|rules} {names} no longer {count:holds|hold}',
-  /** A message in a word. */
+  /** A short noun for each type of message. */
   nouns: {
     RequestVoteRequest: 'RequestVote',
     vote: 'vote',
@@ -35,7 +35,7 @@ export const eventWords = {
     configuration: 'the configuration in which {configuration}',
     other: '“{command}”',
   },
-  /** What a server is told to do: `S1 is told to …`. */
+  /** Orders to a server, completing `S1 is told to …`. */
   orders: {
     TransferLeadership: 'hand its leadership to {server}',
     TakeSnapshot: 'take a snapshot',
@@ -47,13 +47,13 @@ export const eventWords = {
     demote: 'make the voter {server} a learner',
     setVoters: 'let only {servers} vote',
   },
-  /** Who votes and who learns in a configuration. */
+  /** Describes the voters and learners of a configuration. */
   configurations: {
     voters: '{voters} {count:votes|vote}',
     joint: 'a majority of {old} and a majority of {voters} decide together',
     learners: '{configuration}, and {learners} {count:learns|learn}',
   },
-  /** Why the request of a client ended. */
+  /** Why a client's request ended. */
   reasons: {
     applied: 'its entry was applied',
     noLeaderKnown: 'the server knew no leader, so nothing was appended',
@@ -67,7 +67,7 @@ export const eventWords = {
   clocks: { true: 'runs true', fast: 'runs {percent} % fast', slow: 'runs {percent} % slow' },
   onOrOff: { on: 'on', off: 'off' },
   readModes: { log: 'log', readIndex: 'ReadIndex', lease: 'lease', local: 'local' },
-  /** What a user did, by its name in a scenario. */
+  /** Describes user actions, keyed by their names in a scenario. */
   actions: {
     crash: 'crash',
     restart: 'restart',
@@ -98,7 +98,7 @@ export const eventWords = {
     takeWrite: 'take this write next',
     tell: 'give an order',
   },
-  /** Why an action did nothing, by the English words of the engine. */
+  /** Why an action had no effect, keyed by the engine's English reason. */
   vainReasons: {
     'it is down already': 'it has crashed already',
     'it is down': 'it has crashed',

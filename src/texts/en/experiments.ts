@@ -4,7 +4,7 @@ const MEASURED_ELECTIONS =
 const MEASURED_SERVICE =
   'The published curves were measured with real servers. Here, a message takes 0.15 ms and a disk write 0.33 ms. A server needs 0.034 ms to handle a command, and 0.008 ms to send an entry to another server. With these times, our curves come closest to the published ones.';
 
-/** Experiments: thousands of runs that answer a question. */
+/** Texts for experiments, which answer a question with thousands of runs. */
 export const experiments = {
   about: 'Raftlight plays thousands of runs of a cluster and measures them. Each run has its own random delays.',
   cluster: 'Cluster',
@@ -15,7 +15,7 @@ export const experiments = {
     threeRegions: 'Three regions',
     fiveRegions: 'Five regions',
   },
-  /** Beside each network: how long messages and disks take. */
+  /** Describes the message and disk latencies of each network. */
   networksAbout: {
     oneDataCentre: '3 servers. A message takes 0.1 to 0.25 ms, a disk write 1 to 10 ms.',
     threeZones: '3 servers. A message takes 0.5 to 1.7 ms, a disk write 1 to 10 ms.',
@@ -26,7 +26,7 @@ export const experiments = {
   },
   others: 'What you can measure',
   bestTimeout: 'The best election timeout',
-  /** The question that is asked first. */
+  /** The question of the first experiment. */
   whichTimeout: 'Which election timeout suits this network?',
   vary: 'Setting to vary',
   varyNothing: 'None',
@@ -134,10 +134,10 @@ export const experiments = {
   pauses:
     'Can your servers pause for longer than {low} ms, for example to collect garbage? Then choose a longer timeout.',
   notFinal: 'More runs are being played, so this recommendation may still change.',
-  /** In the legend of the curves. */
+  /** A label in the plot's legend. */
   recommendedHere: 'recommended',
   chosenHere: 'chosen',
-  /** On the part of the plot that lies beyond a cliff. Lines are broken at spaces. */
+  /** Labels the region of the plot beyond a cliff. It is wrapped at spaces. */
   tooShort: 'Too short',
   tooShortIf: 'Too short if all takes {factor} times as long',
   tooShortAt: 'Too short at {factor}×',
@@ -161,7 +161,7 @@ export const experiments = {
     '10.3a': 'Figure 10.3 (a): throughput',
     '10.3b': 'Figure 10.3 (b): latency',
   },
-  /** How the set-up differs from the published one. */
+  /** How the setup differs from the published one. */
   figuresAbout: {
     '9.3':
       'Timeouts are from 5000 to 6000 ms, and messages take no time. The published curves come from the formula of section 9.1.',

@@ -1,13 +1,13 @@
-/** Pictures that people take away, and the window that makes them. */
+/** Texts for exported figures and for the export dialog. */
 export const figures = {
   title: 'Pictures and recordings',
   about: 'You can use them in slides, papers and handouts. The browser makes them, and nothing is sent to a server.',
   open: 'Save a picture or recording',
   bars: (events: number) => `${events} events are too many to draw one by one: the bars show how many each server has.`,
-  /** The heads of a table of what happened. */
+  /** Column headers of the exported event table. */
   who: 'Who',
   what: 'What',
-  /** A view as a file. */
+  /** Texts for exporting a view as a file. */
   picture: {
     heading: 'Picture of this moment',
     about: 'SVG and TikZ, which is for LaTeX, are sharp at any size. Mermaid and Markdown list the messages.',
@@ -18,13 +18,13 @@ export const figures = {
     grounds: { light: 'light', dark: 'dark' },
     width: 'Width of a PNG',
     pixels: (width: number) => `${width} pixels`,
-    /** Of diagrams, lists of messages and recordings. */
+    /** Label of the time range for diagrams, message lists and recordings. */
     stretch: 'Time before this moment',
     ms: (ms: number) => (ms < 1000 ? `${ms} ms` : `${ms / 1000} s`),
     all: 'all since the start',
     aboutStretch: 'Diagrams, recordings and the lists of messages (Mermaid and Markdown) show this time.',
   },
-  /** The time before a moment as an animation. */
+  /** Texts for exporting the time before a moment as an animation. */
   recording: {
     heading: 'Recording',
     about: (seconds: number) => `The animation ends at this moment and lasts ${seconds} seconds.`,
@@ -35,7 +35,7 @@ export const figures = {
       `This browser cannot make ${kind} videos. Try the other kind of video, or save a GIF.`,
     failed: 'The recording could not be made. Try a shorter time, or a GIF.',
   },
-  /** The stops of a scene on paper. */
+  /** Texts for printing a scene's stops as a handout. */
   handout: {
     heading: 'The stops of this scene on paper',
     about:

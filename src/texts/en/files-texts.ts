@@ -1,4 +1,4 @@
-/** Who has the file? What machines do to find it, and to get it. */
+/** Event texts for the file-sharing lessons, in which machines locate and download a file. */
 export const filesTitles = {
   asksHub: '{who} asks {hub} who has the file',
   knowsQuestion: '{who} has seen this question before',
@@ -90,7 +90,7 @@ export const filesFields = {
 
 export const filesActs = { search: 'Look for the file' } as const;
 
-/** Four systems side by side, as their runs count them. */
+/** Texts for the table that compares four systems by measurements from their runs. */
 export const filesTable = {
   title: 'The same question in four systems',
   system: 'system',

@@ -8,13 +8,13 @@ function rulesNamed(titles: readonly string[]): string {
   return `the safety ${titles.length === 1 ? 'rule' : 'rules'} ${names}`;
 }
 
-/** The search for a run in which something goes wrong. */
+/** Texts for the search for a counterexample run. */
 export const findRun = {
   button: 'Find a run that breaks this',
-  /** The beginning of the one above. */
+  /** Short form of the label above, and a prefix of it. */
   buttonShort: 'Find a run',
   buttonFor: (what: string) => `Find a run that breaks this: ${what}`,
-  /** Beside a rule that is broken on purpose. */
+  /** Button label beside a rule that is broken on purpose. */
   buttonHarm: 'Show what goes wrong',
   buttonHarmFor: (what: string) => `Show what goes wrong: ${what}`,
   buttonShow: 'Find a run that shows this',
@@ -84,7 +84,7 @@ export const findRun = {
   goesOn: 'Raftlight goes on to look for harm that a client can see.',
   shorter: 'Raftlight is still looking for a shorter run.',
   show: 'Show this run',
-  /** After the title of an event, where that does not say enough. */
+  /** Appended to an event's title when the title alone is not clear enough. */
   remarks: {
     removed: 'This configuration removes {others}.',
     added: 'This configuration lets {others} vote.',
@@ -100,7 +100,7 @@ export const findRun = {
   fallsHere: (titles: readonly string[]) => `This breaks ${rulesNamed(titles)}.`,
   readAgain:
     '{client} has asked the leader for {key} again, and gets {instead}. The value {value} that it has read before was committed, and is lost.',
-  /** Before a list of settings. */
+  /** Introduces a list of settings. */
   settings: 'It needs a cluster with these settings:',
   voters: (names: readonly string[]) => `Only ${names.join(', ')} can vote at the start`,
   others: 'Or look for a run that breaks',
@@ -114,7 +114,7 @@ export const findRun = {
     event: 'Nothing can be left out of this run.',
     state: 'Nothing can be left out of this run.',
   },
-  /** Where no standstill was found: what a broken rule costs all the same. */
+  /** Shown if no stall was found, to explain what breaking the rule costs anyway. */
   costs: (cost: string) => `Without this rule, ${cost}.`,
   already: {
     always: 'There is nothing to search for: the property is broken at this moment already.',
@@ -122,7 +122,7 @@ export const findRun = {
   },
   recovers:
     'There is nothing to search for. No safety rule falls without this rule, and the cluster never stops for good: when all servers run and reach each other, a leader commits again.',
-  /** What the rule costs, and why the cluster recovers. */
+  /** What breaking the rule costs, and why the cluster still recovers. */
   whyRecovers: {
     leaveWithoutAWord:
       'The others learn later what is committed: from the next leader, as soon as it has committed an entry of its own term. The same happens in Raft when the last message of the old leader is lost.',
@@ -140,7 +140,7 @@ export const findRun = {
   triedRandom: (events: number, seconds: number) => `Tried: ${number(events)} random events in ${seconds} s.`,
   triedAll:
     'Raftlight also tried all runs of {servers} {servers:server|servers} with up to {bounds}. They lead to {states} different states. No term has two leaders in them, and no committed entry is lost.',
-  /** What may happen in these runs, and how often. */
+  /** Describes the search bounds: which faults may occur, and how often. */
   bounds: {
     elections: '{count} {count:election|elections}',
     commands: '{count} {count:command|commands}',
@@ -162,9 +162,9 @@ export const findRun = {
     sometimes: (source: string) => `After the next event this has happened: ${source}`,
   },
   showEvent: 'Show the event',
-  /** Plays 20 election timeouts. */
+  /** Labels of the button that plays 20 more election timeouts. */
   showLasting: { standstill: 'Show the standstill', leftOut: 'Show how it goes on' },
-  /** The name of the branch with the run that was found. */
+  /** The name of the branch that holds the run found. */
   branch: (what: string) => `breaks ${what}`,
   branchNeeded: 'only what is needed',
   branchShows: (what: string) => `shows ${what}`,

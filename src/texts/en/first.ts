@@ -5,7 +5,7 @@ import { describeWireMessage } from '../say/message.ts';
 import { formatCountWithNoun } from '../text.ts';
 import { words } from './words.ts';
 
-/** Words that are used everywhere. */
+/** Texts that are used throughout the app. */
 export const common = {
   none: 'none',
   yes: 'yes',
@@ -14,9 +14,9 @@ export const common = {
   roles: words.roleNames as Readonly<Record<Role, string>>,
   down: 'crashed',
   paused: 'frozen',
-  /** What stands between parts of one thing, between names, before what is said of a thing, and between sayings. */
+  /** Separators: between the parts of an item, between names, after a label, and between statements. */
   signs: { part: ', ', name: ', ', colon: ': ', saying: '; ' },
-  /** How a leader sends to a follower: with a pipeline how much of its window is used. */
+  /** Describes a leader's flow-control state for a follower, including the window usage when pipelining. */
   flow: (state: FlowState, underWay: number, window: number) => {
     if (state === 'replicate') return `replicate ${underWay}/${window}`;
     return state === 'probe' && underWay > 0 ? 'probe, waiting' : state;
@@ -25,11 +25,11 @@ export const common = {
     state === 'replicate' ? `${underWay}/${window}` : state,
 };
 
-/** The ring: servers, links, messages on their way, votes. */
+/** Texts for the cluster view: servers, links, in-flight messages and votes. */
 export const cluster = {
   ring: 'Cluster',
   term: (term: number) => `term ${term}`,
-  /** The name of a server in the ring for whoever cannot see it. */
+  /** The accessible name of a server in the cluster view. */
   server: (name: string, role: string, term: number, more: string) => `${name}, ${role}, term ${term}${more}`,
   paused: 'frozen',
   frozen: 'election timer frozen',
@@ -60,12 +60,12 @@ export const cluster = {
   resetZoom: 'Show all',
 };
 
-/** The names of the panels, and what a first visit says. */
+/** Panel names and first-visit texts. */
 export const shell = {
   cluster: 'Cluster',
   logs: 'Logs',
   events: 'Events',
-  /** Of the space-time diagram: where there is room, and where there is little. */
+  /** The long and short names of the space-time diagram. */
   spaceTime: 'Space and time',
   time: 'Time',
   details: 'Details',
@@ -87,7 +87,7 @@ export const shell = {
   blank: 'The picture is off. Click, or press B or the full stop, to bring it back.',
 };
 
-/** The bar at the head of the page. */
+/** Texts for the top bar. */
 export const topbar = {
   region: 'Everything else',
   untitled: 'A cluster',
@@ -98,7 +98,7 @@ export const topbar = {
   more: 'Menu',
 };
 
-/** The bar at the foot: moving in time. */
+/** Texts for the playback bar at the bottom. */
 export const transport = {
   region: 'Time',
   stepBack: 'Step back',
@@ -127,7 +127,7 @@ export const transport = {
     passed === 0 ? 'Before stop 1' : `${isThere ? 'Stop' : 'After stop'} ${passed} of ${all}`,
 };
 
-/** What is said where a part of the page does not come, or cannot be drawn. */
+/** Messages for a component that fails to load or render. */
 export const missing = {
   things: {
     part: 'This part could not be loaded.',
@@ -152,12 +152,12 @@ export const missing = {
   redraw: 'Draw it again',
 };
 
-/** What scenes say, by their English words: in English there is nothing to add. */
+/** Translations of scene texts, keyed by the English original. Empty for English. */
 export const sayings: Readonly<Record<string, string>> = {};
 
 export const thingOf = (message: WireMessage): string => describeWireMessage(message, words);
 
-/** What a first visit learns by trying things: what each one showed, and what to try next. */
+/** Texts for the first-visit tutorial: what each action showed, and what to try next. */
 export const firstSteps = {
   leads: '{leader} leads term {term}.',
   noMajority: 'Only {count} of {servers} servers reach each other. No server can win without the votes of a majority.',

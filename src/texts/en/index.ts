@@ -1,5 +1,5 @@
 import { createTextFormatters } from '../formatters.ts';
 import { texts } from './texts.ts';
 
-/** The English table. Its type is what every other language has to fill. */
+/** The English message table. Every other language must implement its type. */
 export const en = { ...texts, ...createTextFormatters(texts) };

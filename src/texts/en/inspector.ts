@@ -2,7 +2,7 @@ import type { DirectRead } from '../../raft/command.ts';
 import type { QueryScalar } from '../../run/query/values.ts';
 import { eventWords } from './event-words.ts';
 
-/** Everything about the thing that is selected, or about the current event. */
+/** Texts for the Details panel, which shows the selection or the current event. */
 export const inspector = {
   region: 'Details',
   message: 'message',
@@ -147,7 +147,7 @@ export const inspector = {
   withheld: 'The reason for this event could give the answer away. It appears when you have answered.',
 };
 
-/** The list of all events. */
+/** Texts for the event list. */
 export const events = {
   kinds: {
     all: 'all events',
@@ -175,7 +175,7 @@ export const events = {
   tools: 'Tools',
 };
 
-/** Happens-before: clocks of events, and how two events stand to each other. */
+/** Texts for logical clocks and the happens-before order of two events. */
 export const order = {
   title: 'Order of events',
   lamport: (time: number) => `Lamport ${time}`,
@@ -196,7 +196,7 @@ export const order = {
     `#${one} happened before #${other}: #${other} knew of everything that #${one} knew of, so #${one} may have caused it.`,
   concurrent: (one: number, other: number, knowsMore: string, otherKnowsMore: string) =>
     `#${one} and #${other} are concurrent: #${one} knew of more events of ${knowsMore}, and #${other} knew of more events of ${otherKnowsMore}. So neither can have caused the other.`,
-  /** Heads the signs between two vectors, read aloud only. */
+  /** Screen-reader header of the column of comparison signs between two vector clocks. */
   knows: 'knows of',
   less: 'fewer',
   same: 'as many',
@@ -216,7 +216,7 @@ export const order = {
   arrives: (from: string, to: string) => `from ${from} to ${to}`,
 };
 
-/** What can be said of a property after what has been played. */
+/** The verdicts on a property, given the run so far. */
 export const verdicts = {
   holds: 'holds so far',
   broken: 'first broken at event {step}',
@@ -226,16 +226,16 @@ export const verdicts = {
   awaited: 'awaited since event {step}',
 } as const;
 
-/** Properties: claims about the whole run. */
+/** Texts for properties, which are claims about the whole run. */
 export const claims = {
   title: 'Properties',
   about:
     'A property is a claim about the whole run: always, sometimes or eventually, and a condition. Properties stay in this browser and are not part of links.',
   condition: 'Claim',
   example: 'always count(role == "leader") <= 1',
-  /** The button that goes where the verdict points. */
+  /** Label of the button that seeks to the step of the verdict. */
   toVerdict: (source: string, said: string) => `${source}: ${said}. Go there`,
-  /** Read aloud in place of the strip. */
+  /** Text alternative of the strip for screen readers. */
   strip: (source: string, pieces: number, holds: boolean) =>
     `${source}: ${pieces === 1 ? '1 stretch' : `${pieces} stretches`} of the run in which the condition ${holds ? 'holds' : 'does not hold'}`,
   next: (source: string) => `To the next such event of ${source}`,
@@ -243,7 +243,7 @@ export const claims = {
   row: (place: number) => `p${place}`,
 };
 
-/** Values that are watched. */
+/** Texts for watch expressions. */
 export const watches = {
   title: 'Watches',
   about:
@@ -252,7 +252,7 @@ export const watches = {
   example: 'S3.commitIndex',
   noEvents: 'A watch can only ask about the state, not about an event.',
   value: (value: QueryScalar) => (value === null ? 'none' : String(value)),
-  /** Read aloud in place of the plot. */
+  /** Text alternative of the plot for screen readers. */
   history: (source: string, changes: number, last: string) =>
     changes === 0
       ? `${source} has not changed`

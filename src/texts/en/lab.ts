@@ -1,4 +1,4 @@
-/** The lab: one rule of Raft is broken, and the page does not say which until it is found. */
+/** Texts for the lab, in which one of Raft's rules is secretly broken and the user has to identify it. */
 export const lab = {
   title: 'Which rule is missing?',
   about: 'All servers break the same rule of Raft. You have found it when you name it, or when a safety rule falls.',

@@ -2,7 +2,7 @@ import { chordActs, chordFields, chordSentences, chordTitles } from './chord-tex
 import { filesActs, filesFields, filesSentences, filesTable, filesTitles } from './files-texts.ts';
 import { paxosActs, paxosFields, paxosSentences, paxosTitles } from './paxos-texts.ts';
 
-/** What a process of a small protocol does, in a few words. */
+/** Short titles for the events of a lesson process. */
 const deedTitles = {
   event: 'Event {event} happens at {who}',
   holdsElection: '{who} holds an election',
@@ -32,7 +32,7 @@ const deedTitles = {
   ...filesTitles,
 } as const;
 
-/** The same in a whole sentence, where there is more to say. */
+/** Full sentences for the events whose title is not enough. */
 const deedSentences = {
   holdsElection: '{who} holds an election and asks {asked}.',
   bullies: '{who} answers {from}, because a stronger process is alive.',
@@ -60,11 +60,11 @@ const deedSentences = {
   ...filesSentences,
 } as const;
 
-/** Small protocols of lectures, which are not Raft. */
+/** Texts for the lesson protocols: the small, non-Raft algorithms taught in lectures. */
 export const lessonTexts = {
   deedTitles,
   deedSentences,
-  /** What a process remembers and what a message says; a field without a name is not shown. */
+  /** Labels of process state and message fields. Fields without a label are hidden. */
   fields: {
     ...chordFields,
     ...filesFields,

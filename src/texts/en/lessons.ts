@@ -1,6 +1,8 @@
 import type { LessonTexts } from './lesson-texts.ts';
 
-/** What small protocols say. It comes with the first of them (src/texts/lessons.ts), so that a page with Raft goes without. */
+/**
+ * Filled in when the first lesson loads (src/texts/lessons.ts), so that Raft-only pages do not download these texts.
+ */
 export const lessonTexts = {} as LessonTexts;
 
 export const lessons = {

@@ -1,4 +1,4 @@
-/** What is wrong with a description of log lines. `{name}`, `{next}` and `{known}` are parts such as `{server}`. */
+/** Errors in a log format description. `{name}`, `{next}` and `{known}` are placeholders such as `{server}`. */
 const problems = {
   unknownPart: 'A line has no part {name}. Its parts are {known}.',
   partTwice: '{name} is marked twice. Mark each part once.',
@@ -17,7 +17,7 @@ const problems = {
   near: 'Did you mean {near}?',
 } as const;
 
-/** Where a person describes the lines of a log on the page. */
+/** Texts for the form in which the user describes a log's line format. */
 const form = {
   open: 'Describe lines',
   about:
@@ -60,7 +60,7 @@ const form = {
   save: 'Save the description',
 } as const;
 
-/** A description of the lines of a log that nobody knows yet. */
+/** Texts for describing a log format that is not built in. */
 export const logFormat = {
   problems,
   form,

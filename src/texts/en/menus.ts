@@ -1,4 +1,4 @@
-/** What can be done to a thing, and why it cannot be done now. */
+/** Labels of menu commands, and the reasons why they can be disabled. */
 export const menus = {
   title: (thing: string) => `What to do with ${thing}`,
   cluster: 'the cluster',
@@ -141,7 +141,7 @@ export const menus = {
   author: 'Write a scene…',
 };
 
-/** The window that finds everything. */
+/** Texts for the command palette. */
 export const palette = {
   title: 'Find a scene, event or action',
   placeholder: 'Type what you look for',
@@ -156,7 +156,7 @@ export const palette = {
   speed: (rate: string) => `Speed ${rate}`,
   speedAlso: 'slower faster tempo',
   compare: 'Keep this event to compare others with it',
-  /** Words by which people look for an action that is called otherwise, by its name in the code. */
+  /** Additional search terms for commands, keyed by command id. */
   also: {
     settings:
       'add remove server number of servers prevote pre-vote checkquorum switches latency timeout seed broken rules loss preset',
@@ -196,7 +196,7 @@ export const palette = {
   } as Readonly<Record<string, string>>,
 };
 
-/** What comes of a choice, when its event says less than what follows from it. */
+/** Previews of a manually scheduled step, for events whose consequences matter more than the event itself. */
 export const choiceTexts = {
   nothing: 'Nothing happens.',
   nothingFollows: 'Nothing follows from it',
@@ -209,7 +209,7 @@ export const choiceTexts = {
   onDiskAndSends: 'It is on disk, and {sending}',
 } as const;
 
-/** The panel in which a person chooses what happens next. */
+/** Texts for the panel in which the user chooses the next event. */
 export const choices = {
   region: 'Choose the next event',
   title: 'What happens next?',

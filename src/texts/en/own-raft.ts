@@ -1,4 +1,4 @@
-/** What the server did, and what Raft does. Each follows the name of whoever does it. */
+/** What the server did, and what Raft does instead. Each phrase follows the name of its subject. */
 const dangers = {
   termFalls: { did: 'goes back from term {currentTerm} to term {newTerm}', raft: 'never lowers its term' },
   hidesTerm: {
@@ -282,7 +282,7 @@ const mistakes = {
   noSteps: 'No server does anything. Add the calls TimerFired and MessageReceived, and run a test with an election.',
 } as const;
 
-/** The trace of somebody’s own Raft. */
+/** Texts for checking a trace from the user's own Raft implementation. */
 export const ownRaft = {
   dangers,
   harmless,

@@ -1,6 +1,6 @@
 /**
- * The story that joins the scenes of the path. Each scene opens with what came `before` and what is at `stake`, and its
- * last stop hands over to the next. None of this may answer a question of the scene.
+ * The narrative that connects the scenes of the learning path. Each scene opens with what came `before` and what is at
+ * `stake`, and its last stop leads into the next scene. None of these texts may give away a scene's answers.
  */
 export const path = {
   'same-log': {

@@ -1,4 +1,4 @@
-/** What Paxos does, in a few words and in whole sentences. */
+/** Event titles and sentences for Paxos. */
 export const paxosTitles = {
   prepares: '{who} starts attempt {number}',
   promises: '{who} makes a promise for attempt {number}',
@@ -44,7 +44,7 @@ export const paxosSentences = {
     '{who} forgets its promise and what it accepted, as if its disk was replaced. Paxos is not made for this: two values may be chosen.',
 } as const;
 
-/** What a server remembers, and what its messages say. */
+/** Labels of a Paxos server's state and message fields. */
 export const paxosFields = {
   promised: 'promised',
   accepted: 'accepted (attempt)',

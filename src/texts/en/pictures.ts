@@ -1,7 +1,7 @@
 import { formatCountWithNoun } from '../text.ts';
 import { raftVoteCode, slideVoteCode } from '../vote-code.ts';
 
-/** Pictures in the place of the logs: many elections, a vote as code, two clocks. */
+/** Texts for the diagrams that replace the logs: election times, the vote code and the two clocks. */
 export const pictures = {
   names: {
     elections: 'How long until somebody leads',
@@ -48,7 +48,7 @@ export const pictures = {
   },
 };
 
-/** Lamport's clock and Raft's term, event by event. */
+/** Texts for comparing the Lamport clock with Raft's term, event by event. */
 export const twoClocks = {
   event: 'Event',
   lamport: 'Lamport’s clock',
@@ -65,7 +65,7 @@ export const twoClocks = {
   nothing: 'Nothing has happened yet.',
 };
 
-/** RequestVote line by line. */
+/** Texts for the line-by-line RequestVote comparison. */
 export const voteCode = {
   slide: 'The short rule',
   raft: 'Raft',
@@ -90,10 +90,10 @@ export const voteCode = {
     'The short rule leaves out three things: whether the server has already voted, the comparison of the logs, and the disk.',
 };
 
-/** The logs, side by side by index. */
+/** Texts for the log view. */
 export const logs = {
   grid: 'Logs',
-  /** The name of a row for whoever cannot see it. */
+  /** The accessible name of a log row. */
   row: (name: string, role: string, term: number, entries: number) =>
     `${name}, ${role}, term ${term}: ${formatCountWithNoun(entries, 'entry', 'entries')}`,
   entry: (index: number, term: number, command: string, state: string) =>
@@ -137,13 +137,13 @@ export const logs = {
   },
 };
 
-/** The space-time diagram. */
+/** Texts for the space-time diagram. */
 export const spacetime = {
-  /** Read aloud in place of the drawing. */
+  /** Text alternative of the drawing for screen readers. */
   about: (from: string, to: string, messages: number) =>
     `${from} to ${to} ms, ${messages} messages. Left and right go to the events of a lane, up and down to another lane, plus and minus zoom.`,
   lane: (server: string, role: string, term: number) => `Lane of ${server}: ${role}, term ${term}`,
-  /** Of a client or process. */
+  /** The accessible name of the lane of a client or process. */
   hostLane: (host: string, state = '') => (state === '' ? `Lane of ${host}` : `Lane of ${host}: ${state}`),
   axis: 'Time axis: drag to move the cursor',
   tick: (ms: string, isFirst: boolean) => (isFirst ? `${ms} ms` : ms),
@@ -170,7 +170,7 @@ export const spacetime = {
   wholeRun: 'Whole run',
 };
 
-/** The roles and the ways between them, as a drawing. */
+/** Texts for the diagram of role transitions. */
 export const roles = {
   rest: 'no change of role in this event',
   edges: {
@@ -186,10 +186,10 @@ export const roles = {
   },
 };
 
-/** Words beside servers, clients and cuts. */
+/** Annotations beside servers, clients and cuts. */
 export const notes = {
   cutOff: 'cut off',
   attempt: (number: number) => `attempt ${number}`,
-  /** What a client was told about its last command. */
+  /** The outcome of a client's last command. */
   told: { ok: 'done', empty: 'no value', failed: 'failed', unknown: 'result unknown' },
 };

@@ -1,4 +1,4 @@
-/** What a question can ask about. */
+/** Names of the value types in the query language. */
 const kinds = {
   number: 'a number',
   text: 'a text',
@@ -16,7 +16,7 @@ const kinds = {
   any: 'a value',
 } as const;
 
-/** What is wrong with a question; the place is marked in the question itself. */
+/** Query parse errors. The position is highlighted in the query itself. */
 export const queryTexts = {
   kinds,
   similar: '{problem} Did you mean “{near}”?',
@@ -38,7 +38,7 @@ export const queryTexts = {
   bracketMissing: 'Add a closing {what} here.',
 } as const;
 
-/** What is asked about, as long as it has not happened; and when it has happened after all. */
+/** Phrases for the subject of a "why not?" question: first while it has not happened, then once it has. */
 const notHappened = {
   commit: 'The entry at index {index}, term {term}, is not committed.',
   lead: '{server} does not lead.',
@@ -61,7 +61,7 @@ const happened = {
   answer: '{client} has the answer to its request {request}.',
 } as const;
 
-/** The conditions: first as each is when it holds, then as it is when it does not. */
+/** The texts of the conditions. Each has one form for when it holds and one for when it does not. */
 const conditions = {
   running: '{server} is running.',
   down: '{server} has crashed.',
@@ -166,7 +166,7 @@ const conditions = {
   replied: 'The answer of {server} has not reached {client} yet.',
 } as const;
 
-/** What comes about when the run goes on. `given` is one of the first two. */
+/** Forecasts of what happens if the run continues. `given` is one of the first two phrases. */
 const futures = {
   unplanned: 'If nobody does anything',
   planned: 'If the scenario goes on as planned',
@@ -186,7 +186,7 @@ const futures = {
   unknown: '{given}, {client} stops waiting at {time} and does not know whether the command took effect.',
 } as const;
 
-/** What keeps every server from leading, however long everybody waits. */
+/** Reasons why no server can become leader, however long the run continues. */
 const causes = {
   tooFewRun: 'There is no majority: {needed} of {all} servers are needed.',
   crashed: '{names} {count:has|have} crashed.',
@@ -241,7 +241,7 @@ const causes = {
   unexplained: 'No leader works for long, and no single fault of a server or of the network explains why.',
 } as const;
 
-/** What would help, each on a button. */
+/** Button labels for the suggested repairs. */
 const repairs = {
   restart: 'Restart {server}',
   resume: 'Let {server} run again',
@@ -280,7 +280,7 @@ export const whyNotTexts = {
   vote: { votes: 'vote', preVotes: 'pre-vote' },
 } as const;
 
-/** Why something has not happened: the questions, and the panel with the answer. */
+/** Texts for the "why not?" questions and their answer panel. */
 export const whyNot = {
   title: 'Why not?',
   region: 'Why it has not happened',
@@ -303,7 +303,7 @@ export const whyNot = {
   waits: (ms: string) => `Go on to ${ms} ms, if no leader is heard until then`,
   isHeld: 'is held',
   isDoomed: 'gets lost on its way',
-  /** What comes of it if everybody waits, and what would help. The run was played on to find out. */
+  /** Texts for the forecast and the suggested repairs, which come from simulating ahead. */
   outlook: {
     goThere: (ms: string) => `Go on to ${ms} ms, when that happens`,
     repairs: 'Waiting does not help. Each of these alone does:',

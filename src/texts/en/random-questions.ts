@@ -1,4 +1,7 @@
-/** Questions without end: each is drawn, with the run that answers it. Numbers in a log are the terms of its entries. */
+/**
+ * Texts for randomly generated questions, each with a run that answers it. Numbers in a log are the terms of its
+ * entries.
+ */
 export const randomQuestions = {
   legalLog: {
     title: 'Which of these logs can a server have?',
@@ -38,7 +41,7 @@ export const randomQuestions = {
       'Both logs would have entry {index} from term {entryTerm}, but different entries before it. The log matching check prevents this.',
     twoLeaders: 'Two leaders would have appended entries in term {entryTerm}, but a term has at most one leader.',
   },
-  /** What is wrong with a rule that people believe in. */
+  /** Explains why each common misconception is wrong. */
   beliefs: {
     onMajority:
       'You chose the last entry that a majority has. But copies of an entry from an older term do not make it safe: {candidate} can still win an election and replace it.',

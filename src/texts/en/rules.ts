@@ -2,7 +2,7 @@ import type { StaleReadExcuse } from '../../engine/safety/invariant.ts';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
 import { getPrimaryRuleSource, type RuleName } from '../../raft/rules/catalog.ts';
 
-/** Words that the literature writes in another way than a name in code does. */
+/** Terms that the literature spells differently from the identifiers in the code. */
 const TERMS: readonly (readonly [inName: RegExp, written: string])[] = [
   [/pre (vote|candidate)/, 'pre-$1'],
   [/no op/, 'no-op'],
@@ -13,7 +13,7 @@ const TERMS: readonly (readonly [inName: RegExp, written: string])[] = [
   [/install snapshot/, 'InstallSnapshot'],
 ];
 
-/** In English the name of a rule says it: `voteRule` is the vote rule. */
+/** Derives a rule's English title from its name: `voteRule` becomes "Vote rule". */
 export function ruleTitle(rule: RuleName): string {
   const words = rule.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   return TERMS.reduce((title, [inName, written]) => title.replace(inName, written), words);
@@ -21,7 +21,7 @@ export function ruleTitle(rule: RuleName): string {
 
 export { getPrimaryRuleSource as ruleSource };
 
-/** `Vote rule, §3.6.1`. */
+/** Formats a rule's title and source, such as `Vote rule, §3.6.1`. */
 export function ruleAndSource(rule: RuleName): string {
   const title = ruleTitle(rule);
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}, ${getPrimaryRuleSource(rule)}`;
@@ -109,7 +109,7 @@ export const brokenRules = {
   expireByLocalClock: 'Each server ends sessions by its own clock',
 } as const;
 
-/** What a broken rule costs if no safety rule falls. */
+/** The consequence of each broken rule that violates no invariant. */
 export const brokenCosts = {
   voteInNewerTermOnly: 'a candidate that could win may lose the election',
   refuseOutsiders: 'the only server that could win may not be elected',
@@ -142,12 +142,12 @@ export const brokenCosts = {
   failWhenDeposed: 'clients are told that a command failed which may still take effect',
 } as const;
 
-/** The title of each safety rule, and what it says. English takes both from the invariant itself. */
+/** The title and statement of each invariant. The English texts come from the invariant's definition. */
 export const invariants = Object.fromEntries(
   Object.values(INVARIANTS).map(({ name, title, statement }) => [name, { title, statement }]),
 ) as { readonly [name in InvariantName]: { readonly title: string; readonly statement: string } };
 
-/** What was found where a safety rule was broken. */
+/** Describes the details of each kind of invariant violation. */
 export const findings = {
   electionSafety: '{first} and {second} both lead term {term}.',
   leaderAppendOnly: '{first} is the leader and loses an entry of its own log at index {index}.',
@@ -187,7 +187,7 @@ export const findings = {
   otherConfiguration: '{first} uses a configuration that its log does not have.',
 } as const;
 
-/** Why an old value breaks no guarantee. */
+/** Explains why a stale read does not violate any guarantee under these settings. */
 export const allowances = {
   localRead: 'The settings allow this: a local read is answered without asking a majority.',
   leaseWithoutStickiness:

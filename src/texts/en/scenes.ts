@@ -1,7 +1,7 @@
 const LIST = new Intl.ListFormat('en-GB');
 const listed = (things: readonly string[]): string => LIST.format(things);
 
-/** The place Learn. */
+/** Texts for the Learn page. */
 export const learn = {
   title: 'Learn Raft in ten scenes',
   about: (minutes: number, done: number) =>
@@ -21,7 +21,7 @@ export const learn = {
   quoted: (statement: string) => `Is it true? “${statement}”`,
 };
 
-/** The place Practise. */
+/** Texts for the Practise page. */
 export const practise = {
   questions: 'Questions',
   about: (right: number, all: number) =>
@@ -39,7 +39,7 @@ export const practise = {
   logs: { about: 'Write down some logs, and see how Raft gets there, or why it never can.', start: 'Write logs' },
 };
 
-/** Scenes in a row, for a lecture. */
+/** Texts for playlists, which are sequences of scenes for a lecture. */
 export const playlists = {
   region: 'Playlist',
   heading: 'Playlists',
@@ -78,7 +78,7 @@ export const playlists = {
   planned: (from: number, to: number, all: number) => `Planned: minute ${from} to ${to} of ${all}`,
 };
 
-/** What a scene still lacks. Stops are counted from 1. */
+/** Validation messages for a scene being authored. Stops are numbered from 1. */
 export const sceneProblems = {
   vain: 'Event {step}: “{action}” does nothing there: {reason}. Do it at another time, or leave it out.',
   unreached: 'The run never comes to stop {stop}, or never to the point where its question is decided.',
@@ -91,7 +91,7 @@ export const sceneProblems = {
   noTitle: 'The scene has no title.',
 } as const;
 
-/** A scene is written by playing it. */
+/** Texts for the scene editor, in which a scene is authored by playing it. */
 export const author = {
   title: 'Write a scene',
   about:
@@ -138,12 +138,12 @@ export const author = {
   save: 'Save the scene',
 };
 
-/** What the headline says about a run. */
+/** The headline's texts about a run. */
 export const narration = {
   region: 'What happens',
   start: 'The cluster starts: every server is a follower, and waits to hear from a leader.',
   startExplicit: 'The run starts here.',
-  /** Where the run stands that has too many messages under way, or too many events. */
+  /** Shown at the end of a run that has too many in-flight messages or too many events. */
   full: 'The run stops here: it has become too large for this page. Use longer heartbeats or a faster network.',
   holds: (count: number) => `All ${count} safety rules hold`,
   broken: (count: number, all: number) => `${count} of ${all} safety rules broken`,
@@ -151,7 +151,7 @@ export const narration = {
   guarantees: 'What clients may rely on',
   brokenAt: (name: string, step: number) => `“${name}” is broken at event ${step}`,
   atStart: (name: string) => `“${name}” is broken from the start`,
-  /** Of actions that a run has recorded, and that come after the moment on show. */
+  /** Counts the run's recorded actions that come after the cursor. */
   ahead: (count: number) => (count === 1 ? '1 recorded action follows.' : `${count} recorded actions follow.`),
   standstill: {
     leader: (seconds: string) => `The cluster has waited ${seconds} s for a leader.`,
@@ -165,7 +165,7 @@ export const narration = {
   goThere: 'Show why',
 };
 
-/** Questions of scenes: asked before it is shown. */
+/** Texts for a scene's questions, which are asked before the run reveals the answer. */
 export const quiz = {
   commit: 'This is my answer',
   show: 'Show it',
@@ -197,7 +197,7 @@ export const quiz = {
     asked === 1 ? `${right} of 1 question right` : `${right} of ${asked} questions right`,
 };
 
-/** The ways between the stops of a scene. */
+/** Texts for navigating between a scene's stops. */
 export const beat = {
   start: 'Start',
   nextScene: (title: string) => `Next scene: ${title}`,
@@ -213,7 +213,7 @@ export const beat = {
   send: 'Send this moment',
 };
 
-/** For a room: the stage, and what only the speaker sees. */
+/** Texts for presentation mode and the speaker view. */
 export const stage = {
   answers: 'Answers',
   letter: (place: number) => String.fromCharCode(65 + place),

@@ -111,7 +111,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
     'After a rejection, the leader goes back to the last acknowledged entry and waits for each answer again.',
 };
 
-/** Raft on one page. */
+/** Texts for the one-page summary of Raft's rules. */
 export const summary = {
   title: 'Raft on one page',
   tab: 'Rules',

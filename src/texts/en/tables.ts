@@ -1,4 +1,4 @@
-/** All texts of the language, a line for each file. */
+/** Re-exports all text files of the language. */
 export * from './branches.ts';
 export * from './class.ts';
 export * from './cluster-logs.ts';

@@ -2,7 +2,7 @@ import { formatCountWithNoun } from '../text.ts';
 
 const acts = (number: number): string => formatCountWithNoun(number, 'act', 'acts');
 
-/** Tasks that the engine checks. The title, the hint and the reason of each stand in its own file. */
+/** Texts for tasks that the engine checks. Each task's title, hint and explanation are in its own file. */
 export const tasks = {
   title: (all: number) => `Practise with ${all} tasks`,
   about: (solved: number) =>

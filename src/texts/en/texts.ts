@@ -1,4 +1,4 @@
 import * as tables from './tables.ts';
 
-/** All texts. `src/texts/say` chooses among those that depend on what happened. */
+/** All texts of the language. `src/texts/say` selects among those that depend on an event. */
 export const texts = { ...tables, ...tables.words, ...tables.eventWords };

@@ -1,4 +1,4 @@
-/** A message with what matters in it. It comes with the first picture. */
+/** Describes each message with its key fields. Included in the initial bundle. */
 const things = {
   RequestVoteRequest: 'a RequestVote for term {term}',
   requestVoteAsTold: 'a RequestVote for term {term}, because the leader told it to take over',
@@ -33,14 +33,14 @@ export const words = {
   roleNames: { follower: 'follower', 'pre-candidate': 'pre-candidate', candidate: 'candidate', leader: 'leader' },
   index: 'index {first}',
   indexes: 'indexes {first} to {last}',
-  /** What a server answers to a client. */
+  /** A server's responses to a client. */
   answers: {
     redirect: 'ask the leader',
     refused: 'no leader known',
     transferring: 'leadership is being handed over',
     unknown: 'outcome unknown',
   },
-  /** What a command comes to when it gives no value. */
+  /** The results of commands that return no value. */
   results: {
     done: 'done',
     nothing: 'nothing',

@@ -10,7 +10,10 @@ import { formatPartitionGroups } from './event-context.ts';
 import { describeClockRate, describeServerOrder, formatSwitches, getMessageNoun, getTimerLabel } from './phrases.ts';
 import { formatDurationMs, formatDurationRange, toTemplateValues } from './template-values.ts';
 
-/** What a user did, in the imperative: `crash S1`. A message is called by its number unless `wire` tells its kind. */
+/**
+ * Describes an action in the imperative, such as `crash S1`. Names a message by its number unless `wire` gives its
+ * type.
+ */
 export function describeUserAction(
   action: ClusterAction,
   nameOf: HostNamer,
@@ -36,7 +39,7 @@ export function describeUserAction(
   return fillTemplateUnchecked(texts.actionTexts[action.do], values);
 }
 
-/** What changes at a server. Null for every other action. */
+/** Describes an action that changes a server's disk speed, switches or clock time. Null for all other actions. */
 function describeServerChange(action: ClusterAction, name: HostNamer, texts: TextTemplates): string | null {
   const { actionTexts } = texts;
   if (action.do === 'setDisk') {

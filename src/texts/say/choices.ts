@@ -7,7 +7,7 @@ import { type EventTextContext, formatHostList } from './event-context.ts';
 import { describeEvent } from './events.ts';
 import { getMessageNoun } from './phrases.ts';
 
-/** What comes of a step that was played on trial, in a few words. */
+/** Briefly describes the outcome of a step that was simulated as a preview. */
 export function describeStepPreview(events: readonly TraceEvent[], name: HostNamer, texts: TextTemplates): string {
   const principal = pickPrincipalEvent(events);
   if (principal === null) return texts.choiceTexts.nothing;
@@ -19,7 +19,7 @@ export function describeStepPreview(events: readonly TraceEvent[], name: HostNam
   );
 }
 
-/** What leaves in the step: `S1 sends a heartbeat to S2 and S3`; null when nothing does. */
+/** Describes the messages sent in a step, such as `S1 sends a heartbeat to S2 and S3`. Null if there are none. */
 function describeSentMessages(events: readonly TraceEvent[], context: EventTextContext): string | null {
   const sent = events.flatMap(({ fact }) => (fact.type === 'MessageSent' ? [fact.envelope] : []));
   const [first] = sent;
@@ -32,7 +32,7 @@ function describeSentMessages(events: readonly TraceEvent[], context: EventTextC
   return fillTemplate(texts.choiceTexts.sends, { who, message: getMessageNoun(first.message, texts), receivers });
 }
 
-/** An event that says less than what follows from it; null for all others. */
+/** Describes an event by its consequences if they matter more than the event itself. Null for all other events. */
 function describeByConsequence(
   { fact }: TraceEvent,
   { who, texts }: EventTextContext,

@@ -2,7 +2,7 @@ import { formatOperation } from '../../engine/cluster/command-text.ts';
 import { chooseEventText, type EventDescriberMap } from './event-context.ts';
 import { formatCommandResult } from './message.ts';
 
-/** What clients ask, how reads are answered, and sessions. */
+/** Describers for the events of client requests, reads and sessions. */
 export const clientEventDescribers = {
   OperationStarted: ({ operation, to }, { name }) =>
     chooseEventText('OperationStarted', { operation: formatOperation(operation), to: name(to) }),

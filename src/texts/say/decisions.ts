@@ -21,20 +21,20 @@ import { formatDurationMs, toTemplateValues } from './template-values.ts';
 type RuleInputs<R extends RuleId> = Parameters<(typeof rules)[R]>[0];
 type Explanations = TextTemplates['decisions']['whys'];
 
-/** The explanations that need no other values than those which the rule compared. */
+/** The keys of the explanations whose placeholders are all among the values that the rule compared. */
 type ExplanationKey<R extends RuleId> = {
   [W in keyof Explanations]: Exclude<PlaceholderNames<Explanations[W]>, 'who'> extends keyof RuleInputs<R> ? W : never;
 }[keyof Explanations];
 
 interface EvaluatedRule<R extends RuleId> {
   readonly outcome: boolean;
-  /** The comparison that decided. */
+  /** The comparison that determined the outcome. */
   readonly decisive: ComparisonName | undefined;
   readonly values: RuleInputs<R>;
   readonly self: Address | null;
 }
 
-/** Why each rule decided as it did: one explanation, or a choice among some. */
+/** The explanation key for each rule, or a function that selects one from the decision. */
 const EXPLANATION_BY_RULE: {
   readonly [R in RuleId]: ExplanationKey<R> | ((evaluated: EvaluatedRule<R>) => ExplanationKey<R>);
 } = {
@@ -156,13 +156,13 @@ const EXPLANATION_BY_RULE: {
   monotonicReadRule: ({ outcome }) => (outcome ? 'clientGoesForward' : 'clientSawMore'),
 };
 
-/** A vote is decided by the terms, by an earlier vote, or by the logs. */
+/** A vote is decided by the terms, by an earlier vote in the term, or by the logs. */
 function explainVote({ outcome, decisive, values, self }: EvaluatedRule<'voteRule'>): ExplanationKey<'voteRule'> {
   if (decisive === 'requestIsOfCurrentTerm') return 'otherTerm';
   if (decisive === 'voteIsFree' || decisive === 'voteWouldBeFree') {
     return values.votedFor === self ? 'votedForItself' : 'votedForOther';
   }
-  // A voter whose log has grown since refuses the same candidate.
+  // A voter whose log has grown since then can refuse the same candidate.
   const isRepeated = values.votedFor === values.candidateId && values.requestTerm === values.currentTerm;
   if (isRepeated && outcome) return 'votedBefore';
   if (values.lastLogIndex === 0) return 'voterLogIsEmpty';
@@ -171,7 +171,7 @@ function explainVote({ outcome, decisive, values, self }: EvaluatedRule<'voteRul
   return values.candidateLastLogIndex === values.lastLogIndex ? 'logsEndAlike' : 'lengthDecides';
 }
 
-/** What a decision compared, and why that led to its outcome. Null for a fact that no rule decided. */
+/** Explains what a decision compared and why that led to its outcome. Null for an event that no rule decided. */
 export function explainDecision(
   fact: Fact,
   context: EventTextContext,
@@ -213,7 +213,7 @@ function formatExplanation(
     | keyof Explanations
     | ((evaluated: EvaluatedRule<RuleId>) => keyof Explanations);
   const decisive = compared.find(({ weight }) => weight === 'decides')?.comparison;
-  // What Raft makes of these values, whatever the server has made of them.
+  // Evaluate the rule as correct Raft would, regardless of what the server actually decided.
   const evaluated = { outcome: evaluate(rule, values), decisive, values, self } as unknown as EvaluatedRule<RuleId>;
   const why = typeof choice === 'string' ? choice : choice(evaluated);
   const compose = (...sentences: readonly string[]): string =>
@@ -255,7 +255,7 @@ function toComparedRow(
   };
 }
 
-/** A compared value; whether a condition is true is said beside it, and not a second time here. */
+/** Formats a compared value. Booleans are left blank, because the verdict column already shows them. */
 function valueText(
   value: RuleValue,
   kind: 'server' | 'time' | 'plain',

@@ -6,18 +6,22 @@ import { fillTemplate } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import { formatListWithAnd } from './event-context.ts';
 
-/** What is said of a decision in a run that is not Raft. The texts that come back still need their values. */
+/**
+ * Explains decisions in runs that are not correct Raft. The returned templates still need their placeholders filled.
+ */
 
 type ExplanationKey = keyof TextTemplates['decisions']['whys'];
 type DeviationTexts = TextTemplates['decisions']['departures'];
 type DeviationKey = keyof DeviationTexts['deeds'];
 
-/** Whether something else than its rule has made this decision: the trace says so, or the values give another outcome. */
+/**
+ * Returns whether a decision deviates from its rule: the trace says so, or evaluating the rule gives another outcome.
+ */
 export function isDecisionOverruled({ rule, values, outcome, brokenBy }: Decision): boolean {
   return brokenBy !== undefined || outcome !== evaluate(rule, values);
 }
 
-/** What a server does that says yes against a rule, and one that says no. */
+/** The text key for a server that decides "yes" against each rule, and for one that decides "no". */
 const DEVIATION_BY_RULE: { readonly [R in RuleId]?: readonly [yes: DeviationKey, no?: DeviationKey] } = {
   voteRule: ['voteGiven', 'voteRefused'],
   preVoteRule: ['preVoteGiven', 'preVoteRefused'],
@@ -37,7 +41,7 @@ const DEVIATION_BY_RULE: { readonly [R in RuleId]?: readonly [yes: DeviationKey,
   leaseRule: ['usesLease'],
 };
 
-/** What Raft would do, and what the server does instead. */
+/** Returns the template that says what Raft would do and what the server does instead. */
 export function getDeviationTemplate(
   fact: Fact,
   { rule, outcome, brokenBy }: Decision,
@@ -49,7 +53,7 @@ export function getDeviationTemplate(
   return deeds[DEVIATION_BY_RULE[rule]?.[outcome ? 0 : 1] ?? 'other'];
 }
 
-/** The explanations that say what the values are, and not what the server does about them. */
+/** The explanations that only describe the compared values, and not how the server acts on them. */
 const VALUE_ONLY_EXPLANATIONS: ReadonlySet<ExplanationKey> = new Set<ExplanationKey>([
   ...(['otherTerm', 'votedForItself', 'votedForOther', 'lastTermDecides', 'lengthDecides', 'logsEndAlike'] as const),
   ...(['candidateLogIsEmpty', 'voterLogIsEmpty', 'preVoteOfOldTerm', 'leaderWorks', 'wouldVote'] as const),
@@ -58,7 +62,10 @@ const VALUE_ONLY_EXPLANATIONS: ReadonlySet<ExplanationKey> = new Set<Explanation
   ...(['readIndexIsMissing', 'clientSawMore'] as const),
 ]);
 
-/** The values of an overruled decision. `why` is what Raft would say of them. Empty where only the table tells them. */
+/**
+ * Returns the template that describes an overruled decision's values, given Raft's explanation `why`. Empty if only the
+ * table shows them.
+ */
 export function getOverruledValuesTemplate(
   why: ExplanationKey,
   { rule, values, brokenBy }: Decision,
@@ -76,7 +83,7 @@ export function getCautiousExplanation(why: ExplanationKey, { decisions }: TextT
   return overrides[why] ?? decisions.whys[why];
 }
 
-/** The safety rule that the usual explanation concludes with. */
+/** The invariant that each usual explanation concludes with. */
 const CONCLUDING_INVARIANT: { readonly [W in ExplanationKey]?: InvariantName } = {
   termHasLeader: 'electionSafety',
   electionWon: 'electionSafety',
@@ -88,7 +95,7 @@ const CONCLUDING_INVARIANT: { readonly [W in ExplanationKey]?: InvariantName } =
   leaseRuns: 'linearizability',
 };
 
-/** In place of that conclusion: which broken rule takes it away. Empty if none is known to. */
+/** Replaces that conclusion with the broken rules that put the invariant at risk. Empty if none is known to. */
 export function describeEndangeredInvariant(
   why: ExplanationKey,
   { fallen, broken }: RaftGuaranteeCaveats,
@@ -100,7 +107,7 @@ export function describeEndangeredInvariant(
   const { title } = texts.invariants[invariant];
   const isViolated = fallen.includes(invariant);
   const direct = broken.filter(({ falls }) => falls.includes(invariant));
-  // One safety rule that falls can take others with it.
+  // Violating one invariant can cause others to be violated.
   const blamed = direct.length === 0 && isViolated ? broken.filter(({ falls }) => falls.length > 0) : direct;
   if (blamed.length === 0) return isViolated ? fillTemplate(endangeredSomehow, { title }) : '';
   const labels = blamed.map(({ name }) => `“${texts.brokenRules[name]}”`);

@@ -3,7 +3,7 @@ import type { EditProblem, ServerEdit } from '../../engine/cluster/edit.ts';
 import { fillTemplate } from '../text.ts';
 import { chooseEventText, type EventDescriberMap, type EventTextContext } from './event-context.ts';
 
-/** What was set, and to what: `nextIndex[S2] = 3`. */
+/** Describes a manual edit, such as `nextIndex[S2] = 3`. */
 export function describeManualEdit(edit: ServerEdit, context: Pick<EventTextContext, 'name' | 'texts'>): string {
   const { editTexts } = context.texts;
   if (edit.field === 'log' && edit.value === null) return fillTemplate(editTexts.logCut, edit);
@@ -43,7 +43,7 @@ function formatEditTarget(edit: ServerEdit, { name, texts }: Pick<EventTextConte
   }
 }
 
-/** Why a value cannot be that, and what it can be. */
+/** Explains why a value was rejected and which values are allowed. */
 export function describeEditProblem(
   edit: ServerEdit,
   problem: EditProblem,

@@ -5,7 +5,7 @@ import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import type { toTemplateValues } from './template-values.ts';
 
-/** Who an event happened to, the names of all others, and the sentences of the language. */
+/** The context for describing an event: its host, the names of all hosts, and the language's texts. */
 export interface EventTextContext {
   readonly who: string;
   readonly self: Address | null;
@@ -16,7 +16,7 @@ export interface EventTextContext {
 type Title = keyof TextTemplates['eventTitles'];
 type Sentence = keyof TextTemplates['eventSentences'];
 
-/** By which title and sentence an event is told. Without a sentence of its own, the title is the sentence. */
+/** The title and sentence chosen for an event, with their values. If there is no such sentence, the title is used. */
 export interface EventTextChoice {
   readonly title: Title;
   readonly sentence: Sentence | Title;
@@ -28,7 +28,7 @@ type RequiredPlaceholders<T extends Title, S extends Sentence> = Exclude<
   'who'
 >;
 
-/** Chooses a title and a sentence, which has the same key unless it is given. `who` is known from the event. */
+/** Chooses a title and a sentence, by default with the same key. The `who` placeholder is filled in from the event. */
 export function chooseEventText<T extends Title, S extends Sentence = T & Sentence>(
   title: T,
   values: TemplateValues<RequiredPlaceholders<T, S>>,
@@ -42,11 +42,11 @@ export type FactOfType<T extends FactType, F extends Fact = Fact> = F extends un
     ? F
     : never
   : never;
-/** How an event is told, for one type of fact. */
+/** Chooses the texts for one type of fact. */
 export type EventDescriber<T extends FactType> = (fact: FactOfType<T>, context: EventTextContext) => EventTextChoice;
 export type EventDescriberMap = { readonly [T in FactType]?: EventDescriber<T> };
 
-/** The events whose title and sentence have their name, and need no other values than theirs. */
+/** The fact types whose title and sentence are keyed by the type and need only the fact's own fields. */
 export type SelfDescribingFactType = {
   [T in FactType & Title]: RequiredPlaceholders<T, T & Sentence> extends keyof ReturnType<
     typeof toTemplateValues<FactOfType<T>>
@@ -55,7 +55,7 @@ export type SelfDescribingFactType = {
     : never;
 }[FactType & Title];
 
-/** `S1`, `S1 and S2`, `S1, S2 and S3`. */
+/** Formats host names as `S1`, `S1 and S2` or `S1, S2 and S3`. */
 export function formatHostList(
   ids: readonly Address[],
   { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,
@@ -63,7 +63,7 @@ export function formatHostList(
   return formatListWithAnd(ids.map(name), texts);
 }
 
-/** The same for names of any kind. */
+/** Joins names with commas and a final "and", in the given language. */
 export function formatListWithAnd(
   names: readonly string[],
   texts: Pick<TextTemplates, 'and' | 'betweenNames'>,
@@ -74,7 +74,7 @@ export function formatListWithAnd(
     : fillTemplate(texts.and, { others: names.slice(0, -1).join(texts.betweenNames), last });
 }
 
-/** The sides of a split network: `S1, S2 | S3, S4, S5`. */
+/** Formats the sides of a partition, such as `S1, S2 | S3, S4, S5`. */
 export function formatPartitionGroups(
   groups: readonly (readonly Address[])[],
   { name, texts }: Pick<EventTextContext, 'name' | 'texts'>,

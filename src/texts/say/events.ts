@@ -21,7 +21,7 @@ import { toTemplateValues } from './template-values.ts';
 
 type DescribedFactType = Exclude<FactType, 'Did'>;
 
-/** Every type of fact is told. A new one is a type error here, unless its texts need no other values than its own. */
+/** Covers every fact type. A new type is a compile error here, unless its texts need only the fact's own fields. */
 const describers: {
   readonly [T in Exclude<DescribedFactType, SelfDescribingFactType>]: EventDescriber<T>;
 } & EventDescriberMap = {
@@ -31,13 +31,18 @@ const describers: {
   ...editEventDescribers,
 };
 
-/** These sentences take for true what a server believes of the others. In a run that is not Raft, the title says enough. */
+/**
+ * These sentences assume that a server's view of the others is correct. If the run is not Raft, the title is used
+ * instead.
+ */
 const SENTENCES_ASSUMING_RAFT: ReadonlySet<string> = new Set<keyof TextTemplates['eventSentences']>([
   ...(['wins', 'committed', 'commitLearnt', 'logsMatch', 'MatchAdvanced', 'MatchKept', 'TargetCaughtUp'] as const),
   ...(['NextIndexLowered', 'roundConfirmed', 'ReadIndexGiven', 'readIndex', 'lease', 'StaleRequestRefused'] as const),
 ]);
 
-/** An event in words: what happened, and where a rule decided, why. `doubts`: the run is not Raft. */
+/**
+ * Describes what happened in an event and, if a rule decided it, why. `doubts` is set if the run is not correct Raft.
+ */
 export function describeEvent(
   event: Pick<TraceEvent, 'server' | 'fact'>,
   name: HostNamer,

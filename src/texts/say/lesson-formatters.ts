@@ -3,7 +3,7 @@ import type * as Speech from './lessons.ts';
 
 let loaded: typeof Speech | null = null;
 
-/** Whatever chooses among the texts of small protocols comes with them, so that a page with Raft goes without. */
+/** Loads the lesson formatters on demand, so that Raft-only pages do not download them. */
 export async function loadLessonFormatters(): Promise<void> {
   loaded = await import('./lessons.ts');
 }

@@ -8,7 +8,7 @@ import { formatDurationMs } from './template-values.ts';
 type Value = Remembered[string];
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
-/** How each value of a small protocol is written; one that is not here is written as it is. */
+/** The formatter for each field of a lesson protocol. Fields not listed here are printed as they are. */
 const FIELD_FORMATTERS: { readonly [field: string]: (value: Value, context: FormatContext) => string } = {
   ...Object.fromEntries(
     [
@@ -72,7 +72,7 @@ function formatState(value: Value, { texts }: FormatContext): string {
   return states[String(value)] ?? String(value);
 }
 
-/** `+5.000 ms`; nothing for a clock that was not moved. */
+/** Formats a clock offset such as `+5.000 ms`. Empty for a clock that has not been adjusted. */
 function formatOffset(value: Value): string {
   const us = Number(value);
   return us === 0 ? '' : `${us > 0 ? '+' : '−'}${formatDurationMs(Math.abs(us))}`;
@@ -89,13 +89,13 @@ function formatValue(field: string, value: Value, context: FormatContext): strin
   return Array.isArray(value) ? formatList(context, value, String) : String(value);
 }
 
-/** Title and sentence of what a process did. */
+/** Returns the title and the sentence for an event of a lesson process. */
 export function describeLessonEvent(
   { deed, event, values }: FactOfType<'Did'>,
   context: EventTextContext,
 ): readonly [string, string] {
   const { deedTitles, deedSentences } = context.texts.lessonTexts;
-  // A plain number stays one: its noun depends on it.
+  // Keep plain numbers numeric, because plural forms depend on them.
   const isPlain = (field: string, value: Value): value is number =>
     typeof value === 'number' && !(field in FIELD_FORMATTERS);
   const formatted = Object.fromEntries(
@@ -111,7 +111,7 @@ export function describeLessonEvent(
   return [title, sentence === undefined ? `${title}${context.texts.fullStop}` : fillTemplateUnchecked(sentence, all)];
 }
 
-/** The most that a server of Paxos knows of the decision. */
+/** Describes the furthest stage that a Paxos server has reached: chosen, accepted or promised. */
 function describePaxosState({ promised, accepted, chosen }: Remembered, { lessonTexts }: TextTemplates): string {
   if (typeof chosen === 'string') return fillTemplate(lessonTexts.isChosen, { value: chosen });
   if (Array.isArray(accepted)) return fillTemplate(lessonTexts.hasAccepted, { value: String(accepted[1]) });
@@ -120,7 +120,7 @@ function describePaxosState({ promised, accepted, chosen }: Remembered, { lesson
 
 const STORAGE_FIELDS = ['keys', 'hasFile', 'parts'];
 
-/** What a machine stores: values by key, a file or parts of it; or else where it knows the file to be. */
+/** Describes what a node stores (key-value pairs, a file or parts of it), or else where it knows the file to be. */
 function describeStorage({ keys, hasFile, parts, index }: Remembered, context: FormatContext): string {
   if (keys !== undefined) return formatValue('keys', keys, context);
   const { lessonTexts } = context.texts;
@@ -129,7 +129,7 @@ function describeStorage({ keys, hasFile, parts, index }: Remembered, context: F
   return owners === '' ? formatValue('parts', parts ?? null, context) : fillTemplate(lessonTexts.fileAt, { owners });
 }
 
-/** What a process remembers, in a word or two. */
+/** Summarizes a process's state in a word or two. */
 export function summarizeProcessState(values: Remembered, leads: boolean, context: FormatContext): string {
   const { lessonTexts } = context.texts;
   const { coordinator, election, standing, queue, balance, x, events } = values;
@@ -150,7 +150,7 @@ export function summarizeProcessState(values: Remembered, leads: boolean, contex
     : fillTemplate(lessonTexts.follows, { coordinator: formatAddress(coordinator, context) });
 }
 
-/** The fields that have a name, each with its text; the text is empty where a field holds nothing. */
+/** Returns the label and formatted value of each labelled field. The value is empty if the field holds nothing. */
 export function formatProcessFields(
   values: Remembered,
   context: FormatContext,
@@ -161,7 +161,7 @@ export function formatProcessFields(
   });
 }
 
-/** What a user can make a process do, as a menu names it. */
+/** Returns the menu label of an action that the user can make a process perform. */
 export function getLessonActionLabel(what: string, to: string | null, { lessonTexts }: TextTemplates): string {
   const acts: Readonly<Record<string, string>> = lessonTexts.acts;
   if (to !== null)
@@ -171,14 +171,14 @@ export function getLessonActionLabel(what: string, to: string | null, { lessonTe
   return acts[what] ?? fillTemplate(lessonTexts.execute, { command: what });
 }
 
-/** What Paxos has chosen: one value at most, unless it is broken. */
+/** Describes the values that Paxos has chosen: at most one, unless the protocol is broken. */
 export function describePaxosChosenValues(values: readonly string[], texts: TextTemplates): string {
   const { noneChosen, oneChosen, twoChosen } = texts.lessonTexts;
   if (values.length < 2) return fillTemplate(values.length === 0 ? noneChosen : oneChosen, { value: values[0] ?? '' });
   return fillTemplate(twoChosen, { values: formatListWithAnd(values, texts) });
 }
 
-/** Whether money was lost or made: what processes have, what is on the way, and what was written down. */
+/** Describes whether money is conserved: the balances, the amount in flight and the total in the snapshot. */
 export function describeMoneyTotals(
   balances: number,
   onTheWay: number,

@@ -5,15 +5,15 @@ import type { WireMessage } from '../../engine/cluster/types.ts';
 import type { words as english } from '../en/words.ts';
 import { fillTemplate } from '../text.ts';
 
-/** What is said of messages: the first picture needs no other sentences. */
+/** The texts that describe messages, which are the only event texts that the first render needs. */
 export type MessageTexts = typeof english;
 
-/** `index 4`, `indexes 4 to 6`. */
+/** Formats a range such as `index 4` or `indexes 4 to 6`. */
 export function formatIndexRange(first: number, last: number, texts: MessageTexts): string {
   return first === last ? fillTemplate(texts.index, { first }) : fillTemplate(texts.indexes, { first, last });
 }
 
-/** A message with its article and what matters in it. */
+/** Describes a message as a noun phrase with an article and its key fields. */
 export function describeWireMessage(message: WireMessage, texts: MessageTexts): string {
   const { things } = texts;
   switch (message.type) {
@@ -68,7 +68,7 @@ export function describeWireMessage(message: WireMessage, texts: MessageTexts): 
   }
 }
 
-/** What a command came to: its value, or a word. */
+/** Formats a command's result: its value, or a word for success or failure. */
 export function formatCommandResult(result: CommandResult, { results }: MessageTexts): string {
   if (!result.ok) return results[result.error];
   return result.value === null ? results.done : String(result.value);

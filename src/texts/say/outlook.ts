@@ -17,15 +17,18 @@ type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
 const STOPPED: readonly VoterUnavailableReason[] = ['crashed', 'frozen', 'neverStarted', 'hanging', 'emptied'];
 
-/** What was found out about a question, and who leads at the moment that it is about. */
+/** The findings for a "why not?" question, and the leader at the moment that it asks about. */
 export interface WhyNotFinding extends WhyNotAnswer {
   readonly outlook: Pick<WhyNotForecast, 'waiting' | 'causes' | 'lasting' | 'isPrevented'>;
   readonly leader: ServerId | null;
-  /** What is committed at that moment, whether a server knows it or not. */
+  /** What is actually committed at that moment, whether or not any server knows it. */
   readonly committed: CommitPoint | null;
 }
 
-/** The whole answer: what has not happened, why, and what comes of it. A leader that no majority follows is not enough. */
+/**
+ * Builds the full answer: what has not happened, why, and what happens next. A leader without a majority does not
+ * count.
+ */
 export function describeWhyNotAnswer(finding: WhyNotFinding, context: FormatContext): string {
   const { question, happened, outlook } = finding;
   const { waiting, causes, lasting, isPrevented } = outlook;
@@ -47,7 +50,7 @@ function buildOpeningSentences(finding: WhyNotFinding, context: FormatContext): 
   if (happened) {
     const isHopeless = waiting === null && !isPrevented;
     if (waiting?.leads === 'now' || (waiting === null && isPrevented)) return [];
-    // A leader that a removed server is about to depose may still get its answers until then.
+    // A leader that a removed server is about to depose may still get responses until then.
     const isDeposed = waiting?.leads === undefined && outlook.causes.some(({ key }) => key === 'removed');
     return [
       fillTemplate(isHopeless ? leadsAlone : isDeposed ? leadsBriefly : leadsAloneNow, {
@@ -69,7 +72,7 @@ function isUnknownCommit({ question, committed }: WhyNotFinding): boolean {
   return question.kind === 'commit' && isCoveredByCommitPoint(committed, question.index, question.term);
 }
 
-/** The server that leads and is followed, and what that means for one that does not lead. */
+/** Names the established leader, and says what that means for a server that is not leader. */
 function leaderTexts(
   waiting: PredictedOutcome,
   { question, conditions }: WhyNotFinding,
@@ -92,7 +95,7 @@ function endText({ server, untilUs }: PredictedOutcome, { name, texts }: FormatC
   });
 }
 
-/** What comes by itself, and when. */
+/** Describes what will happen without intervention, and when. */
 function futureTexts(waiting: PredictedOutcome, finding: WhyNotFinding, context: FormatContext): string[] {
   const { question } = finding;
   const { futures } = context.texts.whyNotTexts;
@@ -114,7 +117,7 @@ function futureTexts(waiting: PredictedOutcome, finding: WhyNotFinding, context:
   }
 }
 
-/** The first thing that is missing, and what it comes down to. */
+/** Describes the first unmet condition and its root cause. */
 function lastingText(lasting: readonly WhyNotCondition[], context: FormatContext): string {
   const [first] = lasting;
   if (first === undefined) return '';
@@ -131,7 +134,7 @@ function lastingText(lasting: readonly WhyNotCondition[], context: FormatContext
     .join(context.texts.betweenSentences);
 }
 
-/** Who leads, and whether that is of any use. */
+/** Describes which servers lead and whether they can make progress. */
 export function describeLeadership({ leaders, candidates, cause }: LeadershipStatus, context: FormatContext): string {
   const { whyNotTexts: labels, narration, betweenSentences } = context.texts;
   const sentences = leaders.map(({ server, term, answers, state }) =>
@@ -142,7 +145,7 @@ export function describeLeadership({ leaders, candidates, cause }: LeadershipSta
     }),
   );
   if (leaders.length === 0) sentences.push(labels.notHappened.anyLeader);
-  // Whom the leaders reach has been said.
+  // The leaders' sentences already say which servers they reach.
   if (cause !== null && (leaders.length === 0 || cause.key === 'tooFewRun')) sentences.push(causeText(cause, context));
   else if (candidates.length > 0) sentences.push(narration.candidates(candidates.map(context.name)));
   return sentences.join(betweenSentences);
@@ -198,10 +201,10 @@ function causeText(cause: InstabilityCause, context: FormatContext): string {
 }
 
 const PPM_PER_PERCENT = 10_000;
-/** Of more connections only the number is told. */
+/** Above this many links, only their number is given. */
 const MAX_NAMED_LINKS = 6;
 
-/** What shows only as the run goes on. */
+/** Describes a cause that becomes apparent only by simulating ahead. */
 function describeDynamicCause(
   cause: Exclude<InstabilityCause, StallCause | { key: 'fastClocks' }>,
   context: FormatContext,
@@ -271,7 +274,7 @@ function connectionsText(pairs: readonly ServerPair[], { name, texts }: FormatCo
   return fillTemplate(causes.connections, { pairs: formatListWithAnd(all, texts) });
 }
 
-/** What a repair is called on its button. Both directions of a connection are one thing to mend. */
+/** Returns the button label of a repair. Healing both directions of a link counts as one repair. */
 export function getRepairLabel(actions: readonly ClusterAction[], context: FormatContext): string {
   const labels = actions.flatMap((action, index) => {
     const [before, after] = [actions[index - 1], actions[index + 1]];

@@ -9,7 +9,7 @@ import { fillTemplate } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './event-context.ts';
 
-/** A message as a noun without an article: `heartbeat`, `RequestVote`, `vote`. */
+/** Returns a noun for a message, without an article: `heartbeat`, `RequestVote` or `vote`. */
 export function getMessageNoun(message: WireMessage, { nouns }: TextTemplates): string {
   switch (message.type) {
     case 'RequestVoteResponse':
@@ -29,7 +29,7 @@ export function getMessageNoun(message: WireMessage, { nouns }: TextTemplates): 
   }
 }
 
-/** `“set x 3”`, `the no-op`. */
+/** Describes a log command, such as `“set x 3”` or `the no-op`. */
 export function describeLogCommand(command: Command, context: EventTextContext): string {
   const { commands } = context.texts;
   if (command.kind === 'noop') return commands.noop;
@@ -37,7 +37,7 @@ export function describeLogCommand(command: Command, context: EventTextContext):
   return fillTemplate(commands.configuration, { configuration: describeConfiguration(command.configuration, context) });
 }
 
-/** Who votes by a configuration, and who else is in it. */
+/** Describes a configuration's voters and learners. */
 export function describeConfiguration({ voters, learners, old }: Configuration, context: EventTextContext): string {
   const { configurations } = context.texts;
   const names = formatHostList(voters, context);
@@ -50,7 +50,7 @@ export function describeConfiguration({ voters, learners, old }: Configuration, 
   return fillTemplate(configurations.learners, learning);
 }
 
-/** What an order tells a server to do: `hand its leadership to S3`. */
+/** Describes what an order tells a server to do, such as `hand its leadership to S3`. */
 export function describeServerOrder(
   order: Order | ProcessOrder,
   context: Pick<EventTextContext, 'name' | 'texts'>,
@@ -80,21 +80,21 @@ export function getTimerLabel(timer: number, { self, name, texts: { timers } }: 
 
 const PPM_PER_PERCENT = 10_000;
 
-/** How a clock runs: `runs true`, `runs 10 % fast`, `runs 2.5 % slow`. */
+/** Describes a clock's rate: `runs true`, `runs 10 % fast` or `runs 2.5 % slow`. */
 export function describeClockRate(ratePpm: number, { clocks }: TextTemplates): string {
   const percent = (ratePpm - NOMINAL_CLOCK_RATE_PPM) / PPM_PER_PERCENT;
   if (percent === 0) return clocks.true;
   return fillTemplate(percent > 0 ? clocks.fast : clocks.slow, { percent: Math.abs(percent) });
 }
 
-/** `checkQuorum on, preVote off`: switches by their names in a scenario. */
+/** Formats switches by their scenario names, such as `checkQuorum on, preVote off`. */
 export function formatSwitches(switches: HostSwitches, { betweenNames, onOrOff }: TextTemplates): string {
   return Object.entries(switches)
     .map(([name, isOn]) => `${name} ${isOn ? onOrOff.on : onOrOff.off}`)
     .join(betweenNames);
 }
 
-/** What a user did, by its name in a scenario; and why it did nothing, by the English words of the engine. */
+/** Returns the localized label of an action, given its name in a scenario. Falls back to that name. */
 export function getActionLabelByName(action: string, { actions }: TextTemplates): string {
   return Object.hasOwn(actions, action) ? actions[action as keyof typeof actions] : action;
 }

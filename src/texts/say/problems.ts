@@ -6,7 +6,7 @@ import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import { getActionLabelByName, translateIgnoredReason } from './phrases.ts';
 
-/** What a scene still lacks, in one sentence with its place. */
+/** Describes a scene's validation problem in one sentence, including where it is. */
 export function describeSceneProblem(problem: SceneProblem, texts: TextTemplates): string {
   const { sceneProblems } = texts;
   const stop = 'beat' in problem ? problem.beat + 1 : 0;
@@ -22,14 +22,14 @@ export function describeSceneProblem(problem: SceneProblem, texts: TextTemplates
   return fillTemplateUnchecked(sceneProblems[isWithoutAnswer ? 'noChoiceHolds' : problem.kind], { ...problem, stop });
 }
 
-/** What can be said of a property after what has been played. */
+/** Describes the verdict on a property, given the run so far. */
 export function describeClaimVerdict(verdict: ClaimVerdict, { verdicts }: TextTemplates): string {
   if (verdict.type === 'holds' || verdict.type === 'notSeen') return verdicts[verdict.type];
   if (verdict.type === 'awaited' && verdict.step === 0) return verdicts.notSeen;
   return fillTemplate(verdicts[verdict.type], verdict);
 }
 
-/** What is wrong with a question, in one sentence; the place is marked in the question itself. */
+/** Describes a query's parse error in one sentence. The position is highlighted in the query itself. */
 export function describeQueryError(found: QueryProblem, { queryTexts }: TextTemplates): string {
   const problem = problemText(found, queryTexts);
   const near = 'near' in found ? found.near : null;
@@ -61,11 +61,11 @@ function expectedText(
   return what === 'end' ? fillTemplate(texts.endExpected, { found }) : fillTemplate(texts.bracketMissing, { what });
 }
 
-/** A notice has room for so many slips, and for so many letters of each. */
+/** A notice reports at most this many mistakes, and quotes at most this many characters of each. */
 const MAX_REPORTED_MISTAKES = 3;
 const MAX_QUOTED_LENGTH = 60;
 
-/** What was not understood in a link that somebody wrote by hand. Empty if all of it was. */
+/** Describes the parts of a handwritten link that were not understood. Empty if there are none. */
 export function describeLinkMistakes(
   slips: readonly LinkParamWarning[],
   { links, betweenSentences }: TextTemplates,

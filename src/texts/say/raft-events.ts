@@ -3,7 +3,7 @@ import { formatCommandResult, formatIndexRange } from './message.ts';
 import { describeConfiguration, describeLogCommand, describeServerOrder } from './phrases.ts';
 import { formatDurationMs, toTemplateValues } from './template-values.ts';
 
-/** Elections and the log. */
+/** Describers for the events of elections and log replication. */
 export const raftEventDescribers = {
   RoleChanged: ({ from, to, term, edge }, { texts }) => {
     if (to !== 'pre-candidate') return chooseEventText(edge, { term, role: texts.roleNames[from] });

@@ -19,7 +19,7 @@ import {
 } from './phrases.ts';
 import { formatDurationMs, formatDurationRange, toTemplateValues } from './template-values.ts';
 
-/** The message of an event, and between whom it goes. */
+/** Returns the placeholder values for an event's message, sender and receiver. */
 function getMessageValues(
   { envelope }: { readonly envelope: ClusterEnvelope },
   { name, texts }: EventTextContext,
@@ -30,7 +30,7 @@ function getMessageValues(
 
 const PPM_PER_PERCENT = 10_000;
 
-/** What happens to messages, hosts and the network, whatever the hosts run. */
+/** Describers for the events of messages, hosts and the network, independent of the protocol. */
 export const simulationEventDescribers = {
   MessageSent: (fact, context) => {
     const thing = describeWireMessage(fact.envelope.message, context.texts);

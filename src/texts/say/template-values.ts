@@ -2,7 +2,7 @@ import { formatMs } from '../../base/time.ts';
 import type { TemplateValues } from '../text.ts';
 import type { HostNamer } from '../types.ts';
 
-/** The fields of events, decisions and conditions that hold a server or client, by whatever name it has there. */
+/** The fields of events, decisions and conditions whose value is the address of a server or client. */
 export const HOST_FIELD_NAMES: ReadonlySet<string> = new Set([
   ...[
     'server',
@@ -28,14 +28,17 @@ const NUMERIC_FROM_TO_EVENTS: ReadonlySet<unknown> = new Set([
   'MatchKept',
 ]);
 
-/** Fields that can stand in a sentence. */
+/** The fields of `F` that can fill a placeholder. */
 type TemplateField<F> = Exclude<
   { [K in keyof F]: F[K] extends string | number ? K : never }[keyof F],
   'type' | undefined
 > &
   string;
 
-/** The values of an event, decision or condition as sentences write them: hosts by name, and times in milliseconds. */
+/**
+ * Converts the fields of an event, decision or condition to placeholder values: hosts become names, and times
+ * milliseconds.
+ */
 export function toTemplateValues<const F extends object>(fields: F, name: HostNamer): TemplateValues<TemplateField<F>> {
   const numericFields = 'type' in fields && NUMERIC_FROM_TO_EVENTS.has(fields.type) ? ['from', 'to'] : [];
   const texts = Object.entries(fields).flatMap(([field, value]: readonly [string, unknown]) => {
@@ -47,12 +50,12 @@ export function toTemplateValues<const F extends object>(fields: F, name: HostNa
   return Object.fromEntries(texts) as TemplateValues<TemplateField<F>>;
 }
 
-/** `2.000 ms`, `2.000 to 5.000 ms`. */
+/** Formats a duration or a range, such as `2.000 ms` or `2.000–5.000 ms`. */
 export function formatDurationRange({ lowUs, highUs }: { readonly lowUs: number; readonly highUs: number }): string {
   return lowUs === highUs ? formatDurationMs(lowUs) : `${formatMs(lowUs)}–${formatDurationMs(highUs)}`;
 }
 
-/** `38.250 ms`. */
+/** Formats microseconds as milliseconds with a unit, such as `38.250 ms`. */
 export function formatDurationMs(us: number): string {
   return `${formatMs(us)} ms`;
 }

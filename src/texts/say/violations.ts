@@ -6,7 +6,7 @@ import type { HostNamer } from '../types.ts';
 import { formatListWithAnd } from './event-context.ts';
 import { toTemplateValues } from './template-values.ts';
 
-/** One sentence that says what was found where a safety rule was broken. */
+/** Describes the details of an invariant violation in a sentence. */
 export function describeViolationDetails(violation: Violation, name: HostNamer, texts: TextTemplates): string {
   const { servers, index = 0, term = 0, values } = violation;
   const [first = 0, second = first] = servers;
@@ -21,7 +21,7 @@ export function describeViolationDetails(violation: Violation, name: HostNamer, 
     : found;
 }
 
-/** What clients were told: a key that does not exist has no value. */
+/** Formats the responses that clients received. A key that does not exist has no value. */
 function formatClientAnswers(
   { failure, answer, otherAnswer }: Violation['values'],
   { results }: TextTemplates,
@@ -34,7 +34,7 @@ function formatClientAnswers(
   };
 }
 
-/** Which sentence: most safety rules can be broken in one way only. */
+/** Selects the text for a violation. Most invariants can be violated in only one way. */
 function getFindingKey({
   invariant,
   servers: [first, second = first],
@@ -61,12 +61,12 @@ function getFindingKey({
   }
 }
 
-/** The rules that can be broken without breaking a safety rule. */
+/** The rules that can be broken without violating an invariant. */
 type SafeBrokenRule = {
   [N in BrokenRuleName]: (typeof BROKEN_RULES)[N] extends { readonly falls: unknown } ? never : N;
 }[BrokenRuleName];
 
-/** What it costs to break a rule: the safety rules that fall, or else what goes wrong. */
+/** Describes the cost of breaking a rule: the invariants that no longer hold, or else what goes wrong. */
 export function describeBrokenRuleCost(
   broken: BrokenRuleName,
   { invariants, brokenFalls, brokenCosts, ...texts }: TextTemplates,

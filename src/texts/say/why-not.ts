@@ -9,7 +9,7 @@ import { toTemplateValues } from './template-values.ts';
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 type Sentence = keyof TextTemplates['whyNotTexts']['conditions'];
 
-/** What a question asks about, as a fact: it has not happened, or it has after all. */
+/** States that the subject of a question has, or has not, happened. */
 export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boolean, context: FormatContext): string {
   const { happened, notHappened } = context.texts.whyNotTexts;
   return fillTemplateUnchecked(
@@ -18,7 +18,7 @@ export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boo
   );
 }
 
-/** What a condition says, whether it holds or not. */
+/** Describes a condition, phrased according to whether it holds. */
 export function describeConditionClaim(claim: ConditionClaim, holds: boolean, context: FormatContext): string {
   const { conditions, votes, vote } = context.texts.whyNotTexts;
   const values = { ...toTemplateValues(claim, context.name), ...getQuorumCounts(claim) };
@@ -32,7 +32,7 @@ export function describeConditionClaim(claim: ConditionClaim, holds: boolean, co
   });
 }
 
-/** How many there are of those that are needed, in each half of the configuration. */
+/** Returns the actual and the required counts for a quorum, for both halves of a joint configuration. */
 function getQuorumCounts(claim: ConditionClaim): TemplateValues {
   if (claim.key !== 'majority' && claim.key !== 'stored') return {};
   const { voters, old } = claim;
@@ -44,7 +44,7 @@ function getQuorumCounts(claim: ConditionClaim): TemplateValues {
 }
 
 type Key = ConditionClaim['key'];
-/** One sentence, or a choice among some. */
+/** A text key, or a function that selects one. */
 type Choice<K extends Key> = Sentence | ((claim: Extract<ConditionClaim, { readonly key: K }>) => Sentence);
 
 function getKeyWhenMet(claim: ConditionClaim): Sentence {
@@ -64,7 +64,7 @@ function getKeyWhenUnmet(claim: ConditionClaim): Sentence {
   return typeof choice === 'string' ? choice : choice(claim);
 }
 
-/** What a condition says when it does not hold. */
+/** The text key for each condition when it does not hold. */
 const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   running: ({ state }) => (state === 'up' ? 'running' : state),
   linked: 'linkCut',
