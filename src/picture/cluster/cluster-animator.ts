@@ -23,22 +23,22 @@ function messageId({ from, to, ordinal, copy }: MessageRef): string {
   return `${from} ${to} ${ordinal} ${copy}`;
 }
 
-/** A screen reader names so many of the messages that share a mark; its menu lists all. */
+/** Maximum number of messages named in the accessible label of a shared glyph. Its menu lists them all. */
 const MAX_ANNOUNCED_MESSAGES = 12;
 
-/** The elements of one mark. Its road lies in a layer of its own, under all servers and messages. */
+/** The SVG elements of one message glyph. Its trail is in a separate layer, below all servers and messages. */
 class MessageNode {
   readonly root = createSvgElement('g', { class: 'message', role: 'button', tabindex: -1 });
   readonly trail = createSvgElement('g', { class: 'road' });
   envelopes: readonly ClusterEnvelope[] = [];
-  /** Stays while the rest is drawn again, so that a click that has begun on it is not lost. */
+  /** Kept across redraws, so that a click in progress on it is not lost. */
   private readonly hit = this.root.appendChild(createSvgElement('rect', { class: 'halo message-hit', rx: 18 }));
   private readonly glyph = this.root.appendChild(createSvgElement('g', { class: 'glyph' }));
   private appearanceKey = '';
 
   show(mark: PlacedMessage, setting: ClusterDrawContext): void {
     const { at, target, look, pointer, envelopes } = mark;
-    // An arrow turns in steps of some degrees, so that most frames only move it.
+    // Quantize the arrow's angle to a few degrees, so that most frames only need a translation.
     const angle = Math.round(8 * angleTo(at, target));
     const count = getCountLabelOffset(mark);
     const appearanceKey = [look.label, look.kind, pointer, angle, count.x, count.y, setting.text.cluster.ring].join();
@@ -67,12 +67,12 @@ class MessageNode {
   }
 }
 
-/** A frame hardly ever plays so many steps. */
+/** A step difference above this is a seek; playback hardly ever advances that far in one frame. */
 const FAR_JUMP_STEPS = 5000;
 
-/** Everything in the cluster that moves in every frame, without React: messages, timers, leases, and disks that fill. */
+/** Animates the cluster's messages, timers, leases and disk gauges on every frame, bypassing React. */
 export class ClusterAnimator {
-  /** The server whose messages Tab goes through. */
+  /** The server whose messages the Tab key cycles through. */
   focusedServer: Address = 0;
   readonly roads: { current: SVGGElement | null } = { current: null };
   readonly messages: { current: SVGGElement | null } = { current: null };
@@ -82,12 +82,12 @@ export class ClusterAnimator {
   private taken: OccupiedAreas | null = null;
   private moment: AnimationFrameState | null = null;
   private marked: ReadonlySet<string> | undefined;
-  /** Messages in a crowd stand still until the next event. */
+  /** True if all messages are drawn as static groups, which do not move until the next event. */
   private isStatic = false;
-  /** After a far jump every message is another one, and they are drawn in a task of their own. */
+  /** After a far seek all messages change, so they are drawn in a separate task. */
   private isRenderDeferred = false;
 
-  /** Follows the frames of the page, and what is selected on it. Returns how to stop. */
+  /** Subscribes to frames and to the selection. Returns a cleanup function. */
   start(): () => void {
     const stopFrames = subscribeFrame((moment) => this.show(moment));
     const stopHighlights = appStore.subscribe((state, before) => {
@@ -99,17 +99,17 @@ export class ClusterAnimator {
     };
   }
 
-  /** Says where things stand, and what messages must keep off. */
+  /** Sets the layout and the occupied areas that messages must avoid. */
   setLayout(setting: ClusterDrawContext, taken?: OccupiedAreas): void {
     if (taken === undefined && setting === this.setting) return;
     this.setting = setting;
     this.taken = taken ?? getAreasOccupiedByHosts(setting.scene);
     this.isStatic = false;
-    // While the run plays, the next frame places the messages anyway.
+    // During playback, the next frame positions the messages anyway.
     if (!this.isRenderDeferred && (taken === undefined || !appStore.getState().playing)) this.showMessages();
   }
 
-  /** `marked`: the names of messages that get an outline. */
+  /** Renders a frame. `marked` holds the names of the messages to outline. */
   show(moment: AnimationFrameState, marked?: ReadonlySet<string>): void {
     const isSame = this.isStatic && moment.world === this.moment?.world && marked === this.marked;
     if (Math.abs(moment.world.step - (this.moment ?? moment).world.step) > FAR_JUMP_STEPS) this.showMessagesLater();
@@ -119,10 +119,10 @@ export class ClusterAnimator {
     if (!isSame && !this.isRenderDeferred) this.showMessages();
   }
 
-  /** Keeps the element of a gauge up to date. Returns how to stop. */
+  /** Updates a gauge's element on every frame. Returns a cleanup function. */
   trackGauge(element: SVGElement, gauge: TimeGauge): () => void {
     this.gauges.set(element, gauge);
-    // While the run is paused, no other frame follows.
+    // Update it now, because no further frame comes while playback is paused.
     this.updateGauge(element, gauge);
     return () => this.gauges.delete(element);
   }
@@ -167,7 +167,10 @@ export class ClusterAnimator {
     this.updateHighlights();
   }
 
-  /** In a fast run every frame has other messages. They take over the elements of those of their kind that have arrived. */
+  /**
+   * During playback, reuses the node of a delivered message of the same type, since a fast run has new ones every
+   * frame.
+   */
   private recycleNode(stale: Map<string, MessageNode>, { envelopes }: PlacedMessage): MessageNode | undefined {
     if (!appStore.getState().playing) return undefined;
     for (const [id, node] of stale) {
@@ -199,13 +202,13 @@ export class ClusterAnimator {
     return drawing?.querySelector<SVGElement>(`[data-server="${address}"],[data-client="${address}"]`);
   }
 
-  /** The elements of the messages from or to a server. */
+  /** Returns the elements of the messages from or to a server. */
   getMessageElements(server: Address): SVGElement[] {
     const isHere = ({ from, to }: ClusterEnvelope): boolean => from === server || to === server;
     return [...this.nodes.values()].filter(({ envelopes }) => envelopes.some(isHere)).map(({ root }) => root);
   }
 
-  /** All messages that share the mark of one. */
+  /** Returns all messages that share a glyph with the given one. */
   getGroupedMessages(ref: MessageRef): readonly ClusterEnvelope[] {
     return this.nodes.get(messageId(ref))?.envelopes ?? [];
   }

@@ -14,17 +14,17 @@ interface Props {
   readonly drawn: RenderedStep;
   readonly setting: ClusterDrawContext;
   readonly parts: ClusterAnimator;
-  /** The layer over servers and roads. */
+  /** The layer above the servers and the message trails. */
   readonly above: SVGGElement;
   readonly isDragging: boolean;
 }
 
-/** What comes after the first picture: connections, cuts, notes, and the processes of small protocols. */
+/** The lazily loaded layers of the cluster: links, cuts, annotations and lesson processes. */
 export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging }: Props) {
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
-  // While the run plays, traces would flicker.
+  // Hide message traces during playback, when they would flicker.
   const events = useAppState((state) => state.playing) ? [] : timeline.eventsOf(step);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     atFault: listViolatingServers(drawn),
@@ -55,7 +55,7 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
   );
 }
 
-/** A cut between groups stands for many connections, so a click on it opens the menu of the whole cluster. */
+/** A cut between groups represents many links, so clicking it opens the cluster's menu. */
 const NetworkNode = memo(function NetworkNode({ network }: { readonly network: NetworkFigure }) {
   return (
     <g>
@@ -70,7 +70,7 @@ const NetworkNode = memo(function NetworkNode({ network }: { readonly network: N
   );
 });
 
-/** A connection cannot be seen until it is cut, pointed at, or selected. */
+/** A link is invisible unless it is cut, hovered over or selected. */
 function ConnectionNode({ from, to, label, path, marks }: LinkFigure) {
   const selectableProps = useSelectableProps({ item: { kind: 'link', from, to }, label, classes: ['link'] });
   return (

@@ -29,10 +29,10 @@ import { handleTutorialClick } from './tutorial-actions.ts';
 
 const ServerDragLayer = lazyComponent(() => import('./dragging.tsx'), 'picture');
 
-/** In a box that is larger than this, the whole picture grows, with its words and messages. */
+/** In a container larger than this, the whole picture is scaled up, including text and messages. */
 const MAX_UNSCALED_SIZE = { width: 640, height: 540 };
 
-/** Every server, client and message at the moment on show, in the box that the page gives. */
+/** Draws all servers, clients and in-flight messages at the cursor, sized to the container. */
 export function ClusterView() {
   const text = useText();
   const [box, size] = useElementSize<HTMLDivElement>();
@@ -81,7 +81,7 @@ export function ClusterView() {
   );
 }
 
-/** Zoom and long presses come after the first picture: nobody needs them in the first second. */
+/** Adds zoom and long-press gestures. They are loaded lazily, since the first render does not need them. */
 function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: React.RefObject<SVGGElement | null>) {
   const [isZoomed, setZoomed] = useState(false);
   const zooming = useRef<ZoomController | null>(null);
@@ -105,14 +105,14 @@ function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: R
   return { isAway: isZoomed, reset: () => zooming.current?.reset() };
 }
 
-/** What an element stands for. A mark with a count stands for all its messages. */
+/** Returns the menu target for an element. A glyph with a count represents all of its messages. */
 function findMenuTarget(target: EventTarget, parts: ClusterAnimator): MenuTarget | null {
   const item = findSelectionForElement(target);
   const messages = item?.kind === 'message' ? parts.getGroupedMessages(item.ref) : [];
   return messages.length > 1 ? { kind: 'messages', refs: messages.map(toMessageRef) } : item;
 }
 
-/** Answers a click. On a first visit, a click on a server or client tries something out. */
+/** Handles a click. During the first-visit tutorial, clicking a server or client triggers a tutorial action. */
 function handleClick(target: Element, parts: ClusterAnimator, point?: Point): void {
   const item = findMenuTarget(target, parts);
   const isHost = item?.kind === 'server' || item?.kind === 'client';
@@ -120,7 +120,9 @@ function handleClick(target: Element, parts: ClusterAnimator, point?: Point): vo
   else selectAndOpenMenu(item, target, point);
 }
 
-/** A click on a server, client or connection leaves the focus to the page, so that the arrows go on stepping through the events. */
+/**
+ * Keeps a click on a server, client or link from taking the focus, so that the arrow keys keep stepping through events.
+ */
 function preventFocusOnClick(event: MouseEvent<SVGSVGElement>): void {
   const kind = findSelectionForElement(event.target)?.kind;
   if (kind !== 'server' && kind !== 'client' && kind !== 'link') return;
@@ -155,7 +157,7 @@ const ARROW_DIRECTIONS: { readonly [key: string]: number } = {
   ArrowUp: -1,
 };
 
-/** Arrows go around the ring, or around the messages of a server. Tab goes from a server through its messages. */
+/** Arrow keys cycle through the hosts, or through a server's messages. Tab moves from a server to its messages. */
 function getNextFocusTarget(
   { key, shiftKey, target }: KeyboardEvent,
   item: Selection,

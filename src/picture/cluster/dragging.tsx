@@ -14,7 +14,7 @@ import { SvgMarks } from '../marks/drawing.tsx';
 
 type Groups = readonly (readonly Address[])[];
 
-/** Who would be able to talk to whom, if the dragged server were dropped here. */
+/** Returns the partition groups that would result from dropping the dragged server here. */
 function getGroupsAfterDrop(scene: ClusterLayout, drag: ServerDrag): Groups {
   const others = scene.groups
     .map((group) => group.filter((server) => server !== drag.server))
@@ -36,12 +36,14 @@ function sameGroups(a: Groups, b: Groups): boolean {
   return named(a) === named(b);
 }
 
-/** Lets servers be dragged: dropping one partitions the cluster, or joins what was apart. `scene`: as it is at rest. */
+/**
+ * Lets the user drag servers. Dropping one partitions the cluster or rejoins a group. `scene` is the undragged layout.
+ */
 export default function ServerDragLayer(props: {
   readonly svg: RefObject<SVGSVGElement | null>;
   readonly drawing: RefObject<SVGGElement | null>;
   readonly scene: ClusterLayout;
-  /** The scene with the dragged server under the pointer. */
+  /** The layout with the dragged server at the pointer. */
   readonly moved: ClusterLayout;
   readonly drag: ServerDrag | null;
   readonly onDrag: (drag: ServerDrag | null) => void;
@@ -55,7 +57,7 @@ export default function ServerDragLayer(props: {
     return watchServerDrag(svg.current, toPosition, onDrag, (dropped) => {
       const groups = getGroupsAfterDrop(scene, dropped);
       if (sameGroups(groups, scene.groups)) return;
-      // One group is no partition: the network is whole again.
+      // A single group is not a partition, so heal the network instead.
       appStore.getState().act(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
     });
   }, [svg, drawing, scene, onDrag]);
@@ -69,7 +71,7 @@ function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number
   return { x, y };
 }
 
-/** The surfaces as they would be after the drop, and the words for it. */
+/** Previews the partition that the drop would create, with a label that describes it. */
 function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scene: ClusterLayout }) {
   const { cluster: text, common } = useText();
   const name = useHostNamer();
@@ -83,7 +85,7 @@ function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scen
       : text.dropToJoin(name(drag.server), others.join(common.signs.name));
   const { ring } = scene;
   const { x, y } = drag.point;
-  // The words stand below the dragged server, or above it at the lower edge.
+  // Put the label below the dragged server, or above it near the bottom edge.
   const offset = (y + 80 * ring.scale < ring.height ? 68 : -68) * ring.scale;
   const position = clampInsideBounds(
     { x, y: y + offset },

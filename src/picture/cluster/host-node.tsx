@@ -12,7 +12,7 @@ import { SvgMarks } from '../marks/drawing.tsx';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { getPredictedLeader, isLeaderBetOpen, leaderBetStore } from './tutorial-actions.ts';
 
-/** Most events change nothing that can be seen of a server, and comparing is cheaper than drawing. */
+/** Most events do not visibly change a server, and a deep comparison is cheaper than rendering. */
 const MemoizedMarks = memo(SvgMarks, (before, after) => JSON.stringify(before) === JSON.stringify(after));
 
 interface Props {
@@ -22,13 +22,13 @@ interface Props {
   readonly parts: ClusterAnimator;
 }
 
-/** A server, process or client as a button, with the lights of selection, hover and focus. */
+/** Renders a server, process or client as a button, with selection, hover and focus highlights. */
 export const HostNode = memo(function HostNode({ host, setting, draw, parts }: Props) {
   const { address } = host;
   const { ring, order } = setting.scene;
   const { label, disc, marks, timer } = draw(host, setting);
   const kind = disc === null ? 'client' : 'server';
-  // The role with which a server first appears is no change, and does not move.
+  // Do not animate the role that a server has when it first appears.
   const [firstDisc, setFirstDisc] = useState<typeof disc | 'changed'>(disc);
   if (firstDisc !== disc && firstDisc !== 'changed') setFirstDisc('changed');
   const currentBet = useStore(leaderBetStore);

@@ -26,11 +26,11 @@ interface Props {
   readonly drawn: RenderedStep;
   readonly scene: ClusterLayout;
   readonly parts: ClusterAnimator;
-  /** While a server is dragged, the partition that it would make is shown instead of the present one. */
+  /** While a server is dragged, the partition preview replaces the current partition. */
   readonly isDragging?: boolean;
 }
 
-/** The layers of the cluster, from the lowest up. The first picture needs only servers, clients and messages. */
+/** Renders the cluster's layers, bottom to top. The first render needs only servers, clients and messages. */
 export function ClusterRing({ drawn, scene, parts, isDragging = false }: Props) {
   const text = useText();
   const name = useHostNamer();

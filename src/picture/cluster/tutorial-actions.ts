@@ -6,14 +6,17 @@ import { appStore, getWorldAtCursor } from '../../page/state/hooks.ts';
 import { currentTimeline } from '../../page/state/store.ts';
 import type { AppState } from '../../page/state/types.ts';
 
-/** A thing to try, and what does it. */
+/** A suggestion in the first-visit tutorial, with the cluster action that performs it. */
 export interface TutorialAction {
   readonly name: 'crash' | 'restart' | 'command' | 'cutOff' | 'reconnect';
   readonly who: Address;
   readonly action: ClusterAction;
 }
 
-/** What a click does on a first visit: a server crashes or starts again, a client sends a command to the leader. */
+/**
+ * Returns what clicking a host does in the tutorial: a server crashes or restarts, a client sends a command to the
+ * leader.
+ */
 export function getTutorialAction(world: World, address: Address): TutorialAction | null {
   const host = world.hosts.find((other) => other.address === address);
   if (host?.state.kind === 'server') {
@@ -26,7 +29,7 @@ export function getTutorialAction(world: World, address: Address): TutorialActio
   return { name: 'command', who: address, action: { do: 'tell', address, order: { operation, server } } };
 }
 
-/** Does it, and lets the run go on, so that the effect is seen. */
+/** Applies the action and resumes playback, so that its effect is visible. */
 export function runTutorialAction({ action }: TutorialAction): void {
   const { act, play } = appStore.getState();
   act(action);
@@ -34,13 +37,15 @@ export function runTutorialAction({ action }: TutorialAction): void {
 }
 
 interface LeaderBet {
-  /** After how many actions the page asks who will take over. It also asks before the first one. */
+  /**
+   * The number of actions after which the tutorial asks who the next leader will be. It also asks before any action.
+   */
   readonly after: number;
-  /** Null until somebody has bet, and where the leader was crashed without a bet. */
+  /** The predicted leader. Null before a bet, and if the leader was crashed without one. */
   readonly server: Address | null;
 }
 
-/** The bet of a first visit. It needs no engine, so it counts from the first picture on. */
+/** The user's bet on the next leader in the tutorial. Needs no engine, so it works from the first render. */
 export const leaderBetStore = createStore<LeaderBet>()(() => ({ after: 0, server: null }));
 
 function countActions(state: AppState): number {
@@ -51,12 +56,15 @@ export function isLeaderBetOpen(state: AppState, { after }: LeaderBet): boolean 
   return state.firstVisit && [0, after].includes(countActions(state));
 }
 
-/** The server that somebody has bet on, until the next thing is done to the cluster. */
+/** Returns the server that the user has bet on, or null once another action has followed. */
 export function getPredictedLeader(state: AppState, { after, server }: LeaderBet): Address | null {
   return state.firstVisit && countActions(state) === after + 1 ? server : null;
 }
 
-/** A click on a first visit. While the bet is open, a click on a follower bets on it, and crashes the leader. */
+/**
+ * Handles a click on a host in the tutorial. While the bet is open, clicking a follower bets on it and crashes the
+ * leader.
+ */
 export function handleTutorialClick(address: Address): void {
   const state = appStore.getState();
   const world = getWorldAtCursor(state);
@@ -67,7 +75,7 @@ export function handleTutorialClick(address: Address): void {
     leaderBetStore.setState({ after: countActions(state), server: isBet ? address : null });
     if (isBet) chosen = getTutorialAction(world, leader);
   } else if (leader === undefined && getPredictedLeader(state, leaderBetStore.getState()) === address) {
-    // The second half of a double click must not crash the favourite.
+    // The second click of a double click must not crash the server that was just bet on.
     return;
   }
   if (chosen !== null) runTutorialAction(chosen);

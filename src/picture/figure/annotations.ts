@@ -24,17 +24,17 @@ import { circleMark, type FigureMark, groupAt, labelAt, roundToTenth, strokedPat
 import { getMessageAppearance } from './message-appearance.ts';
 import { drawMessageGlyph, getGlyphHalfSize, OUTLINE_STYLE } from './message-glyph.ts';
 
-/** Something that stands beside a server, a client or a cut, drawn around (0, 0). */
+/** A label or badge beside a server, a client or a cut, centred on (0, 0). */
 export interface Annotation extends Size {
   readonly marks: readonly FigureMark[];
 }
 
-/** The places around a thing, the best first: near to it, and little turned from the outer side. */
+/** Candidate positions around an owner, best first: close to it, and close to the outward direction. */
 const CANDIDATE_OFFSETS = [3, 9, 17, 28, 42]
   .flatMap((further) => Array.from({ length: 24 }, (_, nth) => ({ further, turn: ((nth - 12) * Math.PI) / 12 })))
   .sort((a, b) => a.further + 16 * Math.abs(a.turn) - b.further - 16 * Math.abs(b.turn));
 
-/** Collects the notes of a picture, each at a free place. What is added first gets the best one. */
+/** Places a picture's annotations without overlap. Those added first get the best positions. */
 export class AnnotationLayout {
   readonly marks: FigureMark[] = [];
   readonly gauges: TimeGauge[] = [];
@@ -46,9 +46,11 @@ export class AnnotationLayout {
     this.taken = taken;
   }
 
-  /** Adds the first form of a note that has room beside a host or a point. Returns its middle; null if no form has room. */
+  /**
+   * Adds the first variant of an annotation that fits beside a host or point. Returns its centre, or null if none fits.
+   */
   add(owner: Address | Point, className: string, forms: readonly Annotation[], label?: string): Point | null {
-    // A note lies on a cut only if there is no other place.
+    // Overlap a cut line only as a last resort.
     for (const cuts of [this.taken.cuts, []]) {
       for (const form of forms) {
         const box = this.findFreeBox(owner, form, cuts);
@@ -77,9 +79,9 @@ export class AnnotationLayout {
       ? (isClient(owner) ? scene.clients : scene.servers).map((one) => getHostPosition(scene, one))
       : [];
     const half = { width: width / 2, height: height / 2 };
-    // Words look best straight beside, above or below their owner.
+    // Text looks best directly beside, above or below its owner.
     const outward = (Math.round(getOutwardAngle(scene.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
-    // The line and the messages of a client leave it towards the ring, so its words turn away from there first.
+    // A client's line and messages point towards the ring, so try turning away from that side first.
     const sense = Math.sin(getOutwardAngle(scene.ring, position) - outward) > 0.01 ? -1 : 1;
     const side = (component: number): number => Math.max(-1, Math.min(1, 2 * component));
     for (const { further, turn } of CANDIDATE_OFFSETS) {
@@ -93,7 +95,7 @@ export class AnnotationLayout {
         half,
       );
       if (!isAreaFree(box, taken) || cuts.some((point) => distanceToBox(point, box) < 5)) continue;
-      // Nobody may take it for the note of a neighbour.
+      // It must be clearly closer to its owner than to any neighbour.
       const distance = distanceToBox(position, box);
       if (rivals.every((rival) => rival === position || distanceToBox(rival, box) > distance + 4)) return box;
     }
@@ -104,7 +106,7 @@ export class AnnotationLayout {
 const FONT_SIZE = 13;
 const LINE_HEIGHT = 15;
 
-/** The forms of some words: in long lines, in shorter ones, and at last only their beginning. */
+/** Returns variants of a text annotation in order of preference: wrapped ever narrower, and finally truncated. */
 export function buildTextAnnotationVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
   if (content === '') return [];
   const wrapped = [170, 110, 70, 44]
@@ -130,7 +132,7 @@ function wrapText(content: string, maxWidth: number): string[] {
   return lines;
 }
 
-/** What a client waits for, or else what it was told last. */
+/** Describes what a client is waiting for, or else its most recent result. */
 export function describeClientStatus(client: ClientMember, text: Messages): string {
   const waits = describePendingOperations(client, text.cluster);
   const last = client.finished.get(client.finished.length - 1);
@@ -144,7 +146,7 @@ export function describeClientStatus(client: ClientMember, text: Messages): stri
   return command + text.common.signs.colon + answer;
 }
 
-/** The mark of a broken safety rule. */
+/** The symbol for an invariant violation. */
 export const VIOLATION_OCTAGON: Annotation = {
   width: 22,
   height: 22,
@@ -154,7 +156,7 @@ export const VIOLATION_OCTAGON: Annotation = {
   ],
 };
 
-/** Two bars for a frozen server; for a timer that stands still, a dial that is struck out. */
+/** Draws two bars for a paused server, or a crossed-out clock for a frozen timer. */
 export function drawFrozenBadge(isServerPaused: boolean, position: Point, scale: number): FigureMark {
   const [fill, stroke] = isServerPaused ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
   const sign = strokedPathMark(isServerPaused ? 'M-2.5 -4v8m5 -8v8' : 'M0 -6v6h4.5M-6 6l12 -12', {
@@ -166,7 +168,7 @@ export function drawFrozenBadge(isServerPaused: boolean, position: Point, scale:
   });
 }
 
-/** This badge has its place on the ring of its server, beside the letter of the role. */
+/** Adds the paused or frozen badge at a fixed position on the server's rim, next to the role badge. */
 export function addFrozenBadge(
   notes: AnnotationLayout,
   { address, up, paused, frozen, state }: ClusterHost,
@@ -181,7 +183,9 @@ export function addFrozenBadge(
   notes.taken.circles.push({ ...position, radius: badgeRadius(ring.scale) + 2 });
 }
 
-/** The configuration that a server uses: `123`, joint `123|345`, with learners `123+4`. Dashed until it is known as committed. */
+/**
+ * Shows a server's configuration: `123`, joint `123|345`, or with learners `123+4`. Dashed until known to be committed.
+ */
 export function buildConfigurationBadge({ configuration, configurationIndex, commitIndex }: Server): Annotation {
   const label = configuration.voters.length === 0 ? '–' : formatConfigurationLabel(configuration).replace('C ', '');
   const box = boxAround(ORIGIN, { width: estimateTextWidth(label, 12) / 2 + 6, height: 9 });
@@ -190,7 +194,7 @@ export function buildConfigurationBadge({ configuration, configurationIndex, com
   return { ...box, marks: [frame, labelAt(ORIGIN, label, 12)] };
 }
 
-/** A leader's lease as a second arc, and an hourglass with the server that it hands over to. */
+/** Adds a leader's lease as a second arc, and an hourglass with the target of a leadership transfer. */
 export function addLeaderAnnotations(
   notes: AnnotationLayout,
   raft: Server,
@@ -212,20 +216,20 @@ export function addLeaderAnnotations(
   notes.add(raft.id, 'transfer-badge', [{ width, height: 18, marks }]);
 }
 
-/** What is left of a leader's lease; 0 where it has none, or may be replaced at its own word. */
+/** Returns the time left on a leader's lease. 0 if it has none, or if a leadership transfer may replace the leader. */
 export function getLeaseRemainingUs(world: World, hostIndex: number, atUs: number): number {
   const host = world.hosts[hostIndex];
   if (host === undefined || !host.up || host.state.kind !== 'server' || host.state.raft.role !== 'leader') return 0;
   const { raft } = host.state;
-  // The lease runs by the leader's own clock.
+  // The lease is measured on the leader's local clock.
   return mayBeReplacedByOrder(raft) ? 0 : Math.max(0, raft.rounds.leaseUntilUs - readClockAt(host.clock, atUs));
 }
 
-/** More writes than these are not told apart. */
+/** Maximum number of queued writes that get their own bar. */
 const MAX_QUEUE_BARS = 4;
 const DISK_ICON_PATH = 'M-7 -6c0 4 14 4 14 0c0 -4 -14 -4 -14 0v12c0 4 14 4 14 0v-12';
 
-/** The writes under way: a disk that fills, a bar for each write that waits its turn, and the messages that may not leave yet. */
+/** Shows pending writes: a disk that fills up, a bar for each queued write, and the messages waiting for durability. */
 export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: ClusterHost): void {
   const [write, ...queued] = writes;
   if (write === undefined) return;
@@ -262,7 +266,7 @@ interface Span {
   readonly dueAtUs: number;
 }
 
-/** How much of the wait for a write is over, from 0 to 1. */
+/** Returns the progress of a disk write, from 0 to 1. */
 export function getWriteProgress({ startedAtUs, dueAtUs }: Span, atUs: number): number {
   if (dueAtUs <= startedAtUs) return 1;
   return Math.max(0, Math.min(1, (atUs - startedAtUs) / (dueAtUs - startedAtUs)));

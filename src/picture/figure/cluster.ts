@@ -45,7 +45,9 @@ import { addVoteAnnotations } from './votes.ts';
 
 const DEFAULT_SIZE = { width: 520, height: 476 };
 
-/** The cluster at a moment. The page draws the same parts in the same order, each as often as it changes. */
+/**
+ * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
+ */
 export function buildClusterFigure(
   { timeline, step, atUs, name, text }: FigureInput,
   size: Size = DEFAULT_SIZE,
@@ -85,20 +87,20 @@ export function buildClusterFigure(
   };
 }
 
-/** The servers with which an event broke a safety rule. */
+/** Returns the servers involved in an invariant violation at this step. */
 export function listViolatingServers({ timeline, step }: Pick<FigureInput, 'timeline' | 'step'>): Address[] {
   return timeline.violations.flatMap((violation) => (violation.step === step ? violation.servers : []));
 }
 
-/** What a picture points out besides the state of the cluster. */
+/** What to emphasize in addition to the cluster's state. */
 interface Highlights {
   readonly atFault: readonly Address[];
-  /** Their messages leave a trace. */
+  /** Events whose messages are drawn as traces. */
   readonly events?: readonly TraceEvent[];
   readonly selected?: Address | null;
 }
 
-/** The lines under servers and clients, and the notes beside them. Messages keep away from the notes. */
+/** Builds the lines below the hosts and the annotations beside them. Messages are laid out to avoid the annotations. */
 export function buildClusterAnnotations(
   world: World,
   network: NetworkFigure,
@@ -109,7 +111,7 @@ export function buildClusterAnnotations(
   const notes = new AnnotationLayout(scene, getOccupiedAreas(world, network, setting));
   const servers = world.hosts.flatMap(({ up, state }) => (state.kind === 'server' ? [{ up, raft: state.raft }] : []));
   for (const host of world.hosts) addFrozenBadge(notes, host, scene);
-  // What is always there comes first, so that it keeps its place while other notes come and go.
+  // Add permanent annotations first, so that they keep their position while others come and go.
   for (const server of scene.servers.filter((one) => getServerNameFontSize(name(one), scene.ring.scale) === null)) {
     notes.add(server, 'long-name', buildTextAnnotationVariants(name(server), { ink: 'text', isStrong: true }));
   }
@@ -152,7 +154,7 @@ function getOccupiedAreas(
 ): OccupiedAreas {
   const taken = { ...getAreasOccupiedByHosts(scene), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
   if (spec.lesson === undefined) return taken;
-  // A process has no timer and no letter around it.
+  // A process has no timer ring and no role badge, so it takes less space.
   const circles = world.hosts.map((host) => ({
     ...getHostPosition(scene, host.address),
     radius: SERVER_RADIUS * (isVacant(host) ? VACANT_SCALE : scene.ring.scale) + 3,
@@ -160,7 +162,7 @@ function getOccupiedAreas(
   return { ...taken, circles };
 }
 
-/** A place on the ring of identifiers where no node is has just room for its name. */
+/** Scale of an unoccupied position on the identifier ring, which is just large enough for its name. */
 const VACANT_SCALE = 0.42;
 
 function isVacant({ up, state }: ClusterHost): boolean {
@@ -172,7 +174,7 @@ function getDiscStyle(host: ClusterHost, running: ServerDiscStyle): ServerDiscSt
   return isVacant(host) ? 'outside' : running;
 }
 
-/** A process of a small protocol. What it remembers stands in its disc if it fits there, else `beside` it. */
+/** Draws a lesson process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
 export function buildProcessFigure(
   host: ClusterHost,
   { scene, name, text }: ClusterDrawContext,
@@ -183,7 +185,7 @@ export function buildProcessFigure(
   const { promised = 0, phase = 'idle' } = values as { readonly promised?: number; readonly phase?: string };
   const summary = up ? text.headlineOf(values, leads, name) : lessons.down;
   const status = [summary, paused ? lessons.paused : ''].filter(Boolean).join(common.signs.part);
-  // In Paxos, the attempt that a server has promised takes the place of the term.
+  // In Paxos, the promised proposal number takes the role of the term.
   const following = promised === 0 ? 'plain' : phase === 'idle' ? 'follower' : 'candidate';
   const disc = getDiscStyle(host, leads ? 'leader' : following);
   const scale = isVacant(host) ? VACANT_SCALE : scene.ring.scale;

@@ -29,7 +29,7 @@ import { type ColourToken, circleMark, type FigureMark, groupAt, roundToTenth, s
 import { getMessageAppearance } from './message-appearance.ts';
 import { getFractionBeforeCut, MESSAGE_TRAIL_DASHES } from './message-layout.ts';
 
-/** The connection between two servers. It has marks only if it is cut and no line between two groups shows that. */
+/** The drawn link between two servers. It has marks only if it is cut and no partition line already shows that. */
 export interface LinkFigure {
   readonly from: Address;
   readonly to: Address;
@@ -38,13 +38,13 @@ export interface LinkFigure {
   readonly marks: readonly FigureMark[];
 }
 
-/** What changes only when a connection is cut or restored. */
+/** The parts of the picture that change only when a link is cut or healed. */
 export interface NetworkFigure {
   readonly connections: readonly LinkFigure[];
   readonly cuts: ReturnType<typeof buildPartitionLines>;
-  /** The ground under each side of a partition, and the lines between them. */
+  /** The background region of each side of a partition, and the lines between the sides. */
   readonly partition: readonly FigureMark[];
-  /** The clients, and the signs on connections. */
+  /** The areas occupied by clients and by symbols on links. */
   readonly boxes: readonly Box[];
 }
 
@@ -74,7 +74,7 @@ export function buildNetworkFigure(
     }),
   );
   const cuts = buildPartitionLines(scene);
-  // The grounds of many servers would reach across a cut that bends.
+  // With many servers, the regions would overlap a curved cut line, so omit them.
   const sides =
     scene.servers.length >= LARGE_CLUSTER_SIZE || cuts.every(({ isCircle }) => isCircle) ? [] : scene.groups;
   const partition = [
@@ -95,7 +95,9 @@ export function drawPartitionRegion(scene: ClusterLayout, group: readonly Addres
   });
 }
 
-/** The free place for a sign that is nearest to a share of a road. The sign takes it. */
+/**
+ * Reserves the free spot for a symbol nearest to the preferred fraction of a path. Returns undefined if none is free.
+ */
 function reservePositionOnPath(
   route: MessagePath,
   preferred: number,
@@ -110,7 +112,7 @@ function reservePositionOnPath(
   return fraction;
 }
 
-/** Two bars across a connection; if only one direction is cut, an arrow that ends at a bar. */
+/** Draws two bars across a link, or an arrow that ends at a bar if only one direction is cut. */
 function cutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAreas): FigureMark {
   const fraction = reservePositionOnPath(route, 0.5, 10, taken) ?? 0.5;
   const sign = strokedPathMark(isBothWays ? 'M-2.5 -8v16m5 -16v16' : 'M6 -7v14M-8 0h10m-4 -4l4 4l-4 4');
@@ -120,10 +122,10 @@ function cutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAreas):
   });
 }
 
-/** On the lane of the message. */
+/** Offsets a trace into the same lane as its message. */
 const TRACE = { half: 9, ahead: 0, aside: MESSAGE_LANE_OFFSET };
 
-/** What an event did to a message: the road by which it arrived, or the road up to the cross where it was lost. */
+/** Draws what an event did to a message: the path by which it arrived, or the path up to a cross where it was lost. */
 export function drawMessageTrace(
   { fact, atUs }: TraceEvent,
   notes: AnnotationLayout,
@@ -133,7 +135,7 @@ export function drawMessageTrace(
   const { from, to, message } = fact.envelope;
   const route = getPathBetweenHosts(scene, from, to, TRACE);
   if (fact.type === 'MessageReceived') {
-    // A question of a small protocol says past whom it came.
+    // In some lesson protocols, a request records the hops that it has taken.
     const way = ((message.type === 'Telling' && message.values['way']) || []) as readonly Address[];
     const hops = way.slice(1).map((next, nth) => getPathBetweenHosts(scene, way[nth] ?? from, next, TRACE));
     const d = (way.at(-1) === to ? hops : [...hops, route]).map((hop) => formatTravelledPath(hop, 1)).join('');
@@ -158,20 +160,20 @@ export function drawMessageTrace(
   );
   if (fraction === undefined) return [];
   const position = getPointOnPath(route, fraction);
-  // One word explains all crosses.
+  // One label is enough for all crosses.
   if (!notes.marks.some(({ className }) => className === 'lost'))
     notes.add(position, 'lost-word', buildTextAnnotationVariants(text.cluster.lost));
   notes.marks.push(groupAt(position, [strokedPathMark('M-5 -5l10 10m0 -10l-10 10')], { className: 'lost' }));
   return [strokedPathMark(formatTravelledPath(route, fraction), THIN)];
 }
 
-/** Whose answer a client waits for; nobody's while it rests. */
+/** Returns the server whose response a client awaits, or undefined if it is idle or backing off. */
 function getAwaitedServer({ pending, errand }: ClientMember): number | undefined {
   const call = pending.first ?? (errand?.kind === 'register' ? errand : null);
   return call === null || call.resting ? undefined : call.server;
 }
 
-/** Whom a process can know, by the protocol that it follows. */
+/** The fields in which lesson protocols store references to other processes. */
 interface PeerReferences {
   readonly successors?: readonly Address[];
   readonly hub?: Address | null;
@@ -179,15 +181,15 @@ interface PeerReferences {
   readonly serves?: readonly Address[];
 }
 
-/** Those whom a process knows, where its protocol is about that; of a ring, only the next one. */
+/** Returns the peers that a process knows, in protocols that track this. In a ring, only the immediate successor. */
 export function listKnownPeers(values: ProcessValues, address: Address): readonly Address[] {
   const { successors = [], hub, neighbours = [], serves = [] } = values as PeerReferences;
-  // Neighbours know each other: one of them is enough to draw their line.
+  // Neighbour relations are symmetric, so only one of the two draws the line.
   const others = neighbours.filter((other) => other < address);
   return [...successors.slice(0, 1), ...(hub ? [hub] : []), ...others, ...serves];
 }
 
-/** Lines from a client to the server that it waits for, and from a process to those that it knows. */
+/** Draws a line from a client to the server that it awaits, or from a process to each peer that it knows. */
 export function drawHostPointers(
   { address, up, state }: ClusterHost,
   scene: ClusterLayout,
@@ -227,7 +229,7 @@ export function drawHostPointers(
   ];
 }
 
-/** The circle of identifiers on which the nodes of Chord stand. */
+/** Draws the identifier circle on which Chord's nodes are placed. */
 export function drawChordRing({ ring: { center, radius } }: ClusterLayout): FigureMark {
   const points = Array.from({ length: 73 }, (_, nth) => polarToPoint(ORIGIN, 1, (nth * Math.PI) / 36));
   return {

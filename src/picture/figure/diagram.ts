@@ -24,24 +24,26 @@ import { getMessageAppearance } from './message-appearance.ts';
 import { type DiagramEventDot, layOutEventDots } from './stamps.ts';
 import { captionAt, estimateMaxTextWidth, type FigureInput, listLaneAddresses, verticalLine } from './subject.ts';
 
-/** The run that a diagram shows, up to its `step` and `atUs`. */
+/** The run that a diagram shows, up to `step` and `atUs`. */
 type DiagramSource = Pick<FigureInput, 'timeline' | 'step' | 'atUs' | 'name' | 'stamps' | 'text'>;
 
-/** The diagram as marks. The page also needs to know where messages and events lie, to light them and to answer clicks. */
+/** The diagram's marks, plus the geometry of messages and events, which the page needs for highlighting and clicks. */
 export interface SpaceTimeDrawing {
   readonly marks: readonly FigureMark[];
-  /** They lie on top, also of what the page lights. */
+  /** Drawn on top of everything, including the page's highlights. */
   readonly labels: readonly FigureMark[];
   readonly slants: readonly MessageLine[];
   readonly stations: readonly DiagramEventDot[];
 }
 
-/** While a run plays, the frame stays and most messages do, too. */
+/** Cached per frame and message, because during playback the frame and most messages stay the same. */
 const getMessageLineCache = weakMemoize((frame: SpaceTimeFrame) =>
   weakMemoize((passage: MessageTransit) => toMessageLine(frame, passage)),
 );
 
-/** Who said what to whom, and when: a lane for each server and client, time to the right, and messages slanted. */
+/**
+ * Draws a space-time diagram: one lane per server and client, time running to the right, and messages as slanted lines.
+ */
 export function drawSpaceTimeDiagram(
   source: DiagramSource,
   frame: SpaceTimeFrame,
@@ -69,7 +71,7 @@ export function drawSpaceTimeDiagram(
   return { marks, labels, slants, stations };
 }
 
-/** Where the lanes begin, behind the longest name. */
+/** Returns the x at which the lanes start, to the right of the longest name. */
 export function computeLaneStartX(names: readonly string[]): number {
   return Math.ceil(Math.max(...names.map((name) => estimateMaxTextWidth(name, 15)))) + 22;
 }
@@ -84,14 +86,14 @@ export function drawLaneLabel(frame: SpaceTimeFrame, address: number, name: stri
   });
 }
 
-/** From the last event to the edge, px. */
+/** Padding between the last event and the right edge, in px. */
 const RIGHT_PADDING = 12;
-/** Where nothing has happened yet, there is time to be seen, too. */
+/** Minimum time span, so that the axis is visible even before any event. */
 const MIN_SPAN_US = 1000;
-/** More events than this are a grey mass: then bars tell how many there are. */
+/** Above this number of events, individual lines are unreadable and density bars are drawn instead. */
 const MAX_DRAWN_EVENTS = 1500;
 
-/** The stretch that leads to a moment, as a picture of its own. */
+/** Builds a standalone space-time figure of the time range that leads up to a moment. */
 export function buildSpaceTimeFigure(subject: FigureInput): Figure {
   const { timeline, step, atUs, fromUs, name, text, room = 760 } = subject;
   const addresses = listLaneAddresses(subject);
@@ -119,10 +121,10 @@ export function buildSpaceTimeFigure(subject: FigureInput): Figure {
   return { title, width: frame.right + 8, height: frame.bottom + 30 + notes.length * 18, marks };
 }
 
-/** A bar stands for so many px of time. */
+/** Width of a density bar, in px. */
 const BAR_WIDTH = 3;
 
-/** Where events lie too close together to be drawn: how many each lane has, as bars over it. */
+/** Draws a histogram of events above each lane, for ranges too dense to show individual events. */
 function drawDensityBars(frame: SpaceTimeFrame, { timeline, atUs }: DiagramSource): FigureMark[] {
   const times = getHostEventTimes(timeline);
   const { addresses, left, right, window } = frame;
@@ -150,7 +152,7 @@ function axisMarks(frame: SpaceTimeFrame, text: FigureInput['text']): FigureMark
   });
 }
 
-/** A message by its kind: votes are dashed, heartbeats dotted and weak, all others solid. */
+/** Line style by kind of message: votes are dashed, heartbeats are faint and dotted, and the rest are solid. */
 const LINE_STYLES: { readonly [kind in ReturnType<typeof getMessageAppearance>['kind']]: ShapeStyle } = {
   vote: { stroke: 'text-2', thickness: 1.3, dash: [7, 4] },
   prevote: { stroke: 'text', thickness: 1.3, dash: [7, 3, 1.5, 3] },
@@ -161,7 +163,7 @@ const LINE_STYLES: { readonly [kind in ReturnType<typeof getMessageAppearance>['
   client: { stroke: 'text-2', thickness: 1.2 },
 };
 
-/** The lines of one kind share a path for every so many px: while a run plays, only the last paths change. */
+/** Lines of one kind are batched into one path per this many px, so that playback changes only the last paths. */
 const PATH_BATCH_WIDTH = 120;
 
 const getStroke = weakMemoize((slant: MessageLine) => {
@@ -173,13 +175,13 @@ const getStroke = weakMemoize((slant: MessageLine) => {
   };
 });
 
-/** A cross where a message was lost, and two bars where one is held. */
+/** Path fragments: a cross where a message was lost, and two bars where one is held. */
 const FATE_SYMBOLS: { readonly [fate in MessageTransit['fate']]?: string } = {
   lost: 'l7 7m0 -7l-7 7',
   held: 'm1 -1.5v10m5 0v-10',
 };
 
-/** Messages that look the same are one path, so that a thousand cost little more than ten. A duplicate begins at a ring. */
+/** Draws messages of the same style as one path, which keeps thousands cheap. A duplicate starts at a small circle. */
 function drawMessageLines(slants: readonly MessageLine[]): FigureMark[] {
   const paths = new Map<string, { readonly look: ShapeStyle; d: string }>();
   const signs: FigureMark[] = [];
@@ -198,7 +200,9 @@ function drawMessageLines(slants: readonly MessageLine[]): FigureMark[] {
   return [...[...paths].map(([key, { look, d }]): FigureMark => ({ kind: 'path', key, d, ...look })), ...signs];
 }
 
-/** A dot where something became committed, on the lane of whoever found out. One path: there may be thousands. */
+/**
+ * Draws a dot for each commit, on the lane of the server that detected it. Uses one path, as there can be thousands.
+ */
 function commitMarks(
   frame: SpaceTimeFrame,
   { fromStep, toStep }: VisibleStepRange,
@@ -212,7 +216,7 @@ function commitMarks(
   return dots.length === 0 ? [] : [{ ...path, stroke: 'paper', thickness: 9 }, path];
 }
 
-/** A dot for an event, with its name and its clock where there is room. */
+/** Draws an event's dot, with its name and timestamp if there is space. */
 function drawEventDot({ step, x, y, endX, labelY, label }: DiagramEventDot): FigureMark {
   const marks: FigureMark[] = [{ kind: 'circle', x, y, radius: 4.5, fill: 'text', stroke: 'paper' }];
   const look = { size: 13, anchor: 'end', isCode: true, hasHalo: true } as const;
@@ -220,7 +224,7 @@ function drawEventDot({ step, x, y, endX, labelY, label }: DiagramEventDot): Fig
   return { kind: 'group', x: 0, y: 0, marks, key: String(step), attributes: { 'data-step': step } };
 }
 
-/** What clients asked for, where there is room. */
+/** Labels client requests with their commands, where there is space. */
 function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): FigureMark[] {
   let free = frame.left;
   return slants.flatMap(({ passage, start }): FigureMark[] => {
@@ -235,10 +239,10 @@ function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): Fi
   });
 }
 
-/** Where the word of a message may stand on its way, the best first. */
+/** Candidate positions of a message's label as fractions of its line, best first. */
 const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78];
 
-/** What processes of a small protocol tell each other, where no other word is; what all are told, once. */
+/** Labels the messages of a lesson protocol without overlapping other labels. A broadcast is labelled only once. */
 function drawLessonMessageLabels(
   frame: SpaceTimeFrame,
   slants: readonly MessageLine[],
@@ -251,7 +255,7 @@ function drawLessonMessageLabels(
     if (message.type !== 'Telling' || message.isQuiet) return [];
     const broadcastKey = `${from} ${sentAtUs} ${message.name}`;
     if (labelled.has(broadcastKey) || Math.abs(end.y - start.y) < 24) return [];
-    // Names in capitals are wider than other words.
+    // Upper-case names are wider than ordinary text.
     const half = { width: estimateMaxTextWidth(message.name, 12) * 0.7, height: 8 };
     const position = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction)).find(({ x, y }) => {
       const isInside = x - half.width > frame.left && x + half.width < frame.right;

@@ -29,7 +29,7 @@ import {
 } from './mark.ts';
 import { type DisplayRole, getTermPatternStyle, ROLE_LETTERS } from './term-pattern.ts';
 
-/** What all pictures of a cluster have in common from one event to the next. */
+/** The inputs for drawing a cluster that stay the same from one event to the next. */
 export interface ClusterDrawContext {
   readonly scene: ClusterLayout;
   readonly spec: Timeline['spec'];
@@ -37,26 +37,26 @@ export interface ClusterDrawContext {
   readonly text: Messages;
 }
 
-/** A line of which more or less is drawn as time passes: a timer, a lease, a write to disk. */
+/** A path that is drawn partially to show progress over time: a timer, a lease or a disk write. */
 export interface TimeGauge {
   readonly mark: PathMark;
   readonly length: number;
   readonly fractionAt: (world: World, atUs: number) => number;
 }
 
-/** The dash that draws as much of a gauge as is right at a moment. Half pixels spare a slow run most changes. */
+/** Returns the dash array that reveals a gauge's current fraction. Rounds to half pixels to avoid needless updates. */
 export function getGaugeDashArray({ length, fractionAt }: TimeGauge, world: World, atUs: number): number[] {
   return [Math.round(2 * length * Math.min(1, fractionAt(world, atUs))) / 2, Math.ceil(length) + 1];
 }
 
-/** A gauge that goes clockwise around a point, from the top. */
+/** Creates a circular gauge that runs clockwise from the top. */
 export function createArcGauge(
   { x, y }: Point,
   radius: number,
   style: ShapeStyle,
   fractionAt: TimeGauge['fractionAt'],
 ): TimeGauge {
-  // Four curves stand for the circle, because TikZ computes the arcs of an SVG inexactly.
+  // Approximate the circle with four Bézier curves, because TikZ renders SVG arcs imprecisely.
   const [round, near, far] = [roundToTenth(radius), roundToTenth(0.448 * radius), roundToTenth(0.552 * radius)];
   const half = [
     [far, 0, round, near, round, round],
@@ -67,19 +67,19 @@ export function createArcGauge(
   return { mark: { kind: 'path', d, ...style }, length: 2 * Math.PI * round, fractionAt };
 }
 
-/** A server, process or client around (0, 0). */
+/** The drawing of a server, process or client, centred on (0, 0). */
 export interface HostFigure {
-  /** What a screen reader says. */
+  /** The accessible label. */
   readonly label: string;
   readonly disc: ServerDiscStyle | null;
   readonly marks: readonly FigureMark[];
-  /** Lies under the marks. */
+  /** The timer ring, drawn below the marks. */
   readonly timer?: { readonly track: FigureMark; readonly gauge: TimeGauge };
 }
 
 const TIMER_TRACK_RADIUS = 45.5;
 
-/** A server of Raft, or a client. */
+/** Draws a Raft server or a client. */
 export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext): HostFigure {
   const { scene, spec, text } = context;
   const { address, state, up } = host;
@@ -106,7 +106,7 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
   if (!up) return figure;
   const thickness = (role === 'leader' ? 1.6 : 3) * scale;
   const index = scene.hostIndex.get(address) ?? 0;
-  // All timers have one scale: a full circle is the longest election timeout.
+  // All timers share one scale, on which a full circle is the maximum election timeout.
   const fractionAt = (world: World, atUs: number) =>
     getActiveTimerRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
   const gauge = createArcGauge(
@@ -139,7 +139,7 @@ function serverLabel(
   return cluster.server(name(address), up ? common.roles[raft.role] : common.down, raft.currentTerm, details.join(''));
 }
 
-/** `outside` is not part of the configuration that it uses; `plain` is a process without terms. */
+/** 'outside' is a server that is not in its own configuration; 'plain' is a process without terms. */
 export type ServerDiscStyle = DisplayRole | 'learner' | 'outside' | 'plain';
 
 function getDiscStyle({ role, configuration, id }: Server): ServerDiscStyle {
@@ -151,26 +151,26 @@ interface ServerAppearance {
   readonly disc: ServerDiscStyle;
   readonly term: number;
   readonly name: string;
-  /** The first of these that fits stands below the name. */
+  /** Candidate texts for the line below the name. The first that fits is used. */
   readonly below: readonly string[];
 }
 
 const INNER_RADIUS = 34;
 
-/** The size at which a name fits into its disc; null if it has to stand beside it. */
+/** Returns the font size at which a name fits inside its disc, or null if the name must go beside it. */
 export function getServerNameFontSize(name: string, scale: number): number | null {
   const size = Math.min(Math.max(14, 20 * scale), (1.75 * INNER_RADIUS * scale) / estimateTextWidth(name, 1));
   return size < 12 ? null : size;
 }
 
-/** A disc is narrower below its middle. */
+/** Returns whether a label fits below the name, where the disc is narrower than at its centre. */
 export function fitsBelowServerName(caption: string, scale: number, radius = INNER_RADIUS): boolean {
   return (
     Math.hypot(estimateTextWidth(caption, Math.max(12, 13 * scale)) / 2, Math.max(10, 15 * scale)) <= radius * scale
   );
 }
 
-/** A disc around (0, 0) with its words. */
+/** Draws a server's disc and labels, centred on (0, 0). */
 export function drawServerDisc({ disc, term, name, below }: ServerAppearance, scale: number): FigureMark[] {
   const hasHalo = disc === 'down';
   const ink: ColourToken = disc === 'leader' ? `on-term-${term}` : 'text';
@@ -190,14 +190,17 @@ export function drawServerDisc({ disc, term, name, below }: ServerAppearance, sc
   return marks;
 }
 
-/** The role as a shape: filled leads, a broken ring asks for votes, a ring follows, a square has no vote, hatched has crashed. */
+/**
+ * Encodes the role as a shape: filled for a leader, a dashed ring for a candidate, a ring for a follower, a square for
+ * a learner, and hatched for a crashed server.
+ */
 function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMark[] {
   const hue: ColourToken = `term-${term}`;
   const circle = (radius: number, thickness: number, style: ShapeStyle): FigureMark =>
     circleMark(radius * scale, { thickness: thickness * scale, ...style });
   const filled = { fill: hue, ...getTermPatternStyle(term), stroke: 'casing' } as const;
   const hollow = { fill: 'paper', stroke: 'casing' } as const;
-  // The dashes go around a whole number of times.
+  // Sized so that a whole number of dashes fits around the circle.
   const dashUnit = (2 * Math.PI * 37 * scale) / 24;
   switch (disc) {
     case 'plain':
@@ -237,7 +240,7 @@ function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMa
   }
 }
 
-/** The letter of a role: solid for a server that asks or leads, open for one that follows. */
+/** Draws the role's letter: filled for a leader or candidate, outlined otherwise. */
 export function drawRoleBadge(role: DisplayRole, position: Point, scale: number): FigureMark {
   const [fill, ink] =
     role === 'leader' || role === 'candidate' ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
@@ -248,7 +251,10 @@ export function drawRoleBadge(role: DisplayRole, position: Point, scale: number)
   return groupAt(position, marks, { className: 'role-badge' });
 }
 
-/** What is left of the timer that a server waits for, in virtual microseconds; 0 when none runs. */
+/**
+ * Returns the virtual microseconds left on a leader's heartbeat timer or another server's election timer, or 0 if none
+ * runs.
+ */
 export function getActiveTimerRemainingUs(world: World, hostIndex: number, atUs: number): number {
   const host = world.hosts[hostIndex];
   if (host === undefined || !host.up || host.state.kind !== 'server') return 0;
@@ -258,7 +264,7 @@ export function getActiveTimerRemainingUs(world: World, hostIndex: number, atUs:
   if (due !== Infinity) return Math.max(0, due - atUs);
   const parked = world.timerParkedUs[index] ?? -1;
   if (parked < 0) return 0;
-  // Of a frozen timer it is what is left; of a paused host the due time: its timers run on, unseen by it.
+  // A frozen timer stores its remaining time. A paused host stores the due time, since its timers keep running.
   return host.frozen[timer] === true ? parked : Math.max(0, parked - atUs);
 }
 
@@ -272,7 +278,7 @@ function formatOperations(pending: readonly PendingOperation[]): string {
   return [...shown, ...(hidden > 0 ? [`+${hidden}`] : [])].join(', ');
 }
 
-/** What a client waits for and, if it had to ask again, how often. */
+/** Describes what a client is waiting for and how often it has retried. */
 export function describePendingOperations({ pending, errand }: ClientMember, text: Messages['cluster']): string {
   const [first] = pending;
   if (first === undefined) return errand?.kind === 'register' ? text.asksForSession : '';

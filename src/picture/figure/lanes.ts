@@ -15,18 +15,18 @@ import { buildPolylinePath, type FigureMark, type PathMark, roundToTenth, type S
 import { captionAt, estimateMaxTextWidth, horizontalLine } from './subject.ts';
 import { getTermPatternStyle, TERM_HUE_COUNT } from './term-pattern.ts';
 
-/** What became of servers and connections: in a run, or as the logs of a real cluster tell it. */
+/** The state changes of servers and links over time, from a simulated run or from a real cluster's logs. */
 interface LaneHistory {
   readonly laneChanges: readonly LaneChange[];
   readonly cutChanges: readonly CutChange[];
   readonly endUs: number;
-  /** Where single lanes end earlier. */
+  /** End times of the lanes that end before `endUs`. */
   readonly endsUs?: ReadonlyMap<number, number>;
 }
 
 type LaneTexts = Pick<Messages['spacetime'], 'cut' | 'down' | 'paused'>;
 
-/** The lanes with the cuts between them, and apart the signs on them, which lie over the messages. */
+/** Draws the lanes and the cuts between them. Their symbols are returned separately, to be drawn above the messages. */
 export function drawLanes(
   frame: SpaceTimeFrame,
   history: LaneHistory,
@@ -50,7 +50,7 @@ export function drawLanes(
 
 const MAX_UNMERGED_BANDS = 30;
 
-/** Shapes that look the same become one path, so that a thousand cost little more than ten. Lines and words lie on top. */
+/** Merges shapes of the same style into one path, which keeps thousands cheap. Lines and text stay on top. */
 function mergeIntoPaths(marks: readonly FigureMark[]): FigureMark[] {
   const paths = new Map<string, PathMark>();
   const add = (style: ShapeStyle, d: string): void => {
@@ -65,13 +65,13 @@ function mergeIntoPaths(marks: readonly FigureMark[]): FigureMark[] {
   for (const mark of marks) {
     if (mark.kind !== 'line') continue;
     const [from, to] = mark.points;
-    // The first gap of a broken lane would cover all of a short stretch.
+    // Skip short segments, which the first gap of the dash pattern would cover entirely.
     if (from && to && to.x - from.x > 8) add(mark, buildPolylinePath([from, to], false));
   }
   return [...paths.values(), ...marks.filter(({ kind }) => kind === 'text')];
 }
 
-/** A dotted line between neighbouring lanes for as long as nothing passes between them. */
+/** Draws a dotted line between adjacent lanes while the link between them is cut. */
 function cutMarks(frame: SpaceTimeFrame, { cutChanges, endUs }: LaneHistory, text: LaneTexts): FigureMark[] {
   const servers = frame.addresses.filter((address) => !isClient(address));
   return servers.slice(1).flatMap((server, index) => {
@@ -90,7 +90,7 @@ function cutMarks(frame: SpaceTimeFrame, { cutChanges, endUs }: LaneHistory, tex
 
 const THICKNESS = { follower: 5, 'pre-candidate': 9, candidate: 9, leader: 11 } as const;
 
-/** A stretch of a lane: thin follows, broken asks for votes, thick leads, hatched has crashed. */
+/** Draws a lane segment: thin for a follower, dashed for a candidate, thick for a leader, hatched while crashed. */
 function bandMarks({ change, x, width }: LaneSegment, y: number, gap: number, text: LaneTexts): FigureMark[] {
   const { role, term, state } = change;
   const note = (label: string, middle: number): FigureMark[] =>
@@ -113,7 +113,7 @@ function bandMarks({ change, x, width }: LaneSegment, y: number, gap: number, te
   return state === 'paused' ? [...marks, ...note(text.paused, y - 12)] : marks;
 }
 
-/** The number of a term where it begins, and where the server crashed or started again. */
+/** Draws the term number where each term starts, and a symbol for each crash and restart. */
 function drawLaneSymbols(bands: readonly LaneSegment[], y: number, radius: number): FigureMark[] {
   const terms = getTermLabelPositions(bands).flatMap(({ x, term }): FigureMark[] => {
     const width = Math.max(2 * radius, String(term).length * 7.4 + 4);

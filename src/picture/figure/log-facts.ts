@@ -9,7 +9,7 @@ import { followersOf, type Leader } from '../../raft/server.ts';
 import type { Switches } from '../../raft/switches.ts';
 import type { Messages } from '../../texts/index.ts';
 
-/** A server as its row shows it. */
+/** The data of one server that its row in the log view shows. */
 export interface LogRowData {
   readonly address: Address;
   readonly member: ServerMember;
@@ -17,7 +17,7 @@ export interface LogRowData {
   readonly disk: Log;
 }
 
-/** What a state machine holds, keys in order: `x=3 y=9`. */
+/** Formats the contents of a state machine in key order, such as `x=3 y=9`. */
 export function formatStateMachine(machine: StateMachine): string {
   return listSortedKeyValues(machine)
     .map(([key, value]) => `${key}=${value}`)
@@ -30,35 +30,37 @@ export function listLogRows(world: World): LogRowData[] {
   );
 }
 
-/** What is committed in fact: the log that vouches for it, and up to where. */
+/** The entries that are actually committed: those of `log` up to `index`. */
 export interface CommittedPrefix {
   readonly log: Log;
   readonly index: number;
-  /** What was committed before a snapshot took the place of the first entries of this log. */
+  /** The committed prefix for the indexes that a snapshot has replaced in this log. */
   readonly before: CommittedPrefix | null;
-  /** No server knows it yet. */
+  /** True if no server knows yet that `index` is committed. */
   readonly isUnknown?: true;
 }
 
-/** Whether the entry of this term at this index can no longer vanish. */
+/** Returns whether the entry with this index and term is committed. */
 export function isEntryCommitted(fact: CommittedPrefix | null, index: number, term: number): boolean {
   if (fact === null || index > fact.index) return false;
   return index > fact.log.baseIndex ? fact.log.termAt(index) === term : isEntryCommitted(fact.before, index, term);
 }
 
-/** On how many disks the last committed entry lies. */
+/** Counts the servers that have the last committed entry on disk. */
 export function countDisksWithLastCommit(fact: CommittedPrefix, rows: readonly LogRowData[]): number {
   const term = fact.log.termAt(fact.index);
   return rows.filter(({ disk }) => disk.termAt(fact.index) === term).length;
 }
 
-/** The leader whose view is shown: the selected one, else the one of the highest term that is up. */
+/**
+ * Returns the leader whose progress is displayed: the selected one, or else the running leader with the highest term.
+ */
 export function pickDisplayedLeader(rows: readonly LogRowData[], selected: Address | null): Leader | null {
   const leaders = rows.flatMap(({ member: { raft }, isUp }) => (isUp && raft.role === 'leader' ? [raft] : []));
   return leaders.find(({ id }) => id === selected) ?? leaders.sort((a, b) => b.currentTerm - a.currentTerm)[0] ?? null;
 }
 
-/** Whether the server with the one log could get the vote of the server with the other. */
+/** Returns whether `log` is at least as up to date as `voter`, as required for a vote. */
 function isUpToDate(log: Log, voter: Log): boolean {
   return logIsUpToDate({
     candidateLastLogTerm: log.lastTerm,
@@ -68,7 +70,7 @@ function isUpToDate(log: Log, voter: Log): boolean {
   });
 }
 
-/** The log that the others are measured by: the leader's, else the most up-to-date one. */
+/** Returns the log that the others are compared with: the leader's, or else the most up-to-date one. */
 export function pickReferenceLog(rows: readonly LogRowData[], leader: Leader | null): Log | null {
   if (leader !== null) return leader.log;
   let best: Log | null = null;
@@ -79,25 +81,28 @@ export function pickReferenceLog(rows: readonly LogRowData[], leader: Leader | n
   return best;
 }
 
-/** The first index at which a log holds another term than the reference; null where they agree as far as both go. */
+/**
+ * Returns the first index at which a log's term differs from the reference's, or null if they agree where both have
+ * entries.
+ */
 export function findFirstConflictIndex(log: Log, reference: Log | null): number | null {
   if (reference === null || reference === log) return null;
   let index = Math.min(log.lastIndex, reference.lastIndex);
   const shared = Math.max(log.baseIndex, reference.baseIndex);
   if (index <= shared || log.termAt(index) === reference.termAt(index)) return null;
-  // Where index and term agree, everything before agrees too (logMatching), so the last agreement is the border.
+  // By logMatching, all entries before a match also match, so search backwards for the last match.
   while (index > shared && log.termAt(index) !== reference.termAt(index)) index--;
   return index + 1;
 }
 
-/** Entries that the step on show removed from a log, still to be seen as ghosts. */
+/** Entries that the current step truncated from a log. They are still drawn, as outlines. */
 export interface TruncatedEntries {
   readonly address: Address;
   readonly fromIndex: number;
   readonly entries: readonly Entry[];
 }
 
-/** Two places in logs that a decision compared, and what came of it. */
+/** The two log positions that a decision compared, and a label with its outcome. */
 export interface LogComparison {
   readonly theirs: { readonly address: Address; readonly index: number };
   readonly own: { readonly address: Address; readonly index: number };
@@ -106,7 +111,6 @@ export interface LogComparison {
 
 type VerdictTexts = Messages['logs']['verdicts'];
 
-/** The entries that the events of a step removed. */
 export function listTruncatedEntries(events: readonly TraceEvent[]): TruncatedEntries[] {
   return events.flatMap(({ server, fact }) =>
     fact.type === 'LogTruncated' && server !== null
@@ -115,7 +119,9 @@ export function listTruncatedEntries(events: readonly TraceEvent[]): TruncatedEn
   );
 }
 
-/** The comparison of log places that decided this step: a conflict first, then a vote, then the consistency check. */
+/**
+ * Returns the log comparison that decided this step, preferring a conflict, then a vote, then the consistency check.
+ */
 export function findLogComparison(
   events: readonly TraceEvent[],
   world: World,
@@ -127,7 +133,7 @@ export function findLogComparison(
   return found.find((comparison) => comparison !== null) ?? null;
 }
 
-/** An entry of the leader against the one that it replaces. */
+/** Compares the leader's entry with the one that it replaces. */
 function findConflictComparison(
   { server, fact }: TraceEvent,
   labels: VerdictTexts,
@@ -135,7 +141,7 @@ function findConflictComparison(
 ): LogComparison | null {
   if (fact.type !== 'LogTruncated' || server === null) return null;
   const { existingTerm, newTerm } = fact.decision.values;
-  // A broken rule removes entries that differ from nothing.
+  // A broken rule can truncate entries that conflict with nothing.
   if (newTerm === null || newTerm === existingTerm) return null;
   const host = world.hosts.find((other) => other.address === server);
   const leader = host?.state.kind === 'server' ? host.state.raft.leaderId : null;
@@ -150,14 +156,14 @@ function findConflictComparison(
 
 const LAST_ENTRIES: readonly ComparisonName[] = ['lastEntryIsOfNewerTerm', 'lastEntryIsNotAtSmallerIndex'];
 
-/** The last entry of a candidate against the last entry of the voter, if the vote or pre-vote depended on them. */
+/** Compares the candidate's last entry with the voter's, if the vote or pre-vote depended on them. */
 function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts): LogComparison | null {
   if ((fact.type !== 'VoteDecided' && fact.type !== 'PreVoteDecided') || server === null) return null;
   const { decision, granted, candidate } = fact;
   const compared = explainComparisons(decision).findLast(
     ({ comparison, weight }) => LAST_ENTRIES.includes(comparison) && weight !== 'notCompared',
   );
-  // A pre-vote can also be refused because there is a leader.
+  // A pre-vote can also be refused because a leader exists.
   if (compared === undefined || (!granted && compared.weight !== 'decides')) return null;
   const verdict = decision.brokenBy !== undefined ? labels.overruled : granted ? labels.grant : labels.refuse;
   const [theirs, own] = [Number(compared.theirs), Number(compared.own)];
@@ -169,7 +175,7 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
   };
 }
 
-/** The entry before the new ones: what the leader says about it, and what the follower has there. */
+/** Compares the leader's prevLogTerm with the follower's entry at prevLogIndex. */
 function findConsistencyComparison({ server, fact }: TraceEvent, labels: VerdictTexts): LogComparison | null {
   if (fact.type !== 'ConsistencyChecked' || server === null) return null;
   const { prevLogIndex, prevLogTerm, termAtPrevLogIndex } = fact.decision.values;
@@ -185,15 +191,15 @@ function findConsistencyComparison({ server, fact }: TraceEvent, labels: Verdict
   };
 }
 
-/** How a leader sends to a follower, as it is shown. */
+/** The flow-control state of a leader's replication to one follower. */
 export interface ReplicationFlow {
   readonly state: FlowState;
-  /** In a pipeline the requests under way; in a probe whether its answer is awaited, as 0 or 1. */
+  /** The number of in-flight requests when pipelining. When probing, 1 if a response is awaited and 0 otherwise. */
   readonly underWay: number;
   readonly window: number;
 }
 
-/** Null without `pipelining`, when there is nothing to tell, and for servers that the leader does not send to. */
+/** Returns null if `pipelining` is off or the leader does not replicate to this server. */
 export function getReplicationFlow(
   leader: Leader,
   follower: Address,

@@ -18,13 +18,13 @@ import { getTermPatternStyle } from './term-pattern.ts';
 export interface LogEntryAppearance extends Size {
   readonly term: number;
   readonly command: string;
-  /** The length of the longest command in the picture, so that all entries are set alike. */
+  /** Length of the longest command in the picture, so that all entries use the same layout. */
   readonly letters: number;
-  /** An `open` entry may still be overwritten. A `plain` one does not tell, because a question is open. */
+  /** An `open` entry may still be overwritten. `plain` hides the commit status while a question is open. */
   readonly state: keyof Messages['logs']['states'];
 }
 
-/** An entry with its upper left corner at (0, 0): solid when it is committed, and dashed while it may be overwritten. */
+/** Draws an entry with its top left corner at (0, 0): solid if committed, dashed if it may still be overwritten. */
 export function drawLogEntry(look: LogEntryAppearance): FigureMark[] {
   const { width, height, term, state } = look;
   const box = { kind: 'rect', x: 0, y: 0, width, height, radius: Math.min(4, height / 5) } as const;
@@ -36,7 +36,7 @@ export function drawLogEntry(look: LogEntryAppearance): FigureMark[] {
   const fill = state === 'open' ? (`tint-${term}` as const) : (`term-${term}` as const);
   const pattern = getTermPatternStyle(term);
   const body: FigureMark[] = [{ ...box, fill, ...pattern }];
-  // Words need a plain ground, so the pattern shows only at the rim.
+  // Text needs a plain background, so the pattern shows only at the edge.
   if ('pattern' in pattern) body.push({ ...box, ...expandBox(box, -4, -height / 9), fill });
   if (state !== 'open') return [...body, ...drawEntryLabels(look, { ink: `on-term-${term}` })];
   const thickness = height < 20 ? 1 : 1.8;
@@ -47,7 +47,7 @@ export function drawLogEntry(look: LogEntryAppearance): FigureMark[] {
   return [...body, ...drawEntryLabels(look, { ink: 'text' })];
 }
 
-/** The command stands beside the term, or below it, or is left out where a part of it would be read as another one. */
+/** Puts the command beside the term or below it, or omits it if a truncated version would be misleading. */
 function drawEntryLabels(
   { width, height, term, command, letters }: LogEntryAppearance,
   look: Partial<TextMark>,
@@ -81,19 +81,21 @@ function drawEntryLabels(
   return [left, captionAt(2 * gap + digits * termSize * 0.6, 0, shown, { ...code, size, y: left.y })];
 }
 
-/** A part of a configuration would name other servers, so it has short forms of its own. */
+/** A truncated configuration would name the wrong servers, so configurations have their own abbreviations. */
 function abbreviateCommand(command: string, maxLetters: number): string {
   if (countDisplayColumns(command) <= maxLetters) return command;
   if (!command.startsWith('C ')) return maxLetters >= 5 ? truncateWithEllipsis(command, maxLetters) : '';
   return [command.slice(2), command.includes('|') ? 'joint' : 'C'].find(({ length }) => length <= maxLetters) ?? '';
 }
 
-/** A place where a log has no entry. */
+/** Draws the dot for an index at which a log has no entry. */
 export function drawEmptyLogCell({ width, height }: Size): FigureMark[] {
   return [{ kind: 'circle', x: width / 2, y: height / 2, radius: 2.2, fill: 'line' }];
 }
 
-/** Cards for what has no cells: the snapshot, and the entries that are folded before and after those in sight. */
+/**
+ * Draws cards for entries without cells: the snapshot, and the collapsed entries before and after the visible range.
+ */
 export function drawLogSummaryCards(
   grid: LogGrid,
   row: number,
@@ -120,7 +122,7 @@ export function drawLogSummaryCards(
   return [...marks, { kind: 'group', x: 0, y: 0, marks: inside, className: 'snapshot-card', attributes }];
 }
 
-/** It carries the first of the titles that fits. */
+/** Draws a card labelled with the first title that fits. */
 function drawCard(box: Box, titles: readonly string[], isHatched: boolean): FigureMark[] {
   const title = titles.find((one) => estimateMaxTextWidth(one, 12) <= box.width) ?? '';
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -131,7 +133,7 @@ function drawCard(box: Box, titles: readonly string[], isHatched: boolean): Figu
   return isHatched ? [{ ...frame, pattern: 'hatch' }, background, titleMark] : [frame, titleMark];
 }
 
-/** A line below the row: thick up to `lastApplied`, and thin up to `commitIndex`. */
+/** Draws a line below the row that is thick up to `lastApplied` and thin up to `commitIndex`. */
 export function drawCommitRail(grid: LogGrid, row: number, { commitIndex, lastApplied }: Server): FigureMark[] {
   if (commitIndex === 0 || grid.rowHeight - grid.cellHeight < 5) return [];
   const { x, y, height } = getLogCellBox(grid, row, 1);
@@ -143,7 +145,9 @@ export function drawCommitRail(grid: LogGrid, row: number, { commitIndex, lastAp
   ];
 }
 
-/** A dot over `matchIndex` and a triangle over `nextIndex`. A long line between them means that the leader knows little. */
+/**
+ * Draws a dot above `matchIndex` and a triangle above `nextIndex`. The line between them is the leader's uncertainty.
+ */
 export function drawFollowerProgress(
   grid: LogGrid,
   row: number,
@@ -174,7 +178,7 @@ export const NEXT_INDEX_SYMBOL: FigureMark = {
   thickness: 1.3,
 };
 
-/** The torn edge before the first entry that differs from the leader's. */
+/** Draws a jagged edge before the first entry that differs from the leader's. */
 export function drawConflictEdge({ x, y, height }: Box, label: string): FigureMark {
   const points = Array.from({ length: 7 }, (_, nth) => ({ x: x - (nth % 2) * 4, y: y + (nth * height) / 6 }));
   return { kind: 'line', points, stroke: 'text', thickness: 1.8, attributes: { role: 'img', 'aria-label': label } };

@@ -48,33 +48,36 @@ import {
 import { type Figure, type FigureMark, groupAt, type ShapeStyle } from './mark.ts';
 import { captionAt, estimateMaxTextWidth, type FigureInput, horizontalLine, verticalLine } from './subject.ts';
 
-/** The moment whose logs are drawn, and what is shown besides the entries. */
+/** The moment whose logs to draw, and what to show besides the entries. */
 export interface LogViewOptions extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording'> {
   readonly world: World;
-  /** Other moments that are drawn to the same measure. */
+  /** Other worlds that must be drawn at the same scale. */
   readonly twins?: readonly World[];
-  /** What the event on show did: it may have compared or removed entries. */
+  /** The events of the current step, which may have compared or truncated entries. */
   readonly events?: readonly TraceEvent[];
   readonly broken?: readonly Violation[];
-  /** Of two leaders, the selected one shows its `nextIndex` and `matchIndex`. */
+  /** The selected server. If there are two leaders, the selected one's `nextIndex` and `matchIndex` are shown. */
   readonly selected?: number | null;
   readonly from?: number | null;
   readonly isWhole?: boolean;
-  /** Leaves out everything that tells what is committed. */
+  /** Hides everything that reveals which entries are committed. */
   readonly isAsking?: boolean;
-  /** What each server has committed and applied, and its state machine. */
+  /** Shows each server's commit index, last applied index and state machine. */
   readonly hasState?: boolean;
-  /** `nextIndex` and `matchIndex`. With these or the state, a torn edge shows where a log differs from the leader's. */
+  /**
+   * Shows `nextIndex` and `matchIndex`. With this or `hasState`, a jagged edge marks where a log differs from the
+   * leader's.
+   */
   readonly hasProgress?: boolean;
   readonly hasRoles?: boolean;
 }
 
-/** A place in a log. Its term is 0 where the log has no entry. */
+/** A cell of the log grid. Its term is 0 if the log has no entry there. */
 export interface LogCell extends Box, LogEntryAppearance {
   readonly index: number;
 }
 
-/** The logs as marks. Names and entries stand apart, because the page makes buttons of them. */
+/** The drawn logs. Row headers and cells are separate from the other marks, because the page makes them buttons. */
 export interface LogsDrawing {
   readonly grid: LogGrid;
   readonly lastIndex: number;
@@ -89,7 +92,7 @@ interface Table extends LogViewOptions, Size {
   readonly leader: Leader | null;
 }
 
-/** The log of each server as a row, aligned by index. Only the indexes that fit the box are looked at. */
+/** Draws each server's log as a row, aligned by index. Reads only the indexes that fit into the given size. */
 export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const { timeline, world, isAsking, events = [] } = options;
   const rows = listLogRows(world);
@@ -131,7 +134,7 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   return { grid, lastIndex: needs.lastIndex, rows: drawn, marks };
 }
 
-/** The lengths of the last commands of a log. */
+/** Returns the label lengths of a log's most recent commands. */
 const getRecentCommandLengths = weakMemoize((log: Log): number[] =>
   Array.from({ length: 16 }, (_, back) => log.entryAt(log.lastIndex - back)).map((entry) =>
     entry === undefined ? 0 : countDisplayColumns(formatCommandLabel(entry.command)),
@@ -148,15 +151,15 @@ function computeGridRequirements(
   const members = [...rows, ...twins.flatMap(listLogRows)].map(({ member }) => member);
   const logs = members.map(({ raft }) => raft.log);
   const lengths = logs.map(({ lastIndex }) => lastIndex);
-  // Runs that stand side by side show the same indexes: where their logs part.
+  // Runs shown side by side display the same index range, around where their logs diverge.
   const isCompared = twins.length > 0 && options.recording === undefined;
   const reference = pickReferenceLog(rows, null);
   const equal = Math.min(...logs.map((log) => (findFirstConflictIndex(log, reference) ?? log.lastIndex + 1) - 1));
   const digits = String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length;
   const names = Math.max(...rows.map(({ address }) => estimateMaxTextWidth(name(address), size.width < 300 ? 15 : 18)));
-  // Whichever role a server has, its log stands in the same place.
+  // Reserve space for the longest role label, so that the logs do not shift when a role changes.
   const role = roleText(options.timeline.spec.raft.preVote ? 'pre-candidate' : 'candidate', 10, text);
-  // Without pipelining, only the triangle of `nextIndex` can stand behind the last column.
+  // Without pipelining, only the `nextIndex` triangle can appear after the last column.
   const flowWidth = !options.timeline.spec.raft.pipelining ? 8 : size.width < NARROW_WIDTH ? 48 : 92;
   const contents = hasState
     ? Math.max(7, ...members.map(({ machine }) => countDisplayColumns(formatStateMachine(machine))))
@@ -177,7 +180,9 @@ function computeGridRequirements(
   };
 }
 
-/** The entry that the event broke or removed, else the end of what is committed or `equal` in all logs. */
+/**
+ * Returns the index to keep in view: a violating or truncated entry, or else the end of the committed or common prefix.
+ */
 function getAnchorIndex(
   { broken = [], events = [] }: LogViewOptions,
   equal: number,
@@ -216,7 +221,7 @@ function numberMarks({ grid, committed }: Table, indexes: readonly number[]): Fi
   });
 }
 
-/** The words at the line, where there is room for all of them. */
+/** Returns the long form of the label for the commit line. */
 function committedText(committed: CommittedPrefix, { rows, text: { logs }, hasState }: Table): string {
   const { index, isUnknown } = committed;
   if (isUnknown === true) return logs.committedUnknown(index);
@@ -225,12 +230,12 @@ function committedText(committed: CommittedPrefix, { rows, text: { logs }, hasSt
     : logs.committedShort(index);
 }
 
-/** The line behind the last committed entry. The words at each side of it say what holds there. */
+/** Draws the line after the last committed entry, with a label for each side. */
 function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
   const { grid, committed, text, width } = table;
   const index = committed?.index ?? 0;
   const size = width < NARROW_WIDTH ? 12 : 14;
-  // These words are mostly narrow letters.
+  // These labels consist mostly of narrow letters.
   const measure = (value: string): number => estimateMaxTextWidth(value, size) * 0.9;
   const [x, y] = [getColumnEndX(grid, index), grid.bottom + CAPTION_LINE_HEIGHT / 2];
   const open = hasOpen ? text.logs.mayBeOverwritten : '';
@@ -238,7 +243,7 @@ function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
   const long = committedText(committed, table);
   const caption = measure(long + open) + 14 < width ? long : text.logs.committedShort(index);
   const hasBoth = hasOpen && measure(caption + open) + 14 < width;
-  // Where there is room, they keep as far from the left edge as the widest font needs.
+  // If there is space, leave enough margin on the left for the widest font.
   const wanted = Math.max(x - 6, estimateMaxTextWidth(caption, size));
   const end = Math.max(measure(caption), Math.min(wanted, hasBoth ? width - measure(open) - 12 : width));
   const isVisible = index >= grid.first - 1 && index <= grid.last;
@@ -261,7 +266,7 @@ function rowMarks(table: Table, { address, member: { raft } }: LogRowData, row: 
   return [...marks, ...followerMarks(table, leader, address, row)];
 }
 
-/** What the leader knows of a follower, and how it sends to it. */
+/** Draws the leader's view of a follower's progress and its flow-control state. */
 function followerMarks(table: Table, leader: Leader, address: number, row: number): FigureMark[] {
   const { grid, name, text, width } = table;
   const [match = 0, next = 0] = [leader.matchIndex[address], leader.nextIndex[address]];
@@ -284,7 +289,7 @@ function hasRoomForProgress({ rowHeight, cellHeight }: LogGrid): boolean {
   return rowHeight - cellHeight >= 6;
 }
 
-/** The columns at the right: what each server knows to be committed, has applied, and holds. */
+/** Draws the right-hand columns: each server's commit index, last applied index and state machine. */
 function tailMarks({ grid, rows, text, isAsking }: Table): FigureMark[] {
   const { right, top, rowHeight, hasNumbers, stateWidth } = grid;
   if (stateWidth === 0 || isAsking) return [];
@@ -319,7 +324,7 @@ function drawCellFrame({ grid, rows }: Table, address: number, index: number, lo
   return [{ kind: 'rect', ...expandBox(getLogCellBox(grid, row, index), 1.5), radius: 5, thickness: 2.5, ...look }];
 }
 
-/** Frames around the two places that the event compared, and below the logs what came of it. */
+/** Outlines the two cells that the event compared, and shows the outcome below the logs. */
 function comparisonMarks(table: Table): FigureMark[] | null {
   const { grid, events = [], world, name, text } = table;
   const comparison = table.isAsking ? null : findLogComparison(events, world, text.logs.verdicts);
@@ -338,7 +343,7 @@ function comparisonMarks(table: Table): FigureMark[] | null {
   return [{ kind: 'group', x: 0, y: 0, marks: grid.notes > 1 ? [...frames, captionMark] : frames, attributes }];
 }
 
-/** Names the marks between the rows. */
+/** Draws the legend for the symbols between the rows. */
 function legendMarks({ grid, leader, committed, text, hasState, hasProgress }: Table): FigureMark[] {
   const signs: [FigureMark, string][] = [];
   if (hasState && (committed?.index ?? 0) > 0)
@@ -353,7 +358,7 @@ function legendMarks({ grid, leader, committed, text, hasState, hasProgress }: T
   });
 }
 
-/** The entries at fault, where the event broke a safety rule. The sign tells it to those who cannot see red. */
+/** Marks the entries involved in an invariant violation. The octagon conveys this without relying on colour. */
 function drawViolations(table: Table): FigureMark[] {
   return (table.broken ?? []).flatMap(({ servers, index = 0 }) =>
     table.rows.flatMap(({ address, member }, row): FigureMark[] => {
@@ -373,16 +378,16 @@ export function drawPositionedLogCell(cell: LogCell): FigureMark {
   return groupAt(cell, drawLogCell(cell));
 }
 
-/** All marks of the logs, where nothing can be clicked. */
+/** Returns all marks of the logs as one flat list, for non-interactive rendering. */
 export function flattenLogsDrawing({ rows, marks }: LogsDrawing): FigureMark[] {
   return [...rows.flatMap(({ head, cells }) => [...head, ...cells.map(drawPositionedLogCell)]), ...marks];
 }
 
 const MARGIN = 14;
-/** Names, roles and state take about so much beside the entries. */
+/** Approximate width of the names, roles and state columns. */
 const SIDE_COLUMNS_WIDTH = 310;
 
-/** The logs as a picture of their own. No cluster stands beside it, so it names the roles. */
+/** Builds a standalone figure of the logs. Includes the roles, since no cluster is shown beside it. */
 export function buildLogsFigure(subject: FigureInput): Figure {
   const { timeline, step, atUs, text, room = 660 } = subject;
   const twins = Object.values(subject.recording ?? {}).map((moment) => timeline.worldAt(moment.step));

@@ -1,7 +1,7 @@
 import type { Point, Size } from '../layout/point.ts';
 import type { TermPatternName } from './term-pattern.ts';
 
-/** A colour by what it means; the page has a token for it, and `svg.ts` a value. The number is the term, mod 8. */
+/** A semantic colour. The page maps it to a CSS token and `svg.ts` to a value. Term colours cycle mod 8. */
 export type ColourToken =
   | 'text'
   | 'text-2'
@@ -10,7 +10,7 @@ export type ColourToken =
   | 'line-strong'
   | 'paper'
   | 'region'
-  /** The outline around the colour of a term. */
+  /** The outline around a term's colour. */
   | 'casing'
   | 'accent'
   | 'accent-text'
@@ -19,9 +19,9 @@ export type ColourToken =
   | 'violation-surface'
   | 'on-violation'
   | `term-${number}`
-  /** To be read on the colour of the term. */
+  /** A text colour that is legible on the term's colour. */
   | `on-term-${number}`
-  /** The colour of the term, weaker: for what is not certain yet. */
+  /** A pale version of the term's colour, for things that are not certain yet. */
   | `tint-${number}`;
 
 export type FillPattern = Exclude<TermPatternName, 'none'> | 'hatch';
@@ -30,23 +30,23 @@ export interface SvgAttributes {
   readonly [name: string]: string | number | boolean | undefined;
 }
 
-/** What only the page needs to know of a mark. Files leave it out. */
+/** Options that apply only when a mark is rendered in the page. Exported files omit them. */
 interface DomOptions {
-  /** Lets a style sheet light or move the mark. */
+  /** Lets a stylesheet highlight or animate the mark. */
   readonly className?: string;
-  /** What makes it a thing to click or to read aloud: `data-entry`, `role`, `aria-label`, `tabIndex`. */
+  /** Attributes for interaction and accessibility, such as `data-entry`, `role`, `aria-label` and `tabIndex`. */
   readonly attributes?: SvgAttributes;
-  /** The page keeps the element of a mark with the same key. Without one, its place in the list counts. */
+  /** Identifies the mark's DOM element across renders, like a React key. Defaults to the position in the list. */
   readonly key?: string;
 }
 
-/** How a shape is filled and stroked. What is absent is not drawn. */
+/** The fill and stroke of a shape. Omitted properties are not drawn. */
 export interface ShapeStyle extends DomOptions {
   readonly fill?: ColourToken;
-  /** Lies over the fill. */
+  /** Drawn on top of the fill. */
   readonly pattern?: FillPattern;
   readonly stroke?: ColourToken;
-  /** Of the stroke; 1 when absent. */
+  /** Stroke width. Defaults to 1. */
   readonly thickness?: number;
   readonly dash?: readonly number[];
   readonly isRound?: boolean;
@@ -54,7 +54,7 @@ export interface ShapeStyle extends DomOptions {
 
 export interface TextMark extends Point, DomOptions {
   readonly kind: 'text';
-  /** One line. `y` is its baseline. */
+  /** A single line of text, with its baseline at `y`. */
   readonly text: string;
   readonly size: number;
   readonly ink?: ColourToken;
@@ -62,7 +62,7 @@ export interface TextMark extends Point, DomOptions {
   readonly isStrong?: boolean;
   readonly isCode?: boolean;
   readonly isStruck?: boolean;
-  /** Keeps lines away that pass under it. */
+  /** Outlines the text in the background colour, to mask lines that pass under it. */
   readonly hasHalo?: boolean;
 }
 
@@ -76,20 +76,20 @@ interface CircleMark extends Point, ShapeStyle {
   readonly radius: number;
 }
 
-/** Straight lines from point to point. */
+/** A polyline. */
 interface LineMark extends ShapeStyle {
   readonly kind: 'line';
   readonly points: readonly Point[];
   readonly hasArrow?: boolean;
 }
 
-/** Anything else, as the path of an SVG. */
+/** An arbitrary shape, given as SVG path data. */
 export interface PathMark extends ShapeStyle {
   readonly kind: 'path';
   readonly d: string;
 }
 
-/** Marks around a place of their own, turned by degrees clockwise. */
+/** A group of marks with its own origin. `turn` rotates it clockwise, in degrees. */
 export interface GroupMark extends Point, DomOptions {
   readonly kind: 'group';
   readonly turn?: number;
@@ -99,14 +99,14 @@ export interface GroupMark extends Point, DomOptions {
 
 export type FigureMark = TextMark | RectMark | CircleMark | LineMark | PathMark | GroupMark;
 
-/** A picture before it is written in some format: plain marks, the lowest first. */
+/** A picture independent of any output format: a list of marks, bottom-most first. */
 export interface Figure extends Size {
-  /** What it shows, in words. */
+  /** A text description of the picture. */
   readonly title: string;
   readonly marks: readonly FigureMark[];
 }
 
-/** A tenth of a pixel is as fine as is drawn: further digits differ between engines. */
+/** Rounds to a tenth of a pixel, because further digits differ between JavaScript engines. */
 export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10 || 0;
 }
@@ -115,7 +115,7 @@ export function groupAt({ x, y }: Point, marks: readonly FigureMark[], overrides
   return { kind: 'group', x, y, marks, ...overrides };
 }
 
-/** Strong letters with their middle at a point. */
+/** Creates bold text centred on a point. */
 export function labelAt({ x, y }: Point, text: string, size: number, overrides: Partial<TextMark> = {}): TextMark {
   return { kind: 'text', x, y: y + size * 0.36, text, size, anchor: 'middle', isStrong: true, ...overrides };
 }
@@ -124,21 +124,23 @@ export function circleMark(radius: number, style: ShapeStyle): FigureMark {
   return { kind: 'circle', x: 0, y: 0, radius, ...style };
 }
 
-/** A sign such as a tick or an arrow, as the path of an SVG. */
+/** Creates a symbol such as a tick or an arrow from SVG path data. */
 export function strokedPathMark(d: string, style: ShapeStyle = {}): PathMark {
   return { kind: 'path', d, stroke: 'text', thickness: 2.2, isRound: true, ...style };
 }
 
 export type FigureTheme = 'light' | 'dark';
 
-/** How an SVG names colours, patterns and the font of commands: the page by its tokens, a file by their values. */
+/**
+ * Resolves colours, patterns and the code font in an SVG: to CSS tokens on the page, and to literal values in a file.
+ */
 export interface SvgPaintResolver {
   readonly colour: (ink: ColourToken) => string;
   readonly patternPrefix: string;
   readonly codeFont: string;
 }
 
-/** An element of an SVG, for the page and for files. Its attributes are spelled as in React. */
+/** An SVG element, for both the page and exported files. Attribute names are spelled as in React. */
 export interface SvgNode {
   readonly tag: string;
   readonly looks: SvgAttributes;
@@ -146,7 +148,7 @@ export interface SvgNode {
   readonly inside?: string | readonly SvgNode[];
 }
 
-/** React's name of an attribute as SVG spells it. */
+/** Converts a React attribute name to its SVG spelling. */
 export function toSvgAttributeName(name: string): string {
   return name.replace(
     /^(stroke|font|text|paint)([A-Z])/,
@@ -154,7 +156,7 @@ export function toSvgAttributeName(name: string): string {
   );
 }
 
-/** The element of a mark, and a second one over it for its pattern. */
+/** Returns the SVG element of a mark, plus a second one on top if it has a pattern. */
 export function toSvgNodes(mark: FigureMark, paint: SvgPaintResolver): SvgNode[] {
   switch (mark.kind) {
     case 'text':

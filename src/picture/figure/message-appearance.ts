@@ -6,21 +6,21 @@ import type { EntryRange } from '../../raft/log.ts';
 
 type MessageKind = 'vote' | 'prevote' | 'append' | 'heartbeat' | 'snapshot' | 'timeoutNow' | 'client';
 
-/** What a message looks like: the kind gives glyph and dash, the term its hue. */
+/** How a message is drawn. The kind determines the glyph and dash pattern, and the term determines the hue. */
 export interface MessageAppearance {
   readonly kind: MessageKind;
   readonly reply: boolean;
   /** The answer that a response carries; null for requests, and for the plain acknowledgement of a heartbeat. */
   readonly answer: 'yes' | 'no' | 'elsewhere' | 'unknown' | null;
-  /** 0 where a message has no term (clients). */
+  /** 0 for messages without a term, such as those of clients. */
   readonly term: number;
-  /** The terms of the entries it carries, at most `MAX_CELLS`. */
+  /** The terms of the entries that the message carries, at most `MAX_CELLS`. */
   readonly entries: readonly number[];
-  /** How many entries it carries in all. */
+  /** Total number of entries that the message carries. */
   readonly entryCount: number;
-  /** Of a chunk of a snapshot: how much of it has arrived with this one, from 0 to 1. */
+  /** For a snapshot chunk: the fraction of the snapshot transferred once it arrives, from 0 to 1. */
   readonly progress: number;
-  /** A client's command; of the answer to a direct read, how it was served. */
+  /** A client's command or, in the response to a direct read, the read mode that served it. */
   readonly label: string;
 }
 
@@ -78,7 +78,7 @@ export function getMessageAppearance(message: WireMessage): MessageAppearance {
       }
       return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'append', term, reply: true, answer: success ? 'yes' : 'no' };
     }
-    // Asked on behalf of a client, and drawn as such.
+    // Sent on behalf of a client, so drawn as a client message.
     case 'ReadIndexRequest':
       return { ...DEFAULT_MESSAGE_APPEARANCE, label: 'read' };
     case 'ReadIndexResponse':
@@ -120,7 +120,7 @@ export function getMessageAppearance(message: WireMessage): MessageAppearance {
       };
     case 'Telling':
       if (message.isQuiet) return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'heartbeat', reply: true };
-      // The number of an attempt of Paxos has a colour, as a term has.
+      // Paxos proposal numbers are coloured like terms.
       return {
         ...DEFAULT_MESSAGE_APPEARANCE,
         label: message.name,
@@ -137,7 +137,7 @@ function clientAnswer(status: 'ok' | 'redirect' | 'refused' | 'transferring' | '
   return status === 'refused' || status === 'transferring' ? 'no' : 'unknown';
 }
 
-/** The badge of a read that left no entry: who reads it has to know what it is worth. */
+/** Returns the badge of a read that bypassed the log. The read mode tells how far its result can be trusted. */
 function getReadBadge(message: ClientResponse): string {
   return message.status === 'ok' && message.read !== undefined ? READ_BADGES[message.read] : '';
 }

@@ -6,7 +6,7 @@ import type { MessageAppearance } from './message-appearance.ts';
 const CELL_WIDTH = 17;
 const LETTER_WIDTH = 7.3;
 
-/** Half the size of a glyph, without its arrow. */
+/** Returns half the width and height of a glyph, excluding its arrow. */
 export function getGlyphHalfSize({ kind, reply, label, entries, entryCount }: MessageAppearance): Size {
   if (kind === 'heartbeat') return { width: 6, height: 6 };
   if (kind === 'client') {
@@ -18,11 +18,11 @@ export function getGlyphHalfSize({ kind, reply, label, entries, entryCount }: Me
   return { width: (entries.length * CELL_WIDTH + 3 + (hidden > 0 ? 8 * `+${hidden}`.length + 4 : 0)) / 2, height: 11 };
 }
 
-/** How far from the middle of a glyph its edge is, in a direction in radians. */
+/** Returns the distance from a glyph's centre to its edge, in the direction `angle` (radians). */
 export function getGlyphEdgeDistance(appearance: MessageAppearance, angle: number): number {
   const { width, height } = getGlyphHalfSize(appearance);
   if (width === height) return width;
-  // A slanting arrow needs some more, or one of its wings would lie on the glyph.
+  // A diagonal arrow needs extra clearance, or one of its barbs would overlap the glyph.
   const [across, down] = [Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle))];
   return Math.min((width + 4 * down) / across, (height + 4 * across) / down);
 }
@@ -36,7 +36,7 @@ const ANSWER_SYMBOLS = {
 
 export const OUTLINE_STYLE = { fill: 'paper', stroke: 'text', thickness: 1.6 } as const;
 
-/** The shape that tells the kind of a message. */
+/** Draws the shape that identifies the kind of a message. */
 export function drawGlyphShape(appearance: MessageAppearance, style: ShapeStyle): FigureMark {
   const { kind, reply } = appearance;
   if (kind === 'heartbeat') return circleMark(reply ? 4.5 : 5.5, style);
@@ -46,7 +46,7 @@ export function drawGlyphShape(appearance: MessageAppearance, style: ShapeStyle)
   return { kind: 'rect', ...boxAround(ORIGIN, half), radius: kind === 'client' ? half.height : 3, ...style };
 }
 
-/** A message around (0, 0). A request is filled; a response is outlined, with its answer inside. */
+/** Draws a message centred on (0, 0). A request is filled; a response is outlined, with its answer inside. */
 export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
   const { kind, reply, term, label } = appearance;
   const hue = `term-${term}` as const;
@@ -94,7 +94,9 @@ function drawEntryCells(appearance: MessageAppearance): FigureMark[] {
   return hidden === 0 ? cells : [...cells, labelAt({ x: width - 3, y: 0 }, `+${hidden}`, 12, { anchor: 'end' })];
 }
 
-/** What goes ahead of a message: an arrow, two bars while it is held, and an arrow at a bar if a cut will stop it. */
+/**
+ * The symbol in front of a message: an arrow, two bars while it is held, or an arrow at a bar if a cut will stop it.
+ */
 const POINTERS = { moves: 'l5 4.5l-5 4.5', held: 'v9m5 -9v9', stopped: 'l4 4.5l-4 4.5m6.5 -10v11' };
 export type MessagePointerKind = keyof typeof POINTERS;
 

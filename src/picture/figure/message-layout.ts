@@ -40,29 +40,29 @@ import {
   OUTLINE_STYLE,
 } from './message-glyph.ts';
 
-/** From so many messages on, each stays beside its sender. */
+/** With at least this many messages in flight, each is drawn statically beside its sender. */
 const CROWD_THRESHOLD = 12;
-/** The arrow ahead of a message, from its edge on, px. */
+/** Length of the arrow in front of a message, in px from the glyph's edge. */
 const ARROW_LENGTH = 10;
 
-/** One mark for a message, or for several that would touch. */
+/** A positioned glyph for one message, or for several that would overlap. */
 export interface PlacedMessage {
   readonly envelopes: readonly [ClusterEnvelope, ...ClusterEnvelope[]];
   readonly look: MessageAppearance;
-  /** Null for messages that have neither their sender nor their receiver in common, and where there is no room for it. */
+  /** Null if the messages share neither a sender nor a receiver, or if there is no space for the arrow. */
   readonly pointer: MessagePointerKind | null;
-  /** Null in a crowd, in which messages do not move. */
+  /** The path and the progress along it. Null if there are so many messages that they are drawn statically. */
   readonly way: { readonly road: MessagePath; readonly progress: number } | null;
   readonly at: Point;
   readonly source: Point;
-  /** Where the arrow points: to the receiver, or to the middle of several. */
+  /** Where the arrow points: at the receiver, or at the centroid of several receivers. */
   readonly target: Point;
 }
 
-/** The message around (0, 0), its arrow, and how many there are. */
+/** Draws a message's glyph centred on (0, 0), with its arrow and its count. */
 export function drawPlacedMessage(mark: PlacedMessage): FigureMark[] {
   const { envelopes, look, pointer, at, target } = mark;
-  // A duplicate has the outline of its glyph behind it.
+  // A duplicate has an outline of its glyph behind it.
   const shadow = envelopes[0].copy > 0 ? [groupAt({ x: 3, y: -3 }, [drawGlyphShape(look, OUTLINE_STYLE)])] : [];
   const count = labelAt(getCountLabelOffset(mark), `${envelopes.length}×`, 12, {
     hasHalo: true,
@@ -84,7 +84,7 @@ export const MESSAGE_TRAIL_DASHES: {
   snapshot: { dash: [12, 3] },
 };
 
-/** The road behind a message, whose dash tells its kind, and the road ahead if it has one. */
+/** Draws the path behind a message, dashed according to its kind, and the path ahead unless a cut will stop it. */
 export function drawMessageTrail({ way, at, look, pointer, envelopes }: PlacedMessage): PathMark[] {
   if (way === null || envelopes.length > 1) return [];
   const { road, progress } = way;
@@ -105,7 +105,7 @@ function getCountHalfWidth({ envelopes }: PlacedMessage): number {
   return 4 * String(envelopes.length).length + 5;
 }
 
-/** A count stands out of the arrow's way: above or below a mark that goes to a side, else beside it. */
+/** Positions the count clear of the arrow: above or below a glyph that moves horizontally, and otherwise beside it. */
 export function getCountLabelOffset(mark: PlacedMessage): Point {
   const { width, height } = getGlyphHalfSize(mark.look);
   const [dx, dy] = [mark.target.x - mark.at.x, mark.target.y - mark.at.y];
@@ -113,7 +113,7 @@ export function getCountLabelOffset(mark: PlacedMessage): Point {
   return { x: (dx > 0 ? -1 : 1) * (width + getCountHalfWidth(mark) + 2), y: 0 };
 }
 
-/** What a mark covers: the message, its arrow, and its count. */
+/** Returns the boxes covered by a message's glyph, arrow and count. */
 function getCoveredBoxes(mark: PlacedMessage): Box[] {
   const { look, envelopes, at, target, pointer } = mark;
   const angle = angleTo(at, target);
@@ -133,7 +133,9 @@ function touches(boxes: readonly Box[], others: readonly Box[]): boolean {
   return boxes.some((box) => others.some((other) => boxesOverlap(box, other)));
 }
 
-/** How much of its road a message travels that a cut stops. It ends so many px before the cut, or before the middle. */
+/**
+ * Returns the fraction of its path that a blocked message travels: up to `clearance` px before the cut or the midpoint.
+ */
 export function getFractionBeforeCut(road: MessagePath, { cuts }: OccupiedAreas, clearance: number): number {
   for (let along = 0; along < road.length; along += 6) {
     const position = getPointOnPath(road, along / road.length);
@@ -142,7 +144,7 @@ export function getFractionBeforeCut(road: MessagePath, { cuts }: OccupiedAreas,
   return Math.max(0, 0.5 - clearance / (road.length || 1));
 }
 
-/** The mark of one message where it would stand if nothing were in its way. A crowd has no time. */
+/** Places a message at its ideal position, ignoring obstacles. `atUs` is null if messages are drawn statically. */
 function placeAtIdealPosition(
   envelope: ClusterEnvelope,
   world: World,
@@ -159,7 +161,7 @@ function placeAtIdealPosition(
   if (atUs === null) return mark;
   const half = getGlyphEdgeDistance(look, angleTo(at, target)) + 3;
   const road = getPathBetweenHosts(scene, from, to, { half, ahead: ARROW_LENGTH, aside: MESSAGE_LANE_OFFSET });
-  // The engine loses such a message after half its time.
+  // The engine drops such a message after half its latency.
   const pace = isStopped ? 2 * getFractionBeforeCut(road, taken, half + ARROW_LENGTH + 4) : 1;
   const progress = Math.min(1, pace * messageProgressAt(envelope, atUs));
   return { ...mark, way: { road, progress }, at: getPointOnPath(road, progress) };
@@ -169,7 +171,7 @@ function getKindKey({ look: { kind, reply, answer, term } }: PlacedMessage): str
   return [kind, reply, answer, term].join();
 }
 
-/** One mark for several. It shows only what is true of all of them. */
+/** Merges several messages into one glyph that shows only what they all have in common. */
 function mergeMessages(first: PlacedMessage, others: readonly PlacedMessage[], scene: ClusterLayout): PlacedMessage {
   const envelopes = [...first.envelopes, ...others.flatMap((mark) => mark.envelopes)] as const;
   const agree = (on: (mark: PlacedMessage) => unknown): boolean => others.every((mark) => on(mark) === on(first));
@@ -187,7 +189,7 @@ function mergeMessages(first: PlacedMessage, others: readonly PlacedMessage[], s
   };
 }
 
-/** Joins messages of one kind and sender: in a crowd all of them, else those that touch. */
+/** Merges overlapping messages of the same kind and sender. When drawn statically, all of them overlap. */
 function bundleMessages(marks: readonly PlacedMessage[], scene: ClusterLayout): PlacedMessage[] {
   const bundles: { readonly key: string; readonly first: PlacedMessage; readonly others: PlacedMessage[] }[] = [];
   for (const mark of marks) {
@@ -207,7 +209,7 @@ function bundleMessages(marks: readonly PlacedMessage[], scene: ClusterLayout): 
     const mark = others.length === 0 ? first : mergeMessages(first, others, scene);
     if (mark.way !== null) return [mark];
     const reach = getHostClearance(first.envelopes[0].from, scene.ring);
-    // The middle of the neighbours on both sides is the sender itself, so each of them gets a mark of its own.
+    // The centroid of receivers on opposite sides is the sender itself, so give each receiver its own glyph.
     const isAround =
       distance(mark.at, mark.target) < reach + 40 && others.some(({ target }) => target !== first.target);
     if (isAround) {
@@ -225,12 +227,15 @@ function bundleMessages(marks: readonly PlacedMessage[], scene: ClusterLayout): 
 }
 
 const SHIFT_DISTANCES = [0, 4, -4, 9, -9, 15, -15, 22, -22, 30, -30, 40, -40];
-/** How far a mark may make way, ahead and to its right, px. It leaves its lane last, and rather to the right than to the left. */
+/**
+ * Candidate shifts in px, cheapest first. Moving along the path is cheaper than sideways, and right is cheaper than
+ * left.
+ */
 const SHIFTS = SHIFT_DISTANCES.flatMap((ahead) =>
   SHIFT_DISTANCES.map((right) => ({ ahead, right, cost: Math.abs(ahead) + Math.max(2 * right, -3 * right) })),
 ).sort((a, b) => a.cost - b.cost);
 
-/** The mark at the nearest free place. `stride` multiplies how far it may go. */
+/** Moves a glyph to the nearest free position, or returns null. `stride` scales how far it may move. */
 function shiftToFreeSpot(
   mark: PlacedMessage,
   stride: number,
@@ -243,7 +248,7 @@ function shiftToFreeSpot(
       ...mark,
       at: polarToPoint(polarToPoint(mark.at, stride * ahead, angle), stride * right, angle + Math.PI / 2),
     };
-    // Beside or behind its receiver, it would seem to come from somewhere else.
+    // Skip positions beside or behind the receiver, where it would seem to come from elsewhere.
     if (mark.pointer !== null && Math.cos(angleTo(moved.at, mark.target) - angleTo(mark.source, mark.target)) < 0.2)
       continue;
     const boxes = getCoveredBoxes(moved);
@@ -252,10 +257,10 @@ function shiftToFreeSpot(
   return null;
 }
 
-/** A mark without a place joins another that is at most so far away, px. */
+/** A glyph with no free position merges with another one within this many px. */
 const MAX_MERGE_DISTANCE = 60;
 
-/** The marks of all messages on their way. None covers another, or anything that is taken. */
+/** Positions all in-flight messages so that none overlaps another one or an occupied area. */
 export function layOutMessages(
   world: World,
   scene: ClusterLayout,
@@ -278,7 +283,7 @@ export function layOutMessages(
       found ??= shiftToFreeSpot(mark, 1.6, taken, others) ?? shiftToFreeSpot(unlabelled, 1, taken, others);
     if (neighbour === undefined || distance(neighbour.at, at) > MAX_MERGE_DISTANCE)
       found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
-    // The only mark has none to join. Without its arrow it is smaller, and may stand anywhere.
+    // A lone glyph has nothing to merge with. Drop its arrow, which makes it smaller and lets it go anywhere.
     for (const stride of neighbour === undefined ? [2, 4, 7] : []) {
       found ??= shiftToFreeSpot({ ...unlabelled, pointer: null }, stride, taken, others);
     }

@@ -4,7 +4,7 @@ import { findFirstManualEditStep, listOverruledSteps } from '../../run/timeline/
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 
-/** Why a run is not Raft at a moment: rules that are broken on purpose, and values or decisions that were set by hand. */
+/** Lists why a run is not correct Raft at a step: rules broken on purpose, and values or decisions set by hand. */
 export function listNotRaftReasons(scenario: Scenario, timeline: Timeline, step: number, text: Messages): string[] {
   const rules = getVisibleBrokenRules(scenario).map((name) => text.ruleTitle(getBrokenRule(name).breaks));
   return [
@@ -15,7 +15,7 @@ export function listNotRaftReasons(scenario: Scenario, timeline: Timeline, step:
   ];
 }
 
-/** The same as a line; empty if the run is Raft. */
+/** Formats those reasons as one line. Empty if the run is correct Raft. */
 export function formatNotRaftWarning(run: { readonly notRaft: readonly string[]; readonly text: Messages }): string {
   const { notRaft, text } = run;
   return notRaft.length === 0 ? '' : `${text.topbar.notRaft} ${notRaft.join(text.common.signs.name)}`;

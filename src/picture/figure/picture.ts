@@ -9,10 +9,10 @@ import { estimateMaxTextWidth, type FigureInput } from './subject.ts';
 import { figureToSvg } from './svg.ts';
 import { figureToTikz } from './tikz.ts';
 
-/** What a picture can show. */
+/** The builder for each kind of figure. */
 export const FIGURE_BUILDERS = {
   cluster: withNotRaftWarning((subject) => withMargins(buildClusterFigure(subject))),
-  /** A small protocol has no logs, but its processes remember something, too. */
+  /** Lessons have no logs, so the state of their processes is shown instead. */
   logs: withNotRaftWarning((subject) =>
     subject.name.isLesson === true ? buildProcessTableFigure(subject) : buildLogsFigure(subject),
   ),
@@ -20,13 +20,15 @@ export const FIGURE_BUILDERS = {
 };
 export type FigureName = keyof typeof FIGURE_BUILDERS;
 
-/** Words beside a server may end at the edge, and a reader's font may be wider than the page's. */
+/** Adds side margins, because labels can reach the edge and a viewer's font may be wider than the page's. */
 function withMargins(figure: Figure): Figure {
   const margin = 6;
   return { ...figure, width: figure.width + 2 * margin, marks: [groupAt({ x: margin, y: 0 }, figure.marks)] };
 }
 
-/** Nobody may take a run with a broken rule for Raft, also where its picture stands alone. */
+/**
+ * Adds the "not Raft" warning to a figure, so that a run with a broken rule is not mistaken for Raft out of context.
+ */
 function withNotRaftWarning(draw: (subject: FigureInput) => Figure): (subject: FigureInput) => Figure {
   return (subject) => {
     const figure = draw(subject);
@@ -38,10 +40,10 @@ function withNotRaftWarning(draw: (subject: FigureInput) => Figure): (subject: F
   };
 }
 
-/** An election and some heartbeats: what leads to a moment, if nothing else is said. */
+/** The default time range before a moment, long enough for an election and a few heartbeats. */
 export const DEFAULT_FIGURE_SPAN_US = 500_000;
 
-/** Where a stretch begins that leads to a moment: at a whole millisecond, so that it can be told. */
+/** Returns the start of the time range that ends at `atUs`, rounded down to a whole millisecond for display. */
 export function getSpanStartUs(atUs: number, spanUs = DEFAULT_FIGURE_SPAN_US): number {
   return Math.max(0, Math.floor((atUs - spanUs) / 1000) * 1000);
 }
@@ -51,7 +53,7 @@ interface ExportOptions {
   readonly theme: FigureTheme;
 }
 
-/** The formats that are text, by the ending of a file. The last two tell a stretch in words, whatever the view. */
+/** The text-based export formats, by file extension. `mmd` and `md` describe a time range and ignore the view. */
 export const FIGURE_EXPORTERS = {
   svg: (subject, { view, theme }) => figureToSvg(FIGURE_BUILDERS[view](subject), theme),
   tex: (subject, { view }) => figureToTikz(FIGURE_BUILDERS[view](subject)),

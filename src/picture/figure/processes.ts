@@ -12,13 +12,13 @@ const ROW_HEIGHT = 32;
 const COLUMN_GAP = 26;
 const FONT_SIZE = 14;
 
-/** A column: its head, and what stands in each row. */
+/** A table column: its header and its cell in each row. */
 interface Column {
   readonly head: string;
   readonly cells: readonly string[];
 }
 
-/** What each process of a small protocol remembers, as a table. */
+/** Draws the state of each process of a lesson protocol as a table. */
 export function buildProcessTableFigure(subject: FigureInput): Figure {
   const { atUs, text } = subject;
   const { columns } = buildProcessTable(subject);
@@ -47,7 +47,7 @@ export function buildProcessTableFigure(subject: FigureInput): Figure {
   return { title, width, height, marks: [...lines, ...marks] };
 }
 
-/** The table for the page and for saved pictures. Its first column has the names. */
+/** Builds the process table for both the page and exported figures. The first column holds the names. */
 export function buildProcessTable({
   timeline,
   step,
@@ -74,15 +74,15 @@ export function buildProcessTable({
   return { hosts: processes.map(({ host }) => host), clocks, columns };
 }
 
-/** What a process of a small protocol remembers. */
+/** The displayed state of one lesson process. */
 interface ProcessRow {
   readonly host: ClusterHost;
   readonly leads: boolean;
-  /** By the heads of their columns. */
+  /** Formatted values, keyed by column header. */
   readonly fields: ReadonlyMap<string, string>;
 }
 
-/** The processes that have something to say: a place of a ring where no node is has not. */
+/** Lists the processes, except for the unoccupied positions of an identifier ring. */
 function listProcessRows({ hosts }: World, { fieldsOf }: Messages, name: HostNamer): ProcessRow[] {
   return hosts.flatMap((host) => {
     if (host.state.kind !== 'process') return [];
@@ -92,13 +92,13 @@ function listProcessRows({ hosts }: World, { fieldsOf }: Messages, name: HostNam
   });
 }
 
-/** The heads of the columns in which somebody has something. */
+/** Returns the headers of the columns that have a value for at least one process. */
 function listColumnHeaders(processes: readonly ProcessRow[]): string[] {
   const heads = [...(processes[0]?.fields.keys() ?? [])];
   return heads.filter((head) => processes.some(({ fields }) => fields.get(head)));
 }
 
-/** The time that a process goes by; null where it keeps none. */
+/** Returns a process's adjusted clock time, or null if its protocol keeps none. */
 function readProcessClock({ clock, state }: ClusterHost, nowUs: number): number | null {
   const offsetUs = state.kind === 'process' ? state.values['offsetUs'] : undefined;
   return typeof offsetUs === 'number' ? readClockAt(clock, nowUs) + offsetUs : null;

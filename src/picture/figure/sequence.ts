@@ -9,7 +9,7 @@ import { formatNotRaftWarning } from './not-raft.ts';
 import { sanitizeToSingleLine } from './one-line.ts';
 import { type FigureInput, listLaneAddresses } from './subject.ts';
 
-/** What happened in a stretch, line by line: a message that ended, or what became of a server. */
+/** One row of a sequence: a message that was delivered or lost, or a change on a server. */
 type SequenceItem =
   | { readonly kind: 'message'; readonly atUs: number; readonly step: number; readonly passage: MessageTransit }
   | {
@@ -20,7 +20,10 @@ type SequenceItem =
       readonly text: string;
     };
 
-/** A message stands where it arrived or was lost. Heartbeats that changed nothing are left out, also lost ones. */
+/**
+ * Messages are listed at the step where they arrived or were lost. Heartbeats without effect are omitted, even lost
+ * ones.
+ */
 function listSequenceItems(subject: FigureInput): SequenceItem[] {
   const { timeline, step, fromUs } = subject;
   const first = timeline.index.stepAt(fromUs);
@@ -41,7 +44,7 @@ function listSequenceItems(subject: FigureInput): SequenceItem[] {
     const text = subject.text.logs.committedShort(commitment.index);
     return who === null ? [] : [{ kind: 'note', atUs, step: commitment.step, who, text }];
   });
-  // What a message does to a server stands below it.
+  // Within a step, list the message before its effects on the server.
   return [...messages, ...notes, ...commitments].sort(
     (a, b) => a.step - b.step || Number(a.kind === 'note') - Number(b.kind === 'note'),
   );
@@ -58,7 +61,7 @@ function stateText({ step, address, state, role, term }: LaneChange, { timeline,
   return [...parts, ...(state === 'paused' ? [common.paused] : [])].join(common.signs.part);
 }
 
-/** The stretch as a sequence diagram of Mermaid, which GitHub, GitLab and many wikis draw. */
+/** Exports the time range as a Mermaid sequence diagram, which GitHub, GitLab and many wikis render. */
 export function toMermaidSequenceDiagram(subject: FigureInput): string {
   const { name, text } = subject;
   const body = listSequenceItems(subject).map((line) => {
@@ -66,7 +69,7 @@ export function toMermaidSequenceDiagram(subject: FigureInput): string {
     const { envelope, fate } = line.passage;
     const { message } = envelope;
     const isReply = getMessageAppearance(message).reply;
-    // Among servers the kind of a message is enough to follow. Of clients one wants to know what they asked, and what they got.
+    // The type is enough for messages between servers. For clients, include the command and its result.
     const isOfClient = message.type === 'ClientRequest' || message.type === 'ClientResponse';
     const label = isOfClient ? text.thingOf(message) : text.nounOf(message);
     const arrow = `${isReply ? '--' : '-'}${fate === 'lost' ? 'x' : '>>'}`;
@@ -80,7 +83,7 @@ export function toMermaidSequenceDiagram(subject: FigureInput): string {
   return `${['sequenceDiagram', ...[...hosts, ...body].map((line) => `    ${line}`)].join('\n')}\n`;
 }
 
-/** The same as a table, which reads well as plain text, too. */
+/** Exports the time range as a Markdown table, which is also readable as plain text. */
 export function toMarkdownEventTable(subject: FigureInput): string {
   const { name, text } = subject;
   const { figures, cluster } = text;
@@ -97,7 +100,9 @@ export function toMarkdownEventTable(subject: FigureInput): string {
   return `${[...above, `| ms | ${figures.who} | ${figures.what} |`, '|--:|---|---|', ...rows].join('\n')}\n`;
 }
 
-/** In Mermaid, `#` and a number write any character. These would end a line, begin a comment or be read as HTML. */
+/**
+ * Writes as Mermaid entity codes (`#35;`) the characters that would end a line, start a comment or be parsed as HTML.
+ */
 function escapeMermaid(text: string): string {
   return sanitizeToSingleLine(text).replace(/[#;:%<>&"`\\]/g, (character) => `#${character.codePointAt(0)};`);
 }

@@ -4,25 +4,27 @@ import { formatVectorClock, getLogicalClocks } from '../../run/timeline/causalit
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getLaneY, type SpaceTimeFrame, timeToX, type VisibleStepRange } from '../layout/space-time.ts';
 
-/** More events than this in sight are not stamped one by one. */
+/** If more events than this are visible, they get no individual dots or timestamps. */
 const MAX_LABELLED_EVENTS = 600;
 const LETTER_WIDTH = 7.8;
-/** From a lane to the foot of its labels. */
+/** Vertical offsets from a lane to the baseline of its labels. */
 const [ABOVE, BELOW] = [-12, 23];
 
 export interface DiagramEventDot {
   readonly step: number;
   readonly x: number;
   readonly y: number;
-  /** `c (2,1,0)`; empty where there is no room for it. */
+  /** The event's name and timestamp, such as `c (2,1,0)`. Empty if there is no space. */
   readonly label: string;
-  /** It ends at its dot: what lies to the right of the event on show has not happened yet. */
+  /**
+   * The label's right edge. It ends at the dot, because everything to the right of the current event is in the future.
+   */
   readonly endX: number;
-  /** Above the lane, or below it where a message comes from above or another label takes the room. */
+  /** Above the lane, or below it if a message arrives from above or another label is in the way. */
   readonly labelY: number;
 }
 
-/** The events of a stretch that lie inside of the frame, with their labels where there is room. */
+/** Positions the events of a step range that are inside the frame, and labels them where there is space. */
 export function layOutEventDots(
   frame: SpaceTimeFrame,
   timeline: Timeline,
@@ -35,7 +37,7 @@ export function layOutEventDots(
   const fromAbove = new Set(
     passages?.filter(({ envelope: { from, to } }) => lineY(from) < lineY(to)).map(({ endStep }) => endStep),
   );
-  /** Where the last label ends, by lane and side. */
+  /** The right edge of the last label, by lane and side. */
   const ends = new Map<string, number>();
   return eventsWithStamps(timeline, Math.max(1, fromStep), toStep, stamps, servers).flatMap((event) => {
     const { step, address } = event;
@@ -45,7 +47,7 @@ export function layOutEventDots(
     const width = fullLabel.length * LETTER_WIDTH;
     const endX = Math.max(frame.left + width, x + 5);
     const y = lineY(address);
-    // The line of a message from above would cross a label there.
+    // A message arriving from above would cross a label above the lane.
     const sides = fromAbove.has(step) && frame.laneGap >= 2 * BELOW ? [BELOW, ABOVE] : [ABOVE, BELOW];
     const side = sides.find((dy) => endX - width > (ends.get(`${address} ${dy}`) ?? -Infinity) + 4);
     const label = side === undefined ? '' : fullLabel;
@@ -57,13 +59,13 @@ export function layOutEventDots(
 interface StampedEvent {
   readonly step: number;
   readonly address: Address;
-  /** The name that a lesson gives it, else empty. */
+  /** The event's name in a lesson, or else empty. */
   readonly name: string;
-  /** Its Lamport time, or its vector over `servers`; empty without stamps. */
+  /** Its Lamport timestamp, or its vector clock over `servers`. Empty if timestamps are off. */
   readonly stamp: string;
 }
 
-/** The events of hosts in the steps `from` .. `to`. */
+/** Returns the events that happen on a host in steps `from` to `to`. */
 function eventsWithStamps(
   timeline: Timeline,
   from: number,

@@ -7,36 +7,41 @@ import { countDisplayColumns } from '../layout/text-metrics.ts';
 import type { FigureMark, ShapeStyle, TextMark } from './mark.ts';
 import { listNotRaftReasons } from './not-raft.ts';
 
-/** What a picture is taken of: a run at a moment, and how its reader calls things. */
+/** The input for drawing a figure: a run at a given moment, with names and texts in the reader's language. */
 export interface FigureInput {
   readonly timeline: Timeline;
-  /** The last event that has happened. */
+  /** The last executed step. */
   readonly step: number;
-  /** The moment, which may lie after that event. */
+  /** The virtual time, which can be later than that step. */
   readonly atUs: number;
-  /** Where the stretch begins that leads to the moment, for pictures that show one. */
+  /** Start of the time range that leads up to the moment, for figures that show a range. */
   readonly fromUs: number;
-  /** Where this is a frame of a recording: its end, and when its logs are longest. All frames have room for both, so that nothing jumps. */
+  /**
+   * Set for a frame of a recording: its last moment and the one with the longest logs. Every frame reserves space for
+   * both, so that the layout is stable.
+   */
   readonly recording?: { readonly last: RunPosition; readonly longest: RunPosition };
-  /** How wide the logs or the time of a diagram are at most, px. A picture that is printed small has little room, and large words. */
+  /**
+   * Maximum width in px of the logs or of a diagram's time axis. A smaller width gives larger text when printed small.
+   */
   readonly room?: number;
-  /** A question is open: the logs leave out what tells which entries are committed. */
+  /** True while a question is open, in which case the logs do not reveal which entries are committed. */
   readonly isAsking?: boolean;
   readonly name: HostNamer;
-  /** What stands on the events of a diagram. */
+  /** Which logical timestamps to show on a diagram's events. */
   readonly stamps: LogicalClockKind;
-  /** Why the run is not Raft; empty if it is. */
+  /** The reasons why the run is not correct Raft. Empty if it is. */
   readonly notRaft: readonly string[];
   readonly text: Messages;
 }
 
-/** The last event that has happened, and the time. */
+/** The last executed step and the virtual time. */
 export interface RunPosition {
   readonly step: number;
   readonly atUs: number;
 }
 
-/** A moment of a scenario's run, with the stretch of time before it. */
+/** Creates the figure input for a moment of a scenario's run and the time range before it. */
 export function createFigureInput(
   scenario: Scenario,
   timeline: Timeline,
@@ -51,12 +56,12 @@ export function createFigureInput(
   return { timeline, step: moment.step, atUs: moment.atUs, fromUs, name, stamps, notRaft, text };
 }
 
-/** How wide a line of text is at most. Fonts differ, and a name must not touch what stands beside it. */
+/** Returns an upper estimate of a line's width. Fonts vary, and a name must not touch its neighbour. */
 export function estimateMaxTextWidth(text: string, size: number): number {
   return countDisplayColumns(text) * size * 0.58;
 }
 
-/** Lanes and columns from first to last: who asks, then who answers. */
+/** Returns the hosts in lane order: clients first, then servers. */
 export function listLaneAddresses({ timeline, step }: Pick<FigureInput, 'timeline' | 'step'>): number[] {
   return timeline
     .worldAt(step)
@@ -64,7 +69,7 @@ export function listLaneAddresses({ timeline, step }: Pick<FigureInput, 'timelin
     .sort((a, b) => Number(isClient(b)) - Number(isClient(a)) || a - b);
 }
 
-/** Small grey words, unless `look` says otherwise. `middle` is the y of the middle of their capitals. */
+/** Creates small grey text, unless `style` overrides that. `middle` is the vertical centre of its capital letters. */
 export function captionAt(x: number, middle: number, text: string, style: Partial<TextMark> = {}): TextMark {
   const { size = 12 } = style;
   return { kind: 'text', x, y: middle + size * 0.35, text, size, ink: 'text-2', ...style };

@@ -15,7 +15,7 @@ const SANS_FONTS =
   "'IBM Plex Sans', 'Helvetica Neue', Arial, 'Noto Sans', 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 const CODE_FONTS = "'IBM Plex Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sans CJK SC', monospace";
 
-/** A figure as a file of its own: text stays text, and the same figure gives the same bytes. */
+/** Serializes a figure as a standalone SVG. Text stays text, and the output is deterministic. */
 export function figureToSvg(figure: Figure, theme: FigureTheme): string {
   const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
   const used = [...new Set(collectPatterns(figure.marks))].sort();
@@ -73,7 +73,7 @@ function formatAttributes(attributes: SvgAttributes): string {
     .join(' ');
 }
 
-/** XML has no way to write most control characters, and a text is one line. */
+/** Replaces control characters with spaces, since XML cannot represent most of them and texts are single lines. */
 function escapeXml(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]+/gu, ' ')
@@ -83,7 +83,7 @@ function escapeXml(text: string): string {
     .replaceAll('"', '&quot;');
 }
 
-/** Paper is white, so that a picture has no edge on a page. All else is as in src/page/styles/tokens.css. */
+/** Matches src/page/styles/tokens.css, except that the background is white so that a figure blends into a page. */
 const COLOURS = {
   light: {
     text: '#14171d',
@@ -130,11 +130,11 @@ export const TERM_COLOURS = [
   '#cc79a7',
 ] as const;
 
-/** The terms whose colours are so dark that what stands on them is white. */
+/** The terms whose colours are dark enough to need white text. */
 const DARK_TERMS: readonly number[] = [0, 2];
 const TINT = { light: 0.2, dark: 0.26 } as const;
 
-/** The value of a colour, as `#rrggbb`. */
+/** Returns the value of a colour token as `#rrggbb`. */
 export function resolveColour(theme: FigureTheme, ink: ColourToken): string {
   const colours = COLOURS[theme];
   if (ink in colours) return colours[ink as keyof typeof colours];

@@ -3,18 +3,18 @@ export type TermPatternName = (typeof PATTERNS)[number];
 
 export const TERM_HUE_COUNT = 8;
 
-/** From term 8 on a pattern lies over the hue: stripes, dots, grid, and plain again from 32 on. */
+/** Terms from 8 on add a pattern to their hue: stripes, then dots, then a grid. The cycle repeats from term 32. */
 function getTermPattern(term: number): TermPatternName {
   return PATTERNS[Math.floor(term / TERM_HUE_COUNT) % PATTERNS.length] ?? 'none';
 }
 
-/** The same as part of a look; nothing where there is none. */
+/** Returns a term's pattern as style properties to spread. Empty if the term has none. */
 export function getTermPatternStyle(term: number): { readonly pattern?: Exclude<TermPatternName, 'none'> } {
   const pattern = getTermPattern(term);
   return pattern === 'none' ? {} : { pattern };
 }
 
-/** How a server looks by its role; `down` has crashed. */
+/** A server's role for display purposes, with `down` for a crashed server. */
 export type DisplayRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'down';
 
 export const ROLE_LETTERS: { readonly [role in DisplayRole]: string } = {
@@ -25,13 +25,13 @@ export const ROLE_LETTERS: { readonly [role in DisplayRole]: string } = {
   down: '✕',
 };
 
-/** The custom properties that give a mark the hue of its term, and the ink that is readable on it. */
+/** Returns the CSS custom properties for a term's hue and for text that is legible on it. */
 export function getTermCssVariables(term: number): object {
   const hue = term % TERM_HUE_COUNT;
   return { '--t': `var(--term-${hue})`, '--on': `var(--on-term-${hue})` };
 }
 
-/** The fill of the pattern over a term's hue; null where there is none. Needs `usePatterns`. */
+/** Returns the SVG fill of a term's pattern, or null if it has none. Requires `useSvgPatterns`. */
 export function getTermPatternFill(term: number): string | null {
   const name = getTermPattern(term);
   return name === 'none' ? null : `url(#mark-${name})`;

@@ -10,10 +10,10 @@ import {
 import { sanitizeToSingleLine } from './one-line.ts';
 import { resolveColour } from './svg.ts';
 
-/** So many points of TeX is a pixel: a picture of the usual width then fits the text of a page. */
+/** TeX points per pixel, chosen so that a figure of the usual width fits the text width of a page. */
 const POINTS_PER_PX = 0.6;
 
-/** TikZ has patterns of its own, which are printed sharper than ours. */
+/** Uses TikZ's built-in patterns, which print more sharply than ours. */
 const PATTERNS: { readonly [fill in FillPattern]: string } = {
   hatch: 'north east lines',
   stripe: 'north east lines',
@@ -22,13 +22,13 @@ const PATTERNS: { readonly [fill in FillPattern]: string } = {
 };
 
 /**
- * A figure for a LaTeX paper: y goes down, as in the picture, and colours have names, so that a paper can use its own. Each
- * mark is a line of its own, to be changed by hand.
+ * Serializes a figure as TikZ for a LaTeX paper. The y axis points down, colours are named so that they can be
+ * redefined, and each mark is on its own line for easy editing.
  */
 export function figureToTikz(figure: Figure): string {
   const colours = [...new Set(collectColours(figure.marks))].sort();
   const body = figure.marks.flatMap(markLines);
-  // pdfLaTeX knows the letters of European languages, some of them only with the encoding T1, and the signs of typesetters.
+  // pdfLaTeX supports European letters (some only with the T1 encoding) and typographic punctuation.
   const needsT1 = /[\u00a0-\u017f]/.test(body.join(''));
   const hasOthers = /[^\n-\u017f\u2010-\u2026]/.test(body.join(''));
   return `${[
@@ -53,7 +53,7 @@ function collectColours(marks: readonly FigureMark[]): ColourToken[] {
   });
 }
 
-/** Colours of a paper and of other pictures keep their names. */
+/** Prefixes colour names, so that they do not clash with those of the paper or of other figures. */
 function getColourName(ink: ColourToken): string {
   return `raft-${ink}`;
 }
@@ -86,7 +86,7 @@ function markLines(mark: FigureMark): string[] {
       return pathCommands(mark, mark.points.map(({ x, y }) => point(x, y)).join(' -- '), arrow);
     }
     case 'path':
-      // The library counts in points, and upwards.
+      // The svg.path library uses points, with the y axis pointing up.
       return pathCommands(mark, `svg {${mark.d}}`, [`yscale=-${POINTS_PER_PX}`, `xscale=${POINTS_PER_PX}`]);
   }
 }
@@ -136,7 +136,7 @@ function textLine(mark: TextMark): string {
   return `\\node[${options.join(', ')}] at ${point(x, y)} {${font} ${escapeTex(text)}};`;
 }
 
-/** What means something to TeX, and the signs of the picture that its usual fonts lack. */
+/** Replacements for TeX's special characters, and for symbols that its standard fonts lack. */
 const TEX_ESCAPES: { readonly [character: string]: string } = {
   '\\': '\\textbackslash{}',
   '{': '\\{',

@@ -27,7 +27,7 @@ interface Vote {
 
 const STATE_ORDER: readonly VoteState[] = ['granted', 'coming', 'silent', 'refused'];
 
-/** One vote (or pre-vote) per voter: what the server has counted, and what is on its way to it. */
+/** Returns the state of each voter's vote or pre-vote: counted, in flight, refused or outstanding. */
 export function listVotes(
   candidate: Server,
   inFlight: readonly ClusterEnvelope[],
@@ -52,14 +52,14 @@ export function listVotes(
   return votes.sort((a, b) => STATE_ORDER.indexOf(a.state) - STATE_ORDER.indexOf(b.state) || a.voter - b.voter);
 }
 
-/** What a server has been answered that asks all others: for their votes, or whether they would vote for it. */
+/** The responses that a candidate or pre-candidate has received so far. */
 export interface VoteTally {
   readonly isPre: boolean;
   readonly granted: readonly ServerId[];
   readonly refused: readonly ServerId[];
 }
 
-/** The poll of a candidate or pre-candidate; null for who asks nobody. */
+/** Returns the tally of a candidate or pre-candidate, or null for other roles. */
 export function getVoteTally(server: Server): VoteTally | null {
   if (server.role === 'candidate') {
     return { isPre: false, granted: server.votesGranted, refused: server.votesRefused };
@@ -68,7 +68,10 @@ export function getVoteTally(server: Server): VoteTally | null {
   return { isPre: true, granted: server.preVotesGranted, refused: server.preVotesRefused };
 }
 
-/** The votes beside a candidate. With little room there are fewer dots, then only the heading, then only the numbers. */
+/**
+ * Adds the vote tally beside a candidate. As space runs out, falls back to fewer dots, the heading alone, or just
+ * numbers.
+ */
 export function addVoteAnnotations(
   notes: AnnotationLayout,
   candidate: Server,
@@ -79,7 +82,7 @@ export function addVoteAnnotations(
   if (poll === null) return;
   const { name, text } = context;
   const { cluster, common } = text;
-  // While a configuration is joint, each half has its own majority.
+  // In a joint configuration, the old and the new voters each need their own majority.
   const { voters, old } = candidate.configuration;
   for (const half of old === null ? (['all'] as const) : (['old', 'new'] as const)) {
     const votes = listVotes(candidate, messagesInFlight(world), (half === 'old' && old) || voters);
@@ -113,7 +116,7 @@ const PIPS: { readonly [state in VoteState]: ShapeStyle & { readonly ink: Colour
   refused: { fill: 'paper', stroke: 'line-strong', ink: 'text-2' },
 };
 
-/** A heading, a dot for each vote, and a line where the majority begins. */
+/** Draws a heading, a dot for each vote and a line at the majority threshold. */
 function drawTally(title: string, votes: readonly Vote[], needed: number, { name }: ClusterDrawContext): Annotation {
   const hasLine = votes.length > needed;
   const width = Math.max(votes.length * PIP_STEP + (hasLine ? LINE_GAP : 0), estimateTextWidth(title, 13));
@@ -122,7 +125,7 @@ function drawTally(title: string, votes: readonly Vote[], needed: number, { name
     const { ink, ...style } = PIPS[state];
     const short = /^S\d$|.../.test(name(voter)) ? String(voter) : name(voter);
     const marks: FigureMark[] = [circleMark(8.7, { ...style, thickness: 1.4 })];
-    // Where not every voter has a dot, an empty one is anybody's.
+    // If not every voter has a dot, an empty dot does not stand for a specific voter, so leave it unlabelled.
     if (hasLine || state !== 'silent') marks.push(labelAt(ORIGIN, short, 12, { ink }));
     if (state === 'refused') marks.push(strokedPathMark('M-6 6L6 -6', { stroke: ink, thickness: 1.4 }));
     const x = left + (nth + 0.5) * PIP_STEP + (nth < needed ? 0 : LINE_GAP);

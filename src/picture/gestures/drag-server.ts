@@ -4,13 +4,13 @@ const DRAG_THRESHOLD_PX = 6;
 
 export interface ServerDrag {
   readonly server: number;
-  /** Where the pointer is, in the coordinates of the drawing. */
+  /** The pointer position in drawing coordinates. */
   readonly point: Point;
 }
 
 /**
- * Lets servers be dragged. A drag begins after a few pixels, so that clicks stay clicks; Escape gives it up. `toDrawing`
- * leads from page coordinates to those of the drawing; `onDrag` gets null when there is no drag any more.
+ * Makes servers draggable. A drag starts after a few pixels, so that clicks still work, and Escape cancels it.
+ * `toDrawing` converts client to drawing coordinates, and `onDrag` receives null when the drag ends.
  */
 export function watchServerDrag(
   svg: SVGSVGElement,

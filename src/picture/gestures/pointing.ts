@@ -8,7 +8,10 @@ function parseNumbers(text: string): number[] {
   return text.split(' ').map(Number);
 }
 
-/** What an element of a view stands for, by its `data-` attribute or the nearest one around it; null for the ground. */
+/**
+ * Returns the item that an element or its nearest ancestor represents, from its `data-` attribute. Null for the
+ * background.
+ */
 export function findSelectionForElement(target: EventTarget | null): Selection | null {
   const element =
     target instanceof Element ? target.closest<SVGElement | HTMLElement>(SELECTABLE_ELEMENT_SELECTOR) : null;
@@ -30,24 +33,26 @@ export function findSelectionForElement(target: EventTarget | null): Selection |
 
 export const SELECTABLE_ELEMENT_SELECTOR = '[data-server],[data-client],[data-link],[data-message],[data-entry]';
 
-/** The middle of an element in page coordinates: where a menu opens that was asked for by a key. */
+/** Returns the centre of an element in viewport coordinates, where a menu opened by keyboard appears. */
 export function getElementCentre(element: Element): { x: number; y: number } {
   const { left, top, width, height } = element.getBoundingClientRect();
   return { x: left + width / 2, y: top + height / 2 };
 }
 
-/** Returns true if it has used the click. */
+/** Returns true if it handled the click. */
 type ClickInterceptor = (item: Selection) => boolean;
 
 const interceptors = new Set<ClickInterceptor>();
 
-/** Lets an open question take clicks on things before a menu opens. Returns the function that ends this. */
+/** Lets an open question handle clicks on items before a menu opens. Returns a cleanup function. */
 export function interceptSelectionClicks(interceptor: ClickInterceptor): () => void {
   interceptors.add(interceptor);
   return () => void interceptors.delete(interceptor);
 }
 
-/** Answers a click or Enter: selects the thing, pauses the run and opens the small menu. Null is the empty ground. */
+/**
+ * Handles a click or Enter: selects the item, pauses playback and opens the compact menu. Null means the background.
+ */
 export function selectAndOpenMenu(item: MenuTarget | null, element: Element, point = getElementCentre(element)): void {
   const selection = item !== null && isSelection(item) ? item : null;
   if (selection !== null && [...interceptors].some((intercept) => intercept(selection))) return;
@@ -58,33 +63,34 @@ export function selectAndOpenMenu(item: MenuTarget | null, element: Element, poi
   openMenu(item ?? { kind: 'cluster' }, point, true, {
     beside: isWide ? null : (element.closest(SELECTABLE_ELEMENT_SELECTOR) ?? element),
     hasPaused: playing,
-    // After a click the focus does not return to the thing, where the arrows would not step through the events.
+    // After a mouse click, do not return the focus to the item, where the arrow keys would not step through events.
     opener: element.closest(':focus-visible'),
   });
 }
 
-/** Opens the menu of what a person has clicked with the right button; on the ground the browser's own stays. */
+/** Opens the context menu for a right-clicked target. With no target, the browser's own menu appears. */
 export function openMenuAtPointer(event: MouseEvent, target: MenuTarget | null): void {
   if (target === null) return;
   event.preventDefault();
   openMenu(target, { x: event.clientX, y: event.clientY });
 }
 
-/** Whether a key asks for the context menu. */
 export function isContextMenuKey(event: { readonly key: string; readonly shiftKey: boolean }): boolean {
   return event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
 }
 
 type RoleProps = AriaAttributes & { readonly role: AriaRole };
 
-/** What a drawing, or a part of one, is to whoever cannot see it: SVG has no elements for pictures, tables and buttons. */
+/**
+ * Returns the ARIA role and label for an SVG element, since SVG has no semantic elements for images, tables or buttons.
+ */
 export function ariaRoleProps(role: AriaRole, label: string, extra: AriaAttributes = {}): RoleProps {
   return { role, 'aria-label': label, ...extra };
 }
 
 type Handler = (event: PointerEvent) => void;
 
-/** Lights a thing in all views while a mouse or pen is over it. A finger leaves no hover behind. */
+/** Returns handlers that highlight an item in all views while a mouse or pen is over it. Touch does not hover. */
 export function hoverHighlightProps(item: Selection): {
   readonly onPointerEnter: Handler;
   readonly onPointerLeave: Handler;
@@ -97,7 +103,7 @@ export function hoverHighlightProps(item: Selection): {
   };
 }
 
-/** Whether a thing is selected, and what lights it in all views while it is, or while somebody points at it. */
+/** Returns whether an item is selected, and the props that highlight it while it is selected or hovered over. */
 export function useSelectionHighlight(item: Selection, ...classes: readonly (string | false | null)[]) {
   const isSelected = useAppState(({ selection }) => isSameSelection(selection, item));
   const isHovered = useAppState(({ hover }) => isSameSelection(hover, item));
@@ -112,7 +118,7 @@ interface SelectableOptions {
   readonly isTabStop?: boolean;
 }
 
-/** What makes a drawn thing a button that is lit in all views. */
+/** Returns the props that make an SVG element a button that is highlighted in all views. */
 export function useSelectableProps({ item, label, classes, isTabStop = false }: SelectableOptions) {
   const { isSelected, lights } = useSelectionHighlight(item, ...classes);
   return { ...lights, ...ariaRoleProps('button', label, { 'aria-pressed': isSelected }), tabIndex: isTabStop ? 0 : -1 };

@@ -16,9 +16,9 @@ import {
   type VisibleStepRange,
 } from '../layout/space-time.ts';
 
-/** What a diagram shows at first, microseconds: an election and some heartbeats. */
+/** The initial time span of a diagram in microseconds, long enough for an election and a few heartbeats. */
 const DEFAULT_SPAN_US = 500_000;
-/** While playing, a window lasts at least this many real seconds, so that the picture does not flicker. */
+/** During playback, a window lasts at least this many wall-clock seconds, so that the diagram does not flicker. */
 const MIN_WINDOW_SECONDS = 5;
 
 interface TimeWindowControl {
@@ -27,15 +27,15 @@ interface TimeWindowControl {
   readonly zoomBy: (factor: number) => void;
 }
 
-/** What the scenario says, or an election and some heartbeats. */
+/** Returns the window that the scenario specifies, or the default one. */
 function getInitialWindow({ view }: Scenario): TimeWindow {
   const spanUs = view?.spanMs === undefined ? DEFAULT_SPAN_US : view.spanMs * 1000;
   return { fromUs: -Math.min(10_000, Math.round(spanUs * 0.04)), spanUs };
 }
 
 /**
- * The stretch of time in sight. A hand moves and zooms it; when the cursor runs out of it, it follows in leaps, so that
- * the drawing stands still in between.
+ * Manages the visible time range, which the user can pan and zoom. When the cursor leaves it, the range jumps rather
+ * than scrolls, so that the drawing is static in between.
  */
 export function useTimeWindow(
   svg: RefObject<SVGSVGElement | null>,
@@ -67,7 +67,7 @@ export function useTimeWindow(
   useEffect(() => {
     let shown = -1;
     return subscribeFrame(({ displayUs }) => {
-      // Only a cursor that moves is followed: a hand may look elsewhere while it stands.
+      // Follow the cursor only when it moves, so that the user can pan freely while it is still.
       if (displayUs === shown) return;
       shown = displayUs;
       const { playing, speed } = appStore.getState();
@@ -82,12 +82,12 @@ export function useTimeWindow(
   return { window, show, zoomBy };
 }
 
-/** More events than this in a pixel of time are a grey mass: then it is drawn how many there are, and not their messages. */
+/** Above this many events per pixel, density bars are drawn instead of individual messages. */
 const MAX_EVENTS_PER_PX = 0.6;
-/** They count as a mass also if they lie as close in one of so many parts of the window. */
+/** The density is checked separately in this many equal parts of the window. */
 const DENSITY_BUCKETS = 8;
 
-/** What there is to draw in a frame, of the first `steps` steps of a run. */
+/** Returns the steps and messages visible in a frame, limited to the first `steps` steps of the run. */
 export function getVisibleStepRange(
   timeline: Timeline,
   steps: number,
@@ -101,7 +101,7 @@ export function getVisibleStepRange(
   const counts = Array.from({ length: DENSITY_BUCKETS }, (_, bucket) => stepAt(bucket + 1) - stepAt(bucket));
   if (Math.max(...counts) > ((right - left) / DENSITY_BUCKETS) * MAX_EVENTS_PER_PX)
     return { fromStep, toStep, passages: null };
-  // At the end of a run that grows, each step is walked once.
+  // At the end of a growing run, use the incremental path, which visits each step only once.
   if (toStep === steps)
     return { fromStep, toStep, passages: listMessageTransitsIncrementally(timeline, fromStep, toStep) };
   const endUs = window.fromUs + window.spanUs;
@@ -118,10 +118,10 @@ interface CachedRange {
 }
 
 const rangeCache = new WeakMap<Timeline, CachedRange>();
-/** A stretch that has been walked serves others inside of it, unless it is so many times as long. */
+/** A cached range is reused for ranges inside it, unless it is more than this many times as long. */
 const MAX_CACHE_RATIO = 8;
 
-/** The passages of a stretch and of some steps on both sides, so that a hand that moves on a little need not wait. */
+/** Returns the messages of a step range plus a margin on both sides, so that small pans hit the cache. */
 function getCachedTransits(timeline: Timeline, fromStep: number, toStep: number): readonly MessageTransit[] {
   const cached = rangeCache.get(timeline);
   const length = Math.max(64, toStep - fromStep);
@@ -135,7 +135,7 @@ function getCachedTransits(timeline: Timeline, fromStep: number, toStep: number)
   return passages;
 }
 
-/** The previous or next step at a host; null when there is none. */
+/** Returns the previous or next step on a host, or null if there is none. */
 export function findAdjacentStepOfHost(
   timeline: Timeline,
   address: number,
@@ -148,28 +148,30 @@ export function findAdjacentStepOfHost(
   return null;
 }
 
-/** At scale 1 a pixel is this many microseconds. */
+/** Microseconds per pixel at scale 1. */
 const US_PER_PX = 1000;
-/** From some weeks in a narrow drawing, as logs may have, down to a microsecond in some pixels. */
+/**
+ * The zoom limits: from several weeks in a narrow drawing (real logs can be that long) to a few pixels per microsecond.
+ */
 const SCALE_EXTENT: [number, number] = [1e-7, 5000];
 
-/** The part of the drawing in which time runs, px from its left edge. */
+/** The horizontal extent of the time axis, in px from the drawing's left edge. */
 interface PlotBounds {
   readonly left: number;
   readonly right: number;
 }
 
 export interface TimeZoomController {
-  /** Shows a window without telling anybody. */
+  /** Sets the window without calling `onChange`. */
   show(window: TimeWindow): void;
-  /** Zooms by a factor about the middle. */
+  /** Zooms by a factor around the centre. */
   by(factor: number): void;
   destroy(): void;
 }
 
 /**
- * The wheel and two fingers zoom about where they are, dragging moves through time, as does the wheel held sideways.
- * `onChange` gets the window that a person's hand has made. What lies under `[data-scrub]` has a drag of its own.
+ * Adds pan and zoom to a time axis. The wheel and pinching zoom around the pointer; dragging and horizontal scrolling
+ * pan. `onChange` receives user-initiated changes. Elements in `[data-scrub]` handle their own drags.
  */
 export function watchTimeZoom(
   svg: SVGSVGElement,

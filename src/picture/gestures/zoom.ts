@@ -10,8 +10,8 @@ export interface ZoomController {
 }
 
 /**
- * Pinch and wheel zoom the drawing, dragging the ground moves it. `onChange` gets the transform of the drawing and
- * whether it is away from rest. Servers keep their own drag; one finger on the ground does nothing at rest.
+ * Adds zoom (pinch or wheel) and pan (dragging the background) to a drawing. `onChange` receives the transform and
+ * whether it is zoomed in. Servers keep their own drag, and one finger pans only when zoomed in.
  */
 export function watchZoom(
   svg: SVGSVGElement,
@@ -20,7 +20,7 @@ export function watchZoom(
   let scale = 1;
   const behaviour = zoom<SVGSVGElement, unknown>()
     .scaleExtent([1, MAX_ZOOM])
-    // The drawing cannot be moved beyond its own edges, whatever size it has by then.
+    // Keep the drawing within its own bounds, at whatever size it currently has.
     .constrain((transform, extent) => zoom().constrain()(transform, extent, extent))
     .filter((event: Event) => {
       if (event instanceof WheelEvent) return true;
@@ -43,12 +43,12 @@ export function watchZoom(
 
 const LONG_PRESS_MS = 500;
 const MOVE_TOLERANCE_PX = 10;
-/** How long after the finger leaves a click still belongs to the press. */
+/** A click within this time after the finger lifts is treated as part of the long press. */
 const CLICK_SUPPRESSION_MS = 350;
 
 /**
- * A finger or pen that rests on a thing in `element` for half a second opens its menu. Returns how to stop watching.
- * Lifting the finger may make a click wherever it is, even on the menu that has just opened there: that click is swallowed.
+ * Opens an item's menu when a finger or pen is held on it for half a second. Returns a cleanup function. Suppresses the
+ * click that lifting the finger may fire, which could land on the newly opened menu.
  */
 export function watchLongPress(element: Element): () => void {
   const controller = new AbortController();
@@ -91,7 +91,7 @@ export function watchLongPress(element: Element): () => void {
   element.addEventListener('pointermove', move, { signal });
   window.addEventListener('pointerup', lift, { signal });
   window.addEventListener('pointercancel', lift, { signal });
-  // Whoever puts a finger down again means the click that comes of it.
+  // A new press is intentional, so let its click through.
   window.addEventListener('pointerdown', stopSwallowing, { signal, capture: true });
   return () => {
     cancel();

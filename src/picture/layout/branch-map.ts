@@ -1,10 +1,10 @@
 import { scaleLinear } from 'd3';
 
-/** A branch as the map needs it. */
+/** The data of a branch that the map needs. */
 export interface BranchSpan {
   readonly id: number;
   readonly parent: number | null;
-  /** When it left its parent, and until when it was played, in virtual microseconds. */
+  /** The virtual times in microseconds at which it forked from its parent and up to which it has been simulated. */
   readonly forkUs: number;
   readonly endUs: number;
 }
@@ -16,7 +16,7 @@ export interface BranchMapLine {
   readonly y: number;
   readonly startX: number;
   readonly endX: number;
-  /** From the parent's line down to this one and along it. */
+  /** SVG path from the parent's line down to this row and along it. */
   readonly path: string;
 }
 
@@ -30,7 +30,7 @@ export interface BranchMap {
 const INSET = 10;
 const BEND = 9;
 
-/** Branches as the lines of a transit map: time runs to the right, and each leaves its parent's line where it forked. */
+/** Lays out branches like a transit map: time runs to the right, and each line leaves its parent's at the fork. */
 export function layOutBranchMap(spans: readonly BranchSpan[], width: number, rowHeight: number): BranchMap {
   const order = sortForLayout(spans);
   const endUs = Math.max(1, ...spans.map((span) => span.endUs));
@@ -48,7 +48,7 @@ export function layOutBranchMap(spans: readonly BranchSpan[], width: number, row
   return { lines, width, height: order.length * rowHeight, xOf: (atUs) => scale(atUs) };
 }
 
-/** Every branch below the one it left, the one that left last first: so no line crosses another one's bend. */
+/** Orders each branch below its parent, latest fork first, so that no line crosses another one's bend. */
 function sortForLayout(spans: readonly BranchSpan[]): BranchSpan[] {
   const childrenOf = (parent: number | null): BranchSpan[] =>
     spans.filter((span) => span.parent === parent).sort((a, b) => b.forkUs - a.forkUs || a.id - b.id);

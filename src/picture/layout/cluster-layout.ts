@@ -22,17 +22,17 @@ import {
   type RingLayout,
 } from './ring.ts';
 
-/** Where everything of the cluster stands at this size, as long as nobody joins, leaves or is cut off. */
+/** The positions of all hosts at a given size. Valid until a host joins or leaves, or a link changes. */
 export interface ClusterLayout {
   readonly ring: RingLayout;
   readonly servers: readonly Address[];
   readonly clients: readonly Address[];
-  /** Who can talk to whom. */
+  /** The groups of servers that can reach each other. */
   readonly groups: readonly (readonly Address[])[];
-  /** The servers by slot of the ring. */
+  /** The servers in ring order. */
   readonly order: readonly Address[];
   readonly places: ReadonlyMap<Address, Point>;
-  /** Host indexes by address, as worlds count links and timers. */
+  /** Maps an address to the host index that a world uses for its links and timers. */
   readonly hostIndex: ReadonlyMap<Address, number>;
 }
 
@@ -55,24 +55,24 @@ export function findHostByAddress(world: World, layout: ClusterLayout, address: 
   return world.hosts[layout.hostIndex.get(address) ?? -1];
 }
 
-/** How far from the middle of a server or client nothing may be that passes it. */
+/** Returns the radius around a server or client that passing paths must avoid. */
 export function getHostClearance(address: Address, { scale }: RingLayout): number {
   return (isClient(address) ? 26 * Math.max(0.75, scale) : OUTER_RADIUS * scale) + 2;
 }
 
-/** What a message needs of its road: half its own length, the arrow ahead of it, and whether it has a lane of its own. */
+/** The space that a message needs on its path: half its length, the arrow ahead of it, and its sideways lane offset. */
 interface PathClearance {
   readonly half: number;
   readonly ahead: number;
   readonly aside: number;
 }
 
-/** The middle of a connection, as a line. */
+/** Clearance for a plain line along the centre of a link. */
 const PLAIN_LINE: PathClearance = { half: 4, ahead: 0, aside: 0 };
 
 /**
- * The road from one place to another. A message on it stays outside of the rings of both servers. Where others stand in
- * between, it bends around them, through the middle of the ring.
+ * Returns the path between two hosts, trimmed so that a message stays outside both. If other servers are in the way, it
+ * curves around them through the centre of the ring.
  */
 export function getPathBetweenHosts(
   layout: ClusterLayout,
@@ -103,16 +103,16 @@ interface Circle extends Point {
   readonly radius: number;
 }
 
-/** What stands in a picture already. Whatever is placed next keeps off it. */
+/** The areas of a picture that are already occupied, which anything placed later must avoid. */
 export interface OccupiedAreas {
   readonly paper: Box;
   readonly circles: Circle[];
   readonly boxes: Box[];
-  /** Points along the cuts, close to each other. */
+  /** Closely spaced points along the cut lines. */
   readonly cuts: readonly Point[];
 }
 
-/** The servers with the letters of their roles, and the clients. */
+/** Returns the areas occupied by the servers, their role badges and the clients. */
 export function getAreasOccupiedByHosts(layout: ClusterLayout): OccupiedAreas {
   const { ring } = layout;
   const circles = layout.servers.flatMap((server) => {
@@ -135,7 +135,7 @@ export function isAreaFree(box: Box, { paper, circles, boxes }: OccupiedAreas): 
   );
 }
 
-/** The scene of a world in a space of this size. */
+/** Lays out the hosts of a world in a space of the given size. */
 export function layOutCluster(addresses: readonly Address[], links: World['links'], size: Size): ClusterLayout {
   const servers = addresses.filter((address) => !isClient(address));
   const clients = addresses.filter(isClient);
@@ -156,7 +156,7 @@ export function layOutCluster(addresses: readonly Address[], links: World['links
 }
 
 /**
- * Who can still talk to whom: servers that at least one direction connects, directly or over others. Groups and their
+ * Returns the connected components of the servers, counting a link that works in either direction. Groups and their
  * members are in ascending order.
  */
 export function findConnectedGroups(
@@ -173,15 +173,15 @@ export function findConnectedGroups(
   return groups.sort((a, b) => (a[0] ?? 0) - (b[0] ?? 0));
 }
 
-/** How often a walk around the ring passes from one group to another. */
+/** Counts how often the group changes in one lap around the ring. */
 function countGroupBoundaries(order: readonly number[], groups: readonly (readonly number[])[]): number {
   const groupOf = (server: number | undefined): number => groups.findIndex((group) => group.includes(server ?? -1));
   return order.filter((server, slot) => groupOf(server) !== groupOf(order[(slot + 1) % order.length])).length;
 }
 
 /**
- * Which server stands in which slot. Servers keep their places; only where the groups lie crosswise, so that no line
- * could separate them, the servers of a group move together.
+ * Returns the servers in ring order. They keep their positions unless the groups are interleaved so that no line could
+ * separate them, in which case each group is moved together.
  */
 export function orderServersOnRing(servers: readonly number[], groups: readonly (readonly number[])[]): number[] {
   const isInterleaved = groups.length > 1 && countGroupBoundaries(servers, groups) > groups.length;

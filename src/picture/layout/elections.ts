@@ -2,11 +2,11 @@ import { scaleLinear } from 'd3';
 import type { ElectionTrialResult } from '../../engine/safety/elections.ts';
 import type { Box, Size } from './point.ts';
 
-/** So many bars, whatever the times: the picture of T = 15 and that of T = 600 are cut alike. */
+/** A fixed number of bars, so that histograms for T = 15 and T = 600 are binned alike. */
 const BAR_COUNT = 48;
 const BAR_GAP = 1;
 
-/** The runs of one bar that have their leader in the same term, px. */
+/** The block, in px, for the runs of one bar that elected their leader in the same term. */
 interface ElectionBlock extends Box {
   readonly bar: number;
   readonly term: number;
@@ -15,27 +15,27 @@ interface ElectionBlock extends Box {
 
 export interface ElectionHistogram {
   readonly blocks: readonly ElectionBlock[];
-  /** How high one run is. */
+  /** The y of the baseline. */
   readonly base: number;
   readonly left: number;
   readonly right: number;
-  /** Runs without a leader, beside the axis; null when there are none. */
+  /** The bar for runs that elected no leader, drawn beside the axis. Null if there are none. */
   readonly none: Box | null;
   readonly times: readonly { readonly x: number; readonly us: number }[];
   readonly counts: readonly { readonly y: number; readonly runs: number }[];
-  /** Where a time lies. */
+  /** Maps a time to its x. */
   readonly xOf: (us: number) => number;
 }
 
-/** What lies round the bars, in heights of the text. */
+/** Margins around the bars, in multiples of the font size. */
 const LEFT_MARGIN = 2.6;
 const BOTTOM_MARGIN = 4;
 const TOP_MARGIN = 0.8;
 const RIGHT_MARGIN = 4.5;
 
 /**
- * How long elections took, as bars from 0 to `limitUs`; in each bar the runs lie by the term of their leader, the first
- * term at the foot. `text` is the height of letters.
+ * Lays out a histogram of election durations from 0 to `limitUs`. Each bar is stacked by the term in which the leader
+ * was elected, with the earliest term at the bottom.
  */
 export function layOutElectionHistogram(
   outcomes: readonly ElectionTrialResult[],
@@ -64,7 +64,7 @@ export function layOutElectionHistogram(
   };
 }
 
-/** The terms of the runs that fall into each bar, ascending. */
+/** Returns the terms of the runs in each bar, in ascending order. */
 function groupIntoBars(outcomes: readonly ElectionTrialResult[], limitUs: number): readonly (readonly number[])[] {
   const bars: number[][] = Array.from({ length: BAR_COUNT }, () => []);
   for (const { tookUs, term } of outcomes) {

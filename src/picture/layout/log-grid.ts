@@ -1,42 +1,47 @@
 import type { Box, Size } from './point.ts';
 
-/** The width of a digit, and of a letter of a command, in the smallest type. */
+/** The width of a digit or command letter at the smallest font size. */
 export const MONO_LETTER_WIDTH = 7.2;
-/** A line of words below the logs. */
+/** The height of a caption line below the logs. */
 export const CAPTION_LINE_HEIGHT = 18;
-/** A cell of this height has room for the command below the term. */
+/** A cell of at least this height fits the command below the term. */
 export const MIN_TWO_LINE_CELL_HEIGHT = 26;
-/** Each of the two columns for `commitIndex` and `lastApplied`. */
+/** The width of each of the `commitIndex` and `lastApplied` columns. */
 export const NUMBER_COLUMN_WIDTH = 50;
 const MAX_COLUMN_WIDTH = 134;
-/** Columns keep their width until the logs outgrow one of these counts, so that cells do not move with every entry. */
+/** The column count grows in these steps, so that cells do not move with every new entry. */
 const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
-/** Long logs give up the columns at their right rather than show fewer entries than this. */
+/** The right-hand columns are dropped if they would leave space for fewer entries than this. */
 const MIN_VISIBLE_ENTRIES = 5;
 
-/** What the logs of a moment need room for. */
+/** What the log grid must have space for. */
 export interface LogGridRequirements {
   readonly rows: number;
   readonly lastIndex: number;
-  /** Columns of long logs end here at the latest. A frame of a recording ends before the logs that it leaves room for. */
+  /**
+   * The last index that can get a column. In a frame of a recording, it is less than the `lastIndex` that space is
+   * reserved for.
+   */
   readonly endIndex: number;
-  /** The index that stays in sight where not all of them fit. */
+  /** The index to keep visible when not all of them fit. */
   readonly anchor: number;
-  /** The first index in sight, if a person has chosen it. */
+  /** The first visible index, if the user has scrolled there. */
   readonly from: number | null;
-  /** A text may speak of any index, so commands give way before an entry is folded. */
+  /** Drop the commands rather than collapse any entry, because a text may refer to any index. */
   readonly isWhole: boolean;
   readonly digits: number;
   readonly letters: number;
   readonly headWidth: number;
-  /** What is drawn between two rows needs this height. */
+  /** The height needed for what is drawn between two rows. */
   readonly between: number;
-  /** The width that the state machines ask for; 0 leaves them out, with `commitIndex` and `lastApplied`. */
+  /** The width that the state machines need. 0 omits them, along with `commitIndex` and `lastApplied`. */
   readonly stateWidth: number;
   readonly flowWidth: number;
 }
 
-/** How the logs lie in a box. Rows are servers; the indexes `first` to `last` have a column each, and the others are folded. */
+/**
+ * The geometry of the log view. Rows are servers. Indexes `first` to `last` have a column each; the rest are collapsed.
+ */
 export interface LogGrid {
   readonly left: number;
   readonly right: number;
@@ -48,10 +53,10 @@ export interface LogGrid {
   readonly foldWidth: number;
   readonly rowHeight: number;
   readonly cellHeight: number;
-  /** How many lines of words fit below the rows. */
+  /** The number of caption lines that fit below the rows. */
   readonly notes: number;
   readonly hasNumbers: boolean;
-  /** 0 where there is no room for the state machines. */
+  /** 0 if there is no space for the state machines. */
   readonly stateWidth: number;
 }
 
@@ -79,7 +84,7 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
   return { ...vertical, ...columns, left: headWidth, right: headWidth + available, hasNumbers, stateWidth };
 }
 
-/** `needed` is the width of a column that shows its commands. */
+/** `needed` is the width that a column needs to show its commands. */
 function layOutColumns(
   available: number,
   needed: number,
@@ -98,14 +103,14 @@ function layOutColumns(
   return { first, last: first + count - 1, columnWidth: (available - 2 * foldWidth) / count, foldWidth };
 }
 
-/** Where the column of an index ends. A folded index ends with its fold. */
+/** Returns the right edge of an index's column, or of the collapsed range that contains it. */
 export function getColumnEndX({ left, first, last, columnWidth, foldWidth }: LogGrid, index: number): number {
   if (index <= 0) return left;
   const columns = Math.max(0, Math.min(last, index) - first + 1);
   return left + (first > 1 ? foldWidth : 0) + columns * columnWidth + (index > last ? foldWidth : 0);
 }
 
-/** The cell of an index in a row, or the fold that holds it. */
+/** Returns the box of an index in a row, or of the collapsed range that contains it. */
 export function getLogCellBox(grid: LogGrid, row: number, index: number): Box {
   const { top, first, last, rowHeight, cellHeight, columnWidth, foldWidth } = grid;
   const width = index < first || index > last ? foldWidth : columnWidth;
@@ -114,7 +119,9 @@ export function getLogCellBox(grid: LogGrid, row: number, index: number): Box {
   return { x: getColumnEndX(grid, index) - width + gap / 2, y, width: width - gap, height: cellHeight };
 }
 
-/** The indexes whose numbers stand above the log without touching each other: all, or every so many and the `kept` one. */
+/**
+ * Returns the indexes whose column headers fit without overlap: all of them, or every nth, aligned to include `pinned`.
+ */
 export function pickLabelledIndexes(
   indexes: readonly number[],
   columnWidth: number,

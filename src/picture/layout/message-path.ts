@@ -1,18 +1,18 @@
 import { distance, distanceToSegment, interpolatePoint, type Point } from './point.ts';
 
-/** The road of a message between two places, shortened at both ends and moved to its side. */
+/** The path of a message between two points, trimmed at both ends and offset to one side. */
 export interface MessagePath {
   readonly start: Point;
   readonly end: Point;
-  /** The control point of a road that bends around something; null when it is straight. */
+  /** The control point of a path that curves around an obstacle. Null if the path is straight. */
   readonly via: Point | null;
   readonly length: number;
 }
 
-/** How far each direction of a connection lies from its middle, on the right side: messages pass each other. */
+/** Each direction of a link is offset this far to the right of its centre line, so that messages pass each other. */
 export const MESSAGE_LANE_OFFSET = 13;
 
-/** How much of a road its ends keep free, how far it lies to the right of the middle, and around which point it bends. */
+/** How much to trim from each end of a path, its offset to the right, and an optional control point to curve around. */
 export interface MessagePathOptions {
   readonly trimStart: number;
   readonly trimEnd: number;
@@ -28,7 +28,7 @@ function offsetPoint(a: Point, b: Point, along: number, aside: number): Point {
   return { x: a.x + dx * along - dy * aside, y: a.y + dy * along + dx * aside };
 }
 
-/** The road from `a` to `b`. Where its ends leave no room, it is the point between them. */
+/** Creates the path from `a` to `b`. If trimming leaves nothing, it collapses to the point between the trimmed ends. */
 export function createMessagePath(
   a: Point,
   b: Point,
@@ -42,7 +42,7 @@ export function createMessagePath(
   const length = distance(a, b) - trimStart - trimEnd;
   const from = trimStart + Math.min(0, length / 2);
   const free = Math.max(0, length);
-  // An end a little further on keeps the direction of a road without length.
+  // Keep the end slightly ahead of the start, so that a zero-length path still has a direction.
   return {
     start: offsetPoint(a, b, from, aside),
     end: offsetPoint(a, b, from + Math.max(0.1, free), aside),
@@ -51,13 +51,13 @@ export function createMessagePath(
   };
 }
 
-/** The point at `progress` (0..1) of a road. */
+/** Returns the point at `progress` (0 to 1) along a path. */
 export function getPointOnPath({ start, end, via }: MessagePath, progress: number): Point {
   if (via === null) return interpolatePoint(start, end, progress);
   return interpolatePoint(interpolatePoint(start, via, progress), interpolatePoint(via, end, progress), progress);
 }
 
-/** The direction of travel there, in degrees clockwise from the right. */
+/** Returns the direction of travel at `progress`, in degrees clockwise from the positive x axis. */
 export function getDirectionOnPath({ start, end, via }: MessagePath, progress: number): number {
   const from = via === null ? start : interpolatePoint(start, via, progress);
   const to = via === null ? end : interpolatePoint(via, end, progress);
@@ -68,7 +68,10 @@ function formatPoint({ x, y }: Point): string {
   return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }
 
-/** The SVG path of the part that lies behind. What travels can be drawn beside its road: then the path leads there. */
+/**
+ * Returns SVG path data for the part already travelled. It ends at `position`, since a glyph can be shifted off its
+ * path.
+ */
 export function formatTravelledPath(
   path: MessagePath,
   progress: number,
@@ -81,7 +84,7 @@ export function formatTravelledPath(
     : `M${formatPoint(start)}Q${formatPoint(interpolatePoint(start, via, progress))} ${here}`;
 }
 
-/** The SVG path of the part that lies ahead, from its far end, so that its dots stand still. */
+/** Returns SVG path data for the remaining part. It starts at the far end, so that its dots do not move. */
 export function formatRemainingPath(
   path: MessagePath,
   progress: number,

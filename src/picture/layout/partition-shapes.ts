@@ -12,10 +12,12 @@ import {
 } from './point.ts';
 import { getOutwardAngle, getRadiusWithBadge, OUTER_RADIUS } from './ring.ts';
 
-/** Half the width of the surface under a group, at scale 1. */
+/** How far the background region of a partition group extends around its servers, at scale 1. */
 export const PARTITION_REGION_RADIUS = 55;
 
-/** The path of the surface under a group: to be filled and stroked with round joins, twice `SURFACE_RADIUS` wide. */
+/**
+ * Returns the path of a group's region, to be filled and stroked with round joins at twice `PARTITION_REGION_RADIUS`.
+ */
 export function buildPartitionRegionPath(points: readonly Point[]): string {
   const outline = convexHull(points);
   const [first, ...rest] = outline;
@@ -23,10 +25,10 @@ export function buildPartitionRegionPath(points: readonly Point[]): string {
   return rest.length === 0 ? `M${first.join(' ')}h.01` : `M${outline.map((corner) => corner.join(' ')).join('L')}Z`;
 }
 
-/** The places along a cut at which it has points, from 0 to 1. */
+/** The fractions from 0 to 1 at which a partition line is sampled. */
 const SAMPLE_FRACTIONS = Array.from({ length: 49 }, (_, nth) => nth / 48);
 
-/** A line for each group but the largest, which parts it from the others. Around a server on its own it is a circle. */
+/** Returns a line around each group except the largest, separating it from the others. A lone server gets a circle. */
 export function buildPartitionLines(
   scene: ClusterLayout,
 ): { readonly isCircle: boolean; readonly points: readonly Point[] }[] {
@@ -39,7 +41,7 @@ export function buildPartitionLines(
     });
 }
 
-/** Where there is room, the circle reaches further into the ring, so that messages fit inside it. */
+/** If there is space, the circle extends further into the ring, so that messages fit inside it. */
 function circleAround(scene: ClusterLayout, server: number): Point[] {
   const { ring } = scene;
   const position = getHostPosition(scene, server);
@@ -55,7 +57,10 @@ function circleAround(scene: ClusterLayout, server: number): Point[] {
   return SAMPLE_FRACTIONS.map((fraction) => polarToPoint(middle, radius, 2 * Math.PI * fraction));
 }
 
-/** From the gap before a group to the gap after it. The line bends towards the middle as far as it must to pass the servers. */
+/**
+ * Returns a line from the gap before a group to the gap after it, curved towards the centre enough to clear the
+ * servers.
+ */
 function lineAround({ ring, order }: ClusterLayout, group: readonly number[]): Point[] {
   const isMember = (slot: number): boolean => group.includes(order[slot % order.length] ?? -1);
   const [from = ring.center, to = ring.center] = ring.places.flatMap((position, slot) =>
@@ -84,8 +89,8 @@ function lineAround({ ring, order }: ClusterLayout, group: readonly number[]): P
 }
 
 /**
- * Which group a server joins that is dropped at `point`: the one whose surface lies under it, or none (-1): it then
- * stands alone. `places` are the places of the members of each group, without the dropped server.
+ * Returns the index of the group whose region contains the drop point, or -1 if the server ends up alone.
+ * `groupPositions` holds each group's member positions, without the dragged server.
  */
 export function findGroupAtPoint(point: Point, groupPositions: readonly (readonly Point[])[], scale: number): number {
   const reach = PARTITION_REGION_RADIUS * 1.25 * scale;
@@ -104,7 +109,7 @@ function distanceToHull(point: Point, members: readonly Point[]): number {
   );
 }
 
-/** The outermost of some points, around them; all where there are fewer than three. */
+/** Returns the convex hull of the points, or all of them if there are fewer than three. */
 function convexHull(points: readonly Point[]): [number, number][] {
   const corners = points.map(({ x, y }): [number, number] => [x, y]);
   return corners.length < 3 ? corners : (polygonHull(corners) ?? corners);

@@ -2,7 +2,7 @@ import { curveStepAfter, line, scaleLinear } from 'd3';
 import type { HistoryCall } from '../../engine/safety/history.ts';
 import type { Size } from './point.ts';
 
-/** A value from a time on: a number, a flag, or anything else that only stands for itself. */
+/** A value that holds from `atUs` until the next point. */
 export interface PlotPoint {
   readonly atUs: number;
   readonly value: number | string | boolean | null | undefined;
@@ -10,14 +10,14 @@ export interface PlotPoint {
 
 const PADDING = 3;
 
-/** Where a time lies in a plot of a run that ends at `endUs`. */
+/** Maps a time to its x in a plot of a run that ends at `endUs`. */
 export function timeToPlotX({ width }: Size, endUs: number, atUs: number): number {
   return scaleLinear([0, Math.max(1, endUs)], [0, width])(atUs);
 }
 
 /**
- * The path of a value through a run, in steps. Numbers lie as high as they are, true above false; of anything else each
- * value has a level of its own, in order of appearance. What cannot be told apart is drawn once.
+ * Returns the SVG path of a step plot. Numbers and booleans are plotted by value; otherwise each distinct value gets
+ * its own level, in order of appearance. Points within half a pixel of each other are merged.
  */
 export function buildStepPlotPath(points: readonly PlotPoint[], size: Size, endUs: number): string {
   const levels = createLevelScale(points);
@@ -40,23 +40,23 @@ function createLevelScale(points: readonly PlotPoint[]): (value: PlotPoint['valu
   return (value) => (areNumeric ? Number(value) : values.indexOf(value));
 }
 
-/** The time that an operation took, as a bar: fractions of the width, from its call to its return. */
+/** The bar for one operation, from call to return. `start` and `end` are fractions of the width. */
 interface Span {
   readonly call: HistoryCall;
   readonly lane: number;
   readonly start: number;
   readonly end: number;
-  /** It has not returned, or nobody knows what became of it: it may take effect at any later time. */
+  /** True if the operation has not returned or its outcome is unknown, so that it may take effect at any later time. */
   readonly isOpen: boolean;
 }
 
 export interface OperationHistoryLayout {
-  /** The clients, a lane each. */
+  /** The clients, one per lane. */
   readonly clients: readonly number[];
   readonly spans: readonly Span[];
 }
 
-/** The latest operations as bars between the first of their calls and now; what a client has at once stands in one lane. */
+/** Lays out the latest operations as bars from the first of their calls until now, with one lane per client. */
 export function layOutOperationHistory(
   history: readonly HistoryCall[],
   nowUs: number,

@@ -17,7 +17,9 @@ import {
 export const SERVER_RADIUS = 40;
 export const OUTER_RADIUS = 48;
 
-/** A badge on the ring of a server, from the server's middle. It lies on the timer track, but off the name of a small server. */
+/**
+ * Returns a badge's offset from its server's centre: on the timer track, or further out to clear a small server's name.
+ */
 export function getBadgeOffset(angle: number, scale: number): Point {
   return polarToPoint(ORIGIN, Math.max(45.5 * scale, 35 * scale + 10), angle);
 }
@@ -26,25 +28,28 @@ export function badgeRadius(scale: number): number {
   return Math.max(9, 11 * scale);
 }
 
-/** How far a server reaches with the letter of its role. */
+/** Returns a server's radius including its role badge. */
 export function getRadiusWithBadge(scale: number): number {
   return getBadgeOffset(0, scale).x + badgeRadius(scale) + 1;
 }
 
 /**
- * Where everything stands for one size and number of servers. `scale` multiplies all sizes of servers and clients, but not of
- * text and messages.
+ * The server positions for a given size and server count. `scale` applies to servers and clients, but not to text and
+ * messages.
  */
 export interface RingLayout extends Size {
   readonly center: Point;
-  /** Half the width and half the height of the oval on which servers stand. */
+  /** The horizontal and vertical radius of the ellipse on which the servers are placed. */
   readonly radius: Point;
   readonly scale: number;
-  /** By slot; slot 0 is at the top, the others follow clockwise at equal distances. */
+  /** Positions by slot. Slot 0 is at the top, and the others follow clockwise at equal distances. */
   readonly places: readonly Point[];
 }
 
-/** The direction away from the middle of the ring, radians clockwise from the right; up for a server that stands alone. */
+/**
+ * Returns the direction away from the ring's centre, in radians clockwise from the positive x axis. Up for a lone
+ * server.
+ */
 export function getOutwardAngle({ center }: Pick<RingLayout, 'center'>, { x, y }: Point): number {
   const [dx, dy] = [Math.round(x - center.x), Math.round(y - center.y)];
   return dx === 0 && dy === 0 ? -Math.PI / 2 : Math.atan2(dy, dx);
@@ -52,7 +57,7 @@ export function getOutwardAngle({ center }: Pick<RingLayout, 'center'>, { x, y }
 
 const ELLIPSE_SEGMENTS = 360;
 
-/** The angles of places at equal distances along an oval. Two servers stand side by side. */
+/** Returns the angles of equally spaced points on an ellipse. Two servers are placed side by side. */
 function getEquidistantAngles(radius: Point, count: number): number[] {
   const first = count === 2 ? Math.PI : -Math.PI / 2;
   const turn = (2 * Math.PI) / ELLIPSE_SEGMENTS;
@@ -75,17 +80,17 @@ function getEquidistantAngles(radius: Point, count: number): number[] {
 const MARGIN = 3;
 const MAX_SCALE = 1.2;
 const MIN_SCALE = 0.5;
-/** From so many servers on, they are smaller and stand closer. */
+/** From this many servers on, they are drawn smaller and closer together. */
 export const LARGE_CLUSTER_SIZE = 7;
 
 function layOutRingAtScale({ width, height }: Size, count: number, scale: number): RingLayout {
   const reach = getRadiusWithBadge(scale) + MARGIN;
-  // A wide drawing keeps room at its sides for votes and clients.
+  // A wide drawing reserves space at its sides for vote tallies and clients.
   const aside = Math.max(0, Math.min(130 * scale, width - 1.3 * height));
   const across = Math.max(1, Math.min(width - 2 * reach - aside, height * Math.min(2, 0.6 + 0.2 * count)));
   const down = Math.max(1, Math.min(height - 2 * reach, 1.3 * across));
   const units = getEquidistantAngles({ x: across, y: down }, count).map((angle) => polarToPoint(ORIGIN, 1, angle));
-  // The servers fill the room, and not their oval: an odd number of them does not reach its lowest point.
+  // Fit the servers rather than the ellipse into the space, since an odd number of them misses its lowest point.
   const radius = {
     x: count < 2 ? 0 : across / 2 / Math.max(...units.map(({ x }) => x)),
     y: count < 3 ? 0 : down / (1 + Math.max(...units.map(({ y }) => y))),
@@ -95,7 +100,7 @@ function layOutRingAtScale({ width, height }: Size, count: number, scale: number
   return { width, height, center, radius, scale, places };
 }
 
-/** The ring with the largest servers between which messages still have room. */
+/** Returns the ring with the largest servers that still leaves space for messages between them. */
 export function layOutRing(size: Size, count: number): RingLayout {
   const apart = count >= LARGE_CLUSTER_SIZE ? 1.45 : 1.75;
   const fitting = Math.min(size.height / 310, size.width / (count <= 3 ? 370 : 440));
@@ -112,12 +117,12 @@ export function clientBox(position: Point, { scale }: RingLayout): Box {
   return boxAround(position, { width: Math.max(18, 24 * scale), height: Math.max(12, 15 * scale) });
 }
 
-/** The directions in which clients stand, in radians. The corners of the drawing come first, as they have most room. */
+/** Preferred directions of the clients, in radians. The corners come first, because they have the most space. */
 const CLIENT_ANGLES = [-0.95, 0.6, 2.54, -2.19, 1.57, 0, 3.14];
-/** Into so many columns and rows a drawing is divided in search of a place. */
+/** The number of columns and rows of candidate positions for a client. */
 const SEARCH_GRID_SIZE = 28;
 
-/** Clients stand outside of the ring, if possible so far from all servers that a message fits in between. */
+/** Positions the clients outside the ring, if possible far enough from every server for a message to fit in between. */
 export function positionClients(ring: RingLayout, clients: number): Point[] {
   const { center, radius, scale, width, height } = ring;
   const own = clientBox(ORIGIN, ring);

@@ -3,18 +3,18 @@ import type { CutChange, LaneChange } from '../../run/timeline/changes.ts';
 import type { MessageTransit } from '../../run/timeline/message-transits.ts';
 import { distanceToSegment, getNearestFractionOnSegment, interpolatePoint, type Point, type Size } from './point.ts';
 
-/** A stretch of virtual time, microseconds. */
+/** A range of virtual time, in microseconds. */
 export interface TimeWindow {
   readonly fromUs: number;
   readonly spanUs: number;
 }
 
-/** The frame of a space-time diagram: where its lanes lie and what stretch of time it shows. Pixels. */
+/** The geometry of a space-time diagram, in pixels, and the time range that it shows. */
 export interface SpaceTimeFrame {
   readonly window: TimeWindow;
   readonly left: number;
   readonly right: number;
-  /** Where the first lane begins. */
+  /** The y of the top of the first lane. */
   readonly top: number;
   /** The y of the axis under the lanes. */
   readonly bottom: number;
@@ -23,18 +23,18 @@ export interface SpaceTimeFrame {
   readonly laneGap: number;
 }
 
-/** The stretch of a run that a diagram shows. */
+/** The steps of a run that a diagram shows. */
 export interface VisibleStepRange {
   readonly fromStep: number;
   readonly toStep: number;
-  /** null: too many to be told apart. */
+  /** The messages in this range, or null if there are too many to draw individually. */
   readonly passages: readonly MessageTransit[] | null;
 }
 
 const AXIS_HEIGHT = 26;
 const GUTTER = 46;
 const MAX_LANE_GAP = 80;
-/** A row under the lanes for something that is claimed of the run, px. */
+/** The height in px of the row below the lanes that each claim gets. */
 export const CLAIM_ROW_HEIGHT = 14;
 
 export function createSpaceTimeFrame(
@@ -49,7 +49,6 @@ export function createSpaceTimeFrame(
   return { window, left: GUTTER, right: Math.max(GUTTER + 40, size.width), top, bottom, addresses, laneGap };
 }
 
-/** A tenth of a pixel is as fine as is drawn. */
 function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
@@ -62,31 +61,31 @@ export function xToTime({ window, left, right }: SpaceTimeFrame, x: number): num
   return Math.max(0, Math.round(window.fromUs + ((x - left) / (right - left)) * window.spanUs));
 }
 
-/** The middle of a host's lane. */
+/** Returns the y of the centre of a host's lane. */
 export function getLaneY({ top, addresses, laneGap }: SpaceTimeFrame, address: number): number {
   return roundToTenth(top + (addresses.indexOf(address) + 0.5) * laneGap);
 }
 
-/** Round times of the window, at most one in some 90 px. */
+/** Returns round tick times for the window, about one per 90 px. */
 export function getTimeAxisTicks(frame: SpaceTimeFrame): readonly number[] {
   const { fromUs, spanUs } = frame.window;
   const scale = scaleLinear([fromUs, fromUs + spanUs], [frame.left, frame.right]);
   return scale.ticks(Math.max(2, Math.floor((frame.right - frame.left) / 90))).filter((us) => us >= 0);
 }
 
-/** A piece of a lane on which nothing changes. */
+/** A part of a lane in which the server's state does not change. */
 export interface LaneSegment {
   readonly change: LaneChange;
   readonly x: number;
   readonly width: number;
 }
 
-/** Pieces of a lane that are narrower than this, px, cannot be made out. */
+/** Lane segments narrower than this many px are not discernible. */
 const MIN_SEGMENT_WIDTH = 3;
 
 /**
- * The pieces of one server's lane inside the window; `untilUs` is where the run ends so far. Where the lane has no room for
- * them all, only the last one stays of those that begin in the same few pixels.
+ * Returns the visible segments of a server's lane, up to the run's current end at `untilUs`. If not all fit, keeps only
+ * the last of those that start within the same few pixels.
  */
 export function getLaneSegments(
   frame: SpaceTimeFrame,
@@ -111,7 +110,10 @@ export function getLaneSegments(
   });
 }
 
-/** Bars over a lane, as high as the root of how many events each part of the window has of the `most` that any has. */
+/**
+ * Returns the path of the density bars above a lane. Each height is proportional to the square root of `count /
+ * maxCount`.
+ */
 export function buildDensityBarsPath(
   frame: SpaceTimeFrame,
   address: number,
@@ -127,7 +129,9 @@ export function buildDensityBarsPath(
   return counts.map((count, bucket) => (count > 0 ? barPath(count, bucket) : '')).join('');
 }
 
-/** Dots on lanes as one path, to be stroked with round ends; those of a lane that cannot be told apart are one. */
+/**
+ * Returns one path for dots on lanes, to be stroked with round caps. Dots less than a pixel apart on a lane are merged.
+ */
 export function buildDotsPath(dots: readonly Point[]): string {
   const last = new Map<number, number>();
   let path = '';
@@ -139,14 +143,14 @@ export function buildDotsPath(dots: readonly Point[]): string {
   return path;
 }
 
-/** A message as a slanted line, from when and where it left to when and where it ended. */
+/** A message in the space-time diagram: a line from its send time and sender to its end time and receiver. */
 export interface MessageLine {
   readonly passage: MessageTransit;
   readonly start: Point;
   readonly end: Point;
 }
 
-/** How far down a lost message's line is drawn: it died on the road, not at its receiver. */
+/** A lost message's line stops at this fraction of the way, to show that it never reached its receiver. */
 const LOST_LINE_FRACTION = 0.72;
 
 export function toMessageLine(frame: SpaceTimeFrame, passage: MessageTransit): MessageLine {
@@ -158,7 +162,7 @@ export function toMessageLine(frame: SpaceTimeFrame, passage: MessageTransit): M
   return { passage, start, end: { x: end.x, y: roundToTenth(start.y + (end.y - start.y) * fraction) } };
 }
 
-/** The part of a slant between two x; null if there is none. A message whose end is cut off is still under way. */
+/** Clips a line to an x range, or returns null if it lies outside. If its end is clipped, it is marked as in flight. */
 export function clipMessageLine(messageLine: MessageLine, left: number, right: number): MessageLine | null {
   const { passage, start, end } = messageLine;
   if (start.x >= left && end.x <= right) return messageLine;
@@ -172,7 +176,7 @@ export function clipMessageLine(messageLine: MessageLine, left: number, right: n
   return { passage: { ...passage, fate: 'underWay' }, start: from, end: at(right) };
 }
 
-/** The line of a slant with an arrowhead, as a path; a lost or held one ends blunt. */
+/** Returns SVG path data for a message's line, with an arrowhead only if the message arrived. */
 export function formatMessageLinePath({ passage, start, end }: MessageLine): string {
   const line = `M${start.x} ${start.y}L${end.x} ${end.y}`;
   if (passage.fate !== 'arrived') return line;
@@ -185,7 +189,9 @@ export function formatMessageLinePath({ passage, start, end }: MessageLine): str
   return `${line}M${wing(1)}L${end.x} ${end.y}L${wing(-1)}`;
 }
 
-/** The slant nearest to a point, if one is within `reach` px; and whether the point is near its end. */
+/**
+ * Returns the line nearest to a point within `reach` px, and whether the point is near its end. Null if there is none.
+ */
 export function findNearestMessageLine(
   messageLines: readonly MessageLine[],
   point: Point,
@@ -205,8 +211,9 @@ export function findNearestMessageLine(
 }
 
 /**
- * The outline of the past of an event or of its future. `reach`, by address: when its last word left that could have reached
- * the event, or when it could first have heard of it. Lanes that it says nothing of give way to the edge.
+ * Returns the outline of an event's causal past or future. `reach` holds, per host, the last time at which it could
+ * have influenced the event, or the first at which it could have heard of it. Hosts without an entry are left out of
+ * the cone.
  */
 export function buildCausalConePath(
   frame: SpaceTimeFrame,
@@ -229,7 +236,10 @@ export function buildCausalConePath(
   return `M${edge} ${top}L${first.x} ${top}${border}L${last.x} ${bottom}L${edge} ${bottom}Z`;
 }
 
-/** Where a window stands so that a moment is comfortably in sight: as it was, if it is already. A run that plays gets room ahead. */
+/**
+ * Returns a window in which the time is comfortably visible: the same one if possible. Leaves space ahead during
+ * playback.
+ */
 export function scrollWindowToTime(window: TimeWindow, atUs: number, isPlaying = true): TimeWindow {
   const fraction = (atUs - window.fromUs) / window.spanUs;
   if (fraction >= 0.02 && fraction <= 0.94) return window;
@@ -237,10 +247,12 @@ export function scrollWindowToTime(window: TimeWindow, atUs: number, isPlaying =
   return { ...window, fromUs: Math.max(-window.spanUs * 0.02, Math.round(atUs - window.spanUs * targetFraction)) };
 }
 
-/** Two stations stand at least this far apart, px: of terms that race each other the last one of a crowd is named. Long numbers need more room. */
+/**
+ * Minimum distance between two term labels, in px. Of closer ones only the last is shown. Long numbers need more space.
+ */
 const MIN_TERM_LABEL_GAP = 22;
 
-/** Where a lane's term changes, and at its left end; the last of several that would cover each other. */
+/** Returns where a lane's term changes, and its left end. Of overlapping labels, only the last is kept. */
 export function getTermLabelPositions(
   bands: readonly LaneSegment[],
 ): { readonly x: number; readonly term: number; readonly step: number }[] {
@@ -256,7 +268,7 @@ export function getTermLabelPositions(
   return labels;
 }
 
-/** Where a server crashed or started again; the last of several that would cover each other. */
+/** Returns where a server crashed or restarted. Of overlapping symbols, only the last is kept. */
 export function getCrashAndRestartPositions(
   bands: readonly LaneSegment[],
 ): { readonly x: number; readonly isCrash: boolean; readonly step: number }[] {
@@ -277,7 +289,7 @@ interface Span {
   readonly to: number;
 }
 
-/** Where a pair of servers was cut off from each other. */
+/** Returns the x ranges in which the link between a pair of servers was cut. */
 export function getCutIntervals(
   frame: SpaceTimeFrame,
   cutChanges: readonly CutChange[],

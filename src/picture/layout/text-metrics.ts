@@ -1,15 +1,15 @@
-/** How many Latin letters wide a text is: a Chinese character, or a sign as wide, takes two. */
+/** Returns a text's width in Latin letters. Chinese and other full-width characters count as two. */
 export function countDisplayColumns(text: string): number {
   return text.length + (text.match(/[\u2e80-\uffe0]/g)?.length ?? 0);
 }
 
-/** As much of a text as fits, with … where something is missing. */
+/** Truncates a text to the given number of characters, ending it with … if anything was removed. */
 export function truncateWithEllipsis(text: string, letters: number): string {
   const maxLength = Math.max(1, Math.floor(letters));
   return text.length <= maxLength ? text : `${text.slice(0, Math.max(1, maxLength - 1))}…`;
 }
 
-/** How wide a line is in the font of the page, or a little wider. */
+/** Estimates a line's width in the page's font, erring on the wide side. */
 export function estimateTextWidth(text: string, size: number): number {
   const count = (letters: RegExp): number => text.match(letters)?.length ?? 0;
   const narrow = count(/[ fijlrt.,:|]/g);

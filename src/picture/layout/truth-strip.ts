@@ -1,23 +1,23 @@
 import { bisector } from 'd3';
 
-/** From a step on, whether something holds. */
+/** Whether a condition holds from `step` on. */
 interface TruthChange {
   readonly step: number;
   readonly holds: boolean;
 }
 
-/** A piece of a strip, px. */
+/** An x range of a strip, in px. */
 interface Interval {
   readonly from: number;
   readonly to: number;
 }
 
-/** A single step is at least this wide, px. */
+/** Minimum width of an interval in px, so that a single step stays visible. */
 const MIN_INTERVAL_WIDTH = 1.5;
 
 /**
- * The pieces of a strip in which something is as `wanted`, from left to right, those that touch each other as one. `truths`
- * ascend by step and go on to `lastStep`; only those between `left` and `right` are looked at.
+ * Returns the x ranges between `left` and `right` in which a condition equals `wanted`, merging adjacent ones. `truths`
+ * must be sorted by step, and the last one extends to `lastStep`.
  */
 export function getTruthIntervals(
   truths: readonly TruthChange[],

@@ -51,10 +51,10 @@ import { expandBox, type Size } from '../layout/point.ts';
 import { SvgCanvas, SvgMarks } from '../marks/drawing.tsx';
 import { useSvgPatterns } from '../marks/patterns.ts';
 
-/** The row of controls below the logs, px. */
+/** Height of the toolbar below the logs, in px. */
 const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
 
-/** All logs, aligned by index. They find their form from their box. */
+/** Shows all logs aligned by index. The layout adapts to the container's size. */
 export function LogsView() {
   const [box, size] = useElementSize<HTMLDivElement>();
   const isDebugging = useIsDebugging();
@@ -67,7 +67,7 @@ export function LogsView() {
   );
 }
 
-/** The marks that a stop speaks of. Every scene has its texts in English. */
+/** Detects which log details a stop's text mentions. Searches the English text, which every scene has. */
 const getMentionedDetails = weakMemoize(({ text, question, because }: StopJson) => {
   const allText = [text.en, question?.en, because?.en].join();
   return {
@@ -76,14 +76,14 @@ const getMentionedDetails = weakMemoize(({ text, question, because }: StopJson) 
   };
 });
 
-/** A scene shows such marks at the stop that speaks of them, and all the time if a third of its stops do. */
+/** A detail is shown at the stop that mentions it, or throughout if at least a third of the scene's stops do. */
 function sceneMentions(state: AppState, marks: 'hasState' | 'hasProgress'): boolean {
   const { beats = [] } = state.scenario;
   const mentioning = beats.filter((beat) => getMentionedDetails(beat)[marks]);
   return mentioning.some((beat) => 3 * mentioning.length >= beats.length || beat === getLastReachedStop(state));
 }
 
-/** Whether somebody looks into the run: after the first visit and at a desk, outside of a scene or with Details or Events open. */
+/** True outside the tutorial and presentation mode, if no scene is open or the Details or Events panel is. */
 function useIsDebugging(): boolean {
   const { chosen, latest } = useStore(panelOverridesStore);
   const persisted = useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
@@ -99,7 +99,8 @@ function useLogViewOptions(isDebugging: boolean, height: number): LogViewOptions
   const scenario = useAppState((state) => state.scenario);
   const playing = useAppState((state) => state.playing);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
-  // In a low box, the leader's indexes would take the room of the entries. A click on a server asks for them.
+  // In a short container, the leader's indexes would crowd out the entries, so show them only once a server is
+  // selected.
   const wantsProgress = isDebugging && (selected !== null || height >= listLogRows(drawn.world).length * 42 + 80);
   return {
     ...drawn,
@@ -117,7 +118,9 @@ function useLogViewOptions(isDebugging: boolean, height: number): LogViewOptions
   };
 }
 
-/** The first index in sight, where a person has chosen one. The logs follow the commit line again when the run plays. */
+/**
+ * The first visible index if the user has scrolled, else null. Reset when playback starts, to follow the commit line.
+ */
 function useFirstVisibleIndex() {
   const [from, setFrom] = useState<number | null>(null);
   useEffect(
@@ -135,7 +138,7 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
   const [from, setFrom] = useFirstVisibleIndex();
   const hasTools = !useAppState(isPresentationMode);
   const isFrame = useAppState(isEmbedded);
-  // On a large screen the logs of a scene grow with the servers. A debugger uses the room for more entries.
+  // On a large screen, a scene's logs scale up like the servers. When debugging, the space is used for more entries.
   const zoom = isDebugging || isFrame ? 1 : Math.max(1, Math.min(1.5, width / 500, height / 360));
   const hasRoles = (isDebugging || isFrame) && width >= 640 && height >= options.world.hosts.length * 44 + 60;
   const size = { width: width / zoom, height: (height - (hasTools ? TOOLBAR_HEIGHT : 0)) / zoom };
@@ -220,7 +223,7 @@ interface RowProps {
   readonly row: number;
 }
 
-/** A click on a fold brings its entries into sight. */
+/** Handles a click. Clicking a collapsed range scrolls its entries into view. */
 function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: number) => void): void {
   const item = findSelectionForElement(event.target);
   if (item !== null) return selectAndOpenMenu(item, event.target as Element);
@@ -251,7 +254,10 @@ function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
   );
 }
 
-/** The same entry, by index and term, is lit in every row. Its place is not its own, so it can move without being drawn again. */
+/**
+ * A log cell. An entry with the same index and term is highlighted in every row. The parent positions the cell, so that
+ * it can move without re-rendering.
+ */
 const Cell = memo(function Cell(
   cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean },
 ) {
@@ -272,7 +278,7 @@ const Cell = memo(function Cell(
   );
 });
 
-/** When the run goes forward, the entries that were overwritten fall out of their cells. */
+/** Animates overwritten entries falling out of their cells when the run moves forward. */
 function OverwrittenEntries(props: Omit<RenderedStep, 'world'> & { readonly picture: LogsDrawing }) {
   const group = useRef<SVGGElement>(null);
   const last = useRef(props);
@@ -301,7 +307,7 @@ function OverwrittenEntries(props: Omit<RenderedStep, 'world'> & { readonly pict
   );
 }
 
-/** By how many rows and indexes a key moves the focus. */
+/** The row and index offsets by which each key moves the focus. */
 const MOVES: { readonly [key: string]: readonly [number, number] } = {
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
@@ -311,7 +317,9 @@ const MOVES: { readonly [key: string]: readonly [number, number] } = {
   End: [0, Infinity],
 };
 
-/** Tab reaches one cell, and the arrows the others. A folded cell is brought into sight first. */
+/**
+ * Roving tab index: Tab reaches one cell and the arrow keys the others. A collapsed cell is scrolled into view first.
+ */
 function useCellKeys({ grid, rows, lastIndex }: LogsDrawing, setFrom: (index: number) => void) {
   const svg = useRef<SVGSVGElement>(null);
   const [focused, setFocused] = useState<{ readonly row: number; readonly index: number } | null>(null);

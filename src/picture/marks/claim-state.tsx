@@ -12,16 +12,18 @@ const STRIP_SIZE = { width: 240, height: 14 };
 
 interface Props {
   readonly claim: Query;
-  /** Called before it goes anywhere. */
+  /** Called before seeking. */
   readonly onSeek?: () => void;
 }
 
-/** Whether what a strip stands out for is that the condition holds: what breaks `always`, what shows the others. */
+/** Returns whether a claim's strip highlights where its condition holds. For `always`, it highlights where it fails. */
 export function highlightsWhereClaimHolds({ claim }: Query): boolean {
   return claim !== 'always';
 }
 
-/** What can be said of a claim so far, the way there, and where in the run its condition holds or does not. */
+/**
+ * Shows a claim's verdict so far, buttons to seek to it, and a strip of where in the run its condition holds or fails.
+ */
 export function ClaimStatus({ claim, onSeek = () => undefined }: Props) {
   const { claims: labels, verdictText } = useText();
   const timeline = useCurrentTimeline();
@@ -54,7 +56,7 @@ export function ClaimStatus({ claim, onSeek = () => undefined }: Props) {
   );
 }
 
-/** To the next and the previous step from which on the condition is what the strip marks. */
+/** Buttons that seek to the start of the previous or next highlighted interval. */
 function StepButtons({ scan, onSeek }: { readonly scan: ClaimScan; readonly onSeek: (step: number) => void }) {
   const labels = useText().claims;
   const currentStep = useAppState((state) => state.cursor.step);

@@ -9,7 +9,9 @@ import {
   toSvgNodes,
 } from '../figure/mark.ts';
 
-/** An SVG whose parts have names of their own. A title would pop up as a tooltip over all of it. */
+/**
+ * An SVG without a title, because its children have their own labels and a title would show as a tooltip everywhere.
+ */
 export function SvgCanvas(props: ComponentProps<'svg'>) {
   return <svg {...props} />;
 }
@@ -26,7 +28,7 @@ function toCssColour(ink: ColourToken): string {
 
 const PAGE_PAINT: SvgPaintResolver = { colour: toCssColour, patternPrefix: 'mark-', codeFont: 'var(--font-mono)' };
 
-/** The marks of a figure inside an SVG of the page. Their looks are attributes, so any rule of a style sheet wins over them. */
+/** Renders a figure's marks inside an SVG. Styles are set as attributes, so any stylesheet rule overrides them. */
 export function SvgMarks({ marks }: { readonly marks: readonly FigureMark[] }) {
   return marks.flatMap((mark) => toSvgNodes(mark, PAGE_PAINT)).map(toReactNode);
 }
@@ -37,7 +39,7 @@ function toReactNode({ tag, looks, onPage, inside }: SvgNode, nth: number): Reac
   return createElement(tag, props, typeof inside === 'string' ? inside : inside?.map(toReactNode));
 }
 
-/** Draws marks into an element without React, for what moves in every frame. */
+/** Renders marks into an element without React, for content that changes on every frame. */
 export function patchMarksIntoElement(parent: Element, marks: readonly FigureMark[]): void {
   patch(
     parent,
@@ -47,7 +49,7 @@ export function patchMarksIntoElement(parent: Element, marks: readonly FigureMar
 
 const appliedAttributes = new WeakMap<Element, SvgAttributes>();
 
-/** Elements are used again, and only what differs is written: the browser works hard on each colour that it is told. */
+/** Reuses elements and writes only changed attributes, because setting a colour is expensive for the browser. */
 function patch(parent: Element, nodes: readonly SvgNode[]): void {
   for (const [nth, { tag, looks, onPage, inside = [] }] of nodes.entries()) {
     const old = parent.children.item(nth);

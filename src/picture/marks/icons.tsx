@@ -1,4 +1,4 @@
-/** The icons of the page: 20 units square, ink of the text around them, always beside or inside something with a name. */
+/** Icons are 20 units square and use the current text colour. They are decorative and always accompany a label. */
 const filledIcons = {
   back: 'M13.5 4.5L7 10l6.5 5.5zM4 4.5h2v11h-2z',
   forward: 'M6.5 4.5L13 10l-6.5 5.5zM14 4.5h2v11h-2z',
@@ -49,7 +49,7 @@ export function Logo() {
   );
 }
 
-/** The mark of a broken promise. */
+/** The octagon that marks an invariant violation. */
 export function ViolationIcon({ size = 28 }: { readonly size?: number }) {
   return (
     <svg width={size} height={size} viewBox="0 0 28 28" aria-hidden="true" focusable="false">

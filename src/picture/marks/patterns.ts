@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 
 const ID = 'mark-patterns';
 
-/** The patterns, for a drawing that stands alone. */
+/** The fill pattern definitions, also used in standalone drawings. */
 export const SVG_PATTERN_DEFS = `<defs>
 <pattern id="mark-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
 <rect width="6" height="6" style="fill:var(--surface-page)"/><line x1="0" y1="0" x2="0" y2="6" style="stroke:var(--line-strong);stroke-width:2.4"/></pattern>
@@ -13,7 +13,7 @@ export const SVG_PATTERN_DEFS = `<defs>
 </defs>`;
 
 /**
- * Puts the patterns of the marks into the page, once for all views: their ids are then valid whichever panels are hidden.
+ * Adds the fill patterns to the document once for all views, so that their ids stay valid whichever panels are hidden.
  */
 export function useSvgPatterns(): void {
   useEffect(() => {

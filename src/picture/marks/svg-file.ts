@@ -1,8 +1,10 @@
 import { SVG_PATTERN_DEFS } from './patterns.ts';
 
-/** Drawings as files of their own. Text stays text, so that it can be searched, changed and printed at any size. */
+/**
+ * Exports drawings as standalone files. Text stays text, so that it can be searched, edited and printed at any size.
+ */
 
-/** What the style sheet says about a drawing. */
+/** The CSS properties that are copied onto an exported drawing. */
 const INLINED_PROPERTIES = [
   ...['fill', 'fill-opacity', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'stroke-linejoin'],
   ...['stroke-opacity', 'opacity', 'paint-order', 'font-family', 'font-size', 'font-weight', 'text-anchor'],
@@ -10,10 +12,13 @@ const INLINED_PROPERTIES = [
 ];
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
-/** A picture in points has twice as many as the page, so that it stays sharp. */
+/** A PNG is rendered at twice the page's resolution, so that it stays sharp. */
 const PNG_SCALE = 2;
 
-/** A file has no style sheet, so each part gets its looks written on it. The drawing, or what it is a copy of, must be in the page. */
+/**
+ * Writes each element's computed style as attributes, since a file has no stylesheet. `original` must be in the
+ * document.
+ */
 export function inlineComputedStyles(svg: SVGSVGElement, original = svg): void {
   const elements = [...svg.querySelectorAll('*')];
   const styles = [...original.querySelectorAll('*')].map((node) => {
@@ -32,8 +37,8 @@ export function inlineComputedStyles(svg: SVGSVGElement, original = svg): void {
 }
 
 /**
- * A part of the page as one drawing, always light. A copy is drawn where the part stands, so that the same style sheet applies,
- * and is gone before the browser shows it.
+ * Combines the SVGs inside an element into one drawing, always in the light theme. A clone is inserted next to the
+ * element, so that the same styles apply, and is removed before it is painted.
  */
 export function captureAsSvg(node: HTMLElement): SVGSVGElement {
   const copy = node.cloneNode(true) as HTMLElement;
@@ -86,7 +91,7 @@ export function svgElementToPng(svg: SVGSVGElement): Promise<Blob> {
   return svgTextToPng(serializeSvg(svg));
 }
 
-/** Draws the text of an SVG as points, so many wide; without a width, twice as many as the page has. */
+/** Rasterizes SVG source to a PNG of the given width, or by default at twice its natural size. */
 export async function svgTextToPng(svg: string, width?: number): Promise<Blob> {
   const image = await loadSvgImage(svg);
   const canvas = document.createElement('canvas');

@@ -19,14 +19,14 @@ import { layOutElectionHistogram } from '../layout/elections.ts';
 import { useSvgPatterns } from '../marks/patterns.ts';
 import type { SceneDiagramProps } from './picture-panel.tsx';
 
-/** T, in ms: what the slider goes through, besides what the scenario says itself. */
+/** The slider's values for the timeout T, in ms. The scenario's own value is added. */
 const TIMEOUTS_MS: readonly number[] = [15, 20, 30, 45, 60, 90, 120, 150, 225, 300, 450, 600];
 const LATENCIES_MS: readonly number[] = [15, 150];
 
-/** How long 200 starts of the cluster on show took to find a leader, for a timeout and a latency of one's choice. */
+/** Histogram of how long 200 starts of this cluster take to elect a leader, for an adjustable timeout and latency. */
 export default function ElectionTimesDiagram({ isAsking }: SceneDiagramProps) {
   const timeline = useCurrentTimeline();
-  // Another scenario begins with its own times.
+  // The key resets the controls to the values of a newly opened scenario.
   return <ElectionExperiment key={getSpecKey(timeline.spec)} spec={timeline.spec} isAsking={isAsking} />;
 }
 
@@ -37,7 +37,7 @@ function getSpecKey(spec: ClusterSpec): string {
 const getSeriesCache = weakMemoize((_: ClusterSpec) => new Map<string, ElectionSeries>());
 const advanceSeries = (series: ElectionSeries): void => series.advance(50);
 
-/** The series of these times; one that was counted before is there at once. */
+/** Returns the election series for these settings, cached so that earlier results reappear immediately. */
 function getSeries(spec: ClusterSpec, times: ElectionTiming): ElectionSeries {
   const cache = getSeriesCache(spec);
   const key = `${times.timeoutUs} ${times.latencyUs}`;
@@ -113,12 +113,12 @@ function ElectionExperiment({ spec, isAsking }: SceneDiagramProps & { readonly s
 
 const SLIDER_KEYS: readonly string[] = ['Arrow', 'Home', 'End', 'Page'];
 
-/** The keys that move the slider would move the cursor, too. */
+/** Keeps the keys that move the slider from also moving the cursor. */
 function stopSliderKeys(event: KeyboardEvent): void {
   if (SLIDER_KEYS.some((start) => event.key.startsWith(start))) event.stopPropagation();
 }
 
-/** What all runs together say, in one or two sentences. */
+/** Summarizes all runs in one or two sentences. */
 function Summary({ outcomes, limitUs }: Pick<PlotProps, 'outcomes' | 'limitUs'>) {
   const { elections: labels } = useText().pictures;
   const { runs, found, split, medianUs } = computeElectionStats(outcomes);
@@ -142,7 +142,7 @@ interface PlotProps {
   readonly limitUs: number;
 }
 
-/** The bars; the table beside them says the same in numbers. */
+/** The histogram. The table beside it has the same data as numbers. */
 function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
   const fontSize = 12;
   const { elections: labels } = useText().pictures;
@@ -198,10 +198,10 @@ function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
   );
 }
 
-/** Terms from here on share a column. */
+/** This term and all later ones share a column. */
 const LAST_TERM_COLUMN = 6;
 
-/** In which term the runs have their leader: the legend of the bars, and the same in numbers. */
+/** Counts the runs by the term in which they elected a leader. Doubles as the histogram's legend. */
 function ElectionTable({ outcomes }: { readonly outcomes: readonly ElectionTrialResult[] }) {
   const { elections: labels } = useText().pictures;
   const { byTerm, none } = computeElectionStats(outcomes);

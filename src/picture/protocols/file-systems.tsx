@@ -11,7 +11,7 @@ type CostRows = readonly (readonly [System, FileSharingCosts])[];
 
 let costsPromise: Promise<CostRows> | null = null;
 
-/** Plays the same question in the four variants of the scene. That takes a few hundredths of a second each. */
+/** Simulates the same lookup in the scene's four variants, which takes a few hundredths of a second each. */
 async function measureAll(): Promise<CostRows> {
   const rows: [System, FileSharingCosts][] = [];
   for (const [system, variant] of Object.entries(VARIANTS) as [System, string | null][]) {
@@ -21,7 +21,7 @@ async function measureAll(): Promise<CostRows> {
   return rows;
 }
 
-/** Four ways to find a file, side by side. */
+/** Table that compares four ways of finding a file. */
 export default function FileSystemComparison() {
   const [rows, setRows] = useState<CostRows>([]);
   useEffect(() => {

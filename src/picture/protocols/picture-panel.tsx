@@ -11,7 +11,7 @@ import { listLogRows } from '../figure/log-facts.ts';
 import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../gestures/pointing.ts';
 
 export interface SceneDiagramProps {
-  /** A question is open: what would give its answer away is withheld. */
+  /** True while a question is open, in which case anything that gives away its answer is hidden. */
   readonly isAsking: boolean;
 }
 
@@ -22,7 +22,7 @@ const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<Sc
   roles: lazyComponent(() => import('./roles.tsx')),
 };
 
-/** The picture that a scene has of its own. */
+/** Shows the scene-specific diagram. */
 export default function SceneDiagramPanel() {
   const { pictures } = useText();
   const picture = useSceneDiagram();
@@ -41,7 +41,7 @@ export default function SceneDiagramPanel() {
   );
 }
 
-/** In the room the listings take the place of the cluster, so the servers stand below them in words. */
+/** In presentation mode the code listings replace the cluster, so the servers are listed below them as text. */
 function Servers() {
   const [{ common, cluster }, name] = [useText(), useHostNamer()];
   return (
@@ -54,7 +54,7 @@ function Servers() {
   );
 }
 
-/** Opens the menu of a server or process. `said` begins with its name. */
+/** Button that opens the menu of a server or process. `label` must start with its name. */
 export function HostMenuButton({ id, label }: { readonly id: number; readonly label: string }) {
   const name = useHostNamer()(id);
   const item = { kind: 'server', id } as const;
@@ -72,10 +72,12 @@ export function HostMenuButton({ id, label }: { readonly id: number; readonly la
   );
 }
 
-/** The forms of pictures.css, from the roomiest on. */
+/** The layout variants defined in pictures.css, from the most spacious to the most compact. */
 const DENSITY_CLASSES = ['', 'small', 'small brief', 'small brief low', 'small brief tight'];
 
-/** Sets words and tables in the roomiest form that fits the box. While a run plays they do not grow again, so that they stand still. */
+/**
+ * Uses the most spacious layout in which the content fits. During playback it only gets more compact, to avoid jitter.
+ */
 export function AutoFitBox({ className, children }: { readonly className: string; readonly children: ReactNode }) {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -98,7 +100,7 @@ export function AutoFitBox({ className, children }: { readonly className: string
     };
   }, []);
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: on a small screen it scrolls, which takes the focus for those with keys
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on small screens, so keyboard users must be able to focus it
     <div ref={ref} className={`fitted ${className}`} tabIndex={0}>
       {children}
     </div>

@@ -17,7 +17,7 @@ import { AutoFitBox, HostMenuButton } from './picture-panel.tsx';
 
 const FileSystemComparison = lazyComponent(() => import('./file-systems.tsx'));
 
-/** What every process remembers, a row each. Stands where a cluster has its logs. */
+/** Table of each lesson process's state, shown in place of the logs. */
 export default function ProcessesView() {
   const [text, name] = [useText(), useHostNamer()];
   const { timeline, step, world } = useLogsRenderedStep();
@@ -26,10 +26,11 @@ export default function ProcessesView() {
     useAppState(isAwaitingAnswer),
     useAppState(isPresentationMode),
   ];
-  // Between two events clocks run on.
+  // Clocks keep running between events.
   const atUs = useAppState((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
   const { hosts, clocks, columns } = buildProcessTable({ timeline, step, atUs, name, text });
-  // Whom a process waits for gives way first. Beside finger tables, the arrows of the ring show who is next.
+  // Minor columns are hidden first: pending requests and, beside finger tables, the neighbours that the ring already
+  // shows.
   const { pending, answers, fingers, successors, predecessor, accepted } = text.lessonTexts.fields;
   const minor: string[] = [
     pending,
@@ -71,7 +72,9 @@ export default function ProcessesView() {
   );
 }
 
-/** What a server of Paxos has accepted, drawn like an entry: the attempt is its term, and it is solid once a majority has it. */
+/**
+ * Draws a Paxos acceptor's value like a log entry, with the proposal number as its term. Solid once a majority has it.
+ */
 function Accepted(props: {
   readonly host: ClusterHost;
   readonly hosts: readonly ClusterHost[];
@@ -93,7 +96,7 @@ function Accepted(props: {
   );
 }
 
-/** What no single process sees. */
+/** Shows global facts that no single process can see. */
 function GlobalObservations({ world, clocks }: { readonly world: World; readonly clocks: readonly number[] }) {
   const { lessons, moneyText, chosenText } = useText();
   const money = sumMoney(world);
@@ -120,13 +123,13 @@ function GlobalObservations({ world, clocks }: { readonly world: World; readonly
 
 interface Money {
   readonly balances: number;
-  /** In messages that have not arrived. */
+  /** The amount in in-flight messages. */
   readonly onTheRoad: number;
-  /** By all together, messages that they wrote down included; null until everybody has. */
+  /** The total in the snapshot, including recorded messages. Null until every process has recorded its state. */
   readonly writtenDown: number | null;
 }
 
-/** Where the money of a lesson's accounts is; null where there are no accounts. */
+/** Sums up the money in a lesson's accounts and messages. Null if the lesson has no accounts. */
 function sumMoney(world: World): Money | null {
   const accounts = world.hosts.flatMap(({ state }) =>
     state.kind === 'process' && 'balance' in state.values ? [state.values] : [],

@@ -8,7 +8,7 @@ import { ariaRoleProps } from '../gestures/pointing.ts';
 import { angleTo } from '../layout/point.ts';
 import { SvgCanvas, SvgMarks } from '../marks/drawing.tsx';
 
-/** The five arrows between the three roles (T-Fig 3.3). */
+/** The five transitions between the three roles (T-Fig 3.3). */
 const ARROWS = {
   timesOut: 'M32 40L61 40',
   timesOutAgain: 'M70 27C62 3 90 3 82 27',
@@ -17,7 +17,7 @@ const ARROWS = {
   stepsDown: 'M130 53C116 84 36 84 21 55',
 } as const;
 
-/** With PreVote: the way through the pre-candidate. */
+/** The additional transitions through the pre-candidate role, with PreVote. */
 const PRE_VOTE_ARROWS = {
   asks: 'M23 29L35 20',
   winsPreVotes: 'M55 18L66 28',
@@ -48,7 +48,7 @@ const ROLE_POSITIONS: readonly { readonly role: Role; readonly x: number; readon
   { role: 'pre-candidate', x: 45, y: 13 },
 ];
 
-/** The last two points of a path give the direction of its tip. */
+/** Draws an arrow. The last two points of its path give the direction of the arrowhead. */
 function arrowMarks(path: string, isHighlighted: boolean): FigureMark[] {
   const [fromX = 0, fromY = 0, x = 0, y = 0] = path.split(/\D/).slice(-4).map(Number);
   const style = isHighlighted
@@ -58,7 +58,7 @@ function arrowMarks(path: string, isHighlighted: boolean): FigureMark[] {
   return [strokedPathMark(path, style), groupAt({ x, y }, [strokedPathMark('M-4 -3L0 0L-4 3', style)], { turn })];
 }
 
-/** The roles and how they change; the arrow that an event of this step took is lit. */
+/** The state diagram of Raft's roles, highlighting any transition made in the current step. */
 export default function RoleTransitionDiagram() {
   const { roles: text, common, pictures } = useText();
   const { raft, serverFlags = [] } = useCurrentTimeline().spec;

@@ -8,10 +8,10 @@ import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { getTermCssVariables } from '../figure/term-pattern.ts';
 import type { SceneDiagramProps } from './picture-panel.tsx';
 
-/** So many steps up to the moment on show are listed: to tell of one means to play the run up to it. */
+/** Number of steps listed up to the cursor. Limited because describing each one requires replaying the run up to it. */
 const MAX_ROWS = 80;
 
-/** What Lamport's clock and Raft's term make of the same events, up to the moment on show. */
+/** Compares how a Lamport clock and Raft's term change over the same events, up to the cursor. */
 export default function LamportVersusTermTable({ isAsking }: SceneDiagramProps) {
   const { twoClocks: labels } = useText();
   const { timeline, step } = useThrottledStep();
@@ -87,7 +87,7 @@ function TermCells({ row: { term } }: { readonly row: LamportAndTermRow }) {
   );
 }
 
-/** How a term came to be what it is. */
+/** Shows how the term's new value was computed. */
 function TermFormula({ own, heard, by }: NonNullable<LamportAndTermRow['term']>) {
   const { twoClocks: labels } = useText();
   if (by === 'byHand') return labels.byHand;

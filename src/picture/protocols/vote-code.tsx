@@ -17,7 +17,7 @@ import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { SceneDiagramProps } from './picture-panel.tsx';
 
-/** The rule that a line of Raft follows. */
+/** The rule that each line of the Raft listing implements. */
 const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
   newer: 'newerTermRule',
   same: 'staleRequestRule',
@@ -27,7 +27,10 @@ const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
   save: 'persistentState',
 };
 
-/** RequestVote as a slide has it beside Raft's: lit is what the last request took in each, marked is where they part. */
+/**
+ * Shows the lecture slide's RequestVote beside Raft's. Highlights the lines that the last request ran, and where they
+ * disagree.
+ */
 export default function RequestVoteComparison({ isAsking }: SceneDiagramProps) {
   const { voteCode: labels } = useText();
   const { timeline, step } = useThrottledStep();
@@ -83,20 +86,20 @@ function describeVerdict({ asked, voter }: VoteDecisionStep, labels: Labels, nam
 
 interface ListingProps<L extends SlideVoteCodeLine | RaftVoteCodeLine> {
   readonly title: string;
-  /** Whether the servers on show follow it. */
+  /** True if the servers in the current run use this version. */
   readonly isActive: boolean;
   readonly lines: readonly L[];
   readonly code: { readonly [line in L]: string };
   readonly rules?: { readonly [line in L]?: RuleName };
   readonly last: VoteDecisionStep | null;
-  /** What the last request took. */
+  /** The lines that the last request executed. */
   readonly trace: VoteCodeTrace<L> | null;
-  /** Whether the two come to different answers. */
+  /** True if the two versions give different answers. */
   readonly answersDiffer: boolean;
   readonly children?: ReactNode;
 }
 
-/** Where the answer is given. */
+/** The lines that produce the answer. */
 const ANSWER_LINES: readonly string[] = ['grant', 'refuse', 'answer'];
 
 function Listing<L extends SlideVoteCodeLine | RaftVoteCodeLine>(props: ListingProps<L>) {
@@ -130,7 +133,7 @@ function Listing<L extends SlideVoteCodeLine | RaftVoteCodeLine>(props: ListingP
   );
 }
 
-/** What a line came to: the values that it compared, or what it answered. */
+/** Returns the note for an executed line: the values that it compared, or its answer. */
 function annotateLine<L extends SlideVoteCodeLine | RaftVoteCodeLine>(
   line: L,
   { holds, granted }: VoteCodeTrace<L>,

@@ -26,14 +26,14 @@ import { getTruthIntervals } from '../layout/truth-strip.ts';
 import { highlightsWhereClaimHolds } from '../marks/claim-state.tsx';
 import { SvgMarks } from '../marks/drawing.tsx';
 
-/** What the page lays over and under the diagram: it follows the moment on show and what a person has selected. */
+/** Overlays of the space-time diagram that follow the cursor and the selection. */
 
 interface FrameProps {
   readonly frame: SpaceTimeFrame;
   readonly timeline: Timeline;
 }
 
-/** What could have led to an event is lit ground, and what could come of it is outlined. */
+/** Draws an event's causal past as a filled area, or its causal future as an outline. */
 export function CausalConeArea({
   frame,
   timeline,
@@ -48,11 +48,11 @@ export function CausalConeArea({
 
 interface HighlightsProps extends FrameProps, TimelineStep, Pick<SpaceTimeDrawing, 'slants'> {
   readonly cones: CausalCones | null;
-  /** The event that others are compared with. */
+  /** The step of the reference event for comparisons. */
   readonly comparedStep: number | null;
 }
 
-/** In the accent: the event on show with its messages, the selected message, and the messages of causes and effects. */
+/** Highlights the current event and its messages, the selected message, and the messages in the causal cones. */
 export function DiagramHighlights({ frame, timeline: { index }, step, slants, cones, comparedStep }: HighlightsProps) {
   const selection = useAppState((state) => state.selection);
   const highlight = (className: string, shouldHighlight: (passage: MessageTransit) => boolean) => {
@@ -84,7 +84,7 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
   );
 }
 
-/** The line at the moment on show, and the veil over what has not happened yet. They move without anything being painted anew. */
+/** Draws the cursor line and the shade over the future. Both move by CSS transform, without repainting. */
 export function TimeCursor({
   frame,
   futureOpacity,
@@ -108,7 +108,10 @@ export function TimeCursor({
   );
 }
 
-/** Under the lanes, a row for each property: marked where its condition breaks or shows it. The details say it in words. */
+/**
+ * Draws a row below the lanes for each claim, marking the intervals that refute or confirm it. The Details panel has
+ * the text.
+ */
 export function ClaimRows({ frame, timeline }: FrameProps) {
   const labels = useText().claims;
   const scans = useClaims().map((claim) => getClaimScan(timeline, claim));
@@ -133,7 +136,9 @@ export function ClaimRows({ frame, timeline }: FrameProps) {
 
 const ORDER_SYMBOLS = { before: '<', after: '>', concurrent: '∥', same: '=' } as const;
 
-/** How the event on show stands to the one that was kept, and the comparison number by number. */
+/**
+ * Shows the causal order of the current and the reference event, and compares their vector clocks element by element.
+ */
 export function CausalOrderVerdict({ timeline, step, comparedStep }: TimelineStep & { readonly comparedStep: number }) {
   const nameOf = (other: number): string => nameOfStep(timeline, other);
   const { spacetime } = useText();
@@ -161,7 +166,7 @@ export function CausalOrderVerdict({ timeline, step, comparedStep }: TimelineSte
   );
 }
 
-/** The name that a lesson gives an event, else its number. */
+/** Returns the event's name in a lesson, or else its step number. */
 function nameOfStep(timeline: Timeline, step: number): string {
   for (const { fact } of timeline.eventsOf(step)) if (fact.type === 'Did' && fact.event !== '') return fact.event;
   return `#${step}`;

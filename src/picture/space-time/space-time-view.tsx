@@ -42,14 +42,14 @@ import { SvgCanvas, SvgMarks } from '../marks/drawing.tsx';
 import { useSvgPatterns } from '../marks/patterns.ts';
 import { CausalConeArea, CausalOrderVerdict, ClaimRows, DiagramHighlights, TimeCursor } from './overlays.tsx';
 
-/** A click counts for a message or an event that is so near, px. */
+/** A click within this many px of a message or event hits it. */
 const HIT_RADIUS = 9;
 const ZOOM_STEP = 1.6;
 const MemoizedMarks = memo(SvgMarks);
 
-/** Who said what to whom, and when. Its cursor is the one of all views. */
+/** The space-time diagram of the run's messages. It shares the cursor with all other views. */
 export default function SpaceTimeView() {
-  // A scene that says what stretch it shows is shown that stretch whenever it is opened.
+  // Remount for a scene that specifies a time span, so that the span is applied whenever the scene is opened.
   const resetKey = useAppState(({ scenario }) => (scenario.view?.spanMs === undefined ? '' : scenario.title));
   useSvgPatterns();
   return <Diagram key={resetKey} />;
@@ -62,7 +62,7 @@ function hidesFuture(state: AppState): boolean {
 function useDiagram(size: Size) {
   const [text, name, stamps] = [useText(), useHostNamer(), useTimestampMode()];
   const paced = useThrottledStep();
-  // While the run plays, a veil hides the future instead, because it can move in every frame.
+  // During playback, an overlay hides the future instead, because it can move on every frame.
   const nowUs = useAppState((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
   const svg = useRef<SVGSVGElement>(null);
   const addresses = listLaneAddresses(paced);
@@ -86,10 +86,10 @@ function useDiagram(size: Size) {
   return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, showAll } };
 }
 
-/** The causes and effects that are lit, and the event that was kept for comparison. */
+/** Returns the causal cones to highlight and the reference event for comparisons. */
 function useHighlights({ timeline, step }: TimelineStep, stamps: LogicalClockKind, isEnabled: boolean) {
   const selected = useSelectedCausalCones();
-  // Clocks count what an event could know of, so they come with its causes.
+  // Logical clocks count an event's causal past, so show that past whenever timestamps are on.
   const cones = isEnabled ? (selected ?? (stamps === 'none' ? null : getCausalCones(timeline, step))) : null;
   const compared = useAppState((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
   const comparedStep = isEnabled && compared !== null && compared <= timeline.steps ? compared : null;
@@ -200,7 +200,7 @@ function Toolbar({
   );
 }
 
-/** The name of a lane is a button for its host. The first one is a tab stop, and the arrows reach the others. */
+/** A lane's name, as a button for its host. The first one is a tab stop, and the arrow keys reach the others. */
 function LaneHeader({ frame, host }: { readonly frame: SpaceTimeFrame; readonly host: ClusterHost }) {
   const id = host.address;
   const kind = isClient(id) ? 'client' : 'server';
@@ -228,7 +228,7 @@ function getLaneLabel({ up, state }: ClusterHost, name: string, text: Messages):
   return text.spacetime.lane(name, role, state.raft.currentTerm);
 }
 
-/** Where the pointer is in the drawing's own pixels, which are larger in the room. */
+/** Returns the pointer position in the drawing's coordinates, which are scaled in presentation mode. */
 function getPointerPosition({ currentTarget, clientX, clientY }: MouseEvent): Point {
   const svg = currentTarget.closest('svg') ?? currentTarget;
   const { left, top, width } = svg.getBoundingClientRect();
@@ -236,7 +236,7 @@ function getPointerPosition({ currentTarget, clientX, clientY }: MouseEvent): Po
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
-/** Dragging on the axis moves the cursor. */
+/** Dragging on the time axis moves the cursor. */
 function Axis({ frame }: { readonly frame: SpaceTimeFrame }) {
   const seek = (event: PointerEvent): void => appStore.getState().seekTime(xToTime(frame, getPointerPosition(event).x));
   const grab = (event: PointerEvent): void => {
@@ -259,7 +259,9 @@ function Axis({ frame }: { readonly frame: SpaceTimeFrame }) {
   );
 }
 
-/** A message opens its menu, at a moment when it is under way. Its tip, an event and the ground lead to their time. */
+/**
+ * Clicking a message seeks to when it is in flight and opens its menu. Its tip, an event or the background only seek.
+ */
 function onClick(
   event: MouseEvent<SVGSVGElement>,
   frame: SpaceTimeFrame,
@@ -283,7 +285,7 @@ function onClick(
   const { from, to, ordinal, copy, sentStep } = envelope;
   const { step } = store.cursor;
   if (step < sentStep || step >= (endStep ?? Infinity)) store.seekStep(endStep === null ? sentStep : endStep - 1);
-  // Many messages share one path, so the menu stands beside the spot that was clicked.
+  // Many messages share one path element, so anchor the menu to the clicked point instead.
   const spot = event.currentTarget.querySelector('.st-spot') ?? target;
   spot.setAttribute('transform', `translate(${point.x - HIT_RADIUS} ${point.y - HIT_RADIUS})`);
   selectAndOpenMenu({ kind: 'message', ref: { from, to, ordinal, copy } }, spot);
@@ -294,14 +296,16 @@ interface Zoom {
   readonly showAll: () => void;
 }
 
-/** On the name of a lane: left and right go to its events, up and down to another lane, plus and minus zoom. */
+/**
+ * Handles keys on a lane's name: left and right step through its events, up and down change lanes, plus and minus zoom.
+ */
 function onKeyDown(event: KeyboardEvent<SVGSVGElement>, zoom: Zoom): void {
   const head = (event.target as Element).closest<SVGElement>('[data-server],[data-client]');
   const item = findSelectionForElement(head);
   if (head === null || item === null || !('id' in item)) return;
   if (event.ctrlKey || event.altKey || event.metaKey) return;
   const store = appStore.getState();
-  // In the room, the arrows belong to the lecturer's remote control.
+  // In presentation mode, the arrow keys are reserved for the speaker's clicker.
   if (event.key.startsWith('Arrow') && (event.shiftKey || isPresentationMode(store))) return;
   const go = (direction: 1 | -1): void => {
     const step = findAdjacentStepOfHost(currentTimeline(store), item.id, store.cursor.step, direction);
