@@ -21,9 +21,11 @@ applyPreferencesToDocument(appStore);
 retryFailedStylesheets();
 startFrameLoop(appStore);
 
-/** What a first picture can do without comes after it: the engine, the tools, keys, reading links and files, and the console. */
+/**
+ * Loads what the first render does not need: the engine, tools, shortcuts, link and file handling, and the console API.
+ */
 async function loadDeferredModules(isStarted: boolean): Promise<void> {
-  // A link that cannot be opened loses its view, and the page around the frame still has to be told.
+  // Read from the URL, because a link that fails to open loses its view settings and the host page must still be told.
   const isFrame = location.hash.includes('m=embed');
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
   const { hash } = location;
@@ -55,20 +57,20 @@ function render(container: HTMLElement): void {
   );
 }
 
-/** Words that do not come must not keep the page away: it speaks English until they do. */
+/** Shows the page in English until the chosen language has loaded, so that a failed download does not block it. */
 function fallBackToEnglish(): void {
   const { language } = appStore.getState();
   appStore.setState({ language: 'en' });
   void loadWithRetry('language', () => loadMessages(language)).then(() => appStore.setState({ language }));
 }
 
-/** Not awaited by the module itself: the chunks of other languages import this one, and would wait for it. */
+/** Must not be awaited at the top level: the language chunks import this module, which would deadlock. */
 async function start(container: HTMLElement): Promise<void> {
   await loadInitialMessages(appStore.getState().language).catch(fallBackToEnglish);
   const isHome = ['', '#', '#/'].includes(location.hash) && history.state === null;
   if (isHome) startFirstVisitRun(appStore);
   const rest = loadDeferredModules(isHome);
-  // Whoever comes by a link sees its run first, not another one for a moment; unless it is a long way there.
+  // For a deep link, wait briefly for its run to load, so that the default run does not flash first.
   if (!isHome) await Promise.race([rest, new Promise((resolve) => setTimeout(resolve, LINK_RENDER_TIMEOUT_MS))]);
   render(container);
 }

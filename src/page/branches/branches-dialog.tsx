@@ -23,7 +23,7 @@ import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
 import { ModalDialog, ValidationErrorList } from '../windows/modal-dialog.tsx';
 
-/** The tree of what-ifs as a map over time, and what was done in the branch on show. */
+/** Dialog that shows the branch tree on a time axis and lists the actions of the current branch. */
 export default function BranchesDialog() {
   const labels = useText().branches;
   const branches = useAppState((state) => state.branches);
@@ -65,7 +65,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
           <Button
             aria-label={labels.switchToName(name)}
             onClick={(event) => {
-              // The button is about to go: the focus stays in its row.
+              // This button is about to unmount, so move the focus to the input in the same row.
               event.currentTarget.closest('.branch-row')?.querySelector('input')?.focus();
               switchBranch(id);
             }}
@@ -93,12 +93,12 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
   );
 }
 
-/** In CSS pixels. Names and ways stand one under the other where the map is narrow. */
+/** Row sizes in CSS pixels. On a narrow map, rows are taller because the name and the buttons are stacked. */
 const ROW_HEIGHT = 58;
 const TALL_ROW_HEIGHT = 124;
 const NARROW_MAP_WIDTH = 160;
 
-/** Branches as the lines of a transit map: what was done is a station, and a broken safety rule a red bar. */
+/** Draws the branches like a transit map: each action is a dot, and each invariant violation a red bar. */
 function BranchLines({ branches, shown: currentId }: { readonly branches: readonly Branch[]; readonly shown: number }) {
   const labels = useText().branches;
   const [box, size] = useElementSize<HTMLDivElement>();
@@ -142,7 +142,7 @@ interface LineProps {
 function Line({ map, line, branch, isShown }: LineProps) {
   const { timeline, forkStep, parent } = branch;
   const y = line.y;
-  // Thousands of commands fall on the same few hundred pixels.
+  // Deduplicates by pixel, because thousands of commands can map to a few hundred x positions.
   const distinctXPositions = (items: readonly { readonly step: number }[]): number[] => {
     const own = items.filter(({ step }) => parent === null || step > forkStep);
     return [...new Set(own.map(({ step }) => Math.round(map.xOf(timeline.index.atUs(step)))))];
@@ -161,16 +161,16 @@ function Line({ map, line, branch, isShown }: LineProps) {
   );
 }
 
-/** A run can have thousands of actions; the list holds the last ones. */
+/** A run can have thousands of actions; only this many of the last ones are listed. */
 const MAX_LISTED_ACTIONS = 200;
 
 interface ActionListProps {
   readonly branch: Branch;
-  /** Tells in a sentence what came of an edit. */
+  /** Called with a status message that describes the result of an edit. */
   readonly onEdited: (status: string) => void;
 }
 
-/** Everything that was done in a run, each to be turned off, changed, moved or left out: which opens a branch. */
+/** Lists the actions of a branch. Disabling, editing, moving or removing one creates a new branch. */
 function ActionList({ branch, onEdited }: ActionListProps) {
   const text = useText();
   const labels = text.branches;
@@ -178,7 +178,7 @@ function ActionList({ branch, onEdited }: ActionListProps) {
   const { timeline } = branch;
   const planned = listActionsInRunOrder(timeline);
   const section = useRef<HTMLElement>(null);
-  // What was pressed may be gone with its row.
+  // Restores the focus if the activated control was removed together with its row.
   useEffect(() => {
     if (document.activeElement === document.body) section.current?.focus();
   });
@@ -194,7 +194,7 @@ function ActionList({ branch, onEdited }: ActionListProps) {
       <ol className="window-list">
         {planned.slice(-MAX_LISTED_ACTIONS).map((item, index) => (
           <ActionRow
-            // biome-ignore lint/suspicious/noArrayIndexKey: two deeds may read the same; their places tell them apart.
+            // biome-ignore lint/suspicious/noArrayIndexKey: two actions can have the same text; only the index differs.
             key={index}
             item={item}
             description={describeAction(item.placed, text, name)}
@@ -273,7 +273,7 @@ function ActionRow({ item, description, branch, onRun }: RowProps) {
   );
 }
 
-/** When it was done, or why it was not. */
+/** Shows the time of an action, or why it has not run. */
 function ActionTime({ item, branch }: { readonly item: PlannedAction; readonly branch: Branch }) {
   const labels = useText().branches;
   const { placed, step } = item;
@@ -290,7 +290,7 @@ interface EditorProps {
   readonly onApply: (replacement: readonly ClusterPlacedAction[]) => void;
 }
 
-/** An action as it would stand in a scenario file: whatever can be written there can be done here. */
+/** Edits an action as JSON, in the format of a scenario file. */
 function ActionEditor({ placed, branch, onApply }: EditorProps) {
   const labels = useText().branches;
   const id = useId();
@@ -334,7 +334,7 @@ function formatActionJson(json: ScheduledActionJson): string {
 
 type ParsedAction = { readonly replacement: readonly ClusterPlacedAction[] } | { readonly problems: readonly string[] };
 
-/** The action must be sound among all the others, as in a file. */
+/** Parses the edited JSON and validates it as part of the whole scenario, like a scenario file. */
 function parseEditedAction(draft: string, placed: ClusterPlacedAction, branch: Branch, notJson: string): ParsedAction {
   let json: unknown;
   try {

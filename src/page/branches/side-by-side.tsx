@@ -28,7 +28,7 @@ import { ModalDialog } from '../windows/modal-dialog.tsx';
 
 type SideBySideRequest = Extract<DialogRequest, { readonly kind: 'sideBySide' }>;
 
-/** Two branches at the same virtual time, where they part, and everything in which they differ. */
+/** Dialog that compares two branches at the same virtual time: where they diverge and how their states differ. */
 export default function SideBySideDialog({ request }: { readonly request: SideBySideRequest }) {
   const { side } = useText().branches;
   const branches = useAppState((state) => state.branches);
@@ -85,7 +85,7 @@ interface TimeControlsProps {
   readonly onTime: (atUs: number) => void;
 }
 
-/** One virtual time for both: by events of either, to where they part, and freely. */
+/** Sets the virtual time of both branches: step to an event of either, jump to the divergence, or use the slider. */
 function TimeControls({ pair, atUs, divergenceStep, onTime }: TimeControlsProps) {
   const { side } = useText().branches;
   const endUs = Math.max(...pair.map(({ timeline }) => timeline.endUs));
@@ -99,7 +99,7 @@ function TimeControls({ pair, atUs, divergenceStep, onTime }: TimeControlsProps)
     event.preventDefault();
   };
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: the arrows of its buttons and slider
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles arrow keys from its buttons and slider
     <div className="sides-clock" onKeyDown={onKeyDown}>
       <button
         type="button"
@@ -136,7 +136,7 @@ function TimeControls({ pair, atUs, divergenceStep, onTime }: TimeControlsProps)
   );
 }
 
-/** When the run's nearest event after or before a time comes; beyond its end there is none. */
+/** Returns the time of the nearest event after or before `atUs`, or Infinity if there is no later event. */
 function findAdjacentEventTime({ index }: Branch['timeline'], atUs: number, direction: 1 | -1): number {
   if (direction === -1) return index.atUs(index.stepAt(atUs - 1));
   const step = index.stepAt(atUs) + 1;
@@ -153,13 +153,13 @@ interface Props {
   readonly branch: Branch;
   readonly step: number;
   readonly atUs: number;
-  /** The world of the other side, so that both are drawn to the same measure. */
+  /** The world of the other branch, so that both sides are drawn at the same scale. */
   readonly twin: World;
   readonly differing: GroupedDifferences;
   readonly onShow: () => void;
 }
 
-/** One branch at a moment: the event, the ring, the logs; what the other side does not have is in the accent. */
+/** Shows one branch's event, cluster ring and logs at the given time, and highlights differences from the other. */
 function Side({ branch, step, atUs, twin, differing, onShow }: Props) {
   const text = useText();
   const labels = text.branches.side;
@@ -184,7 +184,7 @@ function Side({ branch, step, atUs, twin, differing, onShow }: Props) {
   );
 }
 
-/** The ring of one side at a moment, with circles around what differs from the other side. */
+/** The cluster ring of one branch, with a circle around each host that differs from the other branch. */
 function SideRing({ drawn, atUs, differing }: Pick<Props, 'atUs' | 'differing'> & { readonly drawn: RenderedStep }) {
   const { world } = drawn;
   const text = useText();
@@ -232,10 +232,10 @@ interface LogsProps extends Pick<Props, 'twin' | 'differing'> {
 
 const ROW_HEIGHT = 44;
 const HEADER_AND_FOOTER_HEIGHT = 54;
-/** A screen reader is told so many entries at the end of a log. */
+/** Maximum number of entries at the end of a log that are described to screen readers. */
 const MAX_ANNOUNCED_ENTRIES = 40;
 
-/** The logs of a moment; a cell that the other side has otherwise, or has not, is outlined. */
+/** The logs of one branch. Cells that differ from the other branch, or are missing there, are outlined. */
 function SideLogs({ drawn, twin, differing }: LogsProps) {
   const text = useText();
   const names = useHostNamer();
@@ -284,12 +284,12 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
   );
 }
 
-/** The differences of two worlds, by what is drawn: hosts, log cells, messages. */
+/** The differences between two worlds, grouped into hosts, log cells and messages. */
 interface GroupedDifferences {
   readonly hosts: ReadonlySet<string>;
-  /** Entries of a server, in memory or on disk: `5`, or `21..16980`. */
+  /** Differing log entries of a server, in memory or on disk. `written` is an index or range: `5`, `21..16980`. */
   readonly cells: readonly { where: string; written: string; first: number; last: number }[];
-  /** By name: `S1>S2#5`. */
+  /** Names of the differing messages, such as `S1>S2#5`. */
   readonly messages: ReadonlySet<string>;
 }
 

@@ -19,7 +19,7 @@ import { useHostNamer, useText } from '../state/text.ts';
 import type { Selection } from '../state/types.ts';
 import { chooseNextEvent, stopManualScheduling, undoLastChoice } from './scheduling.ts';
 
-/** Everything that can be the next event, by whom it happens to, each with what it would do. */
+/** Lists all possible next events, grouped by host, each with a preview of its effect. */
 export default function ChoicesPanel() {
   const text = useText();
   const labels = text.choices;
@@ -92,7 +92,7 @@ function getChoiceHost(choice: StepChoice): Address {
   return choice.do === 'takeMessage' ? choice.message.to : choice.server;
 }
 
-/** A client's command is not in the list by itself: it has to be thought of. */
+/** Button that opens the command dialog. New client commands are not pending events, so they are not listed. */
 function SendCommandItem({ client }: { readonly client: Address }) {
   const { choices: labels } = useText();
   return (
@@ -112,7 +112,7 @@ function getFocusedRowIndex(panel: HTMLElement | null): number {
   return getRows(panel).indexOf(document.activeElement as HTMLElement);
 }
 
-/** Whether a key was one of the panel's: numbers choose, arrows go through the rows, Backspace takes back, Esc leaves. */
+/** Digits choose, arrow keys move the focus, Backspace undoes and Esc exits. Returns whether the key was handled. */
 function handleKey(key: string, take: (index: number) => void, panel: HTMLElement | null, back: () => void): boolean {
   if (/^[1-9]$/.test(key)) take(Number(key) - 1);
   else if (key === 'Backspace') back();
@@ -125,7 +125,10 @@ function handleKey(key: string, take: (index: number) => void, panel: HTMLElemen
   return true;
 }
 
-/** What was chosen is gone from the list: the focus goes to what stands in its place. At first it is on the heading. */
+/**
+ * Focuses the heading on mount. Returns a function that focuses the row at an index after the next render, because the
+ * chosen row disappears from the list.
+ */
 function useRefocusRow(
   panel: { readonly current: HTMLElement | null },
   heading: { readonly current: HTMLElement | null },
@@ -148,15 +151,15 @@ function useRefocusRow(
 
 interface Props {
   readonly choice: StepChoice;
-  /** Among all that is possible, from 0: the first nine have a key. */
+  /** Zero-based index among all choices. The first nine have a digit shortcut. */
   readonly index: number;
   readonly world: World;
-  /** What it would do. */
+  /** Describes the effect that this choice would have. */
   readonly preview: string;
   readonly onTake: () => void;
 }
 
-/** One event that can be the next. Under the pointer or the focus it is lit in all views. */
+/** One possible next event. Hovering over it or focusing it highlights its message or host in all views. */
 function ChoiceItem({ choice, index, world, preview, onTake }: Props) {
   const { choices: labels, nounOf } = useText();
   const name = useHostNamer();
@@ -200,7 +203,7 @@ function toSelection(choice: StepChoice): Selection {
   return { kind: isClient(choice.server) ? 'client' : 'server', id: choice.server };
 }
 
-/** What happens to a host by itself: no message brings it. */
+/** Returns the label of a local event (a timer or a disk write), as opposed to a message delivery. */
 function describeLocalEvent(choice: StepChoice, labels: Messages['choices']): string {
   if (choice.do !== 'takeTimer') return labels.write;
   if (isClient(choice.server)) return labels.timeout;
@@ -231,7 +234,7 @@ function getDueTime(choice: StepChoice, world: World): number | 'held' | 'frozen
   }
 }
 
-/** A clock for a timer, a disk for a write. */
+/** Shows a clock icon for a timer and a disk icon for a write. */
 function LocalEventIcon({ choice }: { readonly choice: StepChoice }) {
   const d =
     choice.do === 'takeTimer'

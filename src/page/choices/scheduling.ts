@@ -6,21 +6,21 @@ import { restoreFocusTo } from '../state/open-menu.ts';
 import { openPanel } from '../state/panels.ts';
 import { currentTimeline } from '../state/store.ts';
 
-/** Whether a person chooses what happens next. The run knows nothing of it: a choice is an action like every other. */
+/** True while the user picks each next event by hand. This is UI state only: a choice is an ordinary action. */
 export const manualSchedulingStore = createStore<boolean>()(() => false);
 let unsubscribe: (() => void) | null = null;
-/** What gets the focus back. */
+/** The element that gets the focus back when manual scheduling ends. */
 let opener: Element | null = null;
-/** The runs as they were right after a choice: undo takes it back there, and nothing else. */
+/** Timelines produced by a choice. At the end of one of these, undo reverts exactly that choice. */
 const timelinesAfterChoice = new WeakSet<Timeline>();
 
-/** Time stands still, and Details lists all possible next events. */
+/** Pauses playback and lists all possible next events in the Details panel. */
 export function startManualScheduling(): void {
   const { playing, pause } = appStore.getState();
   if (playing) pause();
   openPanel('details');
   opener = document.activeElement;
-  // Whoever lets the run play lets time choose.
+  // Starting playback ends manual scheduling.
   unsubscribe ??= appStore.subscribe((state) => {
     if (state.playing) stopManualScheduling(false);
   });
@@ -36,14 +36,14 @@ export function stopManualScheduling(restoreFocus = true): void {
   opener = null;
 }
 
-/** The chosen step is taken. */
+/** Runs the chosen event as the next step. */
 export function chooseNextEvent(choice: StepChoice): void {
   appStore.getState().setHover(null);
   appStore.getState().act(choice);
   timelinesAfterChoice.add(currentTimeline(appStore.getState()));
 }
 
-/** Undoes the last choice if it was made here just now; else goes one event back, as that is another person's run. */
+/** Undoes the last choice if the user has just made it. Otherwise steps back one event without changing the run. */
 export function undoLastChoice(): void {
   const state = appStore.getState();
   const timeline = currentTimeline(state);

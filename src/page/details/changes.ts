@@ -12,10 +12,10 @@ export interface ChangedValue {
   readonly now: string;
 }
 
-/** The values of a server by their names in the paper, as text. */
+/** Formatted state variables of a server, keyed by their names in the Raft paper. */
 export type ServerValueTable = ReadonlyMap<string, string>;
 
-/** What is on disk after a restart, too. */
+/** Formats the state that survives a restart: currentTerm, votedFor and the log. */
 export function formatPersistentState(
   server: Pick<Server, 'currentTerm' | 'votedFor' | 'log'>,
   text: Messages,
@@ -29,7 +29,7 @@ export function formatPersistentState(
   ]);
 }
 
-/** Where the snapshot on disk ends. */
+/** Formats the last index and term of the server's snapshot. */
 export function formatSnapshotState({ snapshot }: Pick<Server, 'snapshot'>, text: Messages): ServerValueTable {
   const { snapshotEnd } = text.inspector;
   return new Map([
@@ -37,7 +37,7 @@ export function formatSnapshotState({ snapshot }: Pick<Server, 'snapshot'>, text
   ]);
 }
 
-/** What a crash takes away. */
+/** Formats the in-memory state that is lost in a crash. */
 export function formatVolatileState(server: Server, text: Messages, name: HostNamer): ServerValueTable {
   return new Map([
     ['role', text.common.roles[server.role]],
@@ -58,7 +58,7 @@ function formatLeaderState(server: Server, text: Messages, name: HostNamer): Ser
   return values;
 }
 
-/** How long a timer of a server still runs at a world's time; null when it is not running. Microseconds. */
+/** Returns the remaining time of a server's timer in microseconds, or null if the timer is not running. */
 export function timerLeftUs(world: World, server: Address, timer: number): number | null {
   const hostIndex = world.hosts.findIndex((host) => host.address === server);
   const index = hostIndex * TIMER_NAMES.length + timer;
@@ -71,7 +71,7 @@ function memberAt(world: World, server: Address): ServerMember | null {
   return state?.kind === 'server' ? state : null;
 }
 
-/** What is different for a server between the worlds before and after an event, in the order of the paper. */
+/** Lists the server's values that differ between the worlds before and after an event, in the Raft paper's order. */
 export function listServerChanges(
   before: World,
   after: World,
@@ -102,7 +102,9 @@ export function listServerChanges(
   return changes;
 }
 
-/** Values that are new on either side count only if both sides have them: a new leader's arrays are not a change. */
+/**
+ * Compares only the keys present in both tables, so a new leader's nextIndex and matchIndex do not count as changes.
+ */
 function diffTables(was: ServerValueTable, now: ServerValueTable): ChangedValue[] {
   const changes: ChangedValue[] = [];
   for (const [name, value] of now) {

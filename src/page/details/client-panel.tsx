@@ -13,7 +13,7 @@ import { InspectorHeader, InspectorSection, useShowMoreList } from './inspector-
 
 const MAX_LISTED_OPERATIONS = 20;
 
-/** A client: what it waits for, and how what it asked for ended. */
+/** Details panel for a client: its pending operations and the outcomes of its finished ones. */
 export function ClientPanel({ client }: { readonly client: ClientMember }) {
   const { inspector } = useText();
   const name = useHostNamer();
@@ -108,7 +108,7 @@ const LANE_HEIGHT = 14;
 const WIDTH = 260;
 const LABEL_WIDTH = 26;
 
-/** What all clients saw up to this moment: when each operation was under way, and whether one order explains it all. */
+/** Shows the time span of each client operation so far, and whether the history is linearizable. */
 function HistorySection() {
   const { world } = useWorldAtCursor();
   const { violations, staleReads } = useAppState(currentTimeline);
@@ -127,7 +127,7 @@ function HistorySection() {
   );
 }
 
-/** An answer that another one contradicts, and what allows it, if anything does. */
+/** Describes a response that contradicts another one, and the setting that permits this, if any. */
 export function ConsistencyViolationNote({ found }: { readonly found: Violation }) {
   const { findingOf, allowances } = useText();
   const name = useHostNamer();
@@ -145,13 +145,13 @@ interface HistoryProps {
   readonly nowUs: number;
 }
 
-/** The operations that began last are among those that ended last, and a long run has a hundred thousand. */
+/** Keeps only the last finished operations. They include those that started last, and a long run can have 100,000. */
 function withRecentOperations(client: ClientMember): ClientMember {
   const { finished } = client;
   return { ...client, finished: List.of(finished.toArray(Math.max(0, finished.length - 1000))) };
 }
 
-/** Drawn again only when a client has seen something new. */
+/** Memoized so that it re-renders only when a client's state changes. */
 const History = memo(
   function History({ clients, nowUs }: HistoryProps) {
     return (

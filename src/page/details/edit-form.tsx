@@ -16,13 +16,13 @@ import { CheckboxField, SelectField, TextField } from '../windows/fields.tsx';
 import { ModalDialog, ValidationErrorList } from '../windows/modal-dialog.tsx';
 
 interface Editor {
-  /** The value as a button that opens the form; as plain text where nothing can be set. */
+  /** Renders a value as a button that opens the edit form, or as plain text if it cannot be edited. */
   readonly value: (target: EditTarget, label: string, shown: string) => ReactNode;
-  /** Stands under the values while one of them is being set. */
+  /** The edit form, rendered below the values while one of them is being edited. */
   readonly form: ReactNode;
 }
 
-/** Setting the values of one part of a server's panel by hand. Only a server that runs can be told. */
+/** Provides inline editing for one section of the server panel. Only a running server can be edited. */
 export function useServerStateEditor(host: ClusterHost): Editor {
   const { edits } = useText();
   const [target, setTarget] = useState<EditTarget | null>(null);
@@ -55,13 +55,13 @@ export function useServerStateEditor(host: ClusterHost): Editor {
 interface Props {
   readonly member: ServerMember;
   readonly target: EditTarget;
-  /** It was set, or given up. */
+  /** Called when the edit is applied or cancelled. */
   readonly onDone: () => void;
 }
 
 const ROLES: readonly Role[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 
-/** A new value for one place of a server. Enter sets it, Esc gives up; what cannot be is said, and stays to be corrected. */
+/** Form for editing one server value. Enter applies and Esc cancels; invalid input shows an error and is kept. */
 function EditForm({ member, target, onDone }: Props) {
   const text = useText();
   const name = useHostNamer();
@@ -73,9 +73,9 @@ function EditForm({ member, target, onDone }: Props) {
     first?.focus();
     if (first instanceof HTMLInputElement) first.select();
   }, []);
-  // All of it is in sight, also when a sentence has made it longer.
+  // Keeps the whole form in view, even after an error message makes it taller.
   useEffect(() => {
-    // What it returns differs from browser to browser.
+    // Do not return the result of scrollIntoView from the effect: it differs between browsers.
     form.current?.scrollIntoView({ block: 'nearest' });
   });
   const apply = (event: SubmitEvent): void => {
@@ -126,7 +126,7 @@ interface FieldsProps {
   readonly onChange: (change: Partial<EditDraft>) => void;
 }
 
-/** What there is to write depends on the place. */
+/** Renders the inputs that the edited field needs. */
 function Fields({ member, target, draft, onChange }: FieldsProps) {
   const { edits, editTexts, common } = useText();
   const name = useHostNamer();
@@ -193,7 +193,7 @@ function Votes(props: { readonly voters: readonly number[] } & Pick<FieldsProps,
   );
 }
 
-/** What a server has one of; the other values have a place for each server, or for each key. */
+/** Editable fields that exist once per server. The other fields have one value per peer or per key. */
 export const SINGLE_VALUE_SERVER_FIELDS = [
   ...(['currentTerm', 'votedFor', 'log'] as const),
   ...(['role', 'leaderId', 'commitIndex', 'lastApplied'] as const),
@@ -206,7 +206,7 @@ const FIELDS: readonly ServerEdit['field'][] = [
   'contents',
 ];
 
-/** Any value of a server, chosen from a list: what Details offers on the value itself. */
+/** Dialog for picking any state variable of a server and editing it, like the inline editor in the Details panel. */
 export default function EditServerDialog(props: {
   readonly request: Extract<DialogRequest, { readonly kind: 'edit' }>;
 }) {
@@ -248,15 +248,15 @@ export default function EditServerDialog(props: {
   );
 }
 
-/** Which value of a server is to be set: the field, and where it has several places, which of them. */
+/** Identifies the server value to edit: a field, plus a follower or key if the field has several values. */
 interface EditTarget {
   readonly field: ServerEdit['field'];
-  /** Of nextIndex and matchIndex: whose. */
+  /** For nextIndex and matchIndex: the id of the follower. */
   readonly of?: number;
   readonly key?: string;
 }
 
-/** What a person has written so far, all of it as text; each field uses what it needs. */
+/** The unparsed form input. Each field uses only the members that it needs. */
 interface EditDraft {
   readonly value: string;
   readonly index: string;
@@ -266,7 +266,7 @@ interface EditDraft {
   readonly votes: readonly number[];
 }
 
-/** What stands there now: where writing starts. */
+/** Creates the initial form input from the server's current values. */
 function createDraft({ raft, machine }: ServerMember, { field, of = 0, key = '' }: EditTarget): EditDraft {
   const { log } = raft;
   const last = log.entryAt(log.lastIndex);
@@ -301,7 +301,7 @@ function votesOf(raft: Server): readonly number[] {
   return raft.role === 'pre-candidate' ? raft.preVotesGranted : raft.votesGranted;
 }
 
-/** The edit that was written, or a sentence that says why it is none. */
+/** Parses and validates the form input. Returns the edit or an error message. */
 function validateDraft(
   member: ServerMember,
   { field, of = 0 }: EditTarget,
@@ -353,7 +353,7 @@ function parseLogEdit({ index, term, value, removes }: EditDraft, wrongNumber: s
     : command.error;
 }
 
-/** Null when it is no whole number that a term or an index can be. */
+/** Returns null unless the text is a non-negative integer of at most nine digits. */
 function parseWholeNumber(text: string): number | null {
   return /^\d{1,9}$/.test(text.trim()) ? Number(text) : null;
 }

@@ -37,7 +37,7 @@ import {
 } from './order-section.tsx';
 import { explainEvent } from './reason.ts';
 
-/** An event: what it was, why, what was compared, what it changed, what led to it and what it leads to. */
+/** Details panel for an event: its explanation, the compared values, the state changes, and its causes and effects. */
 export function EventPanel({ timeline, step, steps, i }: TimelineStepWithLength & { readonly i: number | null }) {
   const texts = useTextContext();
   const { text, name } = texts;
@@ -54,7 +54,7 @@ export function EventPanel({ timeline, step, steps, i }: TimelineStepWithLength 
   );
   if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
   const { title, sentence } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
-  // The headline and the timeline say which event is the current one.
+  // The title of the current event is hidden, because the headline and the timeline already show it.
   const isInHeadline = i === null || headline.includes(sentence);
   const reason = <Reason event={event} timeline={timeline} headline={headline} />;
   return (
@@ -85,7 +85,7 @@ export function EventPanel({ timeline, step, steps, i }: TimelineStepWithLength 
   );
 }
 
-/** Why an event happened, unless the headline says so; the rule that decided, and the values that it compared. */
+/** Shows why an event happened (unless the headline does), the deciding rule and the values that the rule compared. */
 function Reason(props: Pick<TimelineStep, 'timeline'> & { readonly event: TraceEvent; readonly headline: string }) {
   const { event, timeline, headline } = props;
   const { text, name } = useTextContext();
@@ -120,7 +120,7 @@ function Reason(props: Pick<TimelineStep, 'timeline'> & { readonly event: TraceE
   );
 }
 
-/** The title of a rule, with its source. A click shows the rule on the page of all rules. */
+/** Button with a rule's title and source that opens the rule in the list of all rules. */
 function RuleLink({ rule }: { readonly rule: RuleName }) {
   const { summary, ruleAndSource } = useText();
   return (
@@ -213,18 +213,18 @@ function OtherStepEvents({ events, shown }: { readonly events: readonly TraceEve
   );
 }
 
-/** How far ahead is looked for what an event leads to, steps. */
+/** Number of later steps that are searched for the effects of an event. */
 const LOOK_AHEAD_STEPS = 60;
 const MAX_CHAIN_EVENTS = 6;
 
-/** What led to an event, back to where it began, and what came of it so far. Each line jumps there. */
+/** Lists an event's causes, back to the root cause, and its effects so far. Each row seeks to its event. */
 function CausalChain(props: { readonly event: TraceEvent; readonly timeline: Timeline; readonly played: number }) {
   const { event, timeline, played } = props;
   const { inspector } = useText();
   const isPlaying = useAppState((state) => state.playing);
-  // What is still to come grows with the run.
+  // The search range grows as more of the run is simulated.
   const steps = Math.min(played, event.step + LOOK_AHEAD_STEPS);
-  // Explaining dozens of steps takes longer than a frame has.
+  // Explaining dozens of steps takes longer than one frame, so the work is time-sliced.
   const findCauses = useCallback(() => collectCauses(event, timeline), [event, timeline]);
   const findEffects = useCallback(() => collectEffects(event, timeline, steps), [event, timeline, steps]);
   const causes = useTimeSlicedResult(isPlaying ? null : findCauses) ?? [];
@@ -253,8 +253,8 @@ function Links({ events }: { readonly events: readonly TraceEvent[] }) {
 }
 
 /**
- * The causes of an event in other steps, followed back: the most telling one of each step, the first cause first. Where a
- * server heard nothing, what silenced the other one is a cause, and the way ends there.
+ * Traces an event's causes through earlier steps and returns the principal event of each step, oldest first. If a
+ * server heard nothing from a peer, the event that silenced the peer is a cause and ends the trace.
  */
 function* collectCauses(event: TraceEvent, timeline: Timeline): TimeSlicedWork<TraceEvent[]> {
   const found = new Map<number, TraceEvent[]>();
@@ -275,7 +275,7 @@ function* collectCauses(event: TraceEvent, timeline: Timeline): TimeSlicedWork<T
       seen.add(key);
       if (cause.step !== event.step && cause.step > 0)
         found.set(cause.step, [...(found.get(cause.step) ?? []), candidate]);
-      // Heartbeats lead back to the start of the term: the latest one is enough.
+      // Stop at the latest heartbeat; earlier ones only lead back to the start of the term.
       if (candidate.fact.type !== 'TimerFired' || candidate.fact.timer !== HEARTBEAT_TIMER) queue.push(candidate);
     }
   }
@@ -284,14 +284,14 @@ function* collectCauses(event: TraceEvent, timeline: Timeline): TimeSlicedWork<T
 
 function pickPrincipalEvents(found: ReadonlyMap<number, TraceEvent[]>): TraceEvent[] {
   const steps = [...found.keys()].sort((a, b) => a - b);
-  // The first cause is worth more than what lies in between.
+  // Always keep the root cause; drop intermediate steps instead.
   const shown = steps.length <= MAX_CHAIN_EVENTS ? steps : [...steps.slice(0, 1), ...steps.slice(1 - MAX_CHAIN_EVENTS)];
   return shown
     .map((step) => pickPrincipalEvent((found.get(step) ?? []).sort((a, b) => a.i - b.i)))
     .filter((candidate) => candidate !== null);
 }
 
-/** The events in later steps that name this one, or one that followed from it in its own step, as a cause. */
+/** Finds events in later steps that were caused by this event or by one of its consequences in the same step. */
 function* collectEffects(event: TraceEvent, timeline: Timeline, untilStep: number): TimeSlicedWork<TraceEvent[]> {
   const own = new Set<number>([event.i]);
   for (const other of timeline.eventsOf(event.step)) {

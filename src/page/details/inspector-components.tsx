@@ -8,7 +8,7 @@ import { appStore } from '../state/hooks.ts';
 import { useText } from '../state/text.ts';
 import type { ServerValueTable } from './changes.ts';
 
-/** The name of what Details is about, and a few words beside it. */
+/** Heading of the Details panel, with an optional short note beside it. */
 export function InspectorHeader({ title, about }: { readonly title: string; readonly about?: string | false }) {
   return (
     <div className="insp-head">
@@ -34,10 +34,10 @@ export function InspectorSection(props: {
   );
 }
 
-/** A list shows so many lines at first, and so many more with each click. */
+/** Number of list items shown initially, and added by each click on "show more". */
 const PAGE_SIZE = 50;
 
-/** The beginning of a list that can have thousands of lines, and the button that shows more. */
+/** Returns the first items of a potentially long list, and a button that reveals more. */
 export function useShowMoreList<T>(items: readonly T[]): readonly [shown: readonly T[], more: ReactNode] {
   const { dialogs } = useText();
   const [count, setCount] = useState(PAGE_SIZE);
@@ -52,7 +52,7 @@ export function useShowMoreList<T>(items: readonly T[]): readonly [shown: readon
 
 export type NameValueRow = readonly [name: string, value: ReactNode];
 
-/** Names and values under a title; nothing where there are none. */
+/** A titled list of name-value pairs. Renders nothing if there are no rows. */
 export function NameValueSection(props: {
   readonly title: string;
   readonly end?: string;
@@ -67,7 +67,6 @@ export function NameValueSection(props: {
   );
 }
 
-/** Names and values, one under the other. */
 export function NameValueList({ rows }: { readonly rows: readonly NameValueRow[] }) {
   return (
     <dl className="insp-values">
@@ -81,7 +80,7 @@ export function NameValueList({ rows }: { readonly rows: readonly NameValueRow[]
   );
 }
 
-/** A table whose rows begin with what they are about. */
+/** A table in which the first cell of each row is the row header. */
 export function InspectorTable(props: {
   readonly head: readonly string[];
   readonly rows: readonly (readonly [name: string, ...values: ReactNode[]])[];
@@ -113,7 +112,7 @@ export function InspectorTable(props: {
   );
 }
 
-/** What survives a crash, apart from what does not. */
+/** Shows a server's persistent state and its volatile state as two separate sections. */
 export function DiskAndMemoryState(props: {
   readonly disk: ServerValueTable;
   readonly memory: ServerValueTable;
@@ -140,7 +139,7 @@ interface EventLink {
   readonly atUs?: number;
 }
 
-/** Events, one a line; a click goes there. */
+/** A list of events. Clicking one seeks to it and selects it. */
 export function EventLinkList({ links, current }: { readonly links: readonly EventLink[]; readonly current?: number }) {
   const { seekStep, select } = appStore.getState();
   const [shown, more] = useShowMoreList(links);
@@ -166,16 +165,16 @@ export function EventLinkList({ links, current }: { readonly links: readonly Eve
   );
 }
 
-/** So many are listed; the others are counted. */
+/** Differences beyond this number are only counted. */
 const MAX_LISTED_DIFFERENCES = 40;
 
-/** The sessions of a state machine can fill pages. */
+/** Truncates long values, such as the session table of a state machine. */
 const truncate = (value: string): string => (value.length > 200 ? `${value.slice(0, 200)}…` : value);
 
-/** Every value that two moments do not have in common, side by side. */
+/** Lists the values that differ between two states, side by side. */
 export function DifferenceTable(props: {
   readonly found: readonly WorldDifference[];
-  /** What the two moments are called. */
+  /** Column titles for the two states. */
   readonly titles: readonly [string, string];
 }) {
   const { found, titles } = props;

@@ -31,8 +31,8 @@ const ChoicesPanel = lazyComponent(() => import('../choices/choices-panel.tsx'))
 const WhyNotPanel = lazyComponent(() => import('../why-not/why-not-panel.tsx'));
 
 /**
- * Everything about what is selected; about the current event when nothing is. A question that was asked comes first, then
- * the choice of the next event while a person makes it.
+ * The Details panel. Shows, in order of priority: an open "why not?" question, the manual scheduling list, the
+ * selection, or the current event.
  */
 export default function Inspector() {
   const { inspector } = useText();
@@ -46,7 +46,7 @@ export default function Inspector() {
       <WhyNotPanel key={JSON.stringify(question)} question={question} />
     );
   const box = useRef<HTMLElement>(null);
-  // Another thing is read from its beginning. Stepping keeps the place, so that one value can be followed.
+  // Scroll to the top when the subject changes. Stepping keeps the scroll position, so a value can be followed.
   const compared = useAppState((state) => state.compared);
   const subject = question ?? (isScheduling || (selection ?? compared));
   const shown = useRef(subject);
@@ -104,7 +104,7 @@ function Selected({ selection }: { readonly selection: Selection }) {
   }
 }
 
-/** An entry, the same on every server: what it says, who has it, whether it can still vanish. */
+/** Details panel for a log entry: its command, which servers store it, and whether it is committed. */
 function EntryPanel({ index, term }: { readonly index: number; readonly term: number }) {
   const text = useText();
   const name = useHostNamer();
@@ -141,8 +141,8 @@ function entryAt({ state }: ClusterHost, index: number) {
 }
 
 /**
- * Whether the entry is committed in fact: some server knows it, or a leader's own term has it on a majority of disks.
- * What a majority holds only by counting copies of an older term is not.
+ * Returns whether the entry is committed: a server's commitIndex covers it, or it is from a leader's current term and
+ * on a majority of disks. An entry from an older term is not committed merely by being on a majority.
  */
 function isCommitted(servers: readonly ClusterHost[], index: number, term: number): boolean {
   const known = servers.some(
@@ -169,7 +169,7 @@ function describeEntryStatus(host: ClusterHost, index: number, term: number, { i
 
 const PLOT_SIZE = { width: 240, height: 28 };
 
-/** The values that are watched, each with its way through the run; a click on a plot goes to that time. */
+/** Lists the watch expressions, each with a plot of its value over time. Clicking a plot seeks to that time. */
 function Watches() {
   const labels = useText().watches;
   const queries = useWatches();
@@ -240,7 +240,7 @@ function Plot(props: {
   const { readings, endUs, atUs, label, onSeek } = props;
   const x = timeToPlotX(PLOT_SIZE, endUs, atUs);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the scrubber and the button beside it do the same by keys.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the scrubber and the adjacent button offer keyboard access.
     <svg
       className="watch-plot"
       viewBox={`0 0 ${PLOT_SIZE.width} ${PLOT_SIZE.height}`}
@@ -258,7 +258,7 @@ function Plot(props: {
   );
 }
 
-/** What is claimed of the whole run, each with its verdict so far; nothing when nothing is. */
+/** Lists the claims about the run, each with its verdict so far. Renders nothing if there are none. */
 function Claims() {
   const labels = useText().claims;
   const claims = useClaims();

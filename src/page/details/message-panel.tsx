@@ -16,7 +16,7 @@ import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
 
 type Field = readonly [name: string, value: string];
 
-/** A message: every field of the paper, where it is, and what will become of it. */
+/** Details panel for a message: its RPC fields and its delivery status. */
 export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }) {
   const text = useText();
   const name = useHostNamer();
@@ -60,7 +60,7 @@ function listDeliveryFields(envelope: ClusterEnvelope, world: World, { inspector
   ];
 }
 
-/** What is to be seen of each message, by its names in the paper. What a message does not have is left out. */
+/** The fields to display for each message type, named as in the Raft paper. Undefined fields are omitted. */
 const FIELDS: { readonly [T in Exclude<WireMessage['type'], 'Telling'>]: readonly string[] } = {
   RequestVoteRequest: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm', 'byTransfer'],
   RequestVoteResponse: ['term', 'voteGranted'],
@@ -104,7 +104,7 @@ function listMessageFields(message: WireMessage, text: Messages, name: HostNamer
   });
 }
 
-/** The fields that consist of several values. */
+/** Formats the fields that cannot be displayed as a single primitive value. */
 function formatCompositeFields(message: WireMessage, text: Messages, name: HostNamer): FieldValues {
   switch (message.type) {
     case 'RequestVoteRequest':
@@ -142,7 +142,7 @@ function formatEntries(range: EntryRange, { common }: Messages): string {
     .join('\n');
 }
 
-/** Both directions of a connection. */
+/** Details panel for both directions of a network link. */
 export function LinkPanel({ from, to }: { readonly from: Address; readonly to: Address }) {
   const { inspector } = useText();
   const name = useHostNamer();

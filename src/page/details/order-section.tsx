@@ -27,7 +27,7 @@ interface Props {
   readonly step: number;
 }
 
-/** The event that others are compared with, and its run. Null if there is none, or if its run was undone. */
+/** Returns the event chosen as the comparison reference, with its branch. Null if none is chosen or it was undone. */
 function useComparedEvent(): { readonly step: number; readonly branch: Branch } | null {
   return useAppStateShallow(({ compared, branches }) => {
     const branch = branches.find(({ id, timeline }) => id === compared?.branchId && compared.step <= timeline.steps);
@@ -35,7 +35,7 @@ function useComparedEvent(): { readonly step: number; readonly branch: Branch } 
   });
 }
 
-/** So many steps get their clocks in a few milliseconds. */
+/** Number of steps whose logical clocks are computed per time slice, which takes a few milliseconds. */
 const CLOCK_BATCH_STEPS = 5000;
 
 function* computeClocksInSlices(timeline: Timeline, step: number): TimeSlicedWork<true> {
@@ -46,13 +46,19 @@ function* computeClocksInSlices(timeline: Timeline, step: number): TimeSlicedWor
   return true;
 }
 
-/** Whether the run stands still and its clocks are known up to a step. A what-if works them out from the start. */
+/**
+ * Returns true once playback is paused and the logical clocks are computed up to `step`. Each branch computes them from
+ * the start of the run.
+ */
 function useHasClocks(timeline: Timeline, step: number): boolean {
   const grow = useCallback(() => computeClocksInSlices(timeline, step), [timeline, step]);
   return useTimeSlicedResult(useAppState((state) => state.playing) ? null : grow) !== null;
 }
 
-/** Which of two events came first, and what differs between their moments, also in two what-ifs. Nothing while it plays. */
+/**
+ * Shows the causal order of this event and the reference event, and how their states differ, even across branches.
+ * Renders nothing during playback.
+ */
 export function EventComparisonSection({ timeline, step }: Props) {
   const { order } = useText();
   const reference = useComparedEvent();
@@ -74,7 +80,7 @@ export function EventComparisonSection({ timeline, step }: Props) {
   );
 }
 
-/** The clocks of an event, unless a comparison shows them. */
+/** Shows an event's Lamport and vector clocks, unless the comparison section already does. */
 export function LogicalClocksSection({ timeline, step }: Props) {
   const { order } = useText();
   const reference = useComparedEvent();
@@ -99,7 +105,9 @@ export function CompareEventButton({ step }: Pick<Props, 'step'>) {
   );
 }
 
-/** What the worlds after two events do not have in common, and where their runs part if they are of two branches. */
+/**
+ * Lists the state differences after two events and, if they are in different branches, the step where those diverge.
+ */
 function Differences(props: Props & { readonly other: Branch; readonly otherStep: number }) {
   const { timeline, step, other, otherStep } = useDeferredIfRunIsLong(props);
   const isDue = useDeferredMount(isRunLong());
@@ -166,7 +174,7 @@ function Concurrent({ step, stamp, otherStep, other }: Pair) {
   return order.concurrent(step, otherStep, listHostsAhead(stamp, other), listHostsAhead(other, stamp));
 }
 
-/** A row per host; with another event beside it, who knows more. */
+/** Shows a vector clock with one row per host, optionally compared with the clock of a second event. */
 function VectorClockTable(props: Omit<Pair, 'other'> & { readonly other: LogicalTimestamp | null }) {
   const { step, stamp, otherStep, other } = props;
   const { order } = useText();
@@ -209,7 +217,7 @@ function ComparisonSign({ known, otherKnown }: { readonly known: number; readonl
   return <td aria-label={label}>{sign}</td>;
 }
 
-/** Every line jumps there. */
+/** Lists the causal chain between two events. Each row seeks to its event. */
 function CausalPath({ timeline, links }: { readonly timeline: Timeline; readonly links: readonly CausalChainLink[] }) {
   const { order } = useText();
   const name = useHostNamer();
@@ -229,7 +237,10 @@ function CausalPath({ timeline, links }: { readonly timeline: Timeline; readonly
   );
 }
 
-/** How far the past of an event reaches, and its future so far: by host, each a way there. Nothing while the run plays. */
+/**
+ * Shows, for each other host, where the event's causal past ends and its causal future begins, as buttons that seek
+ * there. Renders nothing during playback.
+ */
 export function CausalConesSection({ timeline, step, steps }: TimelineStepWithLength) {
   const { order } = useText();
   const isPlaying = useAppState((state) => state.playing);

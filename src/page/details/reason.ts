@@ -5,15 +5,18 @@ import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { DecisionExplanation, HostNamer } from '../../texts/types.ts';
 
-/** All that Details says about why an event happened. */
+/** The Details panel's explanation of why an event happened. */
 export interface EventExplanation {
   readonly why: string;
-  /** One sentence for each broken rule that had a part in the event. */
+  /** One sentence for each broken rule that affected the event. */
   readonly broken: readonly string[];
   readonly ruling: DecisionExplanation | null;
 }
 
-/** A decision names the rule that overruled it. Other broken rules show when the event is played again without them. */
+/**
+ * Explains an event. A decision records the broken rule that overrode it; other broken rules are detected by replaying
+ * the step without them.
+ */
 export function explainEvent(event: TraceEvent, timeline: Timeline, text: Messages, name: HostNamer): EventExplanation {
   const { sentence, ruling } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
   const decision = 'decision' in event.fact ? event.fact.decision : undefined;

@@ -36,7 +36,7 @@ import {
   SnapshotSection,
 } from './server-sections.tsx';
 
-/** A server: disk apart from memory, what it knows of the others, what its machine holds. */
+/** Details panel for a server: its persistent and volatile state, its view of its peers and its state machine. */
 export function ServerPanel({ host }: { readonly host: ClusterHost }) {
   const text = useText();
   const name = useHostNamer();
@@ -48,7 +48,7 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
   const { raft } = member;
   const status = !host.up ? common.down : common.roles[raft.role];
   const paused = host.paused ? common.signs.part + common.paused : '';
-  // The disk of a server that writes is behind its memory: what it holds is what a crash would leave.
+  // While writes are pending, the disk lags behind memory. Show the disk, since that is what a crash would leave.
   const durable = host.disk ?? raft;
   return (
     <>
@@ -87,7 +87,7 @@ export function ServerPanel({ host }: { readonly host: ClusterHost }) {
   );
 }
 
-/** Nothing of a clock that runs true and has always done so. */
+/** Returns no rows for a clock that has never drifted or jumped. */
 function clockRows(clock: HostClock, nowUs: number, { inspector, clockRate }: Messages): (readonly [string, string])[] {
   if (clock === null) return [];
   return [[inspector.clock, inspector.clockReads(clockRate(clock.ratePpm), formatMs(readClockAt(clock, nowUs)))]];
@@ -114,7 +114,7 @@ function TimerValue({
 
 const FOLLOWER_VALUES = ['matchIndex', 'nextIndex'] as const;
 
-/** What a leader keeps for each follower; who answered a candidate. */
+/** Shows a leader's matchIndex and nextIndex for each follower, or the votes that a candidate has received. */
 function PeersSection({ host, server }: { readonly host: ClusterHost; readonly server: Server }): ReactNode {
   const { inspector, common } = useText();
   const name = useHostNamer();
@@ -180,7 +180,7 @@ function KeyValueSection(props: {
   );
 }
 
-/** A process of a lesson: what it remembers. */
+/** Details panel for a process of a lesson protocol: its local state. */
 export function ProcessPanel({ host, process }: { readonly host: ClusterHost; readonly process: ProcessMember }) {
   const { inspector, lessons, clockRate, fieldsOf } = useText();
   const name = useHostNamer();

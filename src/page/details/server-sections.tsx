@@ -25,7 +25,7 @@ import {
   useShowMoreList,
 } from './inspector-components.tsx';
 
-/** Who counts for a server, whether it knows that for sure, and how far a change is. */
+/** Shows a server's cluster configuration, whether it is committed, and the progress of a membership change. */
 export function ClusterConfigurationSection({ server }: { readonly server: Server }) {
   const { inspector, common } = useText();
   const name = useHostNamer();
@@ -60,7 +60,10 @@ function changeRows(leader: Leader, labels: Messages['inspector'], name: (id: nu
   return quorumRows(configuration, holders, labels);
 }
 
-/** How many of each half store the end of the leader's log: both have to be enough. */
+/**
+ * Counts the servers that store the leader's last entry. In joint consensus, the old and the new voters each need a
+ * majority.
+ */
 function quorumRows(
   { voters, old }: Configuration,
   holders: readonly number[],
@@ -73,7 +76,7 @@ function quorumRows(
   return old === null ? [row(labels.storedBoth, voters)] : [row(labels.storedOld, old), row(labels.storedNew, voters)];
 }
 
-/** How far a leader is that hands over; nothing where nobody does. */
+/** Shows the progress of a leadership transfer. Renders nothing if none is in progress. */
 export function LeadershipTransferSection({ server }: { readonly server: Server }) {
   const { inspector } = useText();
   const name = useHostNamer();
@@ -96,7 +99,9 @@ export function LeadershipTransferSection({ server }: { readonly server: Server 
   );
 }
 
-/** A leader's lease and rounds, and the reads that wait at a server; nothing where nobody reads past the log. */
+/**
+ * Shows a leader's lease and read confirmation rounds, and a server's pending reads. Renders nothing if there are none.
+ */
 export function PendingReadsSection({ server, localUs }: { readonly server: Server; readonly localUs: number }) {
   const text = useText();
   const name = useHostNamer();
@@ -141,7 +146,7 @@ function describeReadStatus(read: WaitingRead, server: Server, { inspector }: Me
   return readIndex === null ? readWaits.commit : readWaits.round(round);
 }
 
-/** What a server's snapshot holds, what of one arrives or is being sent, and how long until the next. */
+/** Shows the contents of a server's snapshot, snapshot transfers in progress, and the distance to the next snapshot. */
 export function SnapshotSection({ server }: { readonly server: Server }) {
   const { inspector } = useText();
   const name = useHostNamer();
@@ -179,7 +184,7 @@ export function SnapshotSection({ server }: { readonly server: Server }) {
   );
 }
 
-/** How a leader sends to each follower, and how much of the window is used; nothing without `pipelining`. */
+/** Shows the leader's flow-control state and window usage for each follower. Renders nothing without `pipelining`. */
 export function FlowControlSection({ server }: { readonly server: Server }) {
   const { inspector, common } = useText();
   const name = useHostNamer();
@@ -192,7 +197,7 @@ export function FlowControlSection({ server }: { readonly server: Server }) {
   return <NameValueSection title={inspector.flows} rows={rows} />;
 }
 
-/** The sessions in the machine of a server, with the responses that they keep. Nothing while there are none. */
+/** Lists the client sessions in a server's state machine, with their cached responses. Renders nothing if empty. */
 export function ClientSessionTable({ sessions }: { readonly sessions: Sessions }) {
   const { inspector, resultOf, common } = useText();
   if (sessions.size === 0) return null;
@@ -214,7 +219,7 @@ export function ClientSessionTable({ sessions }: { readonly sessions: Sessions }
 
 type Write = ClusterHost['writes'][number];
 
-/** The writes under way in their order, how far each is, and what may not leave before it is durable. */
+/** Lists pending disk writes in order, with their progress and the messages held back until each is durable. */
 export function PendingWritesSection({ host }: { readonly host: ClusterHost }) {
   const { inspector } = useText();
   const [writes, more] = useShowMoreList(host.writes);
@@ -246,7 +251,7 @@ function WriteItem({ write }: { readonly write: Write }) {
       {sends.length > 0 && (
         <ul>
           {sends.map(({ to, message }, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: the same message may wait twice, and their order is fixed
+            // biome-ignore lint/suspicious/noArrayIndexKey: the same message can be queued twice, and the order is fixed
             <li key={index}>{inspector.waitsForDisk(text.nounOf(message), name(to))}</li>
           ))}
         </ul>
@@ -255,7 +260,7 @@ function WriteItem({ write }: { readonly write: Write }) {
   );
 }
 
-/** Filled by reference, once per frame. */
+/** Updates the progress bar through a ref on every frame, without re-rendering. */
 function WriteProgressBar({ write }: { readonly write: Write }) {
   const bar = useRef<HTMLProgressElement>(null);
   useEffect(

@@ -5,37 +5,40 @@ import { pickPrincipalEvent } from '../../texts/principal.ts';
 
 type StepFilter = 'all' | StepMarkName;
 
-/** The marks of several kinds in one number. */
+/** Combines step marks into one bitmask. */
 export function toMarkBitmask(kinds: readonly StepMarkName[]): number {
   return kinds.reduce((marks, kind) => marks | StepMark[kind], 0);
 }
 
-/** What is listed: steps of a kind, of a host; heartbeats that follow each other in one line. */
+/** Filters the event list by kind of step and by host. `folds` collapses consecutive heartbeats into one row. */
 export interface EventListFilter {
   readonly kind: StepFilter;
-  /** Null: of all hosts and of the network. */
+  /** Null includes all hosts and the network. */
   readonly host: number | null;
   readonly folds: boolean;
 }
 
-/** A line of the list. `i`: the event that it shows, -1 for what the step is told by. More than one step: heartbeats. */
+/**
+ * A row of the event list. `i` is the index of its event, or -1 for the step's principal event. A row that spans
+ * several steps holds collapsed heartbeats.
+ */
 export interface EventListRow {
   readonly from: number;
   readonly to: number;
   readonly i: number;
-  /** It belongs to the line above it: a heartbeat of those, or an event of that step. */
+  /** True for a child of an expanded row: one of its heartbeats, or one of its step's events. */
   readonly isInner: boolean;
 }
 
-/** Something found: an event of a step. */
+/** A search result: the event with index `i` in a step. */
 export interface EventSearchHit {
   readonly step: number;
   readonly i: number;
 }
 
 /**
- * The lines of a list, without an object for each of them: there may be a million. Grows with the run, and looks at each
- * step once.
+ * The rows of the event list, stored in parallel arrays because there can be a million. Grows incrementally with the
+ * run and visits each step once.
  */
 export class EventList {
   private readonly timeline: Timeline;
@@ -43,7 +46,7 @@ export class EventList {
   private readonly from: number[] = [];
   private readonly to: number[] = [];
   private readonly events: number[] = [];
-  /** Steps, or of a search things found, below this one have been looked at. */
+  /** Number of steps (or search hits, during a search) that have been processed. */
   private seen = 0;
   private foundLines = 0;
 
@@ -61,7 +64,9 @@ export class EventList {
     return { from, to: this.to[rowIndex] ?? from, i: this.events[rowIndex] ?? -1, isInner: false };
   }
 
-  /** The place of the line that a step is in, or of the last one before it; -1 when there is none. */
+  /**
+   * Returns the index of the row that contains `step`, or else of the last row before it. Returns -1 if none exists.
+   */
   findRowIndex(step: number): number {
     let low = -1;
     let high = this.from.length - 1;
@@ -70,17 +75,20 @@ export class EventList {
       if ((this.from[middle] ?? 0) <= step) low = middle;
       else high = middle - 1;
     }
-    // Of several events of one step, the first.
+    // If the step has several rows, return the first.
     while (low > 0 && this.from[low - 1] === this.from[low]) low--;
     return low;
   }
 
-  /** Takes in all steps up to this one. */
+  /** Appends the rows for all steps up to and including `step`. */
   growTo(step: number): void {
     for (; this.seen <= step; this.seen++) if (this.matchesFilter(this.seen)) this.add(this.seen, -1);
   }
 
-  /** Takes in what has been found, which only grows. What is known `ahead` of it stands after it, until the next time. */
+  /**
+   * Appends the new hits in `found`, which is append-only. The provisional hits in `ahead` follow them and are replaced
+   * by the next call.
+   */
   appendHits(found: readonly EventSearchHit[], ahead: readonly EventSearchHit[] = []): void {
     for (const list of [this.from, this.to, this.events]) list.length = this.foundLines;
     for (; this.seen < found.length; this.seen++) {
@@ -113,7 +121,7 @@ export class EventList {
     return step >= 0 && (this.timeline.index.marks(step) & StepMark.heartbeat) !== 0;
   }
 
-  /** The steps of a line. */
+  /** Returns the steps within a row that match the filter. */
   listSteps({ from, to }: EventListRow): readonly number[] {
     const steps: number[] = [];
     for (let step = from; step <= to; step++) if (this.matchesFilter(step)) steps.push(step);
@@ -121,14 +129,14 @@ export class EventList {
   }
 }
 
-/** A list in which some lines are open: what they hold follows them. */
+/** A view of the event list in which each expanded row is followed by its child rows. */
 export interface ExpandedEventList {
   readonly count: number;
   readonly at: (rowIndex: number) => EventListRow;
   readonly findRowIndex: (step: number) => number;
 }
 
-/** `open`: by the first step of a line, what it holds. */
+/** Inserts child rows into the list. `open` maps the first step of each expanded row to its children. */
 export function withExpandedRows(
   list: EventList,
   open: ReadonlyMap<number, readonly EventListRow[]>,
@@ -165,15 +173,15 @@ export function withExpandedRows(
 }
 
 const MAX_CACHE_SIZE = 2000;
-/** Steps that are wanted closer together than this are explained in one go, with those between them. */
+/** Requested steps at most this far apart are replayed in one batch, together with the steps between them. */
 const MAX_BATCH_GAP = 20;
 
-/** What a step is told by never changes while its timeline lives. */
+/** Caches the principal event of each step, which never changes for a given timeline. */
 const caches = new WeakMap<Timeline, Map<number, TraceEvent | null>>();
 
 /**
- * The event that each of some ascending steps is told by; null for a step without one. Rows of a list lie close
- * together: explaining them in one go takes a fraction of the time that each by itself would.
+ * Returns the principal event of each step, or null if it has none. `steps` must be ascending. Nearby steps are
+ * replayed in one batch, which is much faster than replaying each separately.
  */
 export function getPrincipalEvents(timeline: Timeline, steps: readonly number[]): (TraceEvent | null)[] {
   const cache = getCache(timeline);

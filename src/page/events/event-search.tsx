@@ -39,7 +39,7 @@ interface Props {
   readonly onChange: (choice: EventListFilter) => void;
 }
 
-/** Which events are listed: of a kind, of a host, with heartbeats one by one or in one line. */
+/** Controls that filter the event list by kind and by host, and collapse consecutive heartbeats. */
 function EventFilters({ choice, hosts, onChange }: Props) {
   const { events } = useText();
   const name = useHostNamer();
@@ -76,7 +76,7 @@ function EventFilters({ choice, hosts, onChange }: Props) {
   );
 }
 
-/** Ways through the run, event by event or to the next of a kind, and the other tools of a debugger. */
+/** Toolbar of the event list: steps by event or by kind of event, and holds the filters and debugger commands. */
 export function EventListToolbar(filters: Props) {
   const [areAllShown, setAllShown] = useState(false);
   const { events, menus, transport } = useText();
@@ -127,14 +127,14 @@ interface SearchProps {
   readonly onChange: (value: string) => void;
   readonly problem: QueryProblem | null;
   readonly servers: number;
-  /** How many were found; null while nothing is looked for. */
+  /** Number of hits, or null if no search is active. */
   readonly count: number | null;
   readonly scanning: ScanProgress;
-  /** To the first that was found. */
+  /** Seeks to the first hit. */
   readonly onEnter: () => void;
 }
 
-/** Words or a condition to look for in all events of the run. */
+/** Input field that searches all events of the run for words or a condition. */
 export function EventSearchField({ value, onChange, problem, servers, count, scanning, onEnter }: SearchProps) {
   const text = useText();
   const { events } = text;
@@ -200,21 +200,21 @@ function useFocusOnRequest(input: { readonly current: HTMLInputElement | null })
   }, [input]);
 }
 
-/** What is looked for in a run, and what has been found so far. */
+/** A running search and its results so far. */
 interface EventSearch {
   readonly scan: IncrementalScan;
   readonly found: () => readonly EventSearchHit[];
   readonly glance: SamplingSearch;
-  /** What the glance has found where the scan has not been yet. */
+  /** Hits from the quick preview scan in steps that the full scan has not reached yet. */
   readonly ahead: () => readonly EventSearchHit[];
 }
 
-/** What a text without a sign of these kinds means is looked for in the words of events. */
+/** Input that matches this pattern is parsed as a condition. Other input is a full-text search. */
 const CONDITION_SYNTAX = /==|!=|<|>|&&|\|\||^\s*!|\b(?:leader|any|all|broken)\(/;
 
 /**
- * A search as it is written: a condition in the language of questions, or words that the sentence of an event has. Of a
- * condition that is wrong, what is wrong with it.
+ * Parses search input as either a query-language condition or words to find in event descriptions. Returns the search,
+ * or the parse error of an invalid condition.
  */
 export function parseEventSearch(
   value: string,
@@ -250,7 +250,7 @@ function createSearch(
   return { scan, glance, found: () => listed(scan.hits), ahead };
 }
 
-/** A condition about the state is met by a step, not by one of its events. */
+/** A condition on the state matches a whole step rather than one of its events. */
 function toStepHit({ step }: EventSearchHit): EventSearchHit {
   return { step, i: -1 };
 }
@@ -270,15 +270,15 @@ const EVERY_EVENT: Query = {
   read: () => true,
 };
 
-/** To put so many events into words takes a few milliseconds. One step can have ten thousand. */
+/** Number of events formatted per batch, which takes a few milliseconds. A single step can have 10,000 events. */
 const EVENT_BATCH_SIZE = 1000;
 
-/** Finds the events that have all of some words. */
+/** Finds the events whose description contains all the given words. */
 class WordScan extends IncrementalScan {
   readonly hits: EventSearchHit[] = [];
   private readonly words: readonly string[];
   private readonly getSearchText: (event: TraceEvent) => string;
-  /** The events after step `readTo` that have been played, and the hits among those that have been read. */
+  /** Events after step `readTo` that are replayed but not yet searched, and the hits among those already searched. */
   private readonly unread: TraceEvent[] = [];
   private readonly found: EventSearchHit[] = [];
   private readTo = -1;

@@ -27,17 +27,17 @@ import {
 } from './event-list.ts';
 import { EventListToolbar, EventSearchField, parseEventSearch } from './event-search.tsx';
 
-/** In CSS pixels, as in events.css: a finger needs more room. */
+/** Row height in CSS pixels; must match events.css. Rows are taller on touch screens. */
 const ROW_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 28;
 const DEFAULT_FILTER: EventListFilter = { kind: 'all', host: null, folds: true };
 
-/** What has happened, step by step in sentences, around the cursor. A click or Enter goes there. */
+/** Virtualized list of the run's events that follows the cursor. A click or Enter seeks to an event. */
 export default function EventsView() {
   const { timeline, step } = useThrottledStep();
   const [filter, setFilter] = useState<EventListFilter>(DEFAULT_FILTER);
   const [searchInput, setSearchInput] = useState('');
   const [measure, size] = useElementSize<HTMLDivElement>();
-  // As of the paced step: a list that follows every single step of a fast run cannot be read anyway.
+  // Follows the throttled step: a list that tracked every step of a fast run would be unreadable.
   const { listed, search, problem, scanning, toggle, isOpen } = useRows(timeline, filter, searchInput);
   const current = Math.max(0, listed.findRowIndex(step));
   const [top, onScroll] = useScrollToCursor(
@@ -102,7 +102,7 @@ export default function EventsView() {
 
 const advancePreviewScan = (glance: { readonly advance: () => void }): void => glance.advance();
 
-/** The lines of the list, and what has been opened in it. */
+/** Builds the rows of the list and tracks which are expanded. */
 function useRows(timeline: Timeline, filter: EventListFilter, searchInput: string) {
   const text = useText();
   const name = useHostNamer();
@@ -114,7 +114,7 @@ function useRows(timeline: Timeline, filter: EventListFilter, searchInput: strin
   const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
   useTimeSlicedWork(search?.glance ?? null, advancePreviewScan, scanning.progress === 1 || scanning.isStopped);
   const list = useMemo(() => {
-    // What is looked for is listed event by event, even where heartbeats would be folded.
+    // Search results are listed individually, even if heartbeats are normally collapsed.
     const chosen = search === null ? filter : { ...filter, folds: false };
     return new EventList(timeline, chosen);
   }, [timeline, filter, search]);
@@ -133,7 +133,7 @@ function useRows(timeline: Timeline, filter: EventListFilter, searchInput: strin
   return { listed, search, problem, scanning, toggle, isOpen };
 }
 
-/** What an open line holds: the steps that it stands for, or the events of its step. */
+/** Returns the children of an expanded row: its collapsed steps, or the events of its single step. */
 function listChildRows(timeline: Timeline, list: EventList, step: number): readonly EventListRow[] {
   const line = list.at(Math.max(0, list.findRowIndex(step)));
   if (line.from !== step || step > timeline.steps) return [];
@@ -162,12 +162,12 @@ function seekToRow(listed: ExpandedEventList, rowIndex: number): void {
   select(i < 0 ? null : { kind: 'event', step: from, i });
 }
 
-/** To the next or previous line of another step. */
+/** Seeks to the next or previous row that belongs to a different step. */
 function seekToAdjacentRow(listed: ExpandedEventList, direction: 1 | -1): void {
   const { step } = appStore.getState().cursor;
   let rowIndex = listed.findRowIndex(step);
   const { from } = listed.at(Math.max(0, rowIndex));
-  // Before the cursor there may be no line of its own step.
+  // The cursor's step may have no row. In that case, moving back goes to the nearest earlier row.
   if (rowIndex >= 0 && direction === -1 && from < step && listed.at(rowIndex).to < step)
     return seekToRow(listed, rowIndex);
   while (rowIndex + direction >= 0 && rowIndex + direction < listed.count) {
@@ -176,7 +176,9 @@ function seekToAdjacentRow(listed: ExpandedEventList, direction: 1 | -1): void {
   }
 }
 
-/** While an event is selected: whether a step is in its past, in its future, or apart from it. */
+/**
+ * Returns a function that classifies a step as in the selected event's causal past or future, or concurrent with it.
+ */
 function useCausalRelation(timeline: Timeline): (step: number) => EventRowProps['side'] {
   const cones = useSelectedCausalCones();
   if (cones === null) return () => null;
@@ -184,9 +186,8 @@ function useCausalRelation(timeline: Timeline): (step: number) => EventRowProps[
 }
 
 /**
- * Keeps the cursor's row in sight, unless the person has scrolled away, or opened something, while nothing moved:
- * `sought` is another text when it did. The place to scroll to is
- * known before the rows are drawn, so that they are drawn once.
+ * Scrolls the cursor's row into view when `scrollKey` or the height changes, and otherwise keeps the user's scroll
+ * position. The position is computed during render, so the rows are rendered only once.
  */
 function useScrollToCursor(
   element: RefObject<HTMLElement | null>,
@@ -196,7 +197,7 @@ function useScrollToCursor(
   scrollKey: string,
 ): readonly [number, (top: number) => void] {
   const [viewport, setViewport] = useState({ top: 0, sought: '', height: 0 });
-  // Reading it from the list would lay the whole page out, several times a second while playing.
+  // Tracked in a ref because reading scrollTop would force a layout several times per second during playback.
   const scrolled = useRef(0);
   let { top } = viewport;
   if (height > 0 && (viewport.sought !== scrollKey || viewport.height !== height)) {
@@ -212,7 +213,7 @@ function useScrollToCursor(
     element.current?.scrollTo({ top });
   }, [element, top]);
   const onScroll = (next: number): void => {
-    // The list itself went there.
+    // Ignore the scroll event caused by our own scrollTo.
     if (scrolled.current === next) return;
     scrolled.current = next;
     setViewport((known) => (known.top === next ? known : { ...known, top: next }));
@@ -223,26 +224,26 @@ function useScrollToCursor(
 interface EventRowProps {
   readonly timeline: Timeline;
   readonly step: number;
-  /** The last step of a line that stands for several, else the same. */
+  /** Last step of a collapsed row. Equals `step` for other rows. */
   readonly to: number;
-  /** Which event it shows; -1: what the step is told by. */
+  /** Index of the event within its step, or -1 for the step's principal event. */
   readonly i: number;
   readonly event: TraceEvent | null;
   readonly top: number;
   readonly isInner: boolean;
-  /** The line above is about the same step. */
+  /** True if the previous row belongs to the same step. */
   readonly isSameStep: boolean;
   readonly isCurrent: boolean;
-  /** How it stands to the selected event: apart, where neither can have led to the other. Null where none is selected. */
+  /** Causal relation to the selected event; 'apart' means concurrent. Null if no event is selected. */
   readonly side: 'past' | 'future' | 'apart' | null;
-  /** How many steps it stands for. */
+  /** Number of steps that the row represents. */
   readonly count: number;
   readonly isOpen: boolean;
   readonly onToggle: (step: number) => void;
   readonly onMove: (direction: 1 | -1) => void;
 }
 
-/** What a step did never changes, so a row is made once for as long as it stands where it stands. */
+/** Memoized: a step's events never change, so a row re-renders only when its props do. */
 const EventRow = memo(function EventRow(props: EventRowProps) {
   const { timeline, step, to, i, event, top, side, isInner, isSameStep, isCurrent, isOpen, onToggle, onMove } = props;
   const text = useText();
@@ -258,7 +259,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   const target = event && ({ kind: 'event', step, i: event.i } as const);
   const go = (): void => {
     appStore.getState().seekStep(step);
-    // Whoever asks for the current one again wants to see what it has to do with others.
+    // Clicking the current row selects its event, which reveals its causal relation to the others.
     appStore.getState().select(i >= 0 || isCurrent ? target : null);
   };
   return (

@@ -15,14 +15,14 @@ import {
 } from '../state/quiz.ts';
 import { formatGuess, listWrongGuessFeedback, toCorrectGuess, useTextContext } from './headline-content.ts';
 
-/** The answers to the question of the headline. One click answers; then the run shows who is right. */
+/** Answer options for the headline's question. One click submits a guess, and the run then reveals the answer. */
 export function QuestionAnswers() {
   const question = useAppStateShallow(getDisplayedQuestion);
   const { quiz } = useTextContext().text;
   if (question === null) return null;
   const { beat, json, stage } = question;
   if ((json.choices ?? json.tap) !== undefined) return <AnswerForm key={beat} {...question} />;
-  // A question to think about has nothing to choose from.
+  // An open-ended question has no options to choose from.
   return (
     stage === 'asked' && (
       <Button className="way primary" onClick={() => revealAnswerWithoutGuess(appStore, beat)}>
@@ -64,12 +64,12 @@ function AnswerForm(question: DisplayedQuestion) {
   );
 }
 
-/** The buttons that give or take back an answer vanish when they are pressed. The focus then stays with the answers. */
+/** The submit and "ask again" buttons unmount when pressed, so this moves the keyboard focus to the fieldset. */
 function keepFocus({ target, currentTarget }: MouseEvent<HTMLElement>): void {
   if (target instanceof Element && target.matches(':is(.quiet, .primary):focus-visible')) currentTarget.focus();
 }
 
-/** The buttons stay when one was pressed, and so does the focus. */
+/** Multiple-choice buttons. They stay mounted after an answer, so the focus is not lost. */
 function Choices({
   beat,
   json,
@@ -93,7 +93,7 @@ function Choices({
   ));
 }
 
-/** One index of the logs, or any number of servers: chosen in the picture, or here. */
+/** Lets the user answer with one log index or a set of servers, by clicking in the picture or on these buttons. */
 function TargetPicker({ beat, isIndex }: { readonly beat: number; readonly isIndex: boolean }) {
   const { text, name } = useTextContext();
   const { quiz } = text;
@@ -110,7 +110,7 @@ function TargetPicker({ beat, isIndex }: { readonly beat: number; readonly isInd
       isIndex ? target.kind === 'entry' && choose(target.index) : target.kind === 'server' && choose(target.id),
     ),
   );
-  // The servers that can be chosen stand on a light ground, and the chosen ones have a ring. They are drawn a frame later.
+  // Marks servers as selectable or selected for the stylesheet. Waits one frame, because the picture renders later.
   useEffect(() => {
     const getServerNodes = () =>
       isIndex ? [] : document.querySelectorAll<SVGElement>('.cluster-drawing [data-server]');

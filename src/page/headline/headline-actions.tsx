@@ -21,7 +21,7 @@ import { askWhyNot } from '../why-not/questions.ts';
 import { useWhyNotForecast } from '../why-not/why-not-panel.tsx';
 import { findLatestViolation } from './headline-content.ts';
 
-/** How to go on from what the headline says. After something surprising it also offers a link to this moment. */
+/** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
 export function HeadlineActions() {
   const { beat, narration } = useText();
   const { timeline, step } = useThrottledStep();
@@ -32,7 +32,7 @@ export function HeadlineActions() {
   const stall = useAppState(sceneHasQuestions) ? null : detectStallAt(timeline, step);
   const showBroken = (at: number): void => {
     appStore.getState().seekStep(at);
-    // The first event of a step is only the arrival of a message. The reason stands with what the server decided.
+    // A step's first event is only the message delivery. Select the server's decision, which carries the reason.
     const events = timeline.eventsOf(at);
     const decided = events.find(({ fact }) => 'decision' in fact && fact.decision.brokenBy !== undefined);
     appStore.getState().select({ kind: 'event', step: at, i: (decided ?? pickPrincipalEvent(events))?.i ?? 0 });
@@ -65,7 +65,10 @@ export function HeadlineActions() {
   );
 }
 
-/** One button leads through a scene and on to the next one. It steps back while a question is open, but keeps the focus. */
+/**
+ * Advances through a scene and then to the next scene. While a question is open it becomes a low-key "skip" button, but
+ * stays mounted to keep the focus.
+ */
 function NextButton() {
   const { beat } = useText();
   const getSceneTitle = useSceneTitle();
@@ -94,7 +97,7 @@ function NextButton() {
   );
 }
 
-/** What keeps the cluster from committing, as a text that changes only with the cause. Null if nothing does. */
+/** Returns a React key that identifies why the cluster cannot commit, or null if it can. */
 function getStallCauseKey(state: AppStore): string | null {
   if (state.scenario.lesson !== undefined || findOriginalSceneBranch(state) === null) return null;
   const { spec } = currentTimeline(state);
@@ -102,7 +105,7 @@ function getStallCauseKey(state: AppStore): string | null {
   return cause === null ? null : JSON.stringify([state.branchId, spec.actions.length, cause]);
 }
 
-/** Beside a scene that somebody has changed: what would help, and the way back. */
+/** Shown once the user has modified a scene: suggested repairs, and a button to return to the original scene. */
 export function SceneBranchActions() {
   const { beat, quiz } = useText();
   const isWhatIf = useAppState((state) => findOriginalSceneBranch(state) !== null);
@@ -132,13 +135,13 @@ export function SceneBranchActions() {
 const ANY_LEADER = { kind: 'anyLeader' } as const;
 const MAX_SUGGESTED_REPAIRS = 3;
 
-/** The repairs after which the run, played on trial, has a leader again. Nothing is offered where waiting is enough. */
+/** Suggests repairs that restore a leader in a trial simulation. Renders nothing if waiting is enough. */
 function RepairSuggestions() {
   const text = useText();
   const name = useHostNamer();
   const [step] = useState(() => appStore.getState().cursor.step);
   const { repairs = [] } = useWhyNotForecast(useCurrentTimeline(), step, ANY_LEADER) ?? {};
-  // Each of many cut connections would help, and one button stands for them all.
+  // Healing any one of several cut links may help, so they share a single "heal all" button.
   const offers = new Map(
     repairs.map(({ actions }): [string, readonly ClusterAction[]] =>
       actions.every((action) => action.do === 'heal')

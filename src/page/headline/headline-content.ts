@@ -24,7 +24,7 @@ import { useHostNamer, useSceneTextLocalizer, useText } from '../state/text.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppState, AppStore } from '../state/types.ts';
 
-/** The page's words, the scene's, and what servers are called. */
+/** Everything needed to build UI text: the message table, a localizer for scene texts, and host names. */
 export interface TextContext {
   readonly text: Messages;
   readonly localize: ReturnType<typeof useSceneTextLocalizer>;
@@ -35,7 +35,6 @@ export function useTextContext(): TextContext {
   return { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
 }
 
-/** A guess, in words. */
 export function formatGuess(
   { text: { quiz, common }, localize, name }: TextContext,
   json: StopJson,
@@ -47,14 +46,14 @@ export function formatGuess(
   return choice === undefined ? quiz.index(guessed) : localize(getChoiceText(choice));
 }
 
-/** What is right, as if somebody had guessed it; null where the run does not decide. */
+/** Converts the correct answer to the guess that matches it. Null if the run does not determine an answer. */
 export function toCorrectGuess(answer: CorrectAnswer | null): QuestionGuess | null {
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right;
   return answer.kind === 'index' ? answer.index : answer.servers;
 }
 
-/** What the scene replies to a wrong guess, and the broken rule with which it would be right. */
+/** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */
 export function listWrongGuessFeedback(
   { text, localize }: TextContext,
   { choices = [], tap }: StopJson,
@@ -70,10 +69,10 @@ export function listWrongGuessFeedback(
   ];
 }
 
-/** What the page says about the moment on show: one large text, and smaller ones above and below it. */
+/** The headline's content: one large main text, with optional smaller texts above and below it. */
 export interface HeadlineContent {
   readonly kind: 'broken' | 'question' | 'answer' | 'whatIf' | 'opening' | 'stop' | 'event' | 'state';
-  /** A word or two before the text above. */
+  /** A short label displayed before the `above` text. */
   readonly tag?: string;
   readonly above?: string;
   readonly main: string;
@@ -81,8 +80,8 @@ export interface HeadlineContent {
 }
 
 /**
- * The headline. The text of a stop is true only at its stop, and single events pass too fast to be read. So while the run
- * plays, the headline says who leads. `paced` is the event to tell where there are no leaders to speak of.
+ * Builds the headline and lets tools modify it. During playback it names the leader, because a stop's text holds only
+ * at that stop and events pass too quickly to read. Lessons have no leader, so they describe the event at `paced`.
  */
 export function buildHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
   return getTools().reduce(
@@ -98,18 +97,18 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
   const { narration, invariants, findingOf } = texts.text;
   const { title } = invariants[broken.invariant];
   const main = broken.step === 0 ? narration.atStart(title) : narration.brokenAt(title, broken.step);
-  // A scene that breaks a rule on purpose may go on to ask about it. The row of the panels still says what is broken.
+  // A scene may violate an invariant on purpose and then ask about it. The invariant status still shows the violation.
   if (content.kind === 'question' || content.kind === 'answer' || content.kind === 'opening') return content;
   if (content.kind === 'stop') return { kind: 'broken', main, below: content.main };
   return { kind: 'broken', above: content.main, main, below: findingOf(broken, texts.name) };
 }
 
-/** The safety rule that was broken last, up to the moment on show. */
+/** Returns the most recent invariant violation up to the cursor, or null. */
 export function findLatestViolation(state: AppState): Violation | null {
   return currentTimeline(state).violations.findLast(({ step }) => step <= state.cursor.step) ?? null;
 }
 
-/** What a scene has planned to say here. */
+/** Returns the scene's narration for the current position, or null if it has none. */
 function describeScene(state: AppStore, texts: TextContext): HeadlineContent | null {
   const { localize, text } = texts;
   const { scenario, cursor, playing } = state;
@@ -119,11 +118,11 @@ function describeScene(state: AppStore, texts: TextContext): HeadlineContent | n
   if (beat !== null) return { kind: 'stop', main: localize(beat.text) };
   if (scenario.beats === undefined || playing || cursor.step > 0 || cursor.atUs > 0) return null;
   const { title = text.topbar.untitled, about } = scenario;
-  // A room has no bar with the title, and the summary of a scene may tell what its speaker wants to ask.
+  // Presentation mode has no title bar, and the scene's summary could give away the speaker's questions.
   if (isPresentationMode(state)) return { kind: 'opening', main: localize(title) };
   const main = describeStep({ timeline: currentTimeline(state), step: 0 }, text, texts.name);
   if (about === undefined) return { kind: 'opening', main };
-  // A summary begins with the situation. What follows would answer the questions.
+  // Only the summary's first sentence describes the setup. The rest would give away the answers.
   const [situation = ''] = localize(about).split(/(?<=\. |。)/);
   const asks = scenario.beats.some((one) => one.question !== undefined);
   return { kind: 'opening', main, tag: text.beat.ahead, above: asks ? situation : localize(about) };
@@ -149,12 +148,12 @@ function describeQuestion(
   return { kind: 'answer', tag, above: question, main: localize(json.because) };
 }
 
-/** A recorded run does not tell which connections are cut, so nobody knows whether its leader can commit. */
+/** True for a recorded run. It has no information on cut links, so it is unknown whether its leader can commit. */
 function isRecordedRun(state: AppState): boolean {
   return currentTimeline(state).spec.recorded !== undefined && findOriginalSceneBranch(state) === null;
 }
 
-/** What the run itself shows. */
+/** Builds a headline from the state of the run, for positions without narration. */
 function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
   const { text, name } = texts;
   const { playing, scenario } = state;
@@ -164,7 +163,7 @@ function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): 
   const whatIf = describeUserChanges(state, texts);
   const event = (): string => describeStep(playing ? paced : { timeline, step }, text, name);
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
-  // Whether a leader can commit may be what the scene is about to ask.
+  // Do not reveal whether the leader can commit: the scene may be about to ask that.
   if (scenario.beats !== undefined || isRecordedRun(state)) {
     const above = sceneHasQuestions(state) ? '' : describeStall({ timeline, step }, texts);
     return playing
@@ -185,10 +184,10 @@ function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): 
   return { kind: 'event', above, main: event(), below: ahead > 0 ? text.narration.ahead(ahead) : '' };
 }
 
-/** Of a long row of changes only the last ones are named. */
+/** The headline names only this many of the user's most recent changes. */
 const MAX_NAMED_CHANGES = 3;
 
-/** What a person has changed in a scene up to the moment on show. Null in the scene itself. */
+/** Describes the actions that the user has added to a scene, up to the cursor. Null if the scene is unmodified. */
 function describeUserChanges(state: AppState, { text, name }: TextContext): Omit<HeadlineContent, 'main'> | null {
   const plan = findOriginalSceneBranch(state);
   if (plan === null) return null;
@@ -216,7 +215,7 @@ function describeRoles({ hosts }: World, { text, name }: Omit<TextContext, 'loca
   ].join(text.betweenSentences);
 }
 
-/** That the cluster or a client has waited for long; empty if nobody has. */
+/** Describes a long wait for a leader or for a client's response. Empty if there is none. */
 function describeStall({ timeline, step }: TimelineStep, { text, name }: TextContext): string {
   const found = detectStallAt(timeline, step);
   if (found === null) return '';
@@ -225,7 +224,7 @@ function describeStall({ timeline, step }: TimelineStep, { text, name }: TextCon
   return found.question.kind === 'answer' ? answer(name(found.question.client), seconds) : leader(seconds);
 }
 
-/** An event, in one sentence. */
+/** Describes a step's event in one sentence. For step 0, describes the initial state. */
 export function describeStep(
   { timeline, step }: TimelineStep,
   text: Messages,

@@ -23,26 +23,26 @@ import {
   useTextContext,
 } from './headline-content.ts';
 
-/** So many letters fill two large lines. */
+/** Number of characters that fill two lines in the large font. */
 const MAX_MAIN_TEXT_LENGTH = 118;
 
-/** The sentences of a text that fit into two large lines, at least the first; and the others. */
+/** Splits a text into the sentences that fit on two large lines (at least one sentence) and the rest. */
 function splitMainText(text: string): readonly [large: string, small: string] {
   const ends = [...text.matchAll(/[.?!](?= \p{Lu})|[。？！]|.$/gu)].map(({ index }) => index + 1);
   const end = ends.filter((one) => countDisplayColumns(text.slice(0, one)) <= MAX_MAIN_TEXT_LENGTH).pop() ?? ends[0];
   return [text.slice(0, end), text.slice(end)];
 }
 
-/** The one place in which the page says what the picture shows. */
+/** The main caption, which describes what the picture shows. */
 export function Headline() {
   const texts = useTextContext();
   const paced = useThrottledStep();
-  // Tools have a say in it.
+  // Re-render when the loaded tools change, because they can modify the headline.
   useTools();
   const content = useAppStateShallow((state) => buildHeadline(state, texts, paced));
   const { kind, tag = '', above = '', main, below = '' } = content;
   const [large, small] = splitMainText(main);
-  // Only the texts of a scene move in: events and states change while the picture moves.
+  // Only scene narration is animated in; event and state texts change too often during playback.
   const box = useEnterAnimation<HTMLElement>(
     ['event', 'state', 'whatIf', 'broken'].includes(kind) ? null : main,
     growFromClickedCard,
@@ -68,7 +68,7 @@ export function Headline() {
   );
 }
 
-/** What a stop is about is selected when it is reached, and the styles know when a question is open. */
+/** Selects the element that the current stop highlights, and sets `data-asking` while a question is open. */
 function useStopEffects(): void {
   const light = useAppState((state) => getStopAtCursor(state)?.focus?.light);
   const asks = useAppState(isAwaitingAnswer);
@@ -81,7 +81,7 @@ function useStopEffects(): void {
   }, [asks]);
 }
 
-/** The names in a scenario have been validated. */
+/** Converts a stop's highlight target to a selection. Assumes that the scenario's names have been validated. */
 function toSelection(light: NonNullable<FocusJson['light']>): Selection {
   if (typeof light !== 'string') return { kind: 'entry', ...light };
   const ref = parseMessageRef(light);
@@ -91,8 +91,8 @@ function toSelection(light: NonNullable<FocusJson['light']>): Selection {
 }
 
 /**
- * For those who listen: the headline with the answers, and while the run plays an event now and then. It is empty at first,
- * because a screen reader says only what changes.
+ * Announces the headline and its answer options to screen readers, or an occasional event during playback. Starts
+ * empty, because screen readers announce only changes.
  */
 function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly content: HeadlineContent }) {
   const texts = useTextContext();

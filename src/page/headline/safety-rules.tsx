@@ -9,13 +9,13 @@ import type { AppState } from '../state/types.ts';
 
 const RULES = Object.keys(INVARIANTS) as InvariantName[];
 
-/** The first event that broke each safety rule, up to the moment on show. */
+/** Returns the step at which each invariant was first violated, up to the cursor. */
 function findFirstViolationSteps(state: AppState): { readonly [R in InvariantName]?: number } {
   const past = currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step);
   return Object.fromEntries(past.reverse().map(({ invariant, step }) => [invariant, step]));
 }
 
-/** Whether all safety rules hold, and on request the list of them. Small protocols have none. */
+/** Button that shows whether all invariants hold and opens their list. Hidden for lesson protocols, which have none. */
 export function InvariantStatus() {
   const { narration, invariants } = useText();
   const broken = useAppStateShallow(findFirstViolationSteps);
@@ -45,7 +45,7 @@ export function InvariantStatus() {
     )
   )
     return null;
-  // What clients may rely on is checked when they get an answer.
+  // Client guarantees are the invariants that are checked when a client receives a response.
   const guarantees = RULES.filter((rule) => INVARIANTS[rule].checkAnswer !== undefined);
   return (
     <>

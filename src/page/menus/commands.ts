@@ -41,7 +41,7 @@ import { isLinkCut } from './topology.ts';
 
 export type { MenuCommand } from '../state/command.ts';
 
-/** All that can be done to a thing at the cursor, and asked about it. What is not possible now says why. */
+/** Returns all commands and questions for a menu target at the cursor. Disabled commands carry a reason. */
 export function listMenuCommands(target: MenuTarget, context: CommandContext): readonly MenuCommand[] {
   if (target.kind === 'page') return listMenuCommands({ kind: 'cluster' }, context);
   const toolCommands = getTools().flatMap(({ commands }) => commands?.(target, context) ?? []);
@@ -54,7 +54,7 @@ export function listMenuCommands(target: MenuTarget, context: CommandContext): r
 }
 
 function detailsCommands(target: MenuTarget, { store, text }: CommandContext): readonly MenuCommand[] {
-  // The room has no panels. There a selected entry is lit in all logs that have it.
+  // Presentation mode has no panels. Only log entries can be selected there, which highlights them in all logs.
   if (!isSelection(target) || (isPresentationMode(store) && target.kind !== 'entry')) return [];
   const show = (): void => {
     store.select(target);
@@ -96,7 +96,7 @@ function targetCommands(target: MenuTarget, context: CommandContext): readonly M
   }
 }
 
-/** What a menu is about, in words. */
+/** Returns the display name of a menu's target. */
 export function describeMenuTarget(target: MenuTarget, { world, text, name }: CommandContext): string {
   const { menus } = text;
   switch (target.kind) {
@@ -126,12 +126,12 @@ export function describeMenuTarget(target: MenuTarget, { world, text, name }: Co
   }
 }
 
-/** The message on its way that a reference names; null when it has arrived or is lost. */
+/** Returns the in-flight message with this reference, or null if it has been delivered or lost. */
 export function findMessageInFlight(world: World, ref: MessageRef): ClusterEnvelope | null {
   return messagesByName(world).get(formatMessageName(ref, String)) ?? null;
 }
 
-/** The palette asks about every message, and there can be thousands. */
+/** Indexed once per world, because the command palette looks up every message and there can be thousands. */
 const messagesByName = weakMemoize(
   (world: World) => new Map(messagesInFlight(world).map((envelope) => [formatMessageName(envelope, String), envelope])),
 );
@@ -168,7 +168,7 @@ function linkCommands(
 
 function messageCommands(ref: MessageRef, { world, store, item, why }: CommandContext): readonly MenuCommand[] {
   const envelope = findMessageInFlight(world, ref);
-  // What waits at a paused server has arrived as far as the network is concerned.
+  // A message in the inbox of a paused server has already left the network.
   const isWaiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
   const gone = envelope === null || isWaiting ? why.arrived : null;
   const act = (what: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate') => (): void =>
@@ -194,7 +194,7 @@ function entryCommands(index: number, term: number, { store, item }: CommandCont
   ];
 }
 
-/** The first step after which some server holds the entry; null when none of the played ones does. */
+/** Returns the first simulated step after which some server stores the entry, or null if there is none. */
 function findFirstStepWithEntry(index: number, term: number, timeline: Timeline): number | null {
   const holds = (step: number): boolean =>
     timeline.worldAt(step).hosts.some(({ state }) => state.kind === 'server' && state.raft.log.termAt(index) === term);
@@ -227,7 +227,7 @@ function eventCommands(step: number, i: number, context: CommandContext): readon
   ];
 }
 
-/** What events like this one have in common: their type, and whom they happen to. */
+/** Builds a breakpoint condition that matches events with the same type, server and message type as this one. */
 function buildSimilarEventCondition(step: number, i: number, timeline: Timeline): string | null {
   const event = timeline.eventsOf(step)[i];
   if (event === undefined) return null;
@@ -237,7 +237,7 @@ function buildSimilarEventCondition(step: number, i: number, timeline: Timeline)
   return `event.type == "${fact.type}"${at}${message}`;
 }
 
-/** What can stand on the events of the diagram, besides what stands there. */
+/** Commands that switch the logical timestamps shown in the space-time diagram. */
 function stampCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { stamps, stampNames } = text.spacetime;
   const current = getTimestampMode(store.scenario);
@@ -248,7 +248,7 @@ function stampCommands({ store, text }: CommandContext): readonly MenuCommand[] 
     );
 }
 
-/** What can stand in the place of the logs. */
+/** Commands that switch which diagram is displayed in place of the logs. */
 function pictureCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { names, show, toLogs } = text.pictures;
   const current = getSceneDiagram(store.scenario);
@@ -282,7 +282,7 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     item('undo', () => store.undo(), store.canUndo ? null : why.nothingToUndo, 'Ctrl Z'),
     item('redo', () => store.redo(), store.canRedo ? null : why.nothingToRedo, 'Ctrl Y'),
     item('startAgain', () => store.openScenario(store.scenario, store.source), replayBlockedReason(context)),
-    // What there is to be set is Raft's, and so are the words of conditions and watched values.
+    // The settings, like the variables in watches and properties, apply only to Raft and not to lessons.
     ...(isLesson ? [] : [open('settings', replayBlockedReason(context))]),
     item('present', () => startPresenting('stage'), null, 'F'),
     item('summary', () => openPanel('rules'), null, 'S'),
@@ -315,7 +315,7 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
   ];
 }
 
-/** The kinds of events to jump to. */
+/** The kinds of event that the "jump to next/previous" commands can seek to. */
 export const JUMP_EVENT_KINDS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
 
 function jumpCommands({ store, text: { transport, logs } }: CommandContext): readonly MenuCommand[] {
@@ -327,7 +327,7 @@ function jumpCommands({ store, text: { transport, logs } }: CommandContext): rea
   return [...jumps, createMenuCommand('jump.logsDiffer', logs.toDifference, () => runToFirstLogDivergence(appStore))];
 }
 
-/** The ways along a playlist. */
+/** Commands for navigating and leaving a playlist. */
 function playlistCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { playlists } = text;
   const isIn = getPlaylistPosition(store) !== null;
@@ -353,14 +353,15 @@ function playlistCommands({ store, text }: CommandContext): readonly MenuCommand
   ];
 }
 
-/** The page in another language, which is named in that language. */
+/** Commands that switch the UI language. Each language is labelled with its native name. */
 function languageCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   return listLanguages()
     .filter((language) => language !== store.language)
     .map((language) =>
       createMenuCommand(`language.${language}`, text.menus.language(LANGUAGE_NAMES[language]), () => {
         void withLoadError('language', loadTextsForLanguage(language)).then(() => {
-          // The browser looks for the fonts of a language when it is named. That and the words are too much for one frame.
+          // Setting `lang` triggers a font lookup. Switch the texts one frame later, since both are too slow for one
+          // frame.
           document.documentElement.lang = language;
           requestAnimationFrame(() => setTimeout(() => store.setPreferences({ language })));
         });
@@ -368,16 +369,16 @@ function languageCommands({ store, text }: CommandContext): readonly MenuCommand
     );
 }
 
-/** What can be asked about a thing: what has not happened to it. Nothing of what has. */
+/** Returns the "why not?" questions for a target, covering only things that have not happened to it. */
 function whyNotCommands(target: MenuTarget, context: CommandContext): readonly MenuCommand[] {
-  // The answer stands in Details, which the room does not show.
+  // The answer appears in the Details panel, which presentation mode does not have.
   const offers = isPresentationMode(context.store) ? [] : listWhyNotQuestions(target, context);
   return offers.map(({ id, label, question }, index) =>
     createMenuCommand(id, label, () => askWhyNot(question), null, index === 0 ? 'W' : null),
   );
 }
 
-/** The state on show as text for elsewhere: what `stateHash` is made of (docs/traces.md), indented. */
+/** Copies the current state as indented JSON. This is the input of `stateHash` (see docs/traces.md). */
 export async function copyStateToClipboard({ world, store, text }: CommandContext): Promise<void> {
   const { menus } = text;
   try {
@@ -388,7 +389,7 @@ export async function copyStateToClipboard({ world, store, text }: CommandContex
   }
 }
 
-/** Selects the current event, so that what led to it and what it leads to are lit; once more, and nothing is selected. */
+/** Selects the current event, which highlights its causes and effects, or deselects it if it is already selected. */
 export function toggleCurrentEventSelection(store: AppStore): void {
   const { selection, cursor } = store;
   const event = pickPrincipalEvent(currentTimeline(store).eventsOf(cursor.step));

@@ -13,10 +13,10 @@ import { useText } from '../state/text.ts';
 import { describeMenuTarget } from './commands.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './entries.ts';
 
-/** Up to this width of the window, in px, the bar has no room for the four places. */
+/** Up to this viewport width in px, the top bar has no space for the four navigation links. */
 const MAX_PHONE_WIDTH = 700;
 
-/** The menu of the thing that `openMenu` was asked for. Stands once in the page. */
+/** Renders the menu requested with `openMenu`. Mounted once per page. */
 export function ContextMenu() {
   const request = useStore(openMenuStore);
   return request && <Menu key={JSON.stringify([request.target, request.at, request.isSmall])} request={request} />;
@@ -24,10 +24,10 @@ export function ContextMenu() {
 
 function Menu({ request }: { readonly request: MenuRequest }) {
   const { menus } = useText();
-  // Undo, selection and the like decide what is possible.
+  // Subscribes to the whole store, because undo history, selection and more determine which commands are enabled.
   const store = useAppState((state) => state);
   const [isSmall, setSmall] = useState(request.isSmall);
-  // The ids of the groups that are open, from the outside in.
+  // Ids of the open submenus, outermost first.
   const [path, setPath] = useState<readonly string[]>([]);
   const menu = useMenuPlacement(request, isSmall, path);
   const { target } = request;
@@ -49,7 +49,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
     const hinted = entries.find((entry) => 'hint' in entry && entry.hint?.toLowerCase() === event.key.toLowerCase());
     if (isPlain && hinted !== undefined) choose(hinted);
     else if (isInGroup && event.key === 'ArrowLeft') back();
-    // The page gets the key: whoever has clicked a thing to look at it goes on stepping.
+    // Other keys close the menu and reach the page, so the user can keep stepping after clicking on something.
     else if (!isPlain || !handleMenuKey(event, isSmall && !isInGroup)) return closeMenu();
     event.preventDefault();
     event.stopPropagation();
@@ -69,7 +69,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
         </Button>
       )}
       {entries.map((entry, index) => {
-        // A connection or a message is easily mistaken for its neighbour, so even its small menu names it.
+        // Links and messages are easy to confuse with their neighbours, so even their compact menu has a title.
         const isNamed = !isInGroup && !isPage && (!isSmall || target.kind === 'link' || target.kind === 'message');
         const heading = index === 0 && isNamed ? targetName : entry.heading;
         return (
@@ -91,7 +91,9 @@ function findSubmenu(outer: Submenu, id: string): Submenu {
   return outer.entries.filter((entry) => 'entries' in entry).find((group) => group.id === id) ?? outer;
 }
 
-/** A run that the click has paused plays on after a change to the cluster, so that one sees what comes of it. */
+/**
+ * Runs a command. If opening the menu paused playback and the command changes the run or opens a dialog, resumes it.
+ */
 function runCommand(run: () => void, { hasPaused }: MenuRequest): void {
   const before = currentTimeline(appStore.getState());
   closeMenu();
@@ -126,7 +128,7 @@ function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoos
   );
 }
 
-/** Does what a key does in a menu. False if the key is for the page. */
+/** Handles a key press in the menu. Returns false if the key should go to the page instead. */
 function handleMenuKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSmall: boolean): boolean {
   const items = [...currentTarget.querySelectorAll('button')];
   const index = items.findIndex((item) => item.matches(':focus'));
@@ -149,18 +151,18 @@ function isActivationKey(key: string, item: Element): boolean {
   return key === 'Enter' || key === ' ' || (key === 'ArrowRight' && item.hasAttribute('aria-haspopup'));
 }
 
-/** What stays free around a menu, in px. */
+/** Minimum margin around a menu, in px. */
 const MARGIN = 8;
 const AVOID_COVERING_SELECTOR = `:is(${SELECTABLE_ELEMENT_SELECTOR}):not([data-link]), svg text, h1, h2, p, button, .inspector, .scrubber`;
 
-/** Gives the menu its place and the focus, and closes it when somebody turns to something else. */
+/** Positions and focuses the menu, and closes it on an outside click or when the window loses the focus. */
 function useMenuPlacement(
   request: MenuRequest,
   isSmall: boolean,
   path: readonly string[],
 ): RefObject<HTMLDivElement | null> {
   const menu = useRef<HTMLDivElement>(null);
-  // A group opens where its menu stood, under the pointer.
+  // A submenu opens at the same position as its parent menu, so that it stays under the pointer.
   const corner = useRef<MenuRequest['at'] | null>(null);
   useLayoutEffect(() => {
     const element = menu.current;
@@ -173,7 +175,7 @@ function useMenuPlacement(
     element.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - width - MARGIN))}px`;
     element.style.top = `${Math.max(MARGIN, Math.min(y, innerHeight - height - MARGIN))}px`;
     const first = element.querySelector<HTMLElement>('[aria-current="true"]') ?? element.querySelector('.menu-item');
-    // After a click no command has the focus, or Space would crash a server instead of playing.
+    // After a click, focus the menu rather than an item. Otherwise Space would crash a server instead of playing.
     (isSmall && opener === null && path.length === 0 ? element : first)?.focus();
   }, [request, isSmall, path]);
   useEffect(() => {
@@ -190,16 +192,16 @@ function useMenuPlacement(
   return menu;
 }
 
-/** The sides of a box are read thousands of times, and a DOMRect answers slowly. */
+/** Copies a DOMRect into a plain object, because its getters are slow and are read thousands of times. */
 const toPlainRect = ({ left, right, top, bottom }: DOMRect) => ({ left, right, top, bottom });
 
-/** The place near the thing at which its menu covers least. To cover something costs as much as a long way. */
+/** Finds the menu position that minimizes a cost made of the distance to the target and the content covered. */
 function findBestPosition(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
   const { offsetWidth: width, offsetHeight: height } = menu;
   const anchor = toPlainRect(beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1));
   const others = [...document.querySelectorAll(AVOID_COVERING_SELECTOR)]
     .filter((other) => !menu.contains(other))
-    // Where something has to be covered, let it be neither the picture nor its headline.
+    // Covering the picture or the headline costs more than covering other content.
     .map((other) => ({ box: toPlainRect(other.getBoundingClientRect()), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
     .filter(({ box }) => box.right - box.left > 1);
   const gapTo = (box: typeof anchor, x: number, y: number): number =>
@@ -207,7 +209,7 @@ function findBestPosition(menu: HTMLElement, { at, beside }: MenuRequest): MenuR
   let best = { ...at, cost: Infinity };
   const columns = Array.from({ length: (innerWidth - width) / MARGIN - 1 }, (_, nth) => (nth + 1) * MARGIN);
   const offCentre = (x: number): number => Math.abs(x + width / 2 - at.x);
-  // The nearest columns come first, so that most others are too far to be looked at.
+  // Try the nearest columns first, so that most of the others can be pruned.
   for (const x of columns.sort((a, b) => offCentre(a) - offCentre(b))) {
     if (Math.max(anchor.left - x - width, x - anchor.right, 0) + offCentre(x) / 4 >= best.cost) continue;
     const inColumn = others.filter(({ box }) => box.left < x + width && box.right > x);

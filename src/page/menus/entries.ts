@@ -2,22 +2,22 @@ import type { CommandContext, MenuCommand } from '../state/command.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
 import { describeMenuTarget, listMenuCommands } from './commands.ts';
 
-/** An entry that opens other entries in the place of its menu. */
+/** A menu entry that replaces the menu with its own entries when chosen. */
 export interface Submenu {
   readonly id: string;
   readonly label: string;
   readonly entries: readonly MenuEntry[];
 }
 
-/** `heading` stands above the entry. */
+/** A command or submenu, with an optional section heading displayed above it. */
 export type MenuEntry = (MenuCommand | Submenu) & { readonly heading?: string };
 
-/** The entry of a small menu that opens the full one. */
+/** Id of the "more" entry that expands a compact menu to the full one. */
 export const FULL_MENU_ENTRY_ID = 'full';
 const MAX_COMPACT_ENTRIES = 5;
 const MAX_FULL_ENTRIES = 12;
 
-/** The commands in each group, by their ids. */
+/** For each submenu, the pattern that the ids of its commands match. */
 const GROUPS = {
   tell: /^tell\./,
   connections: /^(cutOff|cutIncoming|cutOutgoing|healServer)$/,
@@ -31,12 +31,12 @@ const GROUPS = {
   places: /^place\./,
 };
 
-/** A command or a group. Of two commands that undo each other, the first that is possible. */
+/** The id of a command or submenu, or a pair of opposite commands of which the first enabled one is shown. */
 type Slot = string | readonly [string, string];
 
 interface Layout {
   readonly small: readonly Slot[];
-  /** What the full menu has besides. Commands of the thing that are named nowhere come last. */
+  /** Additional entries of the full menu. The target's commands that are not listed anywhere come last. */
   readonly more?: readonly Slot[];
 }
 
@@ -55,14 +55,17 @@ const LAYOUTS: { readonly [K in MenuTarget['kind']]?: Layout } = {
   },
 };
 
-/** The Menu of the bar, by its headings. */
+/** The sections of the top bar's main menu, by heading. */
 const MAIN_MENU_SECTIONS = [
   ['picture', ['present', 'speaker', 'class', 'share', 'whatIfs', 'settings']],
   ['create', ['newCluster', 'author']],
   ['app', ['palette', 'theme', 'languages', 'help']],
 ] as const;
 
-/** What the menu of a thing shows. `hasPlaces`: the bar has no room for the four places, so the Menu holds them. */
+/**
+ * Builds the menu for a target. `hasPlaces` adds the four navigation links, for when the top bar is too narrow for
+ * them.
+ */
 export function buildMenuEntries(
   target: MenuTarget,
   context: CommandContext,
@@ -85,12 +88,12 @@ export function buildMenuEntries(
     const parts = MAIN_MENU_SECTIONS.flatMap(([part, slots]) =>
       take(slots).map((entry, index) => (index === 0 ? { ...entry, heading: menus.headings[part] } : entry)),
     );
-    // A phone has no room for both, and nobody leads a class from one.
+    // A phone has no space for both the navigation and the class entry, and classes are not hosted from phones.
     return hasPlaces ? [...take(['places']), ...parts.filter(({ id }) => id !== 'class')] : parts;
   }
   const layout = LAYOUTS[target.kind];
   const small = take(layout?.small ?? []);
-  // The other commands of the cluster stand in the Menu, in a panel or in one of the four places.
+  // The remaining cluster commands are available in the main menu, in a panel or through the navigation links.
   const more = [...take(layout?.more ?? []), ...(target.kind === 'cluster' ? [] : take())];
   const full = limitEntries(MAX_FULL_ENTRIES, [...small, ...more], context);
   if (!isSmall || (full.length <= MAX_COMPACT_ENTRIES && more.length <= 1)) return full;
@@ -98,14 +101,16 @@ export function buildMenuEntries(
   return [...shown, { id: FULL_MENU_ENTRY_ID, label: menus.more, entries: full }];
 }
 
-/** A cut is mostly one of many, which are drawn as one line. So its menu can restore them all. */
+/** Adds "heal all" to the menu of a cut link, because several cut links are usually drawn as a single line. */
 function listOfferedCommands(target: MenuTarget, context: CommandContext): readonly MenuCommand[] {
   const own = listMenuCommands(target, context);
   const isCut = own.some(({ id, enabled }) => id === 'healBoth' && enabled);
   return isCut ? [...own, ...listMenuCommands({ kind: 'cluster' }, context).filter(({ id }) => id === 'healAll')] : own;
 }
 
-/** Hands out each command once: those of some slots or, without slots, all that are left. */
+/**
+ * Returns a function that hands out each command at most once: those for the given slots, or else all remaining ones.
+ */
 function createCommandPicker(
   commands: readonly MenuCommand[],
   context: CommandContext,
@@ -128,7 +133,7 @@ function isGroup(slot: Slot): slot is keyof typeof GROUPS {
   return typeof slot === 'string' && slot in GROUPS;
 }
 
-/** What does not fit goes into a last group. A group needs one entry for the way back. */
+/** Moves entries beyond the limit into a final "more" submenu. A submenu reserves one entry for its back button. */
 function limitEntries(max: number, entries: readonly MenuEntry[], context: CommandContext): readonly MenuEntry[] {
   if (entries.length <= max) return entries;
   const rest = limitEntries(MAX_FULL_ENTRIES - 1, entries.slice(max - 1), context);

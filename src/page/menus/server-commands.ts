@@ -23,7 +23,7 @@ import { currentTimeline } from '../state/store.ts';
 import type { AppStore } from '../state/types.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
-/** Cuts or restores connections, each from one address to another; not those that are so already. */
+/** Returns the actions that cut or heal the given directed links, skipping those already in that state. */
 export function buildLinkActions(
   world: World,
   what: 'cut' | 'heal',
@@ -34,7 +34,7 @@ export function buildLinkActions(
     .map(([from, to]) => ({ do: what, from, to }));
 }
 
-/** What can be done to a server. */
+/** Returns the menu commands for a server or a lesson process. */
 export function listServerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   const { store, item } = context;
   if (host.state.kind === 'process') {
@@ -101,7 +101,7 @@ const CLOCK_RATES = [
 
 const JUMP_US = -5_000_000;
 
-/** A server keeps its clock when it is down. */
+/** Always enabled, because a server's clock keeps running while the server is down. */
 function clockCommands(
   { address: server, clock }: ClusterHost,
   { store, item }: CommandContext,
@@ -122,7 +122,9 @@ function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item
   return [set('diskSlow', SLOW_DISK), set('diskHangs', 'hangs')];
 }
 
-/** On the server that is to lead; on a leader that hands over, to end that. Not there unless it is switched on. */
+/**
+ * Commands to transfer leadership to this server or, on the leader, to abort a transfer. Empty if the feature is off.
+ */
 function transferCommands(
   host: ClusterHost,
   { world, store, text, name, item, why }: CommandContext,
@@ -145,7 +147,7 @@ function transferCommands(
   return [createMenuCommand('takeOver', menus.takeOverFrom(name(address)), order, paused ?? already)];
 }
 
-/** Where servers take snapshots, or have some: in a cluster of the basics there is nothing to be seen of it. */
+/** Offers "take snapshot" only if snapshots are enabled or some server already has one. */
 function snapshotCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   const { world, store, item, why } = context;
   const concerned = (store.scenario.raft?.snapshotEntries ?? 0) > 0 || world.hosts.some(hasSnapshot);
@@ -156,7 +158,7 @@ function snapshotCommands(host: ClusterHost, context: CommandContext): readonly 
   return [item('snapshot', order, getHostUnavailableReason(host, context) ?? covered)];
 }
 
-/** Where clients read past the log, it matters at which server. */
+/** Offers reading at this server, unless reads go through the log, where the server makes no difference. */
 function readCommands(
   { address: server }: ClusterHost,
   { world, store, item, why }: CommandContext,
@@ -196,7 +198,10 @@ function connectionCommands(host: ClusterHost, { world, store, item, why }: Comm
   ];
 }
 
-/** One action where the others' links are whole: a partition. Where some of them are cut, only this server's are added. */
+/**
+ * Isolates a server. Uses one partition action if the links among the others are intact, else cuts only this server's
+ * links.
+ */
 function cutOff(world: World, server: Address, store: AppStore): void {
   const others = listServerAddresses(world).filter((other) => other !== server);
   const isIntact = others.every((from) => others.every((to) => from === to || !isLinkCut(world, from, to)));
@@ -211,7 +216,7 @@ function isMembershipChangeEnabled({ store }: CommandContext): boolean {
   return (store.scenario.raft?.membership ?? 'off') !== 'off';
 }
 
-/** Why the leader cannot be asked now; null when it can. */
+/** Returns why the leader cannot take a request right now, or null if it can. */
 function getLeaderUnavailableReason({ world, why }: CommandContext): string | null {
   const leader = findCurrentLeader(world);
   if (leader === null) return why.noLeaderToAsk;
@@ -224,7 +229,7 @@ function requestChange({ world }: CommandContext, change: ConfigurationChange): 
   return [{ do: 'tell', address: leader.host.address, order: { type: 'ChangeConfiguration', change } }];
 }
 
-/** What the leader can be asked to do with a server. Not there unless the configuration can change. */
+/** Commands that ask the leader to add, remove, promote or demote a server. Empty if membership changes are off. */
 function membershipCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   if (!isMembershipChangeEnabled(context)) return [];
   const { menus } = context.text;
@@ -242,7 +247,10 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
   return [ask('addServer', menus.addServer), ask('addLearner', menus.addLearner)];
 }
 
-/** A server that was not there before starts, and the leader is asked to add it. Without membership changes the cluster starts again. */
+/**
+ * Commands that start a new server and ask the leader to add it. If membership changes are off, the run restarts with
+ * one more server instead.
+ */
 export function listAddServerCommands(context: CommandContext): readonly MenuCommand[] {
   if (context.store.scenario.lesson !== undefined) return [];
   const { world, store, text, item, why } = context;
@@ -268,17 +276,20 @@ export function listAddServerCommands(context: CommandContext): readonly MenuCom
   ];
 }
 
-/** What a process of a lesson can be told to do: its protocol knows it by `what`, and some of it needs a second process. */
+/**
+ * An action that a lesson process can be told to perform. `what` is its name in the protocol, and `toOthers` means that
+ * it needs a target process.
+ */
 interface LessonAction {
   readonly what: string;
   readonly toOthers?: boolean;
-  /** Only this process does it. */
+  /** If set, only this process offers the action. */
   readonly only?: Address;
 }
 
 type Protocol = NonNullable<CommandContext['store']['scenario']['lesson']>['protocol'];
 
-/** Of protocols that do not say it themselves. */
+/** Actions of the lesson protocols that do not provide `offers` themselves. */
 const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
   events: [{ what: 'event' }, { what: 'event', toOthers: true }],
   'drifting-clocks': [{ what: 'event' }, { what: 'event', toOthers: true }],
@@ -295,7 +306,7 @@ const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
   paxos: [{ what: 'propose x=1' }, { what: 'propose x=2' }, { what: 'lead' }, { what: 'forget' }],
 };
 
-/** What a process can be told to do now. Servers of Raft are told nothing like it. */
+/** Returns the actions that a lesson process can perform now. Empty for Raft servers. */
 function lessonCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
   const { world, store, text, name } = context;
   const { lesson } = store.scenario;
@@ -329,7 +340,7 @@ function lessonCommands(host: ClusterHost, context: CommandContext): readonly Me
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
-/** A letter that no event so far has: g after a to f. */
+/** Returns the first letter that is not yet used as an event name, such as g after a to f. */
 function nextEventName(store: CommandContext['store']): string {
   const timeline = currentTimeline(store);
   const used = new Set<string>();

@@ -5,14 +5,13 @@ export function listServerAddresses(world: World): Address[] {
   return world.hosts.map((host) => host.address).filter((address) => !isClient(address));
 }
 
-/** One direction of a link; null when there is no such link. */
+/** Returns the directed link from one address to another, or null if there is none. */
 export function findLink(world: World, from: Address, to: Address): NetworkLink | null {
   const { hosts, links } = world;
   const hostIndex = (address: Address): number => hosts.findIndex((host) => host.address === address);
   return links[hostIndex(from) * hosts.length + hostIndex(to)] ?? null;
 }
 
-/** Whether messages from one address to another are cut off. */
 export function isLinkCut(world: World, from: Address, to: Address): boolean {
   return findLink(world, from, to)?.cut === true;
 }

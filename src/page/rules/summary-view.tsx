@@ -26,7 +26,9 @@ import { appStore, useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { openPanel, requestedRuleStore } from '../state/panels.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 
-/** Raft on one page: what the event on show did is lit, and every clause knows where in the run it was at work. */
+/**
+ * One-page summary of Raft's rules. Highlights the clauses applied in the current step and lists where each applied.
+ */
 export default function RaftSummaryView() {
   const text = useText();
   const { summary: labels } = text;
@@ -38,7 +40,7 @@ export default function RaftSummaryView() {
   const [open, setOpen] = useState<ClauseId | null>(null);
   const [chosen, setChosen] = useState<ClauseId | null>(null);
   const { raft } = timeline.spec;
-  // A mechanism that is off can be at work by hand: then its box comes with the count.
+  // A disabled mechanism can still be triggered manually. Its box appears once one of its clauses has been counted.
   const usedClauses = CLAUSE_IDS.filter((id) => tally.count(id) > 0).join();
   const boxes = useMemo(() => listClauseBoxes(raft, (id) => usedClauses.split(',').includes(id)), [raft, usedClauses]);
   if (asked !== answered) {
@@ -116,7 +118,7 @@ export default function RaftSummaryView() {
 const getTally = weakMemoize((timeline: Timeline) => new ClauseTally(timeline));
 const advanceTally = (tally: ClauseTally): void => tally.extend(64);
 
-/** Where each clause was at work in the run on show, as far as has been counted. */
+/** Returns the occurrences of each clause in the current run, which are counted incrementally in the background. */
 function useTally(): ClauseTally {
   const tally = getTally(useCurrentTimeline());
   useTimeSlicedWork(tally, advanceTally);
@@ -136,12 +138,12 @@ function Box({ box, children }: { readonly box: ClauseBox; readonly children: (i
 }
 
 interface HighlightedClauses {
-  /** What the event that the step is told by did. */
+  /** The clause applied by the step's principal event. */
   readonly first: ClauseId | null;
   readonly all: ReadonlySet<ClauseId>;
 }
 
-/** What the step did; state is told only by the rules that changed it, so it is never the first. */
+/** Returns the clauses applied in a step. A state clause is never `first`, since state changes only through rules. */
 function getHighlightedClauses(timeline: Timeline, step: number): HighlightedClauses {
   const events = timeline.eventsOf(step);
   const all = new Set(events.flatMap((event) => listActiveClauses(event, events)));
@@ -151,7 +153,7 @@ function getHighlightedClauses(timeline: Timeline, step: number): HighlightedCla
   return { first: ofPrincipal.find((id) => !state.includes(id)) ?? null, all };
 }
 
-/** Scrolls the page, and nothing around it, as far as it has to for a clause to be seen; the focus stays where it is. */
+/** Scrolls only this container, by the minimum needed to reveal a clause. Does not move the focus. */
 function useScrollIntoView(page: RefObject<HTMLElement | null>, clause: ClauseId | null, open: ClauseId | null): void {
   useLayoutEffect(() => {
     const view = page.current;
@@ -163,14 +165,14 @@ function useScrollIntoView(page: RefObject<HTMLElement | null>, clause: ClauseId
   }, [page, clause, open]);
 }
 
-/** What stays between a clause that is scrolled to and the edge of the page. */
+/** Margin between a clause scrolled into view and the edge of the container. */
 const SCROLL_MARGIN_PX = 12;
 
 interface ItemProps {
   readonly id: ClauseId;
   readonly state: {
     readonly isLit: boolean;
-    /** The title of the event is about this clause. */
+    /** True if the principal event of the current step applied this clause. */
     readonly isFirst: boolean;
     /** The user followed a link to this rule. */
     readonly isChosen: boolean;
@@ -182,7 +184,7 @@ interface ItemProps {
   readonly onToggle: () => void;
 }
 
-/** One clause: its text, where it is written, and how often it was at work. A click lists these places. */
+/** Shows a clause's text, its source and how often it applied. Clicking it lists those occurrences. */
 function ClauseItem({ id, state, count, isComplete, onToggle }: ItemProps) {
   const {
     summary: labels,
@@ -217,10 +219,10 @@ interface OccurrencesProps {
   readonly onClose: () => void;
 }
 
-/** So many are listed at a time: to tell of one means to play the run up to it. */
+/** Occurrences listed per page. Kept small because describing each one requires replaying the run up to it. */
 const PAGE_SIZE = 24;
 
-/** Where in the run a clause was at work: first those around the moment on show, the others page by page. */
+/** Paginated list of the events in which a clause applied, starting around the cursor. */
 function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProps) {
   const text = useText();
   const { summary: labels } = text;

@@ -1,20 +1,20 @@
-/** Long work that is under way. */
+/** Controls a running background job. */
 export interface BackgroundJobHandle {
   readonly stop: () => void;
   readonly setPaused?: (isPaused: boolean) => void;
 }
 
-/** Works in slices of so many milliseconds, between which whoever shares the thread has a turn. Task and news are plain data. */
+/** Starts a job that yields the thread every `sliceMs` milliseconds. The task and the updates must be plain data. */
 export type BackgroundJob<Task, Update> = (
   task: Task,
   sliceMs: number,
   report: (update: Update) => void,
 ) => BackgroundJobHandle;
 
-/** In the page frames have to come in time; in a worker only an order to rest waits. */
+/** On the main thread, slices must be short enough not to delay frames. In a worker they only delay a pause request. */
 const SLICE_MS = { page: 6, worker: 100 };
 
-/** The whole program of a worker. It is told its task first, and then whether to rest. */
+/** Entry point of a worker. The first message is the task; later boolean messages pause or resume it. */
 export function serveJobInWorker<Task extends object, Update>(job: BackgroundJob<Task, Update>): void {
   let running: BackgroundJobHandle | null = null;
   self.onmessage = ({ data }: MessageEvent<Task | boolean>) => {
@@ -23,7 +23,10 @@ export function serveJobInWorker<Task extends object, Update>(job: BackgroundJob
   };
 }
 
-/** Starts work in a worker or, where the host forbids that, between the frames of the page. Once stopped, it tells nothing more. */
+/**
+ * Runs a job in a worker, or in time slices on the main thread if workers are unavailable. Reports no updates after
+ * `stop`.
+ */
 export function startBackgroundJob<Task, Update>(
   loadingWorker: Promise<{ readonly default: new () => Worker }>,
   loadJob: () => Promise<BackgroundJob<Task, Update>>,

@@ -11,14 +11,14 @@ interface CacheEntry {
 
 const cache = new WeakMap<Timeline, Map<number, CacheEntry>>();
 
-/** The cones of an event as far as its run has been played: the same object until it has gone on. */
+/** Returns an event's causal past and future within the simulated steps. Cached until the run grows. */
 export function getCausalCones(timeline: Timeline, step: number): CausalCones | null {
   const { steps, index } = timeline;
   if (step > steps) return null;
   const cached = cache.get(timeline)?.get(step);
   if (cached?.steps === steps) return cached.cones;
   const cones = computeCausalCones(index, step, timeline.worldAt(step).hosts.length);
-  // One event is looked at at a time, and beside it the current one.
+  // Two entries are enough: the selected event and the current one.
   const recent = new Map([...(cache.get(timeline) ?? [])].slice(-1));
   cache.set(timeline, recent.set(step, { steps, cones }));
   return cones;
@@ -28,7 +28,7 @@ function getSelectedEventStep(state: AppStore): number | null {
   return !state.playing && state.selection?.kind === 'event' ? state.selection.step : null;
 }
 
-/** The cones of the event that is selected; null while none is, and while the run plays. */
+/** Returns the causal cones of the selected event. Null if no event is selected, and during playback. */
 export function useSelectedCausalCones(): CausalCones | null {
   const step = useAppState(getSelectedEventStep);
   useAppState((state) => (getSelectedEventStep(state) === null ? -1 : state.revision));
@@ -36,8 +36,8 @@ export function useSelectedCausalCones(): CausalCones | null {
 }
 
 /**
- * How a host, as it is at the cursor, stands to the selected event: it could have led to it, it knows of it, or both, as a
- * class name. Empty while no event is selected.
+ * Returns CSS classes for a host: `in-past` if it could have influenced the selected event, and `in-future` if the
+ * event has reached it by the cursor. Empty if no event is selected.
  */
 export function useCausalConeClassName(address: number): string {
   return useAppState((state) => {

@@ -4,16 +4,16 @@ import { type LoadableResource, reloadPage, retryFailedLoads, useLoadFailures } 
 import { useText } from '../state/text.ts';
 import { Button } from './button.tsx';
 
-/** Where it is said what has no place of its own. */
+/** Id of the element that shows messages which cannot be displayed inline. */
 export const NOTICE_AREA_ID = 'troubles';
 
 interface Props {
-  /** False for what is only open at times, or is inside of a drawing. */
+  /** Whether to show an error in place. False for transient components and for those inside an SVG. */
   readonly isInline?: boolean;
   readonly children?: ReactNode;
 }
 
-/** A part of the page that takes no other with it when it cannot be drawn. */
+/** Catches render errors in its children and offers a retry, so that the rest of the page keeps working. */
 export class ErrorBoundary extends Component<Props, { readonly isBroken: boolean }> {
   override state = { isBroken: false };
 
@@ -40,7 +40,7 @@ function RenderError({ onRetry }: { readonly onRetry: () => void }) {
   );
 }
 
-/** Says what did not come, and how to get it. */
+/** Reports a resource that failed to load, with buttons to retry or reload. */
 export function LoadErrorNotice({
   resource,
   children,
@@ -60,15 +60,12 @@ export function LoadErrorNotice({
   );
 }
 
-/**
- * Stands where something is still being loaded, and takes no room. Whoever has to know whether the page is whole looks
- * for `[data-coming]`.
- */
+/** Invisible marker for content that is still loading. Query `[data-coming]` to see if the page is fully loaded. */
 export function LoadingPlaceholder() {
   return <span hidden data-coming="" />;
 }
 
-/** The same inside of a drawing. */
+/** Like `LoadingPlaceholder`, for use inside an SVG. */
 export function SvgLoadingPlaceholder() {
   return <g data-coming="" />;
 }

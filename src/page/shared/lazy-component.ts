@@ -6,10 +6,10 @@ import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar 
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, SvgLoadingPlaceholder } from './error-boundary.tsx';
 
 /**
- * A component that the first picture does without: it comes when it is first shown, together with its words. If it does
- * not come, a part says so in its own place. Every other thing has none, and src/page/shell/shell.tsx speaks for it.
+ * Creates a component that loads its code and texts on first render. If loading fails, a 'part' shows the error inline;
+ * for other resources, src/page/shell/shell.tsx reports it.
  *
- * `lazy` of React would do the same, but `Suspense` holds back for 300 ms what is already here.
+ * React's `lazy` is not used because `Suspense` delays already loaded content by 300 ms.
  */
 export function lazyComponent<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
@@ -19,7 +19,7 @@ export function lazyComponent<P extends object>(
   let Loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;
   const loadAll = async (): Promise<void> => {
-    // What comes with the simulator has its words in the first table.
+    // The texts of simulator components are in the initial message table.
     const messages = resource === 'simulator' ? null : loadMessages(appStore.getState().language);
     const [module] = await Promise.all([load(), messages, loadEngine()]);
     Loaded = module.default;
@@ -46,13 +46,13 @@ type LazyComponent<P> = FunctionComponent<P> & { readonly load: () => Promise<vo
 
 const preloaders: (() => Promise<void>)[] = [];
 
-/** Marks what people mostly ask for, so that it is there before they do. */
+/** Registers a frequently used lazy component for `preloadAll`. */
 export function preload<P>(component: LazyComponent<P>): LazyComponent<P> {
   preloaders.push(component.load);
   return component;
 }
 
-/** Loads one after the other. What does not come is asked for again when somebody wants it. */
+/** Loads the registered components sequentially. Failures are ignored; loading is retried on first use. */
 export async function preloadAll(): Promise<void> {
   for (const load of preloaders) await load().catch(() => undefined);
 }

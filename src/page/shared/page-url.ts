@@ -1,18 +1,18 @@
-/** The page without what stands after `#`, to make links of. */
+/** The page's URL without the hash, used as the base of share links. */
 export interface PageBaseUrl {
   readonly url: string;
-  /** Whether others can open it: a page that lies on a disk is nowhere else. */
+  /** Whether other people can open the URL. False for a page loaded from a local file. */
   readonly isPublic: boolean;
 }
 
-/** Whether a link leads to the machine that it is opened on: to a file on its disk, or to a page that it serves to itself. */
+/** Returns whether a URL works only on this machine, because it points to a local file or to localhost. */
 export function isLocalUrl(url: string): boolean {
   return !/^https?:/.test(url) || /^https?:\/\/(localhost|127\.|\[::1\])/.test(url);
 }
 
-/** Where this page is; if it was opened from a disk, where the same page is served, as far as it was told when built. */
+/** Returns the page's URL. For a page opened from a file, returns the canonical URL set at build time, if any. */
 export function getPageBaseUrl(): PageBaseUrl {
-  // A link says for itself in which language it opens.
+  // Strip the language parameter, because each share link carries its own language.
   const current = location.href.replace(/#.*$/, '').replace(/\?l=[\w-]+$/, '');
   if (/^https?:/.test(current)) return { url: current, isPublic: true };
   const canonical = document.querySelector<HTMLLinkElement>('link[rel="canonical"]')?.href;
@@ -20,16 +20,17 @@ export function getPageBaseUrl(): PageBaseUrl {
 }
 
 /**
- * Whether the page around this frame keeps it in a sandbox without an origin. What else is forbidden there, browsers do not
- * tell: links that open a window, saving and printing then do nothing.
+ * Returns whether the page runs in a sandboxed iframe with an opaque origin. Browsers do not expose the other sandbox
+ * restrictions, so popups, downloads and printing may fail silently.
  */
 export function isSandboxed(): boolean {
   return origin === 'null' && location.protocol !== 'file:';
 }
 
 /**
- * In a sandbox without `allow-forms` the browser drops a form that is submitted, and says nothing to the page. No form here
- * is sent anywhere: its own handler is all that it needs. Enter in a field presses the form's button, too.
+ * Dispatches submit events manually, because a sandbox without `allow-forms` silently drops form submissions. The app's
+ * forms need only their submit handlers. Enter is covered too, since it clicks the submit button. Returns a cleanup
+ * function.
  */
 export function enableSandboxedFormSubmit(): () => void {
   const submit = (event: MouseEvent): void => {
@@ -43,14 +44,14 @@ export function enableSandboxedFormSubmit(): () => void {
   return () => document.removeEventListener('click', submit);
 }
 
-/** The code of a frame that shows a link in another page. */
+/** Returns the HTML of an iframe that embeds the URL in another page. */
 export function buildIframeHtml(url: string, title: string): string {
-  // Course systems keep these attributes, and often remove a style.
+  // Learning management systems keep width and height attributes, but often strip styles.
   const size = 'width="100%" height="480" style="border: 0"';
   return `<iframe src="${escapeHtml(url)}" title="${escapeHtml(title)}" ${size} allow="fullscreen; clipboard-write" loading="lazy"></iframe>`;
 }
 
-/** A text that stays text, between tags and in an attribute. */
+/** Escapes text for use in HTML content and in double-quoted attributes. */
 export function escapeHtml(text: string): string {
   return text.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;');
 }

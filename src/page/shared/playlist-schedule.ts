@@ -2,14 +2,17 @@ import { LIBRARY } from 'virtual:library';
 import { formatPlaylist, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { useSceneTextLocalizer, useText } from '../state/text.ts';
 
-/** A scene of a playlist, and the minutes after the start between which it is to be shown. */
+/** A scene of a playlist with its start and end time, in minutes from the start of the playlist. */
 interface ScheduledScene {
   readonly ref: SceneRef;
   readonly from: number;
   readonly to: number;
 }
 
-/** When each scene of a playlist is due: as the lecture plans it, or as long as each takes with its questions. */
+/**
+ * Computes each scene's time slot, from its lecture duration in a lecture playlist and from its full duration
+ * otherwise.
+ */
 export function buildPlaylistSchedule(list: Playlist): readonly ScheduledScene[] {
   const isLecture = ['lecture', 'lecture-45'].includes(formatPlaylist(list));
   let from = 0;
@@ -23,8 +26,8 @@ export function buildPlaylistSchedule(list: Playlist): readonly ScheduledScene[]
 }
 
 /**
- * What a scene or a variant of one is called, in the person's language. Whoever comes `from` the same scene need not be told
- * its title.
+ * Returns a function that gives the localized title of a scene or variant. If `from` is the same scene, only the
+ * variant's title is returned.
  */
 export function useSceneTitle(): (ref: SceneRef, from?: string | null) => string {
   const localize = useSceneTextLocalizer();

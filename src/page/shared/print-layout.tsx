@@ -3,15 +3,15 @@ import { createPortal } from 'react-dom';
 import './paper.css';
 
 /**
- * The browser prints the paper that is on the page, and nothing else. On phones it draws it after `print` has returned, so
- * that the mark stays until the paper is gone. `what` lets the style sheet leave out a part.
+ * Prints only the mounted `PrintOnlyContent`. Phones render the printout after `print` returns, so `data-print` stays
+ * set until that content unmounts. The stylesheet uses `variant` to omit sections.
  */
 export function openPrintDialog(variant: string): void {
   document.documentElement.dataset['print'] = variant;
   window.print();
 }
 
-/** On paper only, and a child of the page: browsers do not part a window into sheets of paper. */
+/** Content that appears only in print. Portalled into the body, because browsers do not paginate dialogs. */
 export function PrintOnlyContent({
   className,
   children,

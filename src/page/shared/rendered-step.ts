@@ -6,24 +6,24 @@ import { appStore } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import { isRenderQueueBusy } from './throttled-step.ts';
 
-/** What a view draws: a step of a run, and the world right after it. */
+/** The step of a run that a view renders, with the world state after that step. */
 export interface RenderedStep {
   readonly timeline: Timeline;
   readonly step: number;
   readonly world: World;
 }
 
-/** Frames in which one of the halves has its turn. */
+/** Counts the frames that are available to the cluster view or the log view. */
 let frames = 0;
-// `isTurnTaken` comes with its own listener, which was there before this one and has settled who goes first.
+// The render queue subscribed to frames before this listener did, so `isRenderQueueBusy` is already up to date.
 subscribeFrame(() => {
   if (!isRenderQueueBusy()) frames++;
 });
 
 /**
- * The cursor's step for one half of the page: at once while the run stands still, and in every other frame while it
- * plays. The halves take turns, so that no frame has to draw both, and let a view of words go first; what moves by
- * reference moves in every frame.
+ * Creates a store of the cursor's step that updates immediately when paused and on every other frame during playback.
+ * The two stores alternate so that no frame renders both views, and both yield to the throttled text views. Animations
+ * driven through refs still run on every frame.
  */
 function createAlternatingStore(parity: 0 | 1) {
   let rendered: RenderedStep | null = null;
@@ -36,7 +36,7 @@ function createAlternatingStore(parity: 0 | 1) {
       rendered = { timeline, step, world: timeline.worldAt(step) };
     return rendered;
   };
-  /** In another run a step of the old one means nothing. */
+  /** An update can be deferred only within the same timeline; a step from another timeline would be meaningless. */
   const canDefer = (): boolean => {
     const state = appStore.getState();
     return state.playing && rendered?.timeline === currentTimeline(state);
@@ -73,12 +73,12 @@ function createAlternatingStore(parity: 0 | 1) {
 const clusterStore = createAlternatingStore(0);
 const logsStore = createAlternatingStore(1);
 
-/** What the cluster draws. */
+/** Returns the step that the cluster view should render. */
 export function useClusterRenderedStep(): RenderedStep {
   return useSyncExternalStore(clusterStore.subscribe, clusterStore.current);
 }
 
-/** What the logs draw, and the transport bar with them. */
+/** Returns the step that the log view and the playback controls should render. */
 export function useLogsRenderedStep(): RenderedStep {
   return useSyncExternalStore(logsStore.subscribe, logsStore.current);
 }

@@ -4,7 +4,7 @@ import { useText } from '../state/text.ts';
 import { Button } from './button.tsx';
 import { PROGRESS_RENDER_INTERVAL_MS, runTimeSlice } from './time-slicing.ts';
 
-/** How far a run has been looked through, and a way out; nothing when all of it has. */
+/** Shows the progress of a scan over the run, with a stop/resume button. Renders nothing once it is complete. */
 export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress }) {
   const labels = useText().dialogs.breakpoints;
   const { progress, isStopped, stop, resume } = scanning;
@@ -20,20 +20,23 @@ export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress 
   );
 }
 
-/** So many steps take a few milliseconds, and a run that has grown by no more is looked at without a rest. */
+/**
+ * Returns how many steps a scan can process in a few milliseconds. A backlog of a few batches is processed
+ * synchronously.
+ */
 function getBatchSize({ query }: IncrementalScan): number {
   return query.usesEvents ? 64 : 512;
 }
 
 export interface ScanProgress {
-  /** 0 to 1; 1 when all of them are there. */
+  /** Fraction from 0 to 1. Equals 1 when all scans have reached the target step. */
   readonly progress: number;
   readonly isStopped: boolean;
   readonly stop: () => void;
   readonly resume: () => void;
 }
 
-/** Brings scans up to a step, a slice at a time with rests in between, so that the page stays alive. */
+/** Advances scans to a step in time slices, so that the page stays responsive. */
 export function useScans(scans: readonly IncrementalScan[], step: number): ScanProgress {
   const [, forceRender] = useReducer((count: number) => count + 1, 0);
   const [isStopped, setStopped] = useState(false);

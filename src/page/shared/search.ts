@@ -1,16 +1,16 @@
 import type { ListedScene } from 'virtual:library';
 import { findClosestName } from '../../base/closest-name.ts';
 
-/** Something that people look for. */
+/** An item that `searchItems` can match. */
 export interface SearchableItem {
   readonly label: string;
-  /** Other names for it, which count like its label. */
+  /** Alternative names, ranked like the label. */
   readonly also?: string;
-  /** What else is said of it. */
+  /** Additional searchable text, ranked below the names. */
   readonly said?: string;
 }
 
-/** Learn and "Find or do" know a scene by the same words. */
+/** Builds a scene's search text, shared by the Learn page and the command palette. */
 export function toSearchableScene(scene: ListedScene, localize: (text: string) => string): SearchableItem {
   const { id, title, goal, slide = '', aliases = [], words = [], variants } = scene;
   const description = [id, goal, slide, ...variants.map((variant) => variant.title)].map(localize).join(' ');
@@ -19,22 +19,22 @@ export function toSearchableScene(scene: ListedScene, localize: (text: string) =
 
 const STOP_WORDS = /^(a|an|the|of|in|to|is|are|do|does|what|when|how|why|section|raft)$/;
 
-/** The words of a text. A figure and its number are one word, so that Figure 7 is neither Figure 3.7 nor §7. */
+/** Splits a text into words. A figure reference is one token, so "Figure 7" matches neither "Figure 3.7" nor "§7". */
 function tokenize(text: string): string[] {
   const plain = text.normalize('NFKC').toLowerCase();
   const joined = plain.replace(/(?:\bfig(?:ure)?|图)[. -]*(\d+)(?:[.-](\d+))?/g, ' figure$1.$2 ');
   return joined.match(/\p{sc=Han}+|[\p{sc=Latin}\d]+(?:\.\d+)*|\p{L}+/gu) ?? [];
 }
 
-/** A number has to be whole; a word may be part of a longer one, or have another ending. */
+/** Numbers must match in full. Words match as substrings, ignoring common suffixes. */
 function toWordPattern(word: string): RegExp {
   if (/\d$/.test(word)) return new RegExp(` ${word.replaceAll('.', '\\.')}[ .]`);
   return new RegExp(word.replace(/(?<=.{4})(ing|ed|ion|ies|ence|le|e|y)?s?$/, ''));
 }
 
 /**
- * The items that have all words of the query, first those that are called so. If there are none, `isNear` is set, and the
- * items are those with most of the words, spelling mistakes forgiven.
+ * Returns the items that contain all words of the query, with name matches first. If there are none, sets `isNear` and
+ * returns the items that match the most words, tolerating typos.
  */
 export function searchItems<T extends SearchableItem>(
   items: readonly T[],

@@ -7,41 +7,41 @@ import { appStore, useAppState } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import type { AnimationFrameState, AppStore } from '../state/types.ts';
 
-/** A step of a run that words are shown for. */
+/** A step within a timeline. */
 export interface TimelineStep {
   readonly timeline: Timeline;
   readonly step: number;
 }
 
-/** The same, and how many steps had been played by then. */
+/** A timeline step, plus the number of steps that had been simulated at that time. */
 export interface TimelineStepWithLength extends TimelineStep {
   readonly steps: number;
 }
 
-/** While playing, the longest that one view waits after another for its turn, in real milliseconds. */
+/** During playback, the maximum wait between two queued renders, in wall-clock milliseconds. */
 const MAX_QUEUE_WAIT_MS = 50;
 
-/** In a run of so many steps, all views together would keep the page from answering. */
+/** From this many steps on, rendering all views at once would make the page unresponsive. */
 const LONG_RUN_STEPS = 5_000;
 
 export function isRunLong(state = appStore.getState()): boolean {
   return currentTimeline(state).steps >= LONG_RUN_STEPS;
 }
 
-/** Does something at once or, in a long run, in a task of its own. */
+/** Runs the callback immediately or, if the run is long, in a separate task. */
 export function deferIfRunIsLong(callback: () => void): void {
   if (isRunLong()) setTimeout(callback);
   else callback();
 }
 
-/** In a long run that stands still, a new value follows in a task of its own. While a run plays, frames would leave no time. */
+/** Defers a new value to a separate task while a long run is paused. During playback, deferred renders would starve. */
 export function useDeferredIfRunIsLong<T>(value: T): T {
   const isDeferred = useAppState((state) => !state.playing && isRunLong(state));
   const earlier = useDeferredValue(useMemo(() => (isDeferred ? { value } : null), [isDeferred, value]));
   return isDeferred && earlier !== null ? earlier.value : value;
 }
 
-/** Lets a part of a view wait for a task in which nothing else is drawn: false until then. */
+/** Lets a component render in a task of its own: returns false until that task runs. Always true if not `isNeeded`. */
 export function useDeferredMount(isNeeded: boolean): boolean {
   const [isReady, setReady] = useState(!isNeeded);
   useEffect(() => {
@@ -52,15 +52,15 @@ export function useDeferredMount(isNeeded: boolean): boolean {
 }
 
 /**
- * Views that have to show something new, one per frame: all of them in one frame would make it a slow one. Frames that
- * carry no step have room and come first.
+ * Queue of views that need to re-render. Renders one per frame to keep frames short, preferring frames in which the
+ * simulation did not step.
  */
 class RenderQueue {
   private readonly waiting = new Set<() => void>();
   private world: World | null = null;
   private lastAt = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  /** Whether a view takes its turn in the frame on show. */
+  /** True if a queued view rendered in the current frame. */
   hasRenderedThisFrame = false;
 
   add(listeners: Iterable<() => void>): void {
@@ -72,14 +72,14 @@ class RenderQueue {
     this.waiting.delete(listener);
   }
 
-  /** Everyone at once. */
+  /** Renders all queued views synchronously. */
   flush(): void {
     const all = [...this.waiting];
     this.waiting.clear();
     for (const listener of all) listener();
   }
 
-  /** One after the other, without waiting for frames. */
+  /** Renders the queued views in separate tasks, without waiting for frames. */
   readonly flushInTasks = (): void => {
     clearTimeout(this.timer);
     const [first] = this.waiting;
@@ -108,7 +108,7 @@ class RenderQueue {
 const renderQueue = new RenderQueue();
 subscribeFrame(renderQueue.onFrame);
 
-/** Whether a paced view takes its turn in this frame: then other work that can wait for the next one does. */
+/** Returns whether a throttled view rendered in this frame, in which case deferrable work should wait for the next. */
 export function isRenderQueueBusy(): boolean {
   return renderQueue.hasRenderedThisFrame;
 }
@@ -119,8 +119,8 @@ function getCursorStep(state: AppStore): TimelineStepWithLength {
 }
 
 /**
- * The cursor's step at a pace that can be read: at once while the run stands still, and at most once in `ms` real
- * milliseconds while it plays; then all views show the same step, one after the other.
+ * Creates a store of the cursor's step that updates immediately when paused, and at most once every `ms` wall-clock
+ * milliseconds during playback. All subscribers get the same step, one after the other.
  */
 function throttleStep(ms: number) {
   let shown: TimelineStepWithLength | null = null;
@@ -169,17 +169,20 @@ function throttleStep(ms: number) {
   };
 }
 
-/** Twice a second: faster than a sentence can be read, and rare enough not to be felt in the frames of a fast run. */
+/** Two updates per second: faster than a sentence can be read, but rare enough not to affect the frame rate. */
 const visualThrottle = throttleStep(500);
 const screenReaderThrottle = throttleStep(3000);
 
-/** The step to show words for. It is another object, too, when the run has grown. */
+/** Returns the cursor's step, throttled so that text stays readable. Also returns a new object when the run grows. */
 export function useThrottledStep(): TimelineStepWithLength {
   const { subscribe, current } = useMemo(() => createViewSubscription(), []);
   return useSyncExternalStore(subscribe, current);
 }
 
-/** A view keeps its step until its turn comes, also if something else draws it again. Another run shows at once. */
+/**
+ * Keeps a view on its previous step until the render queue reaches it, even if it re-renders for another reason. A
+ * change of timeline takes effect immediately.
+ */
 function createViewSubscription() {
   let own = visualThrottle.current();
   return {
@@ -196,12 +199,15 @@ function createViewSubscription() {
   };
 }
 
-/** For a view without a paced step: a run grows in place, and this draws the view again when it has come to rest. */
+/**
+ * Re-renders the caller once the run has stopped growing. Timelines grow in place, so views that do not use
+ * `useThrottledStep` would miss the change.
+ */
 export function useRerenderOnRunGrowth(): void {
   useAppState((state) => (state.playing || state.progress !== null ? -1 : state.revision));
 }
 
-/** The step to speak about: slower, so that a screen reader can keep up. */
+/** Returns the cursor's step, throttled enough for a screen reader to keep up. */
 export function useScreenReaderStep(): TimelineStep {
   return useSyncExternalStore(screenReaderThrottle.subscribe, screenReaderThrottle.current);
 }

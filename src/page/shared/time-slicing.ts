@@ -1,21 +1,21 @@
 import { useEffect, useMemo, useReducer } from 'react';
 import { appStore } from '../state/hooks.ts';
 
-/** One slice takes about so long, real milliseconds, and there is a pause after it; while the run plays, frames come first. */
+/** Length of a time slice and of the pause after it, in wall-clock ms. The pause is longer during playback. */
 const SLICE_MS = 10;
 const PAUSE_MS = 4;
 const PLAYING_PAUSE_MS = 250;
-/** What has been done is drawn only after several slices, as that takes as long as one. */
+/** Progress is rendered only every few slices, because a render costs about as much as a slice. */
 export const PROGRESS_RENDER_INTERVAL_MS = 100;
 
-/** Does one bit after the other for one slice, or until a bit says that it is enough. */
+/** Calls `runStep` repeatedly until it returns true or the time slice is used up. */
 export function runTimeSlice(runStep: () => boolean, ms = SLICE_MS): void {
   const untilMs = performance.now() + ms;
   let isFinished = runStep();
   while (!isFinished && performance.now() < untilMs) isFinished = runStep();
 }
 
-/** Goes on with some work for as long as a component is on show, in slices, so that nothing waits for it. */
+/** Advances incremental work in time slices while the component is mounted, and re-renders it to show progress. */
 export function useTimeSlicedWork<W extends { readonly isComplete: boolean }>(
   work: W | null,
   advance: (work: W) => void,
@@ -45,7 +45,7 @@ export function useTimeSlicedWork<W extends { readonly isComplete: boolean }>(
   }, [work, advance, isDone]);
 }
 
-/** Work that can rest wherever it yields. */
+/** A computation that can be paused at each `yield`. */
 export type TimeSlicedWork<T> = Generator<unknown, T>;
 
 interface Job<T> {
@@ -61,7 +61,10 @@ function advanceJob<T>(work: Job<T>): boolean {
   return work.isComplete;
 }
 
-/** What comes of some work. Null for as long as it needs more slices than the first one. */
+/**
+ * Runs a generator in time slices and returns its result, or null until it finishes. The first slice runs during
+ * render.
+ */
 export function useTimeSlicedResult<T>(start: (() => TimeSlicedWork<T>) | null): T | null {
   const work = useMemo(() => {
     if (start === null) return null;

@@ -3,7 +3,7 @@ import type { Size } from '../../picture/layout/point.ts';
 
 const ZERO_SIZE: Size = { width: 0, height: 0 };
 
-/** The size of an element in whole px, kept up to date. `first` counts until it is known. */
+/** Tracks an element's size in whole pixels. Returns `initial` until the element has been measured. */
 export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): readonly [RefObject<E | null>, Size] {
   const ref = useRef<E>(null);
   const [size, setSize] = useState(initial);
@@ -12,7 +12,8 @@ export function useElementSize<E extends Element>(initial: Size = ZERO_SIZE): re
     if (element === null || typeof ResizeObserver === 'undefined') return;
     const update = (width: number, height: number): void =>
       setSize((previous) => (previous.width === width && previous.height === height ? previous : { width, height }));
-    // An observer tells a frame later, and in that frame the page would offer a click on what is not drawn yet.
+    // Measure now: ResizeObserver fires a frame later, and until then the page would invite clicks on unrendered
+    // content.
     if (element.clientWidth > 0) update(element.clientWidth, element.clientHeight);
     const observer = new ResizeObserver(([entry]) => {
       if (entry !== undefined) update(Math.floor(entry.contentRect.width), Math.floor(entry.contentRect.height));

@@ -9,7 +9,7 @@ import { buildShareUrl } from '../state/share.ts';
 import { useScenarioTitle, useText } from '../state/text.ts';
 import NotRaft from './not-raft.tsx';
 
-/** In a frame of another page (docs/embedding.md), one low line stands for the bar: the title, and a way to the whole page. */
+/** Replaces the top bar in an embedded page (docs/embedding.md) with the title and a link to the full page. */
 export default function EmbedBar() {
   const { embed } = useText();
   const hasFocus = useSyncExternalStore(subscribeFocus, () => document.hasFocus());
@@ -28,21 +28,21 @@ export default function EmbedBar() {
 }
 
 function subscribeFocus(onChange: () => void): () => void {
-  // Where a gesture takes the press for itself, the browser would leave the keys with the page around this one.
+  // Take the focus explicitly: if a gesture handles the pointer event, the browser leaves the focus in the host page.
   const listening = new AbortController();
   addEventListener('pointerdown', () => window.focus(), { signal: listening.signal });
   for (const change of ['focus', 'blur']) addEventListener(change, onChange, { signal: listening.signal });
   return () => listening.abort();
 }
 
-/** A link to the same moment in the whole page; where the frame may not open it, the link to copy. */
+/** Links to the current moment on the full page. If the sandbox blocks popups, opens the share dialog instead. */
 function OpenFullPageLink() {
   const { embed } = useText();
   const [url, setUrl] = useState(() => getPageBaseUrl().url);
   const cursor = useAppState((state) => (state.playing ? null : state.cursor));
   const branch = useAppState((state) => state.branchId);
   const refresh = (): void => void buildShareUrl(appStore, getPageBaseUrl().url).then((made) => setUrl(made.url));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the address is that of the moment on show.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the URL depends on the cursor and the branch.
   useEffect(refresh, [cursor, branch]);
   const open = (event: MouseEvent): void => {
     if (!isSandboxed()) return;
@@ -64,7 +64,7 @@ function OpenFullPageLink() {
   );
 }
 
-/** Fills the screen with the frame, where the page around it allows that. */
+/** Toggles full screen. Hidden if the host page does not allow it. */
 function FullScreenButton() {
   const { embed } = useText();
   const isFull = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);

@@ -26,7 +26,10 @@ import { useHostNamer, useText } from '../state/text.ts';
 
 const LogsView = lazyComponent(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
 
-/** Virtual seconds per real second where nothing but a timer runs, where an answer is awaited, and otherwise: slow enough to read. */
+/**
+ * Playback speeds in virtual seconds per real second: while only a timer runs, while a response is pending, and
+ * otherwise (slow enough to read).
+ */
 const WAITING_SPEED = 0.05;
 const RESPONSE_SPEED = 0.02;
 const READING_SPEED = 0.01;
@@ -39,7 +42,7 @@ const SPEED_BY_PHASE: { readonly [S in TutorialState['phase']]?: number } = {
   reconnected: RESPONSE_SPEED,
 };
 
-/** On a first visit: a bet, then what the last thing showed and one thing to try next. The rest of the page opens on request. */
+/** The first-visit tutorial: asks for a bet on the next leader, explains each result and suggests what to try next. */
 export default function FirstVisitTutorial() {
   const { firstSteps, shell } = useText();
   const name = useHostNamer();
@@ -51,11 +54,11 @@ export default function FirstVisitTutorial() {
   const { phase, leader, other, first, voters = [], ...numbers } = tutorial;
   const isAsking = useAppState((state) => isLeaderBetOpen(state, currentBet)) && leader !== undefined;
   const favourite = useAppState((state) => getPredictedLeader(state, currentBet));
-  // The start is on show while a slow link opens, whose run would keep the faster pace.
+  // Stay slow at step 0, which is displayed while a slow link loads. The linked run would inherit a faster speed.
   useAutomaticSpeed(step === 0 ? READING_SPEED : (SPEED_BY_PHASE[phase] ?? READING_SPEED));
   const nameOf = (who: number | undefined): string => (who === undefined ? '' : name(who));
   const names = { leader: nameOf(leader), other: nameOf(other), first: nameOf(first) };
-  // The first use of it loads the data of the language, for which a first click should not wait.
+  // The first use of Intl.ListFormat loads locale data, which should not delay the first click.
   const voted = voters.length === 0 ? '' : new Intl.ListFormat(language).format(voters.map(name));
   const outcome = leader === undefined ? 'placed' : leader === favourite ? 'won' : 'lost';
   return (
@@ -88,7 +91,7 @@ export default function FirstVisitTutorial() {
   );
 }
 
-/** The next of the five steps, and after the last one the path of ten scenes. */
+/** Offers the next of the five tutorial steps and, after the last one, the ten-scene learning path. */
 function NextSteps({
   tutorial: { phase },
   next,
@@ -125,7 +128,7 @@ function NextSteps({
   );
 }
 
-/** Lists of scenes come later than the first steps. */
+/** Opens the learning path. The playlist code is loaded on demand. */
 async function openPath(): Promise<void> {
   const [{ openPlaylist }, { NAMED_PLAYLISTS }] = await withLoadError(
     'scene',
@@ -134,14 +137,16 @@ async function openPath(): Promise<void> {
   await openPlaylist(appStore, NAMED_PLAYLISTS.path);
 }
 
-/** The crashed server comes back first, so that the cluster never runs out of servers. */
+/** Starts a new bet. Restarts the crashed server first, so that repeated bets never exhaust the cluster. */
 function betAgain(restart: TutorialAction): void {
   runTutorialAction(restart);
   const state = appStore.getState();
   leaderBetStore.setState({ after: currentTimeline(state).actionsUntil(state.cursor.step).length, server: null });
 }
 
-/** Leaves the first steps for the whole page: here, or where the election began that the last act brought about. */
+/**
+ * Leaves the tutorial for the full page, optionally seeking to the start of the election that the last action caused.
+ */
 function openFullView(atElection: boolean): void {
   const state = appStore.getState();
   const election = atElection ? findFirstElection(currentTimeline(state), state.cursor.step) : null;
@@ -151,7 +156,7 @@ function openFullView(atElection: boolean): void {
   openPanel('details');
 }
 
-/** Waiting is short and what matters is slow, until the person chooses a speed. */
+/** Sets the playback speed automatically until the user picks one. */
 function useAutomaticSpeed(pace: number): void {
   const lastAutomaticSpeed = useRef(appStore.getState().speed);
   useEffect(() => {
@@ -162,7 +167,7 @@ function useAutomaticSpeed(pace: number): void {
   }, [pace]);
 }
 
-/** What the first steps say about a moment: the sentence, and who and how many are in it. */
+/** The tutorial's view of a moment: which text to show, and the servers and counts that it mentions. */
 interface TutorialState {
   readonly phase:
     | 'leads'
@@ -180,18 +185,18 @@ interface TutorialState {
     | 'reconnected'
     | 'followsAgain';
   readonly leader?: Address;
-  /** The server or client that something was done to, or that led before. */
+  /** The target of the last action, the previous leader, or the current candidate. */
   readonly other?: Address;
-  /** After a crash of the leader: who started the first election, and who voted for the winner. */
+  /** After a leader crash: the server that started the first election. `voters` are those that voted for the winner. */
   readonly first?: Address;
   readonly voters?: readonly Address[];
   readonly term: number;
-  /** How many servers voted, run, or hold the entry. */
+  /** Number of servers that voted, are reachable or store the entry, depending on the phase. */
   readonly count: number;
   readonly servers: number;
 }
 
-/** What the cluster shows after what was done to it last. Only what is true at this moment is said. */
+/** Derives the tutorial state from the last action and the cluster's actual state at `step`. */
 function getTutorialState(timeline: Timeline, step: number): TutorialState {
   const world = timeline.worldAt(step);
   const servers = listServerAddresses(world);
@@ -234,7 +239,7 @@ function getTutorialState(timeline: Timeline, step: number): TutorialState {
   return { phase: 'leads', ...facts };
 }
 
-/** Who voted for a new leader, and whether it won the first election after the crash. */
+/** Returns who voted for the new leader, and whether it won the first election after the crash. */
 function describeTakeover(
   leader: Leader,
   timeline: Timeline,
@@ -257,7 +262,7 @@ function getLeaderlessState(world: World, basics: Pick<TutorialState, 'term' | '
     : { phase: 'candidate', ...facts, other: candidate };
 }
 
-/** The servers that run and that this one can talk to, and itself. None if it does not run. */
+/** Returns this server and the running servers connected to it in both directions. Empty if it is not running. */
 function listReachableServers(world: World, server: Address): Address[] {
   const isUp = (address: Address): boolean => findRunningServer(world, address) !== null;
   if (!isUp(server)) return [];
@@ -272,13 +277,16 @@ function findRunningServer(world: World, address: Address): Server | null {
   return host?.up === true && !host.paused && host.state.kind === 'server' ? host.state.raft : null;
 }
 
-/** The server that crashed, or that a partition leaves alone. */
+/** Returns the server that the action crashes or isolates, or null. */
 function getAffectedServer(action: ClusterAction): Address | null {
   if (action.do === 'crash') return action.server;
   return action.do === 'partition' ? (action.groups.find((group) => group.length === 1)?.[0] ?? null) : null;
 }
 
-/** Where the first election after the last act began, and who began it. Before it, an earlier candidate may still give up. */
+/**
+ * Finds the step and the candidate of the first election after the last action. Skips other role changes, such as an
+ * earlier candidate stepping down.
+ */
 function findFirstElection(
   timeline: Timeline,
   step: number,
@@ -292,7 +300,7 @@ function findFirstElection(
   return null;
 }
 
-/** Who led before the leader of this term. */
+/** Returns the most recent leader of a term before `term`, or null. */
 function findPreviousLeader(timeline: Timeline, step: number, term: number): Address | null {
   for (let at = timeline.nearest(step + 1, ['roleChanged'], -1); at !== null && at > 0; ) {
     const before = findCurrentLeader(timeline.worldAt(at - 1));
@@ -302,7 +310,7 @@ function findPreviousLeader(timeline: Timeline, step: number, term: number): Add
   return null;
 }
 
-/** Where in the log the last command of a client is, once the client has its answer. */
+/** Returns the log index of the client's last command, or null until that command has succeeded. */
 function answeredIndex(world: World, client: Address): number | null {
   const state = world.hosts.find(({ address }) => address === client)?.state;
   if (state?.kind !== 'client') return null;
@@ -310,7 +318,7 @@ function answeredIndex(world: World, client: Address): number | null {
   return last?.request === state.requestCount && last.outcome === 'ok' ? last.index : null;
 }
 
-/** The next of the five things that has not been tried in this run, or what brings a majority back. */
+/** Suggests the next untried tutorial action, or one that restores a majority. */
 function suggestNextAction(timeline: Timeline, step: number, { phase, leader }: TutorialState): TutorialAction | null {
   const world = timeline.worldAt(step);
   const done = timeline.actionsUntil(step).map(({ action }) => action.do);

@@ -24,12 +24,12 @@ import { togglePanels } from './panels.tsx';
 type Help = Messages['dialogs']['help'];
 type Handler = (app: App) => void;
 
-/** The keys that do one thing, as the list of keys shows them. */
+/** One row of the shortcut list: the keys that trigger one action. */
 interface ShortcutRow {
-  /** The keys of the panels act outside of the room, those of the room only there, and all others everywhere. */
+  /** 'panels' shortcuts work only outside presentation mode, 'room' shortcuts only in it, and the rest everywhere. */
   readonly group: keyof Help['groups'];
   readonly what: keyof Help['rows'];
-  /** By the key as it is written: `Shift F8`, `K`. Null if something else listens to it. */
+  /** Handlers by key label, such as `Shift F8` or `K`. Null if the key is handled elsewhere. */
   readonly keys: { readonly [key: string]: Handler | null };
 }
 
@@ -44,7 +44,7 @@ const back: Handler = (app) => navigateByArrowKey(app, -1);
 const redo: Handler = (app) => app.getState().redo();
 const toggleBlank: Handler = () => overlayStore.setState(({ blank }) => ({ blank: !blank }));
 
-/** Every key of the page as a whole, in the order in which the list of keys shows them. */
+/** All global keyboard shortcuts, in the order in which the help dialog lists them. */
 export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
   row('time', 'play', { Space: togglePlay, K: togglePlay }),
   row('time', 'forward', { '→': forward, PageDown: forward }),
@@ -90,8 +90,8 @@ export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
 ];
 
 /**
- * A view that uses a key itself (arrows in the cluster, in the logs, on the timeline) calls preventDefault, and the page
- * leaves the key alone. Returns how to stop listening.
+ * Installs the global shortcuts and returns a cleanup function. A view that handles a key itself (such as the arrow
+ * keys in the cluster, the logs or the timeline) opts out by calling preventDefault.
  */
 export function installKeyboardShortcuts(app: App): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -99,9 +99,9 @@ export function installKeyboardShortcuts(app: App): () => void {
     const handle =
       event.defaultPrevented || event.altKey || isHandledByTarget(key, event.target) ? null : findHandler(key, app);
     if (handle === null) return;
-    // With Esc the browser closes what it has opened itself.
+    // Keep the default action of Esc, so that the browser can close its own popups.
     if (key !== 'Esc') event.preventDefault();
-    // The key of a clicker that is held down counts once.
+    // In presentation mode, ignore auto-repeat from a clicker button that is held down.
     if (!event.repeat || !isPresentationMode(app.getState())) handle(app);
   };
   document.addEventListener('keydown', onKeyDown);
@@ -114,12 +114,12 @@ const isCharacter = (key: string): boolean => /^[!-~]$/.test(key);
 
 function formatKey({ key: pressed, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
   const key = KEY_LABELS[pressed] ?? (isCharacter(pressed) ? pressed.toUpperCase() : pressed);
-  // Signs such as "?" need Shift on some keyboards, and not on others.
+  // Ignore Shift for symbols such as "?", since only some keyboard layouts need it.
   const isShifted = shiftKey && (!isCharacter(key) || /[A-Z]/.test(key));
   return `${ctrlKey || metaKey ? 'Ctrl ' : ''}${isShifted ? 'Shift ' : ''}${key}`;
 }
 
-/** Whether a key is meant for a window, also one that is still being loaded, for a field or for a button. */
+/** Returns whether the key belongs to a dialog (even one that is still loading), an input field or a button. */
 function isHandledByTarget(key: string, target: EventTarget | null): boolean {
   const isIn = (what: string): boolean => target instanceof Element && target.closest(what) !== null;
   if (isIn('dialog[open]')) return true;
@@ -137,10 +137,10 @@ function isHandledByTarget(key: string, target: EventTarget | null): boolean {
 function findHandler(key: string, app: App): Handler | null {
   const state = app.getState();
   const isPresenting = isPresentationMode(state);
-  // Single characters can be switched off (WCAG 2.1.4).
+  // Single-character shortcuts can be disabled (WCAG 2.1.4).
   if (isCharacter(key) && !state.preferences.singleKeys) return null;
   if (routeStore.getState() !== null && !['Ctrl K', '?', 'Esc'].includes(key)) return null;
-  // A clicker's start button must not throw the page away in the full screen.
+  // A clicker's start button sends F5, which must not reload a full-screen presentation.
   if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
   if (isAudienceWindow(state) && overlayStore.getState().frozen && key !== 'F') return null;
   const answer = getAnswerKeyHandler(app, isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
@@ -150,7 +150,7 @@ function findHandler(key: string, app: App): Handler | null {
   return answer ?? found?.keys[key] ?? null;
 }
 
-/** In a scene that stands still, it goes on as the arrow does: an answer is not passed over. */
+/** Toggles playback. In a paused scene, advances like the right arrow key, so that no answer is skipped. */
 function togglePlay(app: App): void {
   const state = app.getState();
   if (state.playing) state.pause();
@@ -176,7 +176,7 @@ function runToBreakpoint(direction: 1 | -1) {
   return (app: App): void => void loadMessages(app.getState().language).then(() => runToBreakpointHit(app, direction));
 }
 
-/** From a branch to the one that it came from, and from there to the newest. */
+/** Switches to the parent branch or, from the root branch, to the newest one. */
 function switchToOtherBranch(app: App): void {
   const { branches, branchId, switchBranch } = app.getState();
   const current = branches.find((branch) => branch.id === branchId);
@@ -184,7 +184,7 @@ function switchToOtherBranch(app: App): void {
   if (target !== undefined) switchBranch(target);
 }
 
-/** Keeps the event on show for comparison. If it is the kept one, lets it go. */
+/** Makes the current event the comparison reference, or clears the reference if it already is. */
 export function toggleComparedEvent(app: App): void {
   const { compared, branchId, cursor, setCompared } = app.getState();
   const isCurrent = compared?.branchId === branchId && compared.step === cursor.step;

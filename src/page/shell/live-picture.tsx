@@ -21,7 +21,7 @@ function getViewportLayout(): ScreenLayout {
   return matchesMedia('(min-width: 1600px)') ? 'wide' : matchesMedia('(min-width: 1200px)') ? 'laptop' : 'tablet';
 }
 
-/** More entries than this need the whole width of a projector that is 4:3. */
+/** Logs with more entries than this need the full width of a 4:3 projector. */
 const LONG_LOG_ENTRIES = 8;
 
 function hasLongLogs(app: AppStore): boolean {
@@ -40,13 +40,13 @@ function onResize(listener: () => void): () => void {
 
 interface Props {
   readonly layout?: ScreenLayout;
-  /** The whole picture is drawn anew then, which is too much for one task. */
+  /** Mounts each panel in its own task. Set when returning from a route page, which remounts the whole picture. */
   readonly deferMount?: boolean;
 }
 
 /**
- * The one picture: a headline, the cluster, and beside it panels and answers. A desk, a room, a phone and a frame differ
- * only in the size of its letters and in where its parts stand.
+ * The main view: the headline, the cluster, and the panels and answers beside it. Desktop, presentation, phone and
+ * embedded modes all use it and differ only in font size and layout.
  */
 export default function LivePicture({ layout: given, deferMount = false }: Props) {
   const viewportLayout = useSyncExternalStore(onResize, getViewportLayout);
@@ -106,10 +106,12 @@ function AnswersOrTool() {
   );
 }
 
-/** A finger that goes so many px to the side swipes. */
+/** Minimum horizontal distance of a swipe, in px. */
 const MIN_SWIPE_PX = 60;
 
-/** A swipe goes to the next or the previous stop. Servers are dragged, and panels and a magnified cluster scroll. */
+/**
+ * Swiping goes to the next or previous stop. Ignores touches on servers (drag), panels and a zoomed cluster (scroll).
+ */
 function useSwipe() {
   const start = useRef<{ readonly clientX: number; readonly clientY: number } | null>(null);
   return {

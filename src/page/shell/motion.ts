@@ -5,10 +5,10 @@ import { overlayStore } from '../state/presentation-overlay.ts';
 
 const PANEL_SECONDS = 0.22;
 
-/** Where an element comes from, as a CSS transform. */
+/** Returns the CSS transform at which an element's enter animation starts. */
 type Origin = (element: HTMLElement) => string;
 
-/** Moves an element to its place whenever `what` it shows is another thing than before, and not null. */
+/** Animates an element into position whenever `contentKey` changes to a non-null value. */
 export function useEnterAnimation<E extends HTMLElement>(contentKey: unknown, from: Origin): RefObject<E | null> {
   const ref = useRef<E>(null);
   useEffect(() => {
@@ -21,7 +21,7 @@ export function useEnterAnimation<E extends HTMLElement>(contentKey: unknown, fr
 
 export const slideInFromRight: Origin = () => 'translateX(16px)';
 
-/** The card that a person has chosen in a place becomes the headline. Later headlines rise a little. */
+/** Grows the headline out of the card that the user clicked on a route page. Later headlines slide up slightly. */
 export const growFromClickedCard: Origin = (element) => {
   const { card } = overlayStore.getState();
   if (card === null) return 'translateY(6px)';

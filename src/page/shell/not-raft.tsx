@@ -3,7 +3,7 @@ import { useAppState } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 
-/** Stands beside the title as long as a rule is broken on purpose, and from the moment on when a value was set by hand. */
+/** Warns beside the title that the run is not correct Raft: a rule is broken on purpose, or a value has been edited. */
 export default function NotRaftWarning() {
   const text = useText();
   const { signs } = text.common;

@@ -24,7 +24,7 @@ import { useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
 import { slideInFromRight, useEnterAnimation } from './motion.ts';
 
-/** How much room there is. A phone, also on its side, shows one view at a time. */
+/** The layout for the available screen space. 'phone' and 'sideways' (phone in landscape) show one view at a time. */
 export type ScreenLayout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' | 'room';
 
 type View = PanelId | 'cluster';
@@ -36,7 +36,7 @@ const ProcessesView = lazyComponent(() => import('../../picture/protocols/proces
 
 const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
 
-/** What the processes of a small protocol remember takes the place of the logs. */
+/** Lessons show the state of their processes in place of the logs. */
 function LogsOrProcesses() {
   return useAppState(isLesson) ? <ProcessesView /> : <LogsView />;
 }
@@ -51,7 +51,7 @@ const VIEWS: { readonly [V in View]: ComponentType } = {
   rules: lazyComponent(() => import('../rules/summary-view.tsx')),
 };
 
-/** What links and scenarios call the views. */
+/** Maps the view names used in links and scenarios to views. */
 const VIEWS_BY_LINK_NAME = new Map<string | undefined, View>([
   ['cluster', 'cluster'],
   ['logs', 'logs'],
@@ -60,14 +60,16 @@ const VIEWS_BY_LINK_NAME = new Map<string | undefined, View>([
   ['inspector', 'details'],
 ]);
 
-/** The one or two views that the link of a frame asks for. */
+/** Returns the views requested by an embed link, at most two. */
 function getEmbedViews(state: AppStore): View[] {
   return isEmbedded(state)
     ? (state.view.panels ?? []).flatMap((name) => VIEWS_BY_LINK_NAME.get(name) ?? []).slice(0, 2)
     : [];
 }
 
-/** What the run is about, beside the cluster. Logs that are about to fill are there from the start, so that nothing jumps. */
+/**
+ * Returns the view most relevant to the run. Picks the logs even before commands fill them, to avoid a layout shift.
+ */
 function getPrimaryView(state: AppStore): View {
   const { scenario } = state;
   const focus = VIEWS_BY_LINK_NAME.get(getLastReachedStop(state)?.focus?.view);
@@ -86,7 +88,7 @@ function offeredPanels(state: AppStore): readonly PanelId[] {
   return getSceneDiagram(state.scenario) === 'none' ? PANELS : ['picture', ...PANELS];
 }
 
-/** A room sees only what the run is about. Its speaker's panels return afterwards. */
+/** Presentation mode shows only the primary view. The user's own panels are restored afterwards. */
 function getOpenPanels(state: AppStore, persisted = persistedOpenPanels.get()): PanelId[] {
   const { chosen } = panelOverridesStore.getState();
   const given = getEmbedViews(state);
@@ -104,7 +106,7 @@ function useOpenPanels(): readonly PanelId[] {
   return useAppStateShallow((state) => getOpenPanels(state, persisted));
 }
 
-/** Opens these panels, or closes them if all are open. What the run is about stays when the debugger closes. */
+/** Opens the given panels, or closes them if all are open. Closing the debugger keeps the run's primary view open. */
 export function togglePanels(panels: readonly PanelId[]): void {
   const state = appStore.getState();
   const open = state.firstVisit ? [] : getOpenPanels(state);
@@ -113,7 +115,7 @@ export function togglePanels(panels: readonly PanelId[]): void {
   if (panels === DEBUGGER_PANELS && !isEmbedded(state)) panelOverridesStore.setState({ chosen: {} });
 }
 
-/** Which panels share a slot, as tabs, when more than two are open. */
+/** Panels that share a slot as tabs when more than two are open, by layout. */
 const TAB_GROUPS: { readonly [L in ScreenLayout]?: readonly (readonly PanelId[])[] } = {
   wide: [['picture', 'logs'], ['details'], ['spaceTime', 'rules'], ['events']],
   laptop: [['picture', 'logs'], ['details'], ['spaceTime', 'events', 'rules']],
@@ -123,7 +125,7 @@ const TAB_GROUPS: { readonly [L in ScreenLayout]?: readonly (readonly PanelId[])
   ],
 };
 
-/** The views of each slot of the picture. The first slot is the large one. */
+/** Returns the views in each slot of the layout. The first slot is the main one. */
 export function usePanelSlots(layout: ScreenLayout): readonly (readonly View[])[] {
   const open = useOpenPanels();
   const offered = useAppStateShallow(offeredPanels);
@@ -132,14 +134,14 @@ export function usePanelSlots(layout: ScreenLayout): readonly (readonly View[])[
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((panel) => panel !== main);
   if (layout === 'phone' || layout === 'sideways') return [[main, ...(isPage ? offered : beside)]];
-  // Raft on one page needs the whole height.
+  // The rules summary needs the full height.
   if (beside.length === 2 && beside.includes('rules')) return [[main], beside];
   const tabGroups = (beside.length > 2 ? TAB_GROUPS[layout] : undefined) ?? beside.map((panel) => [panel]);
   const slots = tabGroups.map((panels) => panels.filter((panel) => beside.includes(panel)));
   return [[main], ...slots.filter((panels) => panels.length > 0)];
 }
 
-/** The view that was asked for last. Until somebody asks, the one that a question or a scene's own picture needs. */
+/** Returns the most recently requested view or, before any request, the one that the scene or its question needs. */
 function useActiveView(views: readonly View[]): View {
   const latest = useStore(panelOverridesStore, (state) => state.latest);
   const needed = useAppState((state) => {
@@ -165,11 +167,11 @@ function useTitles(areShort = false): { readonly [V in View]: string } {
 
 interface SlotProps {
   readonly views: readonly View[];
-  /** The large slot has no title, and its tabs stand at the foot. */
+  /** The main slot has no title, and its tabs are at the bottom. */
   readonly isMain?: boolean;
 }
 
-/** A part of the picture that shows one of its views at a time. It `waits` for a task of its own where many are drawn at once. */
+/** A region that shows one of its views at a time. `deferMount` renders the content in a separate task. */
 export function PanelSlot({
   views,
   isMain = false,
@@ -190,7 +192,9 @@ export function PanelSlot({
   );
 }
 
-/** The arrow keys go from tab to tab. A click leaves the focus where it is, so that they go on moving in time. */
+/**
+ * Tabs of a slot, with arrow-key navigation. A click does not focus the tab, so the arrow keys keep stepping the run.
+ */
 export function ViewTabs({ views, isMain = false }: SlotProps) {
   const active = useActiveView(views);
   const titles = useTitles(isMain);
@@ -221,7 +225,7 @@ export function ViewTabs({ views, isMain = false }: SlotProps) {
   );
 }
 
-/** A switch for each panel, and one for all panels of the debugger. */
+/** Shows a toggle for each panel and one for all debugger panels. */
 export function PanelToggleBar() {
   const { shell } = useText();
   const titles = { ...useTitles(), picture: useTitles(true).picture };

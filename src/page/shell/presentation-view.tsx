@@ -8,10 +8,10 @@ import { exitPresentationMode, navigateByArrowKey } from '../state/presenting.ts
 import { useScenarioTitle, useText } from '../state/text.ts';
 import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
 import LivePicture from './live-picture.tsx';
-// After the styles of the live picture, some of which it changes.
+// Must be imported after the live picture's styles, some of which it overrides.
 import './room.css';
 
-/** The picture for a room fills the window. Phones have no keys, so they get buttons. */
+/** Presentation mode: the picture fills the window. Touch devices get buttons in place of the keys. */
 export default function PresentationView() {
   const { fullScreen, leave, speaker } = useText().stage;
   const isSecond = useAppState(isAudienceWindow);
@@ -37,12 +37,12 @@ export default function PresentationView() {
   );
 }
 
-/** The picture is laid out so many px high and then enlarged, so that its smallest text of 12 px is 3 % of the height. */
+/** The picture is laid out at this height in px and then scaled, so its smallest text (12 px) is 3 % of the height. */
 const LAYOUT_HEIGHT = 400;
-/** On a phone that is held upright there is no back row, and the width decides. */
+/** On a phone in portrait, the width limits the scale instead. */
 const MIN_LAYOUT_WIDTH = 390;
 
-/** The live picture, as large as the back row needs it. The speaker's window shows the same in a smaller box. */
+/** The live picture, scaled up to be legible across a lecture hall. The speaker view shows a smaller copy. */
 export function PresentationPicture() {
   const [box, size] = useElementSize<HTMLDivElement>();
   const zoom = Math.min(size.height / LAYOUT_HEIGHT, size.width / MIN_LAYOUT_WIDTH);
@@ -59,7 +59,7 @@ export function PresentationPicture() {
   );
 }
 
-/** What the speaker points at and draws, over the picture: with a mouse, a finger or a pen. */
+/** Overlay for the speaker's pointer and pen strokes. Accepts mouse, touch and stylus input. */
 function InkLayer() {
   const hand = useOverlayState((state) => state.hand);
   const pointer = useOverlayState((state) => state.pointer);

@@ -10,7 +10,7 @@ import { appStore, useAppState } from '../state/hooks.ts';
 import { formatRouteHash, type RouteLocation, useRoute } from '../state/route.ts';
 import { useText } from '../state/text.ts';
 
-/** The place that is open, filled by the tools. It stands under the bar, instead of picture and timeline. */
+/** Renders the open route, whose content comes from the tools, in place of the picture and the timeline. */
 export default function RoutePage() {
   const opened = useRoute();
   const language = useAppState((state) => state.language);
@@ -20,7 +20,7 @@ export default function RoutePage() {
 function Page({ place, part }: RouteLocation) {
   const { places } = useText().topbar;
   const page = useRef<HTMLElement>(null);
-  // Keys and screen readers go on in the page that has opened, unless a part of it has taken the focus.
+  // Move the focus to the new page for keyboard and screen reader users, unless a child has already taken it.
   useEffect(() => {
     if (page.current?.contains(document.activeElement) === false) page.current.focus();
   }, []);
@@ -31,7 +31,7 @@ function Page({ place, part }: RouteLocation) {
   );
 }
 
-/** The headline of a place with a line under it, and what stands beside them. */
+/** The title and subtitle of a route page, with optional content beside them. */
 export function RoutePageHeader(props: {
   readonly title: string;
   readonly about?: ReactNode;
@@ -50,7 +50,7 @@ export function RoutePageHeader(props: {
 
 const SceneThumbnail = lazyComponent(() => import('./scene-thumbnail.tsx'), 'rest');
 
-/** Keeps room for a small picture, so that a place opens without waiting for it. */
+/** Reserves space for a scene thumbnail, so that the page renders without waiting for it. */
 export function LazySceneThumbnail(props: ComponentProps<typeof SceneThumbnail>) {
   return (
     <span className="place-picture" aria-hidden="true">
@@ -59,7 +59,7 @@ export function LazySceneThumbnail(props: ComponentProps<typeof SceneThumbnail>)
   );
 }
 
-/** Copies a link into this page, and says so; where the browser forbids that, the notice shows the link. */
+/** Copies a link with this hash and shows a confirmation. If the clipboard is blocked, the notice shows the link. */
 export async function copyLinkToClipboard(hash: string): Promise<void> {
   const { language, setNotice } = appStore.getState();
   const { playlists: labels } = getMessages(language);

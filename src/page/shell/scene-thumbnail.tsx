@@ -15,10 +15,10 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import { useText } from '../state/text.ts';
 
-/** Pictures are made one after the other, and the page answers in between. */
+/** Thumbnails are built one at a time, so that the page stays responsive. */
 let queue: Promise<unknown> = Promise.resolve();
 
-/** A scene at its first question. It only adorns the title beside it, so it stays empty if the scene does not come. */
+/** Thumbnail of a scene at its first question. It is decorative, so it stays empty if the scene fails to load. */
 export default function SceneThumbnail({ scene }: { readonly scene: string }) {
   const text = useText();
   const [marks, setMarks] = useState<readonly FigureMark[] | null>(null);
@@ -59,11 +59,11 @@ async function buildThumbnailMarks(scene: string, text: Messages): Promise<Figur
   return null;
 }
 
-/** The logs where they have something to tell, else the cluster. Nothing in them gives the answer away. */
+/** Draws the logs if they have enough entries, and otherwise the cluster. Never reveals the question's answer. */
 function drawThumbnail(subject: FigureInput): FigureMark[] {
   const world = subject.timeline.worldAt(subject.step);
   const isText = ({ kind }: FigureMark): boolean => kind === 'text';
-  // A few processes look alike in every small protocol, but what they have sent does not.
+  // Small lessons all look alike as a cluster, so draw their space-time diagram instead.
   if (subject.name.isLesson && world.hosts.length <= 5 && subject.step > 2)
     return omitMarks(buildSpaceTimeFigure({ ...subject, room: 380 }).marks, isText);
   const hasLogs = world.hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex >= 3);
@@ -73,14 +73,14 @@ function drawThumbnail(subject: FigureInput): FigureMark[] {
   return omitMarks(cells, (mark) => mark.kind === 'text' && !/^\d+$/.test(mark.text));
 }
 
-/** Leaves out what would be too small to read. */
+/** Removes marks that would be too small to read. */
 function omitMarks(marks: readonly FigureMark[], isSmall: (mark: FigureMark) => boolean): FigureMark[] {
   return marks
     .filter((mark) => !isSmall(mark) && !/ring-note|role-badge/.test(mark.className ?? ''))
     .map((mark) => (mark.kind === 'group' ? { ...mark, marks: omitMarks(mark.marks, isSmall) } : mark));
 }
 
-/** What is drawn fills the picture. */
+/** Sets the viewBox to the bounding box of the content. */
 function crop(svg: SVGSVGElement | null): void {
   const box = svg?.getBBox();
   if (box) svg?.setAttribute('viewBox', `${box.x - 6} ${box.y - 6} ${box.width + 12} ${box.height + 12}`);

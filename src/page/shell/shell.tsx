@@ -34,7 +34,7 @@ function getShellKind({ view: { mode }, firstVisit }: AppState) {
   return firstVisit ? 'first' : 'desk';
 }
 
-/** The page: the picture with what stands around it at a desk, in a room or in a frame; or one of the four places. */
+/** Root component. Shows the picture in desktop, presentation or embedded mode, or one of the four route pages. */
 export function AppShell() {
   const pictureKind = useAppState(getShellKind);
   const kind = useRoute() === null ? pictureKind : 'place';
@@ -83,7 +83,7 @@ function rememberCard({ target }: MouseEvent): void {
   overlayStore.setState({ card: card?.getBoundingClientRect() ?? null });
 }
 
-/** The cluster, and what to try. */
+/** The first-visit page: the cluster and the tutorial. */
 function FirstVisit() {
   return (
     <>
@@ -99,7 +99,7 @@ function FirstVisit() {
   );
 }
 
-/** The first second: the question of the bet. */
+/** Shows the tutorial's opening question while the tutorial itself is loading. */
 function FirstHint() {
   const text = useText().shell;
   const name = useHostNamer();
@@ -114,14 +114,14 @@ function FirstHint() {
   );
 }
 
-/** A black screen, so that the room looks at the speaker. */
+/** A black screen that directs the audience's attention to the speaker. */
 function BlankScreen() {
   const { blank } = useText().shell;
   if (!useOverlayState((state) => state.blank)) return null;
   return <Button className="blank" aria-label={blank} onClick={() => overlayStore.setState({ blank: false })} />;
 }
 
-/** A long way is being played: how far it is, and a way out. */
+/** Shows the progress of a long seek, with a button to cancel it. */
 function Progress() {
   const text = useText().shell;
   const progress = useAppState((state) => state.progress);
@@ -149,7 +149,7 @@ function Notice() {
   );
 }
 
-/** What is missing and has no place of its own: a window or a menu when somebody asks for it, the simulator, a language. */
+/** Reports load failures that cannot be shown inline: a requested dialog or menu, the simulator, or a language. */
 function GlobalLoadError() {
   const text = useText().missing;
   const all = [...useLoadFailures((state) => state.resources).values()];

@@ -13,14 +13,14 @@ import { useTools } from '../state/tool.ts';
 
 const NotRaftWarning = lazyComponent(() => import('./not-raft.tsx'), 'rest');
 
-/** What is on show, and the ways to everything else. */
+/** Shows the current title, the navigation links, the share button and the main menu. */
 export function TopBar() {
   const { topbar } = useText();
   const title = useScenarioTitle();
   const name = useAppState((state) => state.firstVisit) ? 'Raftlight' : title;
   const currentRoute = useRoute()?.place;
   const tools = useTools();
-  // Until the tools are loaded all places are offered, so that the bar stands still.
+  // Show all routes until the tools have loaded, to avoid a layout shift.
   const routes = ROUTE_NAMES.filter((route) => tools.length === 0 || tools.some(({ parts }) => parts?.[route]));
   return (
     <header className="topbar">
@@ -62,7 +62,7 @@ export function TopBar() {
 
 type RouteLinkProps = ComponentProps<'a'> & { readonly route: RouteName; readonly part?: string };
 
-/** The page follows a plain click itself: it first writes the moment on show into the history. */
+/** Link to a route. Plain clicks are intercepted so that the current moment is saved to the history first. */
 export function RouteLink({ route, part = '', ...link }: RouteLinkProps) {
   return (
     <a

@@ -3,9 +3,9 @@ import { traceEventToJson } from '../../run/scenario/trace-json.ts';
 import { toScenarioWithActions } from '../state/session.ts';
 import { type App, currentTimeline } from '../state/store.ts';
 
-/** What an engineer can ask for in the browser's console: plain data about the moment on show. Reads only. */
+/** Read-only API for the browser console that returns plain data about the current moment. */
 interface RaftlightConsole {
-  /** Where the cursor stands: step and virtual time in microseconds. */
+  /** Returns the cursor's step and its virtual time in microseconds. */
   position: () => { step: number; atUs: number; playing: boolean; branch: number };
   /** The state at the cursor, as docs/traces.md describes it. */
   state: () => unknown;

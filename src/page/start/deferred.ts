@@ -6,7 +6,7 @@ import { openScenarioFile } from '../state/share.ts';
 import { type App, isEmbedded } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 
-/** What the page loads after its first picture, in one piece. */
+/** The code that is loaded as one chunk after the first render. */
 
 export { installKeyboardShortcuts } from '../shell/keyboard-shortcuts.ts';
 export { installConsoleApi } from './console.ts';
@@ -15,11 +15,11 @@ export { registerServiceWorker } from './offline.ts';
 export { startUrlSync } from './url-sync.ts';
 
 /**
- * What a person does may need files that come only then: a scene, a language, the protocol of a lesson. If they do not
- * come, nothing has changed, and the page says so. This is for everything that nobody else waits for.
+ * Shows a notice for unhandled load failures. A user action may need a scene, a language or a lesson protocol that is
+ * loaded on demand; if that fails, the state is unchanged.
  */
 export function reportFailedLoads(app: App): void {
-  // Vite tells of each import that failed, and then throws the same error.
+  // Vite emits an event for each failed import and then throws the same error object.
   const failed = new WeakSet<Error>();
   addEventListener('vite:preloadError', ({ payload }) => failed.add(payload));
   addEventListener('unhandledrejection', (event) => {
@@ -36,7 +36,7 @@ function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableRes
   return reason instanceof Error && failed.has(reason) ? 'file' : null;
 }
 
-/** Files dropped anywhere on the page are opened: a scenario, or what a tool knows. */
+/** Opens files dropped anywhere on the page, as a scenario or with a tool that recognizes them. */
 export function listenToFileDrops(app: App): void {
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
   document.addEventListener('dragover', (event) => {
@@ -50,7 +50,10 @@ export function listenToFileDrops(app: App): void {
   });
 }
 
-/** A single file may be a scenario; what cannot be read is answered with a sentence. */
+/**
+ * Tries a single file as a scenario first, then offers the files to the tools. Shows a notice if that file is
+ * unreadable.
+ */
 async function openDroppedFiles(app: App, files: readonly File[]): Promise<void> {
   const [file, ...more] = files;
   const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(app, file);
@@ -60,7 +63,7 @@ async function openDroppedFiles(app: App, files: readonly File[]): Promise<void>
   app.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
 }
 
-/** What a person chooses in one tab holds in all. Returns how to stop following. */
+/** Applies preference changes made in other tabs. Returns a cleanup function. */
 export function syncPreferencesAcrossTabs(app: App): () => void {
   const follow = (): void => {
     if (isEmbedded(app.getState())) return;

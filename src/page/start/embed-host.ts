@@ -11,11 +11,11 @@ import { openScenarioFile, waitForSeekToFinish } from '../state/share.ts';
 import { type App, currentTimeline, isEmbedded } from '../state/store.ts';
 import { getHostNamer } from '../state/text.ts';
 
-/** What the page around a frame can ask for (docs/element.md). src/package/element.ts asks in its name. */
+/** A message from the embedding page (docs/element.md), sent by src/package/element.ts. */
 interface HostCommand {
   readonly raftlight: 'open' | 'play' | 'pause' | 'seek' | 'act' | 'controls';
   readonly text?: unknown;
-  /** The scenario is the one that the frame is there for. Without it, the frame has nothing to show. */
+  /** True for the frame's initial scenario. If that fails to open, the frame has nothing to show. */
   readonly isFirst?: unknown;
   readonly step?: unknown;
   readonly ms?: unknown;
@@ -23,10 +23,10 @@ interface HostCommand {
   readonly shown?: unknown;
 }
 
-/** How far behind the end of what was played a time may be: the way there is played at once. */
+/** Maximum distance of a seek beyond the simulated part of the run, since the gap is simulated right away. */
 const MAX_SEEK_AHEAD_US = 600 * US_PER_SECOND;
 
-/** In a frame: does what the page around it asks for, and tells it which moment is on show. */
+/** In an iframe, runs the commands of the embedding page and reports the current moment to it. */
 export function listenToEmbeddingPage(app: App): void {
   if (window.parent === window) return;
   const post = (type: string, payload: object = {}): void => {
@@ -34,7 +34,7 @@ export function listenToEmbeddingPage(app: App): void {
   };
   const { firstVisit, notice } = app.getState();
   if (firstVisit || !isEmbedded(app.getState())) return post('refused', { message: notice?.text });
-  // One after the other: a moment can only be found in a scenario that has been opened.
+  // Run commands sequentially, because a seek needs the preceding open to have finished.
   let last = Promise.resolve();
   addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
     if (source !== window.parent || typeof data !== 'object' || data === null || !('raftlight' in data)) return;
@@ -65,7 +65,7 @@ export function listenToEmbeddingPage(app: App): void {
   reportMoment();
 }
 
-/** Does what was asked for. What is wrong with it, or null. */
+/** Runs a command. Returns an error message, or null on success. */
 async function runHostCommand(
   app: App,
   { raftlight, text, step, ms, action, shown }: HostCommand,
@@ -106,7 +106,7 @@ async function runHostCommand(
   }
 }
 
-/** Why the action that was done last had no effect. Null if it had one. */
+/** Returns why the last action had no effect, or null if it had one. */
 async function describeRefusal(app: App): Promise<string | null> {
   const { cursor, language, scenario } = app.getState();
   const refusal = currentTimeline(app.getState()).eventsOf(cursor.step).find(isActionRefusal);

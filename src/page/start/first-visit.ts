@@ -6,17 +6,17 @@ import { loadWithRetry } from '../state/resource-loading.ts';
 import type { App } from '../state/store.ts';
 import type { AppStore } from '../state/types.ts';
 
-/** Shows a first visit a cluster in which somebody already leads, and which moves. */
+/** Opens and plays the default scenario, starting at a moment when a leader is already elected. */
 export function startFirstVisitRun(app: App): void {
   app.getState().openScenario(defaultScenario, { kind: 'first' });
   app.getState().seekTime(FIRST_MOMENT_US);
   app.getState().play();
 }
 
-/** Whoever clicks as soon as the cluster can be played with has an answer after this time. */
+/** Time after the engine has loaded that is reserved for responding to the first click. */
 const FIRST_CLICK_WINDOW_MS = 600;
 
-/** Over when the first click of a visit has had its time, or as soon as somebody wants something else of the page. */
+/** Resolves when the time reserved for the first click has passed, or as soon as the user does anything else. */
 export function waitForFirstClickWindow(isReady: Promise<unknown>): Promise<void> {
   return new Promise((resolve) => {
     const end = (): void => resolve();
@@ -32,7 +32,7 @@ export function waitForFirstClickWindow(isReady: Promise<unknown>): Promise<void
   });
 }
 
-/** What moves in a run, or changes it. */
+/** Store actions that need the engine, because they seek in a run or change it. */
 const ENGINE_ACTIONS = [
   'act',
   'changeScenario',
@@ -45,12 +45,13 @@ const ENGINE_ACTIONS = [
 ] as const satisfies readonly (keyof AppStore)[];
 
 /**
- * Until the engine is loaded, the page shows the recorded start of the first visit's run, and what a person does waits.
- * Then the engine goes on from where the clock of the page is by now.
+ * Loads the engine. Until then the page shows the prerecorded start of the first-visit run and queues user actions. The
+ * engine then resumes from the current playback time.
  */
 export async function handOverToEngine(app: App): Promise<void> {
   const actions = app.getState();
-  // After a failure a panel may get the engine first, and it cannot show the recorded start.
+  // After a failed load, a panel may load the engine first. Switch immediately, since it cannot show the recorded
+  // start.
   const ready = new Promise<void>((resolve) => {
     onEngineLoaded(() => {
       app.setState(Object.fromEntries(ENGINE_ACTIONS.map((name) => [name, actions[name]])));
@@ -61,7 +62,7 @@ export async function handOverToEngine(app: App): Promise<void> {
   let lastAct = '';
   const deferAction = (name: (typeof ENGINE_ACTIONS)[number]) => {
     return (...args: unknown[]): void => {
-      // Whoever sees no effect clicks again, and means the same crash.
+      // Ignore a repeated identical action: the user clicked again because nothing seemed to happen.
       if (name === 'act' && lastAct === JSON.stringify(args)) return;
       lastAct = JSON.stringify(args);
       actions.setNotice({ kind: 'info', text: getMessages(app.getState().language).shell.kept });

@@ -1,8 +1,8 @@
 import type { App } from '../state/store.ts';
 
 /**
- * The only requestAnimationFrame loop of the page. It runs while something moves and the page is visible, and stands
- * still otherwise. Returns how to stop it.
+ * Starts the page's only requestAnimationFrame loop, which runs while something moves and the page is visible. Returns
+ * a cleanup function.
  */
 export function startFrameLoop(app: App): () => void {
   let last: number | null = null;
@@ -21,7 +21,7 @@ export function startFrameLoop(app: App): () => void {
       return;
     }
     pending = true;
-    // Long work gets a task of its own, apart from the one in which the browser draws.
+    // Run long work in its own task, separate from the one in which the browser renders.
     if (app.getState().progress === null) requestAnimationFrame(frame);
     else requestAnimationFrame((now) => setTimeout(frame, 0, now));
   };

@@ -1,7 +1,7 @@
 import { waitForRetry } from '../state/resource-loading.ts';
 import type { App } from '../state/store.ts';
 
-/** Keeps the document's theme, motion and language as the person prefers, or else as the system says. */
+/** Keeps the document's theme, motion and language in sync with the user's preferences and the system settings. */
 export function applyPreferencesToDocument(app: App): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
@@ -23,10 +23,10 @@ export function applyPreferencesToDocument(app: App): void {
   apply();
 }
 
-/** A style sheet that did not come is asked for again: what Vite adds to `import()` asks for each only once. */
+/** Requests failed stylesheets again, because Vite's `import()` helper requests each one only once. */
 export function retryFailedStylesheets(): void {
   addEventListener('error', ({ target }) => void reloadStylesheet(target), true);
-  // A module waits for the style sheets of the page itself: if they are not here by now, they have failed.
+  // Module scripts wait for the page's own stylesheets, so any that are missing at this point have failed.
   const isStyled = getComputedStyle(document.documentElement).getPropertyValue('--text') !== '';
   if (!isStyled) for (const link of document.querySelectorAll('link')) void reloadStylesheet(link);
 }

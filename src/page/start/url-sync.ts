@@ -13,39 +13,39 @@ import { getTools } from '../state/tool.ts';
 import type { AppState } from '../state/types.ts';
 import { reloadIfOutdated } from './offline.ts';
 
-/** How long the page stands still before its address is brought up to date, in real milliseconds. */
+/** Delay between a state change and the URL update, in wall-clock milliseconds. */
 const URL_UPDATE_DELAY_MS = 250;
 
-/** The history entry's own data: everything that a reload, back or forward must bring back. */
+/** The state stored in a history entry: everything that reload, back and forward must restore. */
 interface EntryState {
   readonly raftlight?: unknown;
-  /** The language that a link asked for. */
+  /** The language that the link requested. */
   readonly language?: string;
-  /** Only where the page is loaded again: going back and forward changes no breakpoints. */
+  /** Restored only on reload. Going back or forward does not change the breakpoints. */
   readonly questions?: SerializedDebugQueries | undefined;
 }
 
-/** A link, or an entry of the history, on its way to be shown. */
+/** A link or history entry that is being opened. */
 interface PendingNavigation {
-  /** What is on show because a file did not come; null while files come. */
+  /** The branches that stay displayed because a file failed to load. Null unless loading has failed. */
   fallbackBranches: AppState['branches'] | null;
 }
 
-/** What is known of the entry of the history at which the page stands. */
+/** Bookkeeping for the current history entry. */
 interface CurrentEntry {
-  /** The timeline that it holds. */
+  /** The timeline that the entry stores. */
   shown: unknown;
   opening: PendingNavigation | null;
 }
 
-/** The address of the page without the moment. Whoever chose a language has overruled what the address asked for. */
+/** Returns the URL without its hash. Drops the query string once the user has overridden the link's language. */
 function getBasePath(app: App): string {
   return location.pathname + (app.getState().languageOfLink ? location.search : '');
 }
 
 /**
- * Keeps address bar and browser history in step with the page. The address is a link to the moment on show, or names the
- * place that is open; the history entry also keeps the whole session (all branches), because a link carries only one.
+ * Keeps the URL and the browser history in sync with the app. The URL links to the current moment or names the open
+ * route. The history entry also stores the whole session, because a link carries only one branch.
  */
 export async function startUrlSync(app: App, startFresh: () => void, isStarted: boolean): Promise<void> {
   const entry: CurrentEntry = { shown: null, opening: null };
@@ -54,10 +54,10 @@ export async function startUrlSync(app: App, startFresh: () => void, isStarted: 
   const follow = (): void => {
     if (isFollowing) return;
     isFollowing = true;
-    // The link of a long run is not made in the task that draws the page.
+    // For a long run, build the link in a separate task from the one that renders the page.
     routeStore.subscribe(() => update(isRunLong(app.getState()) ? 1 : 0));
     app.subscribe((now, before) => {
-      // Whoever changes the run from a place, by the menu or with a file, wants to see it.
+      // Close the route page when the user changes the run from it, through the menu or with a file.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
       if (isChanged && entry.opening === null) closeRoute();
       update(URL_UPDATE_DELAY_MS);
@@ -99,44 +99,44 @@ export async function startUrlSync(app: App, startFresh: () => void, isStarted: 
   if (isStarted && !hasUserProgress(saved)) entry.shown = currentTimeline(app.getState());
   else await open(location.hash, state);
   follow();
-  // What a person did while this file was on its way has no address yet.
+  // Changes that the user made while this module was loading are not in the URL yet.
   if (isStarted || parseRouteHash(location.hash) !== routeStore.getState()) update(0);
   await restoreQuestions(app, state?.questions);
 }
 
-/** Between the picture and a place, the run stays as it is, unless the entry of the history has another one. */
+/** Returns whether a navigation is between the picture and a route page and keeps the same run. */
 function canKeepRun(app: App, route: RouteLocation | null, state: EntryState | null): boolean {
   if (state === null) return route !== null;
   const isSame = JSON.stringify(state.raftlight) === JSON.stringify(getEntryState(app).raftlight);
   return isSame && (route ?? routeStore.getState()) !== null;
 }
 
-/** Writes the moment on show into the history, and after it the place that is open: "back" leads from there to the moment. */
+/** Writes the current moment to the history, followed by the open route, so that "back" returns to the moment. */
 async function sync(app: App, entry: CurrentEntry): Promise<void> {
   const fallbackBranches = entry.opening?.fallbackBranches ?? null;
   if (fallbackBranches !== null && fallbackBranches !== app.getState().branches) {
-    // The person went on with something else: that is an entry of its own, and "back" leads to what did not come.
+    // The user has moved on. That gets a new entry, and "back" returns to the link that failed to load.
     entry.opening = null;
     entry.shown = 'nothing';
     retryFailedLoads();
   }
   const write = (isNew: boolean, hash: string): void => {
     if (entry.opening !== null) return;
-    // In a frame, "back" belongs to the page around it.
+    // When embedded, do not push entries: the back button belongs to the host page.
     writeHistoryEntry(isNew && !isEmbedded(app.getState()), getEntryState(app), getBasePath(app) + hash);
   };
   const { playing, progress } = app.getState();
   const timeline = currentTimeline(app.getState());
   const { hash: before } = location;
   const urlRoute = parseRouteHash(before);
-  // In play the moment changes all the time: then only what a person has done gives a link.
+  // During playback the moment changes constantly, so only user actions update the link.
   const isWritten =
     playing && timeline === entry.shown && (timeline.spec.actions.length === 0 || history.state !== null);
   const needsLink = urlRoute === null ? !isWritten : routeStore.getState() === null;
   if (needsLink && progress === null && entry.opening === null) {
     const hash = await buildCursorHash(app);
     if (location.hash !== before) return;
-    // A new run or branch is a new entry, so that "back" undoes it; moving in time is not.
+    // A new run or branch pushes an entry, so that "back" undoes it. Seeking only replaces the entry.
     write(urlRoute !== null || timeline !== entry.shown, hash);
     entry.shown = timeline;
   }
@@ -149,13 +149,13 @@ async function buildCursorHash(app: App): Promise<string> {
   const state = app.getState();
   if (state.firstVisit && currentTimeline(state).spec.actions.length === 0) return '#/';
   const hash = await buildLinkHash(app, isEmbedded(state) ? state.view : getPlaylistLinkView(state));
-  // The link to a recorded run names a place, which is not on show.
+  // The link of a recorded run names a route that is not displayed, so do not use it.
   return parseRouteHash(hash) !== null || isLinkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
 }
 
 /**
- * Does something after so many milliseconds, and never twice at the same time: the link of a long run takes a while, and
- * what has changed by then is written after it.
+ * Returns a function that schedules `work` after a delay and never runs it concurrently. Building the link of a long
+ * run takes a while, and changes made in the meantime are written afterwards.
  */
 function createSerialScheduler(work: () => Promise<void>): (delayMs: number) => void {
   let isScheduled = false;
@@ -204,27 +204,24 @@ async function openEntry(app: App, hash: string, state: EntryState | null, start
 const UNLOAD_STATE_KEY = getStorageKey('left');
 
 interface UnloadState extends EntryState {
-  /** Where in the history of the tab that was. */
+  /** The tab's history position at the time of unloading. */
   readonly from?: string;
 }
 
-/**
- * What a page that goes away leaves for the one that comes back by a reload: a history entry that is written so late is
- * not the one that is loaded again.
- */
+/** Saves the state to sessionStorage on unload, because a history entry written this late does not survive a reload. */
 function saveUnloadState(entry: EntryState, { persisted }: PageTransitionEvent): void {
-  // Who keeps a page alive goes elsewhere, and does not load it again.
+  // A page that enters the back/forward cache is being left, not reloaded.
   const saved: UnloadState = { ...entry, ...(!persisted && { from: getHistoryPosition() }) };
   try {
     sessionStorage.setItem(UNLOAD_STATE_KEY, JSON.stringify(saved));
   } catch {
-    // Storage is full or forbidden: then the entry has what the page last came to rest at.
+    // Storage is full or blocked. The history entry still holds the last synced state.
   }
 }
 
 /**
- * What was left in this tab, if it is this page that comes back. Its address may have been on its way to another one. A
- * reload without a network first leads to a page of the browser, and then is none for the browser.
+ * Returns the state saved on unload if this is the same page coming back, even if its URL was not yet up to date. Also
+ * compares the history position, because a reload via the browser's offline page is not reported as a reload.
  */
 function loadUnloadState(): EntryState | null {
   try {
@@ -236,7 +233,9 @@ function loadUnloadState(): EntryState | null {
   }
 }
 
-/** Not an untouched first visit. A run that is too long for a link has the same address. */
+/**
+ * Returns whether the saved session is more than an untouched first visit. A run too long for a link has the same URL.
+ */
 function hasUserProgress(saved: EntryState | null): boolean {
   const { firstVisit, branches = [] } = (saved?.raftlight ?? {}) as Partial<SerializedSession>;
   return firstVisit === false || branches.some(({ actions }) => actions?.length !== 0);
@@ -246,18 +245,18 @@ function getHistoryPosition(): string {
   return `${history.length} ${location.href}`;
 }
 
-/** Only when the page has arrived: until then it may have to be loaded once more. */
+/** Call only after the session has been opened, since another reload may be needed until then. */
 function clearUnloadState(): void {
   try {
     sessionStorage.removeItem(UNLOAD_STATE_KEY);
   } catch {
-    // Then nothing was left.
+    // Storage is blocked, so nothing was saved.
   }
 }
 
 /**
- * Browsers refuse entries from some pages: from a disk, in a frame without an origin, too many at once, too large. Then
- * the address alone is tried, and then the page goes on without.
+ * Pushes or replaces a history entry. Browsers may refuse (file URLs, opaque origins, rate or size limits), in which
+ * case this retries with the URL alone and then gives up.
  */
 function writeHistoryEntry(isNew: boolean, state: EntryState, address: string): void {
   const text = JSON.stringify(state);
@@ -268,18 +267,18 @@ function writeHistoryEntry(isNew: boolean, state: EntryState, address: string): 
       else history.replaceState(data, '', address);
       return;
     } catch {
-      // The next one, or none.
+      // Retry without the state, or give up.
     }
   }
 }
 
-/** An entry is kept as text, which browsers copy ten times as fast. One that is an object opens, too. */
+/** Entries are stored as JSON text, which browsers clone ten times faster than objects. Objects are accepted too. */
 function parseEntryState(data: unknown): EntryState | null {
   return (typeof data === 'string' ? JSON.parse(data) : data) as EntryState | null;
 }
 
 async function openFresh(app: App, hash: string, startFresh: () => void): Promise<void> {
-  // Behind a place stands the cluster of a first visit.
+  // A route page has the first-visit run behind it.
   const wasPresenting = ['stage', 'speaker'].includes(app.getState().view.mode ?? '');
   const outcome = await openUrlHash(app, parseRouteHash(hash) === null ? hash : '#/');
   // Never settles during the reload, so that the address keeps the link.
@@ -301,7 +300,7 @@ function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
   return outcome.kind === 'problem';
 }
 
-/** What has to be said about a link; null when it opened as it should. */
+/** Returns the notice to show for a link, or null if it opened correctly. */
 function describeLinkProblem(outcome: OpenLinkResult, text: Messages): string | null {
   switch (outcome.kind) {
     case 'fine':

@@ -1,7 +1,7 @@
 import { formatSceneRef, resolveMergedScene } from '../../run/scenario/playlist.ts';
 import { persistedValue } from './persisted.ts';
 
-/** What was answered right and wrong, by scene. */
+/** Whether each question was answered correctly, by scene and stop. */
 interface AnswerResults {
   readonly [scene: string]: { readonly [beat: number]: boolean };
 }
@@ -11,7 +11,7 @@ export const persistedAnswers = persistedValue<AnswerResults>('answers', read, J
 function read(text: string | null): AnswerResults {
   const parsed: unknown = JSON.parse(text ?? '{}');
   const scenes = typeof parsed === 'object' && parsed !== null ? Object.entries(parsed as AnswerResults) : [];
-  // Answers go with a scene that has become a variant of another one.
+  // Migrates the answers of a scene that has become a variant of another scene.
   const current = (name: string): string => formatSceneRef(resolveMergedScene({ id: name, variant: null }));
   return Object.fromEntries(scenes.map(([name, given]) => [current(name), given]));
 }

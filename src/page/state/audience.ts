@@ -5,8 +5,8 @@ import { type App, currentTimeline, seekToCursor } from './store.ts';
 import type { AppState } from './types.ts';
 
 /**
- * The speaker's window and the one that the room sees act on one run, in one browser, without a server. The window that
- * was used last says what is on show whenever that changes. The other one plays the same run, so it needs no pictures.
+ * Syncs the speaker's window and the audience's window within one browser, without a server. The window used last
+ * broadcasts its state on every change. The other simulates the same run itself, so no images are sent.
  */
 const CHANNEL = getStorageKey('audience');
 
@@ -18,22 +18,24 @@ interface ShowMessage extends Pick<AppState, 'playing' | 'speed' | 'playUntil'> 
 
 type SyncMessage = ShowMessage | { readonly kind: 'hello' | 'frozen' };
 
-/** Changes that come at once are told together. In real milliseconds. */
+/** Changes within this many wall-clock milliseconds are sent as one message. */
 const BATCH_DELAY_MS = 40;
 
-/** Whether this is the second window, which a speaker has opened for the room. */
+/** Returns whether this is the second window, which the speaker opened for the audience. */
 export function isAudienceWindow({ view }: AppState): boolean {
   return view.panels?.includes('follow') === true;
 }
 
 const TAKE_LEAD_EVENT = 'raftlight-lead';
 
-/** This window is about to change the run by itself, without a click or a key. The other one is to follow. */
+/** Makes the other window follow this one. Call before changing the run without a click or key press. */
 export function takeWindowSyncLead(): void {
   dispatchEvent(new Event(TAKE_LEAD_EVENT));
 }
 
-/** Keeps this window and the other one in step. While the room is frozen, only the speaker goes on. Returns how to stop. */
+/**
+ * Keeps this window in sync with the other one, except while the audience's view is frozen. Returns a cleanup function.
+ */
 export function syncPresentationWindows(app: App): () => void {
   const channel = new BroadcastChannel(CHANNEL);
   const send = (message: SyncMessage): void => channel.postMessage(message);
@@ -51,7 +53,7 @@ export function syncPresentationWindows(app: App): () => void {
   const scheduleBroadcast = (): void => {
     timer ??= setTimeout(broadcast, BATCH_DELAY_MS);
   };
-  // A room's window that has heard nothing yet shows another scene, and must not bring that to the speaker.
+  // Until its first message, the audience window shows a different scene, which it must not push to the speaker.
   let isSynced = isSpeaker;
   const lead = (): void => {
     leads = isSpeaker || (isSynced && !overlayStore.getState().frozen);
@@ -68,7 +70,7 @@ export function syncPresentationWindows(app: App): () => void {
   for (const type of ['pointerdown', 'click', 'keydown', TAKE_LEAD_EVENT])
     addEventListener(type, lead, { capture: true, signal: listening.signal });
   const unsubscribers = [
-    // While the run plays, it plays in both windows.
+    // Both windows play the run independently, so the progress of playback is not broadcast.
     app.subscribe((state, before) => {
       if (!state.playing || !before.playing || state.speed !== before.speed || state.branches !== before.branches)
         scheduleBroadcast();
@@ -85,7 +87,7 @@ export function syncPresentationWindows(app: App): () => void {
   };
 }
 
-/** What tells one run from another. */
+/** Returns a string that identifies a session's run. */
 function getRunKey({ scenario, branches, branchId }: SerializedSession): string {
   return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId]);
 }

@@ -4,7 +4,7 @@ import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import type { Branch, RunCursor, ScenarioOrigin } from './types.ts';
 
-/** What undo brings back: timelines are never changed by going elsewhere, so references are enough. */
+/** The state that undo restores. References suffice, because navigating never modifies a timeline. */
 export interface UndoSnapshot {
   readonly scenario: Scenario;
   readonly source: ScenarioOrigin;
@@ -13,7 +13,7 @@ export interface UndoSnapshot {
   readonly cursor: RunCursor;
 }
 
-/** The same session on another branch, where it was left; null when there is nothing to change. */
+/** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
 export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {
   const target = snapshot.branches.find((branch) => branch.id === id);
   if (target === undefined || id === snapshot.branchId) return null;
@@ -21,7 +21,7 @@ export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnaps
   return { ...snapshot, scenario, branches: saveCurrentBranch(snapshot), branchId: id, cursor: target.cursor };
 }
 
-/** The branches, with what is to be as it was when somebody comes back to the one on show. */
+/** Stores the cursor and the stops in the current branch, so that they can be restored on return. */
 function saveCurrentBranch({ branches, branchId, cursor, scenario: { beats = [] } }: UndoSnapshot): readonly Branch[] {
   return branches.map((branch) => (branch.id === branchId ? { ...branch, cursor, beats } : branch));
 }
@@ -34,11 +34,11 @@ function withStops(scenario: Scenario, beats: readonly StopJson[] | undefined): 
 }
 
 /**
- * Actions belong right after the cursor's step or, if the cursor stands between two steps, at its time. Where a
- * future was already played or planned, that future stays on its branch and the actions start a new one.
+ * Inserts actions right after the cursor's step or, if the cursor is between two steps, at its time. If later steps
+ * were already simulated or scripted, they stay on the current branch and the actions start a new one.
  *
- * A scene plans its whole run. Whoever changes something in it asks "what if?": its later actions and all its texts rest
- * on the branch of the plan, as they would speak of what does not happen.
+ * A scene scripts its whole run, so changing it always branches. Its later actions and all of its narration stay on the
+ * original branch, since they would describe events that do not happen in the new one.
  */
 export function applyActionsAtCursor(
   snapshot: UndoSnapshot,
@@ -71,12 +71,12 @@ export function applyActionsAtCursor(
     return { ...snapshot, branches, cursor };
   }
   const name = getBranchName(snapshot.branches.length + 1);
-  // The number of a later event means another event there.
+  // Drop stops after later steps, whose numbers refer to different events on the new branch.
   const beats = isScene ? [] : snapshot.scenario.beats?.filter(({ afterStep = 0 }) => afterStep <= step);
   return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, beats);
 }
 
-/** The branch with the plan of a scene that the one on show has left; null if nothing was changed in a scene. */
+/** Returns the branch with the original scene from which the current branch diverged. Null if no scene was modified. */
 export function findOriginalSceneBranch({
   branches,
   branchId,
@@ -84,7 +84,7 @@ export function findOriginalSceneBranch({
 }: Pick<UndoSnapshot, 'branches' | 'branchId' | 'scenario'>) {
   if (scenario.beats !== undefined) return null;
   let branch = branches.find(({ id }) => id === branchId);
-  // A recorded run is its own plan.
+  // For a recorded run, the original is the root branch.
   if (branch?.timeline.spec.recorded !== undefined) return branch.parent === null ? null : at(branches, 0);
   while (branch !== undefined && (branch.beats ?? []).length === 0) {
     const { parent } = branch;
@@ -97,7 +97,7 @@ export function getSnapshotBranch(snapshot: UndoSnapshot): Branch {
   return snapshot.branches.find(({ id }) => id === snapshot.branchId) ?? at(snapshot.branches, 0);
 }
 
-/** The session with a new branch of the current one, which is on show. It has the same stops, or these. */
+/** Adds a child of the current branch and switches to it. It keeps the same stops unless `beats` is given. */
 export function withNewBranch(
   snapshot: UndoSnapshot,
   fresh: Omit<Branch, 'id' | 'parent' | 'beats'>,
@@ -108,7 +108,7 @@ export function withNewBranch(
   return { ...snapshot, scenario: withStops(snapshot.scenario, beats), branches, branchId: id, cursor: fresh.cursor };
 }
 
-/** The branches but one; what left it leaves its parent now, no later than it did. */
+/** Removes a branch. Its children are reattached to its parent, forking no later than it did. */
 export function withoutBranch(branches: readonly Branch[], id: number): readonly Branch[] {
   const removed = branches.find((branch) => branch.id === id);
   if (removed === undefined) return branches;

@@ -3,7 +3,7 @@ import { findHitsBetween, getHitScan, type QueryHit } from '../../run/query/scan
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Breakpoint } from './types.ts';
 
-/** A breakpoint; as it is made it is on, and stops at every hit. */
+/** Creates a breakpoint. By default it is enabled and stops at every hit. */
 export function createBreakpoint(query: Query, isOn = true, fromHit = 1): Breakpoint {
   const firstStop = (timeline: Timeline, from: number, to: number): number | null =>
     findBreakpointHits(timeline, { query, fromHit }, from, to, 1)[0]?.step ?? null;
@@ -12,7 +12,10 @@ export function createBreakpoint(query: Query, isOn = true, fromHit = 1): Breakp
 
 type CountedBreakpoint = Pick<Breakpoint, 'query' | 'fromHit'>;
 
-/** The hits in the steps `from` .. `to` at which a breakpoint stops. One that counts looks at all steps before them, once. */
+/**
+ * Returns the hits in steps `from` to `to` at which a breakpoint stops. A hit count requires one scan of all earlier
+ * steps.
+ */
 function findBreakpointHits(
   timeline: Timeline,
   { query, fromHit }: CountedBreakpoint,
@@ -30,8 +33,8 @@ function findBreakpointHits(
 }
 
 /**
- * Looks through the steps before `step`, the last first, or, forward, through those after it, which it plays where they
- * have not been. One slice at a time.
+ * Time-sliced search for the nearest breakpoint hit before or after a step. Searching forward extends the run as
+ * needed.
  */
 export class BreakpointSearch {
   private readonly timeline: Timeline;
@@ -52,23 +55,25 @@ export class BreakpointSearch {
     this.start = step;
     this.position = step;
     this.limits = { atUs: timeline.index.atUs(Math.min(step, timeline.steps)) + ahead.us, steps: step + ahead.steps };
-    // A step that has to be explained takes several times as long.
+    // Steps are several times slower when their events must be explained, so use smaller slices then.
     this.sliceSteps = this.breakpoints.some(({ query }) => query.usesEvents) ? 352 : 704;
   }
 
-  /** Where it has come to, 0 to 1. */
+  /** Returns the progress of the search, from 0 to 1. */
   progress(direction: 1 | -1): number {
     if (direction === -1) return this.start === 0 ? 1 : 1 - this.position / this.start;
     return (this.position - this.start) / (this.limits.steps - this.start);
   }
 
-  /** The next slice: the step to stop at, null when there is none to be found, undefined when there is more to look at. */
+  /**
+   * Searches one slice. Returns the step to stop at, null if there is none, or undefined if the search is not finished.
+   */
   runSlice(direction: 1 | -1): number | null | undefined {
     if (!this.countHitsUpTo(direction === 1 ? this.start : this.start - 1)) return undefined;
     return direction === 1 ? this.searchForward() : this.searchBackward();
   }
 
-  /** Whoever counts hits has to have seen all steps before: some of them now. Whether it has. */
+  /** Advances the hit counts, which need all earlier steps, by one slice. Returns whether they have reached `step`. */
   private countHitsUpTo(step: number): boolean {
     return this.breakpoints
       .filter(({ fromHit }) => fromHit > 1)

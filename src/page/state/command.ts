@@ -5,18 +5,18 @@ import { openRoute, type RouteName } from './route.ts';
 import { getHostNamer } from './text.ts';
 import type { AppStore } from './types.ts';
 
-/** Something that a person can do, by its visible name. */
+/** A user command, as shown in menus and in the command palette. */
 export interface MenuCommand {
   readonly id: string;
   readonly label: string;
-  /** The key that does the same, where there is one. */
+  /** The keyboard shortcut, or null if there is none. */
   readonly hint: string | null;
   readonly enabled: boolean;
-  /** Why it is not possible now; null when it is. */
+  /** Why the command is disabled, or null if it is enabled. */
   readonly reasonIfNot: string | null;
-  /** Raft does not promise anything afterwards. */
+  /** True if the command voids Raft's safety guarantees. */
   readonly unsafe?: boolean;
-  /** It is the one in force, among commands that exclude each other. */
+  /** True for the active one among mutually exclusive commands. */
   readonly isChosen?: boolean;
   readonly run: () => void;
 }
@@ -24,15 +24,15 @@ export interface MenuCommand {
 type Menus = Messages['menus'];
 export type MenuLabelKey = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];
 
-/** What commands are made from. */
+/** The state and helpers needed to build menu commands. */
 export interface CommandContext {
   readonly world: World;
   readonly store: AppStore;
   readonly text: Messages;
   readonly name: HostNamer;
-  /** Why something is not possible now. */
+  /** Localized reasons why a command is disabled. */
   readonly why: Menus['why'];
-  /** A command whose label stands among the texts of menus by the same name. */
+  /** Creates a command whose label is the menu text with the same id. */
   readonly item: (id: MenuLabelKey, run: () => void, reasonIfNot?: string | null, hint?: string | null) => MenuCommand;
 }
 
@@ -42,7 +42,7 @@ export function createCommandContext(world: World, store: AppStore): CommandCont
   return { world, store, text, name: getHostNamer(store.scenario), why: text.menus.why, item };
 }
 
-/** A command that is possible unless there is a reason against it. */
+/** Creates a command, which is disabled if `reasonIfNot` is given. */
 export function createMenuCommand(
   id: string,
   label: string,
@@ -53,18 +53,18 @@ export function createMenuCommand(
   return { id, label, hint, enabled: reasonIfNot === null, reasonIfNot, run };
 }
 
-/** Why a server cannot be told anything now; null when it can. */
+/** Returns why a server cannot take commands (it is down or paused), or null if it can. */
 export function getHostUnavailableReason(host: ClusterHost, { why }: CommandContext): string | null {
   if (!host.up) return why.down;
   return host.paused ? why.paused : null;
 }
 
-/** The way to a place, for the menu of a phone and for "Find or do". */
+/** Creates a command that navigates to a route, for the phone menu and the command palette. */
 export function createRouteCommand(route: RouteName, { topbar }: Messages): MenuCommand {
   return createMenuCommand(`place.${route}`, topbar.places[route], () => openRoute(route));
 }
 
-/** Why a command that plays the scenario again cannot be used. Null unless the run is a recorded one. */
+/** Returns why the scenario cannot be replayed, or null if it can. Only recorded runs cannot be replayed. */
 export function replayBlockedReason({ store, why }: Pick<CommandContext, 'store' | 'why'>): string | null {
   return store.branches[0]?.timeline.spec.recorded === undefined ? null : why.recorded;
 }

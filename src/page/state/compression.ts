@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import type { Compression } from '../../run/scenario/link.ts';
 
-/** Raw deflate of the platform, for links. Engines may compress differently: links are decoded, never compared. */
+/** The platform's raw deflate, used for links. Output can differ between engines, so never compare encoded links. */
 export const deflateCompression: Compression = { deflate, inflate };
 
 async function deflate(bytes: Uint8Array): Promise<Uint8Array> {
@@ -15,18 +15,18 @@ async function inflate(bytes: Uint8Array, limit: number): Promise<Result<Uint8Ar
     const inflated = await pipeThrough(bytes, new DecompressionStream('deflate-raw'), limit);
     return inflated === null ? fail('tooLarge') : ok(inflated);
   } catch {
-    return fail('damaged'); // the stream refuses what is not deflate
+    return fail('damaged'); // The stream throws on invalid deflate data.
   }
 }
 
-/** Null as soon as more than `limit` bytes have come out: what a bomb would still hold is never made. */
+/** Returns null as soon as the output exceeds `limit` bytes, which guards against decompression bombs. */
 async function pipeThrough(
   bytes: Uint8Array,
   stream: CompressionStream | DecompressionStream,
   limit: number,
 ): Promise<Uint8Array | null> {
   const writer = stream.writable.getWriter();
-  // A failed write fails the reading side as well, where it is handled.
+  // A failed write also fails the reader, which handles the error.
   const ignore = (): void => undefined;
   writer.write(new Uint8Array(bytes)).catch(ignore);
   writer.close().catch(ignore);

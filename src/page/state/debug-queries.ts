@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Query } from '../../run/query/compile.ts';
 import type { AppState, Breakpoint } from './types.ts';
 
-/** Questions that stay with whoever looks: no link has them. `watches` are shown at every moment, `claims` of the run. */
+/** The user's queries, which are never part of a link. `watches` are evaluated at each step, `claims` over the run. */
 interface DebugQueries {
   readonly watches: readonly Query[];
   readonly claims: readonly Query[];
@@ -11,7 +11,7 @@ interface DebugQueries {
 
 const queryStore = createStore<DebugQueries>()(() => ({ watches: [], claims: [] }));
 
-/** A question that is asked again takes the place of the old one, at the end. */
+/** Removes queries with duplicate source text, keeping the last of each. */
 function deduplicate(queries: readonly Query[]): readonly Query[] {
   return queries.filter((query) => query === queries.findLast(({ source }) => source === query.source));
 }
@@ -32,14 +32,14 @@ export function useClaims(): readonly Query[] {
   return useStore(queryStore, (state) => state.claims);
 }
 
-/** Breakpoints and questions as they were written, for the same page after a reload. */
+/** The source text of the breakpoints, watches and claims, saved across a reload. */
 export interface SerializedDebugQueries {
   readonly breakpoints: readonly (Pick<Breakpoint, 'isOn' | 'fromHit'> & { readonly source: string })[];
   readonly watches: readonly string[];
   readonly claims: readonly string[];
 }
 
-/** Undefined when nobody has asked anything. */
+/** Returns undefined if there are no breakpoints, watches or claims. */
 export function serializeDebugQueries({ breakpoints }: AppState): SerializedDebugQueries | undefined {
   const { watches, claims } = queryStore.getState();
   if (breakpoints.length + watches.length + claims.length === 0) return undefined;

@@ -4,7 +4,7 @@ import type { LogicalClockKind, PictureName, Scenario } from '../../run/scenario
 import { useAppState } from './hooks.ts';
 import { openPanel } from './panels.ts';
 
-/** A way to look at a scenario. The scenario only says what to begin with, and whoever looks may choose another. */
+/** Creates a display option whose default comes from the scenario and which the user can override. */
 function createViewOption<T>(getDefault: (scenario: Scenario) => T) {
   const chosen = createStore<{ readonly scenario: Scenario; readonly value: T } | null>()(() => null);
   const of = (scenario: Scenario, override = chosen.getState()): T =>
@@ -16,11 +16,11 @@ function createViewOption<T>(getDefault: (scenario: Scenario) => T) {
   return { of, useChosen, choose: (scenario: Scenario, value: T) => chosen.setState({ scenario, value }, true) };
 }
 
-/** What stands on the events of the space-time diagram. */
+/** Which logical timestamps are shown on the events of the space-time diagram. */
 const stamps = createViewOption<LogicalClockKind>(({ view }) => view?.stamps ?? 'none');
 export const { of: getTimestampMode, useChosen: useTimestampMode, choose: setTimestampMode } = stamps;
 
-/** The picture that a scene brings. Small protocols have none, as these pictures speak of Raft's elections and terms. */
+/** The scene-specific diagram. Lessons have none, because these diagrams are about Raft's elections and terms. */
 const pictures = createViewOption<PictureName>(({ view, lesson }) =>
   lesson === undefined ? (view?.picture ?? 'none') : 'none',
 );

@@ -7,12 +7,12 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { firstMoment, type PrerecordedRunStart } from './first-moment.ts';
 import type { AppState } from './types.ts';
 
-/** What the store needs of the engine. It is loaded while the first picture is drawn. */
+/** The engine functions that the store needs. They are loaded lazily, during the first render. */
 interface Engine {
   readonly createTimeline: (scenario: Scenario) => Timeline;
-  /** The stops of the scenario on show, in its run. */
+  /** Locates the current scenario's stops in its run. */
   readonly findStops: (state: AppState) => StopFinder;
-  /** Works out what the views want to know of every step. */
+  /** Computes the per-step data that the views need. */
   readonly precomputeStepData: (run: Timeline) => void;
 }
 
@@ -22,7 +22,7 @@ export function provideEngine(loaded: Engine): void {
   engine = loaded;
 }
 
-/** To be waited for before a run is played, branched or explained. */
+/** Loads the engine. Must be awaited before a run is simulated, branched or explained. */
 export async function loadEngine(): Promise<void> {
   await import('./whole-engine.ts');
   for (const callback of loadCallbacks.splice(0)) callback();
@@ -30,12 +30,14 @@ export async function loadEngine(): Promise<void> {
 
 const loadCallbacks: (() => void)[] = [];
 
-/** Does something when the engine comes, before whoever has loaded it goes on. */
+/** Registers a callback that runs when the engine has loaded, before `loadEngine` resolves. */
 export function onEngineLoaded(callback: () => void): void {
   loadCallbacks.push(callback);
 }
 
-/** The run of a scenario. Before the engine is loaded there is only the recorded start of the first visit's run. */
+/**
+ * Creates the timeline of a scenario. Until the engine has loaded, only the prerecorded first-visit run is available.
+ */
 export function createTimeline(scenario: Scenario): Timeline {
   if (engine !== null) return engine.createTimeline(scenario);
   assert(scenario === defaultScenario, 'the engine is loaded before another run than the first visit’s is opened');
@@ -47,15 +49,15 @@ export function getStopFinderFromEngine(state: AppState): StopFinder {
   return engine.findStops(state);
 }
 
-/** To be called now and then on a long way: at its end all of it at once would take too long. */
+/** Call periodically during a long seek, because computing everything at the end would block for too long. */
 export function precomputeStepData(run: Timeline): void {
   engine?.precomputeStepData(run);
 }
 
-/** The same list each time, or React would take it for new ones without end. */
+/** A shared instance, because returning a new array each time would make React re-render endlessly. */
 const NO_EVENTS: readonly never[] = [];
 
-/** What the first picture asks of a run. It stands at its last recorded step, and does not grow. */
+/** A stub timeline with only what the first render needs. It stays at its last recorded step and never grows. */
 function createPrerecordedTimeline({ steps, termChanges, spec, world }: PrerecordedRunStart): Timeline {
   const index = StepIndex.empty();
   for (const [atUs, server, kind, marks] of steps) index.push(atUs, server, kind, marks);

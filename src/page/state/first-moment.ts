@@ -3,20 +3,20 @@ import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { type TermChange, Timeline } from '../../run/timeline/timeline.ts';
 
-/** Just before the second round of heartbeats: a cluster in which somebody already leads, and which moves. */
+/** Virtual time at which a first visit starts: a leader is elected and about to send its second round of heartbeats. */
 export const FIRST_MOMENT_US = 200_000;
 
-/** The start of a run as plain data: what the page can draw without the engine. */
+/** The start of a run as plain data, which the page can render without the engine. */
 export interface PrerecordedRunStart {
-  /** Of each step: when it was, whose, of which kind, and its marks. */
+  /** The time, server, kind and marks of each step. */
   readonly steps: readonly (readonly [atUs: number, server: number | null, kind: number, marks: number])[];
   readonly termChanges: readonly TermChange[];
-  /** Without the switches that are off: to leave one out reads the same, and the first picture comes sooner. */
+  /** Disabled switches are omitted. That means the same, and makes the initial bundle smaller. */
   readonly spec: {
     readonly electionTimeout: ClusterSpec['electionTimeout'];
     readonly raft: Partial<ClusterSpec['raft']>;
   };
-  /** The world after the last of these steps. Lists and maps of the engine are arrays here. */
+  /** The world after the last recorded step, with the engine's lists and maps converted to arrays. */
   readonly world: unknown;
 }
 
@@ -38,7 +38,7 @@ function record(): PrerecordedRunStart {
   };
 }
 
-/** JSON has no word for a timer that never fires; a number that is too large is read as Infinity. */
+/** JSON cannot represent Infinity (a timer that never fires), so it is written as 1e999, which parses as Infinity. */
 const INFINITY_PLACEHOLDER = 'never';
 
 function jsonReplacer(_: string, value: unknown): unknown {
@@ -48,7 +48,7 @@ function jsonReplacer(_: string, value: unknown): unknown {
 }
 
 /**
- * The start of the first visit's run, as JSON. The build puts its value in the place of this module
- * (scripts/vite/first-moment.ts): the first picture then needs no engine.
+ * The start of the first-visit run, as JSON. The build replaces this module with the value
+ * (scripts/vite/first-moment.ts), so that the first render does not need the engine.
  */
 export const firstMoment = JSON.stringify(record(), jsonReplacer).replaceAll(`"${INFINITY_PLACEHOLDER}"`, '1e999');

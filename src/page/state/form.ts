@@ -1,13 +1,13 @@
 import type { RangeJson } from '../../run/scenario/types.ts';
 import type { Messages } from '../../texts/index.ts';
 
-/** What a field of a form takes. The switches of Raft (raft/switches.ts) are such fields, too. */
+/** The type and constraints of a form field. The Raft switches (raft/switches.ts) have this shape too. */
 export type FormFieldSpec =
   | { readonly kind: 'flag' }
   | { readonly kind: 'choice'; readonly options: readonly string[] }
   | NumberField;
 
-/** A number, or the range that numbers are drawn from. */
+/** A number, or a range from which numbers are sampled. */
 interface NumberField {
   readonly kind: 'whole' | 'number' | 'range';
   readonly least: number;
@@ -29,12 +29,12 @@ type FieldValue<F extends FormFieldSpec> = F extends { readonly kind: 'flag' }
 
 export type FormValues<F extends FormSchema> = { readonly [K in keyof F]: FieldValue<F[K]> };
 
-/** What stands in a field while somebody writes: a number is text until it is read. */
+/** The unparsed input of a field. Numbers stay strings until the form is parsed. */
 export type RawFieldInput = boolean | string | readonly [low: string, high: string];
 export type RawFormInput<F extends FormSchema> = { readonly [K in keyof F]: RawFieldInput };
 export type FormLabels<F extends FormSchema> = { readonly [K in keyof F]: string };
 
-/** A form in which these values stand. */
+/** Converts values to form input. */
 export function toRawFormInput<F extends FormSchema>(fields: F, values: FormValues<F>): RawFormInput<F> {
   const input = Object.entries(fields).map(([name, { kind }]): [string, RawFieldInput] => {
     const value: boolean | string | RangeJson = values[name] as FieldValue<FormFieldSpec>;
@@ -46,7 +46,7 @@ export function toRawFormInput<F extends FormSchema>(fields: F, values: FormValu
   return Object.fromEntries(input) as RawFormInput<F>;
 }
 
-/** The values of a form, or a sentence for each field that does not take what was written in it. */
+/** Parses form input. Returns the values, or one error message for each invalid field. */
 export function parseFormInput<F extends FormSchema>(
   fields: F,
   form: RawFormInput<F>,
@@ -87,7 +87,7 @@ function parseField(field: FormFieldSpec, input: RawFieldInput): RawFieldInput |
   return low === high ? low : [low, high];
 }
 
-/** The ends of a range; of a number, twice the same. NaN for what is no number. */
+/** Parses the bounds of a range. A single number is used as both bounds. Invalid input gives NaN. */
 function parseBounds({ kind }: NumberField, input: RawFieldInput): readonly [low: number, high: number] {
   const parseNumber = (text: string): number =>
     text.trim() === '' ? Number.NaN : Number(kind === 'whole' ? text : text.replace(',', '.'));

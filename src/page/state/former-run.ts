@@ -6,12 +6,12 @@ import type { SceneLink } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 
-/** Nobody links to a later moment of a scene, and to play so far takes no time that a person notices. */
+/** Links to later steps of a scene are not expected, and simulating this many steps takes no noticeable time. */
 const MAX_STEP = 5_000;
 
 /**
- * The variant that a link to a moment means. When the run of a scene is replaced, the former one becomes a variant, and
- * links that were made before lead there. Where both runs still stand alike, they lead to the scene itself.
+ * Returns the scene variant that a link refers to. When a scene's run is replaced, the former run becomes a variant and
+ * older links resolve to it, unless both runs have the same state at the linked step.
  */
 export async function resolveLinkVariant(link: SceneLink): Promise<string | null> {
   const { scene, variant, position, fingerprint } = link;
@@ -23,7 +23,7 @@ export async function resolveLinkVariant(link: SceneLink): Promise<string | null
   return formerHash.startsWith(expectedHash) && !currentHash.startsWith(expectedHash) ? entry.former : null;
 }
 
-/** Empty where the run does not get so far. */
+/** Returns the state hash at a step, or an empty string if the run does not reach it. */
 async function hashAt({ id }: SceneEntry, variant: string | null, step: number): Promise<string> {
   const scene = await loadSceneScenario(id, variant);
   if (!scene.ok) return '';

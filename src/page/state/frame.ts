@@ -1,15 +1,15 @@
 import type { AnimationFrameState } from './types.ts';
 
 /**
- * The one place where moving parts listen. The frame loop of the app calls `showMoment` once per frame while something
- * moves, and once whenever the cursor changes; listeners move their SVG nodes by reference and must not set state.
+ * Listener for animated elements. It is called on every frame while something moves, and whenever the cursor changes.
+ * Listeners update their SVG nodes through refs and must not set React state.
  */
 type Listener = (moment: AnimationFrameState) => void;
 
 const listeners = new Set<Listener>();
 let latest: AnimationFrameState | null = null;
 
-/** Calls `listener` at once with the latest moment, then at every frame. Returns how to stop it. */
+/** Calls `listener` immediately with the latest moment and then on every frame. Returns an unsubscribe function. */
 export function subscribeFrame(listener: Listener): () => void {
   listeners.add(listener);
   if (latest !== null) listener(latest);

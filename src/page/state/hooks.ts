@@ -7,14 +7,14 @@ import { getMessages } from '../../texts/index.ts';
 import { createApp, currentTimeline } from './store.ts';
 import type { AppState, AppStore } from './types.ts';
 
-/** The one app of the page. Views read it by hooks; the composition root in `app` drives it. */
+/** The application's single store. Views read it through hooks, and the startup code drives it. */
 export const appStore = createApp(defaultScenario, (language) => getMessages(language).shell);
 
 export function useAppState<T>(selector: (state: AppStore) => T): T {
   return useStore(appStore, selector);
 }
 
-/** For a selector that makes a new object each time: it counts as the same as long as its members are. */
+/** Like `useAppState`, but compares results shallowly. Use it for selectors that create a new object on each call. */
 export function useAppStateShallow<T>(selector: (state: AppStore) => T): T {
   return useStore(appStore, useShallow(selector));
 }
@@ -27,7 +27,7 @@ export function getWorldAtCursor(state: AppState): World {
   return currentTimeline(state).worldAt(state.cursor.step);
 }
 
-/** The world at the cursor: a new one per step, not per frame. */
+/** Returns the world at the cursor. Changes once per step, not once per frame. */
 export function useWorldAtCursor(): { readonly world: World } {
   return { world: useAppState(getWorldAtCursor) };
 }
@@ -36,7 +36,7 @@ function getEventsAtCursor(state: AppStore): readonly TraceEvent[] {
   return currentTimeline(state).eventsOf(state.cursor.step);
 }
 
-/** The explained events of the cursor's step. */
+/** Returns the explained events of the cursor's step. */
 export function useEventsAtCursor(): readonly TraceEvent[] {
   return useAppState(getEventsAtCursor);
 }

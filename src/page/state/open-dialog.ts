@@ -1,9 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 
-/** The windows of the page, each with what it needs to know. A tool adds its own here, in its tool.tsx. */
+/** Maps each kind of dialog to its parameters. Tools add their own dialogs by augmenting this in their tool.tsx. */
 export interface DialogParams {
-  /** `written`: what stands in it at first. */
+  /** `written` is the initial text of the input field. */
   command: { readonly client: Address | null; readonly server: Address | null; readonly written?: string };
   link: { readonly from: Address; readonly to: Address };
   delay: { readonly message: MessageRef };
@@ -11,10 +11,10 @@ export interface DialogParams {
   partition: object;
   settings: object;
   share: object;
-  /** A link as a code that fills the window. */
+  /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };
   branches: object;
-  /** The branch on show beside another one. */
+  /** Compares the current branch with another one. */
   sideBySide: { readonly other: number };
   breakpoints: object;
   watches: object;
@@ -25,14 +25,14 @@ export interface DialogParams {
 
 export type DialogRequest = { [K in keyof DialogParams]: { readonly kind: K } & DialogParams[K] }[keyof DialogParams];
 
-/** The windows that need to know nothing. */
+/** The kinds of dialog that take no parameters. */
 export type ParameterlessDialogKind = {
   [K in keyof DialogParams]: object extends DialogParams[K] ? K : never;
 }[keyof DialogParams];
 
 export const openDialogStore = createStore<DialogRequest | null>()(() => null);
 
-/** Opens a window over the page; another one that is open closes. */
+/** Opens a dialog, replacing any that is already open. */
 export function openDialog(request: DialogRequest): void {
   openDialogStore.setState(request, true);
 }

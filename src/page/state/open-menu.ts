@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { MessageRef } from '../../engine/simulation/types.ts';
 import type { Selection } from './types.ts';
 
-/** What a menu can be about: a thing, the empty ground of the cluster, the page, its speed, or messages that share one mark. */
+/** The subject of a menu: a selectable item, the cluster's background, the page, the speed, or a group of messages. */
 export type MenuTarget =
   | Selection
   | { readonly kind: 'cluster' }
@@ -16,31 +16,31 @@ export function isSelection(target: MenuTarget): target is Selection {
 
 export interface MenuRequest {
   readonly target: MenuTarget;
-  /** Where the menu's corner should be, px from the window's corner; it moves to stay inside. */
+  /** Preferred position of the menu's corner in viewport px. The menu is shifted to stay inside the viewport. */
   readonly at: { readonly x: number; readonly y: number };
-  /** Only what people mostly do with the thing. */
+  /** True for the compact menu, which has only the most common commands. */
   readonly isSmall: boolean;
-  /** The drawn thing that the menu stands beside, instead of at a point. */
+  /** If set, the menu is positioned beside this element instead of at `at`. */
   readonly beside: Element | null;
-  /** The click has paused the run. */
+  /** True if the click that opened the menu paused playback. */
   readonly hasPaused: boolean;
-  /** What gets the focus back. */
+  /** The element that gets the focus back when the menu closes. */
   readonly opener: Element | null;
 }
 
 export const openMenuStore = createStore<MenuRequest | null>()(() => null);
 
-/** The menu that the latest press of a pointer has closed. */
+/** Target of the menu that the most recent pointer press dismissed. */
 let dismissed: MenuTarget | null = null;
 
-/** Opens the menu of a thing. One menu at a time. */
+/** Opens the menu for a target, replacing any open menu. */
 export function openMenu(
   target: MenuTarget,
   at: MenuRequest['at'],
   isSmall = false,
   overrides: Partial<MenuRequest> = {},
 ): void {
-  // A click on the empty ground, or on the button of the open menu, only closes it.
+  // A click on the background, or on the open menu's own button, only closes the menu.
   const isButton = target.kind === 'page' || target.kind === 'speed';
   if (dismissed !== null && (isButton ? dismissed.kind === target.kind : isSmall && target.kind === 'cluster')) return;
   openMenuStore.setState(
@@ -49,7 +49,7 @@ export function openMenu(
   );
 }
 
-/** Closes the menu because somebody has pressed beside it. */
+/** Closes the menu in response to a pointer press outside it. */
 export function dismissMenu(): void {
   dismissed = openMenuStore.getState()?.target ?? null;
   closeMenu();
@@ -60,14 +60,14 @@ function forgetDismissed(): void {
   dismissed = null;
 }
 
-/** Closes the menu; the focus goes back to where it was. */
+/** Closes the menu and restores the focus. */
 export function closeMenu(): void {
   const opener = openMenuStore.getState()?.opener ?? null;
   openMenuStore.setState(null, true);
   restoreFocusTo(opener);
 }
 
-/** Gives the focus back to what had it before something opened. */
+/** Focuses the element if it is still in the document. */
 export function restoreFocusTo(opener: Element | null): void {
   const canFocus = opener instanceof HTMLElement || opener instanceof SVGElement;
   if (canFocus && opener.isConnected) opener.focus();

@@ -4,14 +4,16 @@ import { appStore } from './hooks.ts';
 import { persistedValue } from './persisted.ts';
 import { isEmbedded } from './store.ts';
 
-/** The panels that open with one press. Together they are the debugger. */
+/** The panels that together form the debugger and open with one key. */
 export const DEBUGGER_PANELS = ['logs', 'spaceTime', 'events', 'details'] as const;
 export const PANELS = [...DEBUGGER_PANELS, 'rules'] as const;
 
-/** What can stand beside the cluster. `picture` is the picture that some scenes bring. */
+/** A panel that can appear beside the cluster. `picture` is the scene-specific diagram that some scenes have. */
 export type PanelId = (typeof PANELS)[number] | 'picture';
 
-/** What a browser may have kept. Pages that began with all panels open kept the `closed` ones, and the `first` of a first visit. */
+/**
+ * The stored format. `closed` and `first` (the panel opened on a first visit) are legacy members that are still read.
+ */
 interface StoredPanels {
   readonly open?: readonly unknown[];
   readonly closed?: readonly unknown[];
@@ -24,13 +26,13 @@ function readPanels(text: string | null): readonly PanelId[] {
   return DEBUGGER_PANELS.filter((panel) => !closed.includes(panel === 'events' ? 'spaceTime' : panel));
 }
 
-/** The panels that a person has left open. They are open in every scene, and at the next visit. */
+/** The panels that the user has left open. They stay open in every scene and on the next visit. */
 export const persistedOpenPanels = persistedValue('panels', readPanels, (open) => JSON.stringify({ open }));
 
 interface PanelOverrides {
-  /** What a person has opened or closed in the scene on show. It overrules what the scene would show. */
+  /** Panels that the user has opened or closed in the current scene. Overrides the scene's defaults. */
   readonly chosen: { readonly [P in PanelId]?: boolean };
-  /** What was asked for last comes first: it is in front where several panels share a place. */
+  /** Most recently requested first. Determines the active tab when several panels share a slot. */
   readonly latest: readonly (PanelId | 'cluster')[];
 }
 
@@ -50,7 +52,7 @@ export function setPanelsOpen(panels: readonly PanelId[], isOpen: boolean): void
   persistedOpenPanels.update((open) => PANELS.filter((panel) => changed[panel] ?? open.includes(panel)));
 }
 
-/** Shows a panel, also where another one is in front of it. Whoever asks for one has left the first steps. */
+/** Opens a panel, makes it the active tab and ends the first-visit tutorial. */
 export function openPanel(panel: PanelId): void {
   appStore.setState({ firstVisit: false });
   setPanelsOpen([panel], true);
@@ -60,19 +62,19 @@ export function bringPanelToFront(view: PanelId | 'cluster'): void {
   panelOverridesStore.setState(({ latest }) => ({ latest: [view, ...latest.filter((other) => other !== view)] }));
 }
 
-/** The rule to which somebody has followed a link. Each time it is another object, so that it is shown again. */
+/** The rule whose link the user last followed. A new object each time, so that the same rule can be shown again. */
 export const requestedRuleStore = createStore<{ readonly rule: RuleName } | null>()(() => null);
 
-/** Opens the page of all rules at a rule. */
+/** Opens the rules summary at the given rule. */
 export function showRuleInSummary(rule: RuleName): void {
   openPanel('rules');
   requestedRuleStore.setState({ rule }, true);
 }
 
-/** Whether somebody has asked for the field that searches events, until it has been given to them. */
+/** True from when the user requests the event search until its input field has taken the focus. */
 export const searchFocusRequestStore = createStore<boolean>()(() => false);
 
-/** Shows the events, with the search field ready to be written in. */
+/** Opens the event list and focuses its search field. */
 export function openEventSearch(): void {
   openPanel('events');
   searchFocusRequestStore.setState(true, true);

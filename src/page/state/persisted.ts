@@ -1,16 +1,16 @@
 /**
- * What stays in this browser: no link, no file and no server gets it. Storage can be full or forbidden, as in a frame of
- * another page; then nothing is kept, and what was chosen holds for this visit.
+ * A value persisted in localStorage and never sent to a link, file or server. If storage is full or blocked, as it can
+ * be in an iframe, the value lasts only for this visit.
  */
 export interface Persisted<T> {
   readonly get: () => T;
-  /** Starts from what is kept now: another tab may have changed it. */
+  /** Re-reads the stored value before applying `edit`, since another tab may have changed it. */
   readonly update: (edit: (current: T) => T) => void;
-  /** Also for what other tabs change. */
+  /** Also notifies of changes made in other tabs. */
   readonly subscribe: (listener: () => void) => () => void;
 }
 
-/** `read` gets null where nothing is kept, and may throw on what it cannot read, which then counts as nothing. */
+/** Creates a persisted value. `read` receives null if nothing is stored; if it throws, the stored text is ignored. */
 export function persistedValue<T>(
   name: string,
   read: (text: string | null) => T,
@@ -56,14 +56,14 @@ export function persistedValue<T>(
 
 function readStorage(name: string): string | null {
   try {
-    // Before each folder had its own, all pages of a host wrote under the plain name.
+    // Fall back to the legacy key, which is not scoped to a folder.
     return localStorage.getItem(getStorageKey(name)) ?? localStorage.getItem(`raftlight.${name}`);
   } catch {
     return null;
   }
 }
 
-/** The page can be on one host in several folders, in several versions. Each keeps its own; files on a disk share theirs. */
+/** Scopes a key to the app's folder, since one host can serve several versions. Pages on file URLs share their keys. */
 export function getStorageKey(name: string): string {
   const folder = location.protocol === 'file:' ? '/' : location.pathname.replace(/[^/]*$/, '');
   return folder === '/' ? `raftlight.${name}` : `raftlight.${name} ${folder}`;

@@ -5,21 +5,21 @@ import { getStopFinderFromEngine, precomputeStepData } from './engine.ts';
 import { notifyFrameListeners } from './frame.ts';
 import type { AppStore, RunCursor } from './types.ts';
 
-/** One step by hand: the focal thing moves for this long (real milliseconds). */
+/** Duration of the animation for a single manual step, in wall-clock milliseconds. */
 const GLIDE_MS = 320;
-/** A frame never plays more than this (real milliseconds), so that a sleeping tab does not leap. */
+/** Caps a frame's elapsed wall-clock time, so that playback does not jump after the tab was suspended. */
 const MAX_FRAME_MS = 100;
-/** A frame plays on for so long (real milliseconds), and looks at the clock after so many steps. */
+/** Wall-clock time that a frame may spend simulating. The clock is checked every `STEPS_PER_BUDGET_CHECK` steps. */
 export const SIMULATION_BUDGET_PER_FRAME_MS = 15;
 export const STEPS_PER_BUDGET_CHECK = 100;
 
-/** Work that takes longer than a frame has. */
+/** A task that takes longer than one frame and runs in slices. */
 export interface LongRunningTask {
-  /** Does some of it: how far it is, 0 to 1, or null when it is done, and has shown what came of it. */
+  /** Runs one slice. Returns the progress from 0 to 1, or null once the task has finished and applied its result. */
   readonly runSlice: () => number | null;
-  /** Somebody will not wait for the rest. */
+  /** Called when the user cancels the task. */
   readonly stop: () => void;
-  /** Something else has taken its place. */
+  /** Called when another task or a cursor change replaces this one. */
   readonly onSuperseded?: () => void;
 }
 
@@ -30,7 +30,7 @@ interface Glide {
   readonly elapsedMs: number;
 }
 
-/** Plays on for as long as a frame may take. The rest comes in the next ones. */
+/** Extends the timeline until the frame's time budget is used up. Later frames do the rest. */
 function extendWithinBudget(timeline: Timeline, limit: SimulationLimit): void {
   const beginMs = performance.now();
   while (timeline.extendTo({ ...limit, maxSteps: STEPS_PER_BUDGET_CHECK }) === STEPS_PER_BUDGET_CHECK) {
@@ -39,7 +39,7 @@ function extendWithinBudget(timeline: Timeline, limit: SimulationLimit): void {
   }
 }
 
-/** A cursor that exists in a run: not beyond its end, and at a time at which its step was the last one. */
+/** Clamps a cursor to the simulated steps, and its time to the interval between its step and the next. */
 export function clampCursorToRun(timeline: Timeline, { step, atUs }: RunCursor): RunCursor {
   const reached = Math.max(0, Math.min(step, timeline.steps));
   const earliest = timeline.index.atUs(reached);
@@ -48,8 +48,8 @@ export function clampCursorToRun(timeline: Timeline, { step, atUs }: RunCursor):
 }
 
 /**
- * The exact virtual time that is on show, between the steps too. Kept outside of the store, so that a frame in which no
- * step happens wakes nobody but the moving parts.
+ * The exact virtual time being displayed, including times between steps. Kept outside the store, so that frames without
+ * a step notify only the animated elements.
  */
 export class Playhead {
   private atUs = 0;
@@ -57,7 +57,7 @@ export class Playhead {
   private work: LongRunningTask | null = null;
   private readonly api: StoreApi<AppStore>;
   private wake: () => void = () => undefined;
-  /** When the run last came to a stop by itself, in real milliseconds. */
+  /** Wall-clock time in ms at which playback last stopped automatically. */
   stoppedMs = -Infinity;
   reducedMotion: () => boolean = () => false;
 
@@ -74,7 +74,7 @@ export class Playhead {
     });
   }
 
-  /** Tells whom to wake when frames are wanted again. */
+  /** Registers the callback that restarts the frame loop. */
   onWake(wake: () => void): void {
     this.wake = wake;
   }
@@ -87,13 +87,13 @@ export class Playhead {
     return this.atUs;
   }
 
-  /** Where the cursor really is, to the microsecond, without disturbing anything. */
+  /** Returns the exact cursor position, to the microsecond, without side effects. */
   position(): RunCursor {
     const { cursor } = this.api.getState();
     return { step: cursor.step, atUs: Math.max(cursor.atUs, this.atUs) };
   }
 
-  /** Starts the short motion to a step that has been played already. */
+  /** Starts a short animation to a step that has already been simulated. */
   glideTo(step: number): void {
     const timeline = this.timeline();
     const toUs = timeline.index.atUs(step);
@@ -105,14 +105,14 @@ export class Playhead {
     this.wake();
   }
 
-  /** Plays a long way: up to a step, or only up to a time. */
+  /** Starts a time-sliced seek to a distant step, or only as far as `untilUs`. */
   playTo(goal: RunCursor, offsetUs = 0, untilUs = Infinity): void {
     const timeline = this.timeline();
     this.startTask({
       runSlice: () => {
         const before = timeline.steps;
         extendWithinBudget(timeline, { steps: goal.step, atUs: untilUs });
-        // To show the goal takes a frame of its own.
+        // Render the destination in a frame of its own.
         if (timeline.steps > before) return Math.max(timeline.steps / goal.step, timeline.endUs / untilUs);
         this.finishLongSeek(goal, offsetUs);
         return null;
@@ -121,7 +121,7 @@ export class Playhead {
     });
   }
 
-  /** Does long work in slices, one per frame, so that the page stays alive; `progress` says how far it is. */
+  /** Runs a task one slice per frame, so that the page stays responsive, and publishes its `progress` in the store. */
   startTask(work: LongRunningTask): void {
     this.settle();
     this.work?.onSuperseded?.();
@@ -130,7 +130,7 @@ export class Playhead {
     this.wake();
   }
 
-  /** Stays where long work has come to so far. */
+  /** Cancels the running task and keeps what it has done so far. */
   stopTask(): void {
     const { work } = this;
     this.work = null;
@@ -141,7 +141,7 @@ export class Playhead {
 
   private advanceTask(work: LongRunningTask): void {
     const progress = work.runSlice();
-    // What was done at its end can have begun something else.
+    // The task may have started another one when it finished.
     if (this.work !== work) return;
     if (progress === null) this.work = null;
     this.api.setState((state) => ({ progress, revision: state.revision + 1 }));
@@ -155,7 +155,7 @@ export class Playhead {
     this.api.setState((state) => ({ cursor, revision: state.revision + 1 }));
   }
 
-  /** Ends a glide at its goal and returns where the cursor really is: before anything else is done with it. */
+  /** Completes any running animation and returns the exact cursor. Call this before changing the cursor. */
   settle(): RunCursor {
     if (this.glide !== null) this.setCursor({ step: this.glide.toStep, atUs: this.glide.toUs });
     const { cursor } = this.api.getState();
@@ -163,7 +163,7 @@ export class Playhead {
     return settled.atUs === cursor.atUs ? cursor : settled;
   }
 
-  /** Takes over the store's cursor after it was put somewhere else. */
+  /** Resynchronizes with the store's cursor after it was set elsewhere, cancelling any animation or task. */
   refresh(): void {
     this.glide = null;
     if (this.work !== null) this.api.setState({ progress: null });
@@ -173,7 +173,7 @@ export class Playhead {
     this.notifyListeners();
   }
 
-  /** One frame of `elapsedMs` real milliseconds. */
+  /** Advances by one frame of `elapsedMs` wall-clock milliseconds. */
   frame(elapsedMs: number): void {
     const ms = Math.min(elapsedMs, MAX_FRAME_MS);
     if (this.work !== null) this.advanceTask(this.work);
@@ -210,7 +210,7 @@ export class Playhead {
     }
     const { playUntil, scenario } = this.api.getState();
     const stop = scenario.beats === undefined ? null : this.findNextStop(goalUs);
-    // A beat on the way to a question's answer is a stop as well.
+    // Playback also pauses at any stop that comes before the question's answer.
     if (playUntil !== null && playUntil.atUs <= goalUs && (stop === null || playUntil.step <= stop.step)) {
       this.stopAt(playUntil);
       return;
@@ -229,7 +229,7 @@ export class Playhead {
     else this.api.setState((state) => ({ cursor: { step, atUs: this.atUs }, revision: state.revision + 1 }));
   }
 
-  /** Where the first of the breakpoints stops the run before `goalUs`, if one does. */
+  /** Returns the earliest breakpoint hit up to `goalUs`, or null. */
   private findNextBreakpointHit(goalUs: number): RunCursor | null {
     const { breakpoints, cursor } = this.api.getState();
     const timeline = this.timeline();
@@ -241,14 +241,14 @@ export class Playhead {
     return first === null ? null : { step: first, atUs: timeline.index.atUs(first) };
   }
 
-  /** The beat that comes before `goalUs`, if one does. */
+  /** Returns the next scene stop up to `goalUs`, or null. */
   private findNextStop(goalUs: number): RunCursor | null {
     const state = this.api.getState();
     const stop = getStopFinderFromEngine(state).nearest({ step: state.cursor.step, atUs: this.atUs }, 1);
     return stop !== null && stop.atUs <= goalUs ? { step: stop.step, atUs: stop.atUs } : null;
   }
 
-  /** Playback stops at a broken safety rule, at a stop, and where the run has become too large. */
+  /** Pauses playback at the cursor: for a violation, a breakpoint, a scene stop or the run's size limit. */
   private stopAt(cursor: RunCursor): void {
     this.stoppedMs = performance.now();
     this.atUs = cursor.atUs;

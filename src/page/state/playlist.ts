@@ -16,13 +16,15 @@ import { closeRoute } from './route.ts';
 import type { App } from './store.ts';
 import type { AppState } from './types.ts';
 
-/** Where in a playlist the page stands. */
+/** A position within a playlist. */
 interface PlaylistPosition {
   readonly list: Playlist;
   readonly index: number;
 }
 
-/** The scene on show in the playlist that the page was opened with; null without one, and beside it. */
+/**
+ * Returns the current scene's position in the active playlist. Null if there is no playlist or the scene is not in it.
+ */
 export function getPlaylistPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
   const { view, source } = state;
   if (view.list === undefined || source.kind !== 'scene') return null;
@@ -34,7 +36,7 @@ function findInList(list: Playlist, ref: SceneRef): PlaylistPosition | null {
   return index < 0 ? null : { list, index };
 }
 
-/** How a link within the playlist of the page asks to be looked at; beside the playlist, and without one, like any other. */
+/** Returns the link options that preserve the active playlist. Empty if the current scene is not in one. */
 export function getPlaylistLinkView(state: Pick<AppState, 'view' | 'source'>): LinkViewOptions {
   const { list } = state.view;
   return list !== undefined && getPlaylistPosition(state) !== null ? { list } : {};
@@ -51,8 +53,8 @@ function parseCached(text: string): Playlist {
 }
 
 /**
- * The list in which a presenter goes on: the playlist, or, where the page was opened without one, the lecture of ninety
- * minutes. Null for a scene that is in neither.
+ * Returns the current scene's position in the active playlist or, if there is none, in the 90-minute lecture. Null if
+ * the scene is not in that list.
  */
 export function getPresentationPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
   const { view, source } = state;
@@ -60,13 +62,13 @@ export function getPresentationPosition(state: Pick<AppState, 'view' | 'source'>
   return findInList(LECTURE_PLAYLIST, source);
 }
 
-/** What a presenter shows after or before the scene on show; null at the ends of the list, and without one. */
+/** Returns the next or previous scene of the presentation. Null at either end of the list, or if there is no list. */
 export function getAdjacentScene(state: Pick<AppState, 'view' | 'source'>, direction: 1 | -1): SceneRef | null {
   const position = getPresentationPosition(state);
   return position === null ? null : (position.list[position.index + direction] ?? null);
 }
 
-/** The scene that a reader goes on with: in the playlist or, without one, in the library. Null after the last one. */
+/** Returns the next scene in the playlist or, without one, in the library. Null after the last scene. */
 export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>): SceneRef | null {
   const { source } = state;
   const position = getPlaylistPosition(state);
@@ -82,14 +84,14 @@ export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>):
   return next === undefined ? null : { id: next.id, variant: null };
 }
 
-/** Opens a scene of a playlist; the library has all scenes that a playlist can name. */
+/** Loads and opens a scene. Every scene that a playlist can name is in the library. */
 export async function openSceneByRef(app: App, { id, variant }: SceneRef): Promise<void> {
   const found = await withLoadError('scene', loadSceneScenario(id, variant));
   if (found.ok) app.getState().openScenario(found.value, { kind: 'scene', id, variant });
   closeRoute();
 }
 
-/** Opens a playlist at one of its scenes; the page stands in it from then on. */
+/** Makes a playlist the active one and opens the scene at `index`. */
 export async function openPlaylist(app: App, list: Playlist, index = 0): Promise<void> {
   const ref = list[index];
   if (ref === undefined) return;
@@ -97,7 +99,7 @@ export async function openPlaylist(app: App, list: Playlist, index = 0): Promise
   app.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
 }
 
-/** What brings somebody else to the first scene of a playlist, after the address of the page. */
+/** Returns the URL hash that opens a playlist at its first scene. */
 export function buildPlaylistHash(list: Playlist): string {
   const [first] = list;
   if (first === undefined) throw new Error('an empty playlist has no link');
@@ -109,17 +111,17 @@ export function buildPlaylistHash(list: Playlist): string {
   });
 }
 
-/** The page goes on without its playlist. */
+/** Deactivates the playlist and stays on the current scene. */
 export function leavePlaylist(app: App): void {
   app.setState(({ view: { list: _, ...view } }) => ({ view }));
 }
 
-/** The same way of looking in another mode, or in none: what belongs to a mode goes with it, the playlist stays. */
+/** Returns view options for another mode, or for none. Keeps the playlist and drops all other options. */
 export function withViewMode({ list }: LinkViewOptions, mode?: string): LinkViewOptions {
   return { ...(mode !== undefined && { mode }), ...(list !== undefined && { list }) };
 }
 
-/** The playlist that the person puts together. */
+/** The playlist that the user has put together. */
 export const persistedUserPlaylist = persistedValue<Playlist>(
   'playlist',
   (text) => {

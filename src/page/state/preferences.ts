@@ -8,7 +8,7 @@ const DEFAULTS: Preferences = {
   singleKeys: true,
 };
 
-/** What was kept in this browser, or the defaults: the page works as well without storage. */
+/** The user's stored preferences. Falls back to the defaults if storage is unavailable. */
 export const persistedPreferences = persistedValue<Preferences>('preferences', read, JSON.stringify);
 
 function read(text: string | null): Preferences {
@@ -27,8 +27,8 @@ function withDefaults(stored: { readonly [K in keyof Preferences]?: unknown }): 
 }
 
 /**
- * What the page speaks at first: what the address asks for (`?l=zh-Hans`), else what was chosen here before, else the
- * first of the browser's languages that the page has.
+ * Picks the initial language: the URL's (`?l=zh-Hans`), else the stored preference, else the first supported browser
+ * language.
  */
 export function getInitialLanguage({ language }: Preferences): Pick<AppState, 'language' | 'languageOfLink'> {
   const requested = matchLanguageTag(/[?&]l=([\w-]+)/.exec(location.href)?.[1] ?? '');

@@ -1,21 +1,21 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 
-/** A place in the picture, in thousandths of its width and height, so that it is the same on every screen. */
+/** A point in the picture, in thousandths of its width and height, so that it is independent of the screen size. */
 export type OverlayPoint = readonly [x: number, y: number];
 
-/** What lies over the picture. */
+/** State of the overlays on top of the picture. */
 export interface OverlayState {
-  /** Nothing is to be seen, so that the room looks at the speaker. */
+  /** Blacks out the screen, so that the audience looks at the speaker. */
   readonly blank: boolean;
-  /** The room keeps what it sees and takes no clicks, while the speaker goes on. */
+  /** Freezes the audience's window and blocks its input, while the speaker's window continues. */
   readonly frozen: boolean;
-  /** Where the card stood that was chosen in a place, until the headline has moved in from there. */
+  /** Position of the card clicked on a route page. Cleared once the headline has animated in from there. */
   readonly card: { readonly x: number; readonly y: number } | null;
-  /** What the hand with the pointer does: it shows a place, or draws. */
+  /** The active annotation tool. */
   readonly hand: 'none' | 'pointer' | 'pen';
   readonly pointer: OverlayPoint | null;
-  /** Drawn by hand; gone at the next stop. */
+  /** Pen strokes. They are cleared when the cursor moves to another step. */
   readonly strokes: readonly (readonly OverlayPoint[])[];
 }
 

@@ -26,7 +26,7 @@ import {
 import { findNextSceneGenerator, getTools } from './tool.ts';
 import type { AppState } from './types.ts';
 
-/** Whose next scene is being loaded: until it is there, an impatient press is none. */
+/** Apps that are loading their next scene. Further key presses are ignored until it has loaded. */
 const loading = new WeakSet<App>();
 
 async function openOnce(app: App, ref: SceneRef): Promise<void> {
@@ -34,7 +34,7 @@ async function openOnce(app: App, ref: SceneRef): Promise<void> {
   await openSceneByRef(app, ref).finally(() => loading.delete(app));
 }
 
-/** From a scene that a tool has made to the one that it makes next. */
+/** If a tool generated the current scene, opens the next one that it generates. */
 export async function openNextGeneratedScene(app: App): Promise<void> {
   const make = findNextSceneGenerator(app.getState().source);
   if (make === null || loading.has(app)) return;
@@ -42,7 +42,7 @@ export async function openNextGeneratedScene(app: App): Promise<void> {
   await withLoadError('scene', make(app)).finally(() => loading.delete(app));
 }
 
-/** From the desk to the picture for a room, or to the speaker's window. The moment stays. */
+/** Switches to presentation mode or to the speaker view, keeping the current position. */
 export function startPresenting(mode: 'stage' | 'speaker'): void {
   appStore.getState().pause();
   appStore.setState(({ view }) => ({ view: withViewMode(view, mode), firstVisit: false }));
@@ -56,7 +56,7 @@ export function exitPresentationMode(app: App): void {
   app.setState(({ view }) => ({ view: withViewMode(view) }));
 }
 
-/** The full screen was asked for, and the browser has not given it: not yet, or it never will. */
+/** True if full screen was requested and has not been granted, whether still pending or denied. */
 let isFullScreenPending = false;
 
 export function toggleFullScreen(): void {
@@ -69,7 +69,10 @@ export function toggleFullScreen(): void {
   void change.then(onGranted, () => undefined);
 }
 
-/** To the room and back. A room that was opened by a link, a second window and a frame fill the screen first. */
+/**
+ * Toggles presentation mode. A presentation opened by a link enters full screen first. The audience window, the speaker
+ * view and embedded pages toggle only full screen.
+ */
 export function togglePresentationMode(app: App): void {
   const state = app.getState();
   if (isEmbedded(state) || isAudienceWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
@@ -78,14 +81,17 @@ export function togglePresentationMode(app: App): void {
   else toggleFullScreen();
 }
 
-/** A press so soon after the run has come to a stop by itself was meant for the run: nobody has read the stop. In real ms. */
+/**
+ * A key press within this many wall-clock ms of an automatic pause was meant for the playback, and would skip the stop
+ * unread.
+ */
 const KEY_GRACE_PERIOD_MS = 350;
 
 export function hasJustAutoPaused(app: App): boolean {
   return performance.now() - app.playhead.stoppedMs <= KEY_GRACE_PERIOD_MS;
 }
 
-/** What the arrows do: they go from stop to stop, and from event to event where there is no stop to go to. */
+/** Handles the arrow keys: moves to the adjacent stop, or to the adjacent event if there is no such stop. */
 export function navigateByArrowKey(app: App, direction: 1 | -1): void {
   const state = app.getState();
   const isPresenting = isPresentationMode(state);
@@ -100,8 +106,8 @@ export function navigateByArrowKey(app: App, direction: 1 | -1): void {
 }
 
 /**
- * What comes next in a scene: show the answer to the question that is on, play to the next stop, or, while the run plays,
- * be there at once. Done when the scene that may follow is loaded.
+ * Advances a scene: reveals the answer to the open question, plays to the next stop or, during playback, skips there.
+ * Resolves once any following scene has loaded.
  */
 export async function advanceScene(app: App): Promise<void> {
   if (loading.has(app)) return;
@@ -115,13 +121,13 @@ export async function advanceScene(app: App): Promise<void> {
   if (app.getState().playing && app.playhead.reducedMotion()) skipToNextStop(app);
 }
 
-/** Whether a question is resolved at another stop, which still has to say what it has to say. */
+/** Returns whether the question is resolved at a different stop whose own text has not been shown yet. */
 function hasUnreadStopText(state: AppState, question: ActiveQuestion): boolean {
   const here = getStopFinder(state).at(state.cursor);
   return here !== null && here !== question.beat && state.told !== question.beat;
 }
 
-/** Whether the scene has nothing more to say. */
+/** Returns whether the scene has no further stops or answers to show. */
 export function isAtSceneEnd(state: AppState): boolean {
   const question = getActiveQuestion(state);
   if (question !== null && (question.stage !== 'resolved' || hasUnreadStopText(state, question))) return false;
@@ -132,7 +138,7 @@ export function isAtSceneEnd(state: AppState): boolean {
   );
 }
 
-/** From the last stop of a scene to the one that follows in its playlist; nowhere where none does. */
+/** Opens the next generated or playlist scene. If there is none, resumes playback. */
 async function openNextScene(app: App): Promise<void> {
   const { source } = app.getState();
   if (findNextSceneGenerator(source) !== null) return openNextGeneratedScene(app);
@@ -141,7 +147,7 @@ async function openNextScene(app: App): Promise<void> {
   else await openOnce(app, next);
 }
 
-/** To where play would stop: a question's answer, or the next stop, whichever comes first. */
+/** Jumps to where playback would pause: the question's answer or the next stop, whichever comes first. */
 function skipToNextStop(app: App): void {
   const { playUntil, jumpBeat, pause } = app.getState();
   pause();
@@ -151,11 +157,13 @@ function skipToNextStop(app: App): void {
   else seekToCursor(app, to);
 }
 
-/** Back to the stop before, at the first one to the last of the scene before; a question there is open again. */
+/**
+ * Goes to the previous stop or, from the first stop, to the last one of the previous scene. Reopens a question there.
+ */
 export async function rewindToPreviousStop(app: App): Promise<void> {
   if (loading.has(app)) return;
   const { told, playing, pause } = app.getState();
-  // It has just begun to play on: there it stays.
+  // Playback has only just left a stop, so pause there.
   if (playing && getStopFinder(app.getState()).at(app.playhead.position()) !== null) {
     pause();
     return;
@@ -171,7 +179,7 @@ export async function rewindToPreviousStop(app: App): Promise<void> {
   reopenQuestion(app);
 }
 
-/** Whether no stop of the scene's own run lies before. */
+/** Returns whether the cursor is on the root branch, paused, with no stop before it. */
 function isAtFirstStop(app: App): boolean {
   const { branches, branchId, playing } = app.getState();
   const isOwnRun = branches.find(({ id }) => id === branchId)?.parent === null;
@@ -187,14 +195,14 @@ async function openPreviousScene(app: App, before: SceneRef): Promise<void> {
 function reopenQuestion(app: App): void {
   const question = getActiveQuestion(app.getState());
   const { guesses } = app.getState();
-  // A reader's own answer stays. A room has no button that asks again.
+  // Keep a reader's own answer. Presentation mode always reopens, because it has no "ask again" button.
   if (question === null || (guesses[question.beat] !== REVEALED_WITHOUT_GUESS && !isPresentationMode(app.getState())))
     return;
   const { [question.beat]: _, ...others } = guesses;
   app.setState({ guesses: others, told: null });
 }
 
-/** The stop at or before the cursor, in the scene's own run: where one was before improvising. */
+/** Returns the stop at or before the cursor, or null. */
 export function findStopAtOrBeforeCursor(app: App): SceneStop | null {
   const state = app.getState();
   const cursor = app.playhead.position();
@@ -204,7 +212,7 @@ export function findStopAtOrBeforeCursor(app: App): SceneStop | null {
   );
 }
 
-/** From a what-if to the moment at which it left the scene; in the scene itself to its last stop. */
+/** Returns from a branch to the point where it left the scene. In the scene itself, returns to the latest stop. */
 export function returnToOriginalScene(app: App): void {
   const original = findOriginalSceneBranch(app.getState());
   if (original !== null) app.getState().switchBranch(original.id);
@@ -212,16 +220,16 @@ export function returnToOriginalScene(app: App): void {
     seekToCursor(app, findStopAtOrBeforeCursor(app) ?? { step: 0, atUs: 0 });
 }
 
-/** Goes to a stop by its number. */
+/** Seeks to the stop with the given index. */
 export function seekToStop(app: App, beat: number): void {
   const beats = getStopFinder(app.getState());
   const known = beats.all().length;
-  // A stop at a time is only settled when all of that time has been played.
+  // A stop at a given time is final only once all steps at that time have been simulated.
   const isSettled = (stop: SceneStop): boolean => stop.atUs < currentTimeline(app.getState()).nextAtUs;
   const find = (): SceneStop | null => beats.all().find((stop) => stop.beat === beat && isSettled(stop)) ?? null;
   const arrive = (found: SceneStop | null): void => {
     const stop = found ?? beats.all().at(-1);
-    // The search gives up after a minute, but a scene may take longer from its first stop to its last.
+    // One search covers a virtual minute and a scene can be longer, so retry as long as new stops are found.
     if (found === null && beats.all().length > known) seekToStop(app, beat);
     else if (stop !== undefined) seekToCursor(app, stop);
   };

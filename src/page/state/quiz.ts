@@ -20,10 +20,10 @@ import {
 import { findNextSceneGenerator, getTools } from './tool.ts';
 import type { AppState, GuessesByStop, RunCursor } from './types.ts';
 
-/** A question is asked, then the run goes to where it is decided, and there it is resolved. */
+/** A question is 'asked', then 'running' while the run plays to the reveal, and 'resolved' once it is there. */
 type QuestionStage = 'asked' | 'running' | 'resolved';
 
-/** The question that is on, and how far it is. */
+/** The active question: the index of the stop that asks it, and its stage. */
 export interface ActiveQuestion {
   readonly beat: number;
   readonly stage: QuestionStage;
@@ -35,19 +35,19 @@ function runToCompletion<T>(search: Generator<number, T>): T {
   return next.value;
 }
 
-/** Where a question is decided; the run is played on as far as needed. Null when that moment does not come. */
+/** Returns where a question is answered, extending the run as needed. Null if the run never gets there. */
 function findRevealStop(state: AppState, beat: number): SceneStop | null {
   return runToCompletion(
     simulateUntilFound(currentTimeline(state), () => findStopByIndex(getRevealFinder(state), beat)),
   );
 }
 
-/** The same for somebody who waits: a long way shows progress, and can be stopped. */
+/** Time-sliced version of `findRevealStop`: a long search shows progress and can be cancelled. */
 function withRevealStop(app: App, beat: number, callback: (stop: SceneStop | null) => void): void {
   searchRunAhead(app, () => findStopByIndex(getRevealFinder(app.getState()), beat), callback, STOP_SEARCH_LIMIT);
 }
 
-/** The question at the cursor, or the one whose run is on its way there; null when there is none. */
+/** Returns the question at the cursor, or the one whose reveal the run is heading for. Null if there is none. */
 export function getActiveQuestion(state: AppState): ActiveQuestion | null {
   const { beats = [] } = state.scenario;
   if (!beats.some(({ question }) => question !== undefined)) return null;
@@ -72,7 +72,9 @@ export interface DisplayedQuestion extends ActiveQuestion {
   readonly json: StopJson;
 }
 
-/** The question on show, with the stop that asks it. Once its answer has been told, the stop where it was decided speaks. */
+/**
+ * Returns the displayed question and its stop. Null once the answer is dismissed, so that the reveal stop's text shows.
+ */
 export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null {
   const active = getActiveQuestion(state);
   const json = active === null ? undefined : state.scenario.beats?.[active.beat];
@@ -80,7 +82,7 @@ export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null 
   return active.stage === 'resolved' && (state.told === active.beat || state.playing) ? null : { ...active, json };
 }
 
-/** Whether a question waits for its answer. The picture then leaves out the marks that would give it away. */
+/** Returns whether a question awaits an answer. The picture then hides the marks that would give it away. */
 export function isAwaitingAnswer(state: AppState): boolean {
   return getActiveQuestion(state)?.stage === 'asked';
 }
@@ -90,12 +92,12 @@ function getStageAtStop(state: AppState, beat: number): QuestionStage {
   return state.scenario.beats?.[beat]?.reveal === undefined ? 'resolved' : 'running';
 }
 
-/** Negative: `a` comes before `b` in the run. */
+/** Returns a negative number if `a` comes before `b` in the run. */
 export function compareCursors(a: RunCursor, b: RunCursor): number {
   return a.step !== b.step ? a.step - b.step : a.atUs - b.atUs;
 }
 
-/** All stops of a scene that its run reaches, in their order; the run is played as far as needed. */
+/** Returns all stops that a scene's run reaches, in order, extending the run as needed. */
 export function findAllSceneStops(scene: AppState): readonly SceneStop[] {
   const count = scene.scenario.beats?.length ?? 0;
   const finder = getStopFinder(scene);
@@ -103,16 +105,16 @@ export function findAllSceneStops(scene: AppState): readonly SceneStop[] {
   return finder.all();
 }
 
-/** What a beat asks. It has been read before the scenario was opened. */
+/** Parses a stop's question, which was validated before the scenario was opened. */
 function parseStopQuestion(state: AppState, beat: StopJson): ParsedQuestion | null {
   return parseQuestionOfStop(beat, currentTimeline(state).spec.servers);
 }
 
-/** What is right about the question of a beat, in the run on show; null when this run does not decide it. */
+/** Returns the correct answer to a stop's question in the current run, or null if this run does not determine it. */
 export function computeCorrectAnswer(state: AppState, beat: number): CorrectAnswer | null {
   const json = state.scenario.beats?.[beat];
   const resolved = findRevealStop(state, beat);
-  // Only now: where it is asked is found when the run has been played as far as that.
+  // Must come after the reveal search, which extends the run far enough for this stop to be found.
   const asked = findStopByIndex(getStopFinder(state), beat);
   const question = json === undefined ? null : parseStopQuestion(state, json);
   if (question === null || asked === null || resolved === null) return null;
@@ -120,23 +122,23 @@ export function computeCorrectAnswer(state: AppState, beat: number): CorrectAnsw
 }
 
 /**
- * The scene by itself, as its link opens it: without branches and without what was done to the cluster since. Of a scene
- * that somebody is writing, what was done is a part.
+ * Returns the state with only the scene as its link opens it, without branches or user actions. For a scene being
+ * authored, the user's actions are part of it.
  */
 export function withUnmodifiedScene(state: AppState): AppState {
   const isReady = state.source.kind === 'scene' || findNextSceneGenerator(state.source) !== null;
-  // In a what-if the stops rest on the branch that was left.
+  // After branching, the stops are stored on the original branch.
   const { beats = state.scenario.beats } = findOriginalSceneBranch(state) ?? {};
   const scenario = { ...state.scenario, ...(beats !== undefined && { beats }) };
   return withReplacedScenario(state, isReady ? scenario : toScenarioWithActions(scenario, currentTimeline(state)));
 }
 
-/** The same page with nothing but another scenario on show. */
+/** Returns a copy of the state that has only the given scenario, on a single branch. */
 export function withReplacedScenario(state: AppState, scenario: Scenario): AppState {
   return { ...state, scenario, branches: [{ ...currentBranch(state), timeline: createTimeline(scenario) }] };
 }
 
-/** Commits to an answer, and lets the run go to where it is decided. */
+/** Records the user's guess and plays the run to the reveal. */
 export function submitGuess(app: App, beat: number, guessed: GuessesByStop[number]): void {
   withRevealStop(app, beat, (stop) => {
     recordGuess(app, beat, guessed, stop && computeCorrectAnswer(app.getState(), beat));
@@ -154,10 +156,10 @@ function recordGuess(app: App, beat: number, guessed: GuessesByStop[number], ans
   app.setState({ guesses: { ...state.guesses, [beat]: guessed } });
 }
 
-/** Stands for a guess where the answer was shown to a room that had made its own. */
+/** Stored in place of a guess when the answer was revealed without one, for example to an audience. */
 export const REVEALED_WITHOUT_GUESS = -1;
 
-/** Shows what is so although nobody has answered here. */
+/** Plays the run to the reveal without requiring a guess. */
 export function revealAnswerWithoutGuess(app: App, beat: number): void {
   withRevealStop(app, beat, (stop) => {
     const { guesses } = app.getState();
@@ -166,7 +168,7 @@ export function revealAnswerWithoutGuess(app: App, beat: number): void {
   });
 }
 
-/** Plays to where a question is decided. */
+/** Plays until the stop at which the question is answered. */
 function playToReveal(app: App, stop: SceneStop | null): void {
   const cursor = app.playhead.settle();
   if (stop === null || compareCursors(stop, cursor) <= 0) return;
@@ -174,7 +176,7 @@ function playToReveal(app: App, stop: SceneStop | null): void {
   app.setState({ playUntil: { step: stop.step, atUs: stop.atUs } });
 }
 
-/** Forgets the answer to a question, and goes back to where it is asked. */
+/** Clears the guess and returns to the stop that asks the question. */
 export function resetQuestion(app: App, beat: number): void {
   const state = app.getState();
   const { [beat]: _, ...guesses } = state.guesses;
@@ -183,7 +185,9 @@ export function resetQuestion(app: App, beat: number): void {
   if (asked !== null) seekToCursor(app, asked);
 }
 
-/** What the key of a number does: it gives that answer to the question that is on. Null where there is none such. */
+/**
+ * Returns a handler that submits the given 1-based choice for the open question, or null if there is no such choice.
+ */
 export function getAnswerKeyHandler(app: App, number: number): (() => void) | null {
   const state = app.getState();
   const active = getActiveQuestion(state);

@@ -2,17 +2,17 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Messages } from '../../texts/index.ts';
 
-/** What the page can say is missing. */
+/** The kinds of resource for which the page can report a load failure. */
 export type LoadableResource = keyof Messages['missing']['things'];
 
 type Load = () => Promise<unknown>;
 
 interface LoadFailures {
-  /** What did not come and is waited for, by what loads it. */
+  /** Resources that have failed to load and are being retried, keyed by their loader. */
   readonly resources: ReadonlyMap<Load, LoadableResource>;
   /**
-   * The host has the page, but not this file of it: there is another version by now, or the browser does not ask again
-   * for a module that once failed, as browsers did until 2026. Then only a reload helps.
+   * True if the page is reachable but one of its files is not. Either a new version has been deployed, or the browser
+   * caches failed module imports (as browsers did until 2026). Only a reload helps then.
    */
   readonly needsReload: boolean;
 }
@@ -25,21 +25,23 @@ export function useLoadFailures<T>(selector: (state: LoadFailures) => T): T {
 
 const INITIAL_BACKOFF_MS = 2000;
 const MAX_BACKOFF_MS = 60_000;
-/** In a bad network a request can hang for minutes. After this time the page says what is missing. */
+/**
+ * A load that takes longer than this is reported as missing, because requests can hang for minutes on a bad network.
+ */
 const SLOW_LOAD_MS = 8000;
 
-/** What the first click of a visit needs. */
+/** The resources that the first click of a visit needs. */
 const PRIORITY_RESOURCES: readonly LoadableResource[] = ['simulator', 'language'];
 let lowPriorityGate: Promise<unknown> = Promise.resolve();
 
-/** Leaves network and processor to what the first click needs: everything else waits until then. */
+/** Delays all other loads until `until` resolves, leaving network and CPU to what the first click needs. */
 export function deferLowPriorityLoads(until: Promise<unknown>): void {
   lowPriorityGate = until;
 }
 
 /**
- * Loads what the page cannot do without, however often it has to try: again when the network is back, after a pause, and
- * when somebody asks for it. Until then `missing` has it.
+ * Retries a load until it succeeds: with exponential backoff, when the network returns, and on the user's request. The
+ * resource is listed in `loadFailures` in the meantime.
  */
 export async function loadWithRetry<T>(resource: LoadableResource, load: () => Promise<T>): Promise<T> {
   if (!PRIORITY_RESOURCES.includes(resource)) await lowPriorityGate;
@@ -63,12 +65,12 @@ export async function loadWithRetry<T>(resource: LoadableResource, load: () => P
   }
 }
 
-/** Asks once more for everything that is missing. */
+/** Retries all failed loads immediately. */
 export function retryFailedLoads(): void {
   dispatchEvent(new Event('online'));
 }
 
-/** Waits for the network to come back, for somebody who does not want to wait, or for so long. */
+/** Resolves when the network returns, the user requests a retry, or the backoff has elapsed. */
 export function waitForRetry(backoffMs = INITIAL_BACKOFF_MS): Promise<void> {
   return new Promise((resolve) => {
     const finish = (): void => {
@@ -81,7 +83,7 @@ export function waitForRetry(backoffMs = INITIAL_BACKOFF_MS): Promise<void> {
   });
 }
 
-/** Whether a reload would bring a page. A frame without an origin is not told more than that somebody answers. */
+/** Returns whether a reload would succeed. With an opaque origin, any response counts as success. */
 async function isPageReachable(): Promise<boolean> {
   try {
     const { ok, type } = await fetch(location.href, { mode: 'no-cors', cache: 'no-store' });
@@ -91,20 +93,20 @@ async function isPageReachable(): Promise<boolean> {
   }
 }
 
-/** What a reload would lose is written down first: by whoever keeps the address. */
+/** Saves the state that a reload would lose. Registered by the URL sync. */
 let saveBeforeReload = (): void => undefined;
 
 export function onBeforeReload(save: () => void): void {
   saveBeforeReload = save;
 }
 
-/** Loads the page again; it comes back at the same moment. */
+/** Saves the session and reloads the page, which then resumes at the same moment. */
 export function reloadPage(): void {
   saveBeforeReload();
   location.reload();
 }
 
-/** A deed that came to nothing, because files that it needs did not come. */
+/** Thrown when a user action fails because a file that it needs could not be loaded. */
 export class ResourceLoadError extends Error {
   readonly resource: LoadableResource;
 
@@ -116,7 +118,7 @@ export class ResourceLoadError extends Error {
 
 let pendingLoads = 0;
 
-/** Shows at once, by a line at the top of the page, that something is on its way. */
+/** Shows the loading bar at the top of the page until the promise settles. */
 export function withProgressBar<T>(loading: Promise<T>): Promise<T> {
   const count = (delta: number): void => {
     pendingLoads += delta;
@@ -126,7 +128,10 @@ export function withProgressBar<T>(loading: Promise<T>): Promise<T> {
   return loading.finally(() => count(-1));
 }
 
-/** Names what a person asked for, should it not come. Nobody has to catch that: src/page/start/deferred.ts tells it. */
+/**
+ * Shows the loading bar and wraps a failure in a `ResourceLoadError`. Callers need not catch it:
+ * src/page/start/deferred.ts reports it.
+ */
 export function withLoadError<T>(resource: LoadableResource, loading: Promise<T>): Promise<T> {
   return withProgressBar(loading).catch((error: unknown) => {
     throw new ResourceLoadError(resource, error);

@@ -3,7 +3,7 @@ import { createBreakpoint } from './breakpoints.ts';
 import { type SerializedDebugQueries, setClaims, setWatches } from './debug-queries.ts';
 import type { App } from './store.ts';
 
-/** Asks again what was asked before a reload. What this version of the page cannot read is left out. */
+/** Restores the breakpoints, watches and claims after a reload, skipping any that this version cannot parse. */
 export function restoreDebugQueries(app: App, { breakpoints, watches, claims }: SerializedDebugQueries): void {
   app
     .getState()

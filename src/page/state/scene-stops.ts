@@ -7,12 +7,12 @@ import type { AppState } from './types.ts';
 
 const NO_STOPS: readonly StopJson[] = [];
 
-/** Finds a place of each beat in the run on show. */
+/** Creates a cached getter for a finder that locates one position per stop in the current run. */
 function createFinderGetter(
   getPosition: (beat: StopJson) => TriggerJson,
   isStop: (beat: StopJson) => boolean,
 ): (state: AppState) => StopFinder {
-  // By run and by list of beats: whoever writes a scene changes the list, and the run stays.
+  // Cached per run and per stop list, because the scene editor changes the list while the run stays the same.
   const finders = new WeakMap<Timeline, { readonly beats: readonly StopJson[]; readonly finder: StopFinder }>();
   return (state) => {
     const timeline = currentTimeline(state);
@@ -26,13 +26,13 @@ function createFinderGetter(
   };
 }
 
-/** The beats of the scenario. */
+/** Returns a finder that locates the scenario's stops in the current run. */
 export const getStopFinder = createFinderGetter(
   (beat) => beat,
   () => true,
 );
 
-/** Where their questions are decided: at their `reveal`, or right where they are asked. */
+/** Returns a finder that locates where each question is answered: at its `reveal`, or else where it is asked. */
 export const getRevealFinder = createFinderGetter(
   (beat) => beat.reveal ?? beat,
   ({ reveal }) => reveal === undefined,
@@ -42,7 +42,7 @@ export function findStopByIndex(finder: StopFinder, beat: number): SceneStop | n
   return finder.all().find((stop) => stop.beat === beat) ?? null;
 }
 
-/** The beat at which the cursor stands; null between beats and while playing. */
+/** Returns the stop at the cursor. Null between stops and during playback. */
 export function getStopAtCursor(state: AppState): StopJson | null {
   const { beats } = state.scenario;
   if (beats === undefined || state.playing) return null;
@@ -50,7 +50,7 @@ export function getStopAtCursor(state: AppState): StopJson | null {
   return beat === null ? null : (beats[beat] ?? null);
 }
 
-/** The last beat that the run has reached, also while it plays on from there; null before the first one. */
+/** Returns the last stop at or before the cursor, even during playback. Null before the first stop. */
 export function getLastReachedStop(state: AppState): StopJson | null {
   const finder = getStopFinder(state);
   const beat = finder.at(state.cursor) ?? finder.nearest(state.cursor, -1)?.beat;

@@ -8,7 +8,7 @@ import type { Scenario, ScheduledActionJson } from '../../run/scenario/types.ts'
 import { Timeline } from '../../run/timeline/timeline.ts';
 import type { AppState, Branch, GuessesByStop, RestoredSession, RunCursor, ScenarioOrigin } from './types.ts';
 
-/** All that a reload, or going back and forward, must not lose: plain data, kept with the browser's history entry. */
+/** The plain data stored in a history entry: everything that reload, back and forward must preserve. */
 export interface SerializedSession {
   readonly session: 1;
   readonly scenario: Scenario;
@@ -20,12 +20,12 @@ export interface SerializedSession {
   readonly firstVisit: boolean;
   readonly guesses?: GuessesByStop;
   readonly told?: number;
-  /** Of a recorded run: the address that asks for its record. */
+  /** For a recorded run: the URL hash that prompts for its recording. */
   readonly recorded?: string;
 }
 
 interface SessionBranch extends Omit<Branch, 'timeline'> {
-  /** Left out where they are those of the scenario: the history takes long to copy thousands. */
+  /** Omitted if equal to the scenario's actions, because the history is slow to clone thousands of them. */
   readonly actions?: readonly ScheduledActionJson[];
 }
 
@@ -38,14 +38,14 @@ function isSameAction(one: Record<string, unknown>, other: Record<string, unknow
   return true;
 }
 
-/** The scenario of a branch: what a file or a link of it carries. */
+/** Returns the scenario with the timeline's actions, as stored in a file or link. */
 export function toScenarioWithActions(scenario: Scenario, timeline: Timeline): Scenario {
   const { actions: _, ...rest } = scenario;
   const actions = serializeActions(timeline.spec);
   return actions.length === 0 ? rest : { ...rest, actions };
 }
 
-/** The history cannot hold a recorded run. The last one stays here, for going back and forward. */
+/** A recorded run cannot be stored in the history, so the latest one is kept here for back and forward. */
 let lastRecorded: Pick<AppState, 'source' | 'branches'> | null = null;
 
 function findRecordedTimeline({ source }: SerializedSession): Timeline | undefined {
@@ -70,13 +70,13 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   return { session: 1, scenario, source, view, branches, branchId, cursor, firstVisit, guesses, ...optional };
 }
 
-/** To be waited for before a session is restored that may be one of a lesson. */
+/** Loads the lesson protocol that a session may need. Await this before `restoreSession`. */
 export async function loadSessionDependencies(stored: unknown): Promise<void> {
   const { scenario } = (stored ?? {}) as Partial<SerializedSession>;
   if (scenario !== undefined) await loadLesson(scenario);
 }
 
-/** The state that a session was made of; null when it is not one (any more). Branches are played again when visited. */
+/** Rebuilds the state from a stored session, or returns null if it is invalid. Branches are replayed when visited. */
 export function restoreSession(stored: unknown): RestoredSession | null {
   if (typeof stored !== 'object' || stored === null || (stored as Partial<SerializedSession>).session !== 1)
     return null;

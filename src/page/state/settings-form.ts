@@ -14,14 +14,14 @@ import type { FormSchema, FormValues } from './form.ts';
 const MS = { unit: 'ms', most: 100_000 } as const;
 const PERCENT = { kind: 'number', unit: 'percent', least: 0, most: 100 } as const;
 
-/** What the network does to messages from one server to another. */
+/** Form fields for the behaviour of a network link. */
 export const NETWORK_LINK_FIELDS = {
   latency: { ...MS, kind: 'range', least: 0 },
   loss: PERCENT,
   duplicates: PERCENT,
 } as const satisfies FormSchema;
 
-/** All settings of a cluster, each with what it can be. */
+/** Form fields for all cluster settings, with their allowed values. */
 export const CLUSTER_SETTINGS_FIELDS = {
   servers: { kind: 'whole', least: 1, most: 9 },
   clients: { kind: 'whole', least: 0, most: 9 },
@@ -39,20 +39,20 @@ export const CLUSTER_SETTINGS_FIELDS = {
 
 type Settings = FormValues<typeof CLUSTER_SETTINGS_FIELDS>;
 
-/** A steady load: C1 writes again and again. It is an action as others are, known by these members. */
+/** The action that generates steady load: C1 writes repeatedly. It is an ordinary action, recognized by its members. */
 const LOAD_ACTION = { at: 0, do: 'submit', client: 'C1', command: 'add load 1', until: 600_000 } as const;
 
 function isLoad(action: ScheduledActionJson): boolean {
   return action.do === 'submit' && action.command === LOAD_ACTION.command && action.every !== undefined;
 }
 
-/** Commands per second. */
+/** Returns the steady load in commands per second. */
 function getLoadRate({ actions }: Scenario): number {
   const everyMs = actions?.find(isLoad)?.every;
   return everyMs === undefined ? 0 : 1000 / everyMs;
 }
 
-/** What a scenario says, or means where it says nothing. */
+/** Returns a scenario's settings, with defaults for those that it omits. */
 export function getScenarioSettings(scenario: Scenario): Settings {
   const { raft = {}, network = {}, disks = {}, timers = {} } = scenario;
   const { writeMs = SCENARIO_DEFAULTS.writeMs } = disks;
@@ -74,7 +74,7 @@ export function getScenarioSettings(scenario: Scenario): Settings {
   };
 }
 
-/** The scenario with other settings. */
+/** Returns a copy of the scenario with the given settings and broken rules. */
 export function withSettings(scenario: Scenario, settings: Settings, broken: readonly BrokenRuleName[]): Scenario {
   const { broken: _, holdMessages: __, ...rest } = withServers(scenario, settings.servers);
   const { seed, clients, election, heartbeat, clientTimeout, frozen, latency, loss, duplicates, write } = settings;
@@ -94,7 +94,7 @@ export function withSettings(scenario: Scenario, settings: Settings, broken: rea
       clientTimeoutMs: clientTimeout,
     },
     network: { ...scenario.network, latencyMs: latency, lossPercent: loss, duplicatePercent: duplicates },
-    // The settings have the range of most writes; slow ones stay as they are.
+    // The form edits only the normal range of write times; the slow-write options are preserved.
     disks: { ...scenario.disks, writeMs: hasSlowWrites(writeMs) ? { ...writeMs, range: write } : write },
     timers: { ...scenario.timers, frozen },
     ...(settings.hold && { holdMessages: true }),
@@ -102,12 +102,15 @@ export function withSettings(scenario: Scenario, settings: Settings, broken: rea
   };
 }
 
-/** The scenario with one server more. */
+/** Returns a copy of the scenario with one more server. */
 export function withAnotherServer(scenario: Scenario): Scenario {
   return withServers(scenario, serverCount(scenario) + 1);
 }
 
-/** Servers with labels or a state of their own keep them; new ones start empty. The first scenario is named by its number. */
+/**
+ * Resizes the cluster. Existing servers keep their labels and state, and new ones start empty. Drops the default title,
+ * which states the number of servers.
+ */
 function withServers(scenario: Scenario, count: number): Scenario {
   const { title, ...rest } = scenario;
   const isTitleOutdated = title === defaultScenario.title && count !== serverCount(scenario);

@@ -31,25 +31,25 @@ import { getTools } from './tool.ts';
 import type { AppState } from './types.ts';
 import { createBackgroundYielder, runWithProgress } from './yielding.ts';
 
-/** What the page has to say about a link that it opened; the app puts it into words. */
+/** The result of opening a link or file. The caller turns it into a notice. */
 export type OpenLinkResult =
   | { readonly kind: 'fine' }
   /** The link names nothing to open. */
   | { readonly kind: 'home' }
   | { readonly kind: 'problem'; readonly message: string }
   | { readonly kind: 'badLink'; readonly problem: Exclude<LinkProblem, { readonly kind: 'scenario' }> }
-  /** A link that was written by hand is open, without the parts that were not understood. */
+  /** A handwritten link was opened, ignoring the parts listed in `slips`. */
   | { readonly kind: 'written'; readonly slips: readonly LinkParamWarning[]; readonly request: LinkToolRequest | null }
-  /** The engine of today computes another state at this step than the one that made the link. */
+  /** This version of the engine computes a different state at this step than the version that created the link. */
   | { readonly kind: 'differs'; readonly step: number };
 
-/** How the address of the page asks to be looked at: in the language that a link asked for, and within its playlist. */
+/** Returns the view options that a link preserves by default: a language set by a link, and the playlist. */
 function getDefaultLinkView(state: AppState): LinkViewOptions {
   const { language, languageOfLink } = state;
   return { ...(languageOfLink && { language }), ...getPlaylistLinkView(state) };
 }
 
-/** The part of the address after `#` that brings somebody else to this very moment, to be looked at in this way. */
+/** Builds the URL hash that opens the current moment with the given view options. Tools can supply their own. */
 export async function buildLinkHash(
   app: App,
   view: LinkViewOptions = getDefaultLinkView(app.getState()),
@@ -61,7 +61,7 @@ export async function buildLinkHash(
   return buildScenarioLinkHash(app, view);
 }
 
-/** The link to the moment on show as a scene or a run, whichever tool has made it. */
+/** Builds the hash of the current moment as a scene or run link, ignoring any tool-specific link format. */
 export async function buildScenarioLinkHash(app: App, view: LinkViewOptions): Promise<string> {
   const state = app.getState();
   const { timeline, name, parent } = currentBranch(state);
@@ -87,7 +87,7 @@ export async function buildScenarioLinkHash(app: App, view: LinkViewOptions): Pr
   return encodeRunLink(link, deflateCompression, createBackgroundYielder());
 }
 
-/** Compares what the engine plays: a file can say the same in other words, such as one cut for both directions. */
+/** Compares the expanded actions, because a file can express the same thing differently, such as one two-way cut. */
 function isUntouched(scenario: Scenario, actions: readonly unknown[]): boolean {
   return JSON.stringify(scenarioToSpec(scenario).actions) === JSON.stringify(actions);
 }
@@ -97,34 +97,39 @@ export interface ShareUrl {
   readonly tooLong: boolean;
 }
 
-/** The whole address of this moment, and whether it is too long to be sent safely: then a file is the way. */
+/**
+ * Builds the full URL of the current moment and reports whether it is too long to share, in which case a file is
+ * needed.
+ */
 export async function buildShareUrl(app: App, page: string, view: LinkViewOptions = {}): Promise<ShareUrl> {
   const url = `${page.replace(/#.*$/, '')}${await buildLinkHash(app, view)}`;
   return { url, tooLong: isLinkTooLong(url) };
 }
 
-/** Opens whatever stands after `#`. A link that cannot be opened leaves the page as it is. */
+/** Opens a URL hash. If the link is invalid, the page is left unchanged. */
 export async function openUrlHash(app: App, hash: string): Promise<OpenLinkResult> {
   const pause = createBackgroundYielder();
   const read = await runWithProgress(app, (shown) => parseLink(hash, deflateCompression, shown));
-  // To read a large scenario, to open it and to hash its state take a while each.
+  // Yield between parsing, opening and hashing, since each is slow for a large scenario.
   await pause(0);
   if (read.ok) return openLink(app, read.value, pause);
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
 }
 
-/** Speaks the language that was asked for, if the page has it, and has all words of what it speaks. */
+/** Switches to the requested language if it is supported, and loads all texts of the resulting language. */
 export async function applyLinkLanguage(app: App, tag = ''): Promise<void> {
   const requested = matchLanguageTag(tag);
   await loadTextsForLanguage(requested ?? app.getState().language);
   if (requested !== null) app.getState().setLanguageFromLink(requested);
 }
 
-/** Scenes that play differently since links to their moments carry a fingerprint, as a rule in them was wrong. */
+/** Scenes whose run was changed to fix a wrong rule, so that links without a fingerprint refer to a different run. */
 const CORRECTED_SCENES: readonly string[] = ['legal-logs/hole'];
 
-/** Of a link that carries no fingerprint: one that never fits if the scene was corrected, else one that always does. */
+/**
+ * For a link without a fingerprint, returns one that never matches if the scene was corrected, and always otherwise.
+ */
 function getFallbackFingerprint({ scene, variant }: SceneLink): string {
   return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
 }
@@ -172,7 +177,7 @@ async function openHandwrittenLink(
   return { ...opened, slips: [...slips, { kind: 'stop', written: `stop=${moment.stop}` }] };
 }
 
-/** False if the scene has no such stop. */
+/** Seeks to the time, event or stop given in a handwritten link. Returns false if the scene has no such stop. */
 export async function seekToLinkPosition(app: App, moment: LinkMoment): Promise<boolean> {
   const { scenario, seekTime, openAt } = app.getState();
   if ('atMs' in moment) seekTime(Math.round(moment.atMs * US_PER_MS));
@@ -183,7 +188,7 @@ export async function seekToLinkPosition(app: App, moment: LinkMoment): Promise<
   return true;
 }
 
-/** Whether the run stands at this step where it stood for whoever made the link, as far as the fingerprint tells. */
+/** Checks that the state at `step` matches the link's fingerprint. */
 async function verifyFingerprint(
   app: App,
   step: number,
@@ -195,13 +200,13 @@ async function verifyFingerprint(
   await waitForSeekToFinish(app);
   await pause(1);
   const isThere = step <= timeline.steps;
-  // Somebody stopped on the way, or the run became too large, which the page says where it ends.
+  // The user cancelled the seek, or the run hit its size limit, which is reported separately.
   if (!isThere && (timeline.isFull || timeline.nextAtUs < Infinity)) return { kind: 'fine' };
   const isSame = isThere && (await stateHashInSlices(timeline.worldAt(step), pause)).startsWith(fingerprint);
   return isSame ? { kind: 'fine' } : { kind: 'differs', step };
 }
 
-/** Waits until a long way to the link's moment is played, or was stopped. */
+/** Resolves when the current long-running seek has finished or been cancelled. */
 export function waitForSeekToFinish(app: App): Promise<void> {
   return new Promise((resolve) => {
     const stop = app.subscribe((state) => {
@@ -215,7 +220,7 @@ export function waitForSeekToFinish(app: App): Promise<void> {
   });
 }
 
-/** The scenario of the current branch as a file: its name and its text. */
+/** Returns the file name and contents for saving the current branch's scenario. */
 export function buildScenarioFile(app: App): { name: string; text: string } {
   const state = app.getState();
   const scenario = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
@@ -223,7 +228,7 @@ export function buildScenarioFile(app: App): { name: string; text: string } {
   return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };
 }
 
-/** A title as the name of a file; empty when nothing of it can stand there. */
+/** Converts a title to a file name slug. Empty if the title has no ASCII letters or digits. */
 export function titleToFileName(title: string): string {
   return title
     .toLowerCase()
@@ -231,7 +236,7 @@ export function titleToFileName(title: string): string {
     .replace(/^-|-$/g, '');
 }
 
-/** What is wrong with the first question of a scenario that cannot be read, and where; null when all can. */
+/** Returns an error message that locates the scenario's first invalid question, or null if all are valid. */
 async function validateQuestions(app: App, scenario: Scenario): Promise<string | null> {
   const servers = finalServerCount(scenario);
   const pause = createBackgroundYielder();
@@ -247,10 +252,10 @@ async function validateQuestions(app: App, scenario: Scenario): Promise<string |
   return null;
 }
 
-/** Larger files are not read at all. */
+/** Larger files are rejected without being read. */
 const MAX_FILE_BYTES = 8_000_000;
 
-/** Opens a scenario file. The problem names the place in the file; what is odd in it is told beside the run. */
+/** Opens a scenario file. Errors give their location in the file, and warnings are shown as a notice. */
 export async function openScenarioFile(
   app: App,
   file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,

@@ -3,7 +3,7 @@ import { compareCursors } from './quiz.ts';
 import { findStopByIndex, getStopFinder } from './scene-stops.ts';
 import type { AppState } from './types.ts';
 
-/** Whether the scene has yet to ask what the picture that it shows by itself would give away. */
+/** Returns whether the scene's default diagram would give away its first question, which is still unanswered. */
 export function wouldDiagramSpoilQuestion(state: AppState): boolean {
   const { scenario, guesses } = state;
   const defaultDiagram = scenario.view?.picture;
@@ -19,7 +19,9 @@ function hasPassed(state: AppState, stopIndex: number): boolean {
 
 const FILE_PROTOCOLS: readonly unknown[] = ['file-search', 'file-parts'];
 
-/** Whether the systems that find files are compared: at the last stop of a scene about one of them, and not before. */
+/**
+ * Returns whether to show the comparison of file lookup systems: only from the last stop of a scene about one of them.
+ */
 export function shouldShowFileSystemComparison(state: AppState): boolean {
   const { beats = [], lesson } = state.scenario;
   if (!FILE_PROTOCOLS.includes(lesson?.protocol)) return false;

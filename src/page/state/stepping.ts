@@ -9,18 +9,20 @@ import { openPanel } from './panels.ts';
 import { type App, currentTimeline, searchRunAhead } from './store.ts';
 import { getHostNamer } from './text.ts';
 
-/** To the next event of the selected server or client, else of the one whose event is on show: over what others do. */
+/**
+ * Seeks to the next event of the selected server or client, or else of the current event's host, skipping all others.
+ */
 export function stepOver(app: App): void {
   const { step } = app.playhead.settle();
   const { selection } = app.getState();
   const { index } = currentTimeline(app.getState());
   const isHost = selection?.kind === 'server' || selection?.kind === 'client';
   const host = isHost ? selection.id : index.server(step);
-  // What happens to the network is nobody's: the next event, then.
+  // Network events have no host, so this goes to the very next event.
   seekAhead(app, (lastChecked) => findNextStepOfHost(index, host, lastChecked + 1));
 }
 
-/** Out of what this event began: to where word of it first comes back to its host, as an answer to what it sent. */
+/** Seeks to the first step at which a consequence of the current event returns to its host, such as a response. */
 export function stepOut(app: App): void {
   const { step } = app.playhead.settle();
   const { index } = currentTimeline(app.getState());
@@ -41,12 +43,12 @@ function findNextStepOfHost(index: StepIndex, host: number | null, from: number)
   return null;
 }
 
-/** How far a run is played in search of a hit: so much virtual time, and so many steps. */
+/** How far a breakpoint search extends the run, in virtual time and in steps. */
 const BREAKPOINT_SEARCH_LIMIT = { us: 60 * US_PER_SECOND, steps: 200_000 };
-/** A search goes on for so many real milliseconds at once; if that is not enough, it goes on with every frame. */
+/** Wall-clock time per search slice. A search that needs longer continues in the following frames. */
 const SLICE_MS = 15;
 
-/** To the next or previous hit of a breakpoint; forward it plays on until one comes (at most 60 virtual seconds). */
+/** Seeks to the next or previous breakpoint hit. Searching forward extends the run by at most 60 virtual seconds. */
 export function runToBreakpointHit(app: App, direction: 1 | -1): void {
   const { step } = app.playhead.settle();
   const { breakpoints, language } = app.getState();
@@ -60,7 +62,9 @@ export function runToBreakpointHit(app: App, direction: 1 | -1): void {
   });
 }
 
-/** To the first event after which two servers have different entries at one index. The newer entry is selected. */
+/**
+ * Seeks to the first step at which two servers have different entries at the same index, and selects the newer entry.
+ */
 export function runToFirstLogDivergence(app: App): void {
   app.playhead.settle();
   const { scenario, language, seekStep, select, pause, setNotice } = app.getState();
@@ -79,7 +83,7 @@ export function runToFirstLogDivergence(app: App): void {
   };
   pause();
   if ('problem' in parsed || findLogDivergence(timeline.worldAt(0).hosts) !== null) return onDone(0);
-  // What is planned belongs to the run, with the second that follows it, also where it has not been played yet.
+  // Also search up to one second past the last scripted action, even if that has not been simulated yet.
   const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
   const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + BREAKPOINT_SEARCH_LIMIT.steps };
   runSearch(app, new BreakpointSearch(timeline, [createBreakpoint(parsed.query)], 0, whole), 1, onDone);

@@ -28,16 +28,18 @@ import type {
   Selection,
 } from './types.ts';
 
-/** How much virtual time a search plays through before it gives up, and how many steps it takes at once in any case. */
+/**
+ * Limits of a forward search: the virtual time after which it gives up, and the steps that it runs without yielding.
+ */
 const EVENT_SEARCH_LIMIT = { maxUs: 10 * US_PER_SECOND, syncSteps: 200 };
 export const STOP_SEARCH_LIMIT = { maxUs: 60 * US_PER_SECOND, syncSteps: 1_500 };
 const MAX_UNDO_DEPTH = 200;
-/** A way of so many steps is gone at once; a longer one in slices, with progress. */
+/** Seeks up to this many steps run synchronously; longer ones are time-sliced and show progress. */
 const MAX_SYNC_SEEK_STEPS = 2_000;
-/** Further ahead nothing is looked for, however little time has passed. */
+/** Maximum number of steps that a search simulates, however little virtual time they cover. */
 const MAX_SEARCH_STEPS = 50_000;
 
-/** Sentences and names that the store itself has to give, in the person's language. */
+/** The localized texts that the store needs for notices and branch names. */
 export type StoreTexts = Pick<
   Messages['shell'],
   'nothingLeft' | 'noSuchEventAhead' | 'noSuchEventBefore' | 'branchName' | 'mainBranch'
@@ -53,13 +55,13 @@ export function currentTimeline(state: AppState): Timeline {
   return currentBranch(state).timeline;
 }
 
-/** Goes to a place in the run on show, however far it is. */
+/** Seeks to a position in the current run, however distant. */
 export function seekToCursor(app: App, { step, atUs }: RunCursor): void {
   const { index } = currentTimeline(app.getState());
   app.getState().openAt(step, atUs - index.atUs(step));
 }
 
-/** Goes on to the next stop or, in a run without stops, to the next event. */
+/** Goes to the next stop or, in a run without stops, to the next event. */
 export function goToNextStopOrEvent(app: App): void {
   if (app.getState().scenario.beats === undefined) app.getState().stepForward();
   else void import('./presenting.ts').then(({ navigateByArrowKey }) => navigateByArrowKey(app, 1));
@@ -70,19 +72,19 @@ export function goToPreviousStopOrEvent(app: App): void {
   else void import('./presenting.ts').then(({ navigateByArrowKey }) => navigateByArrowKey(app, -1));
 }
 
-/** Whether the picture is shown to a room, or to its speaker. */
+/** Returns whether the page is in presentation mode or shows the speaker view. */
 export function isPresentationMode({ view }: AppState): boolean {
   return view.mode === 'stage' || view.mode === 'speaker';
 }
 
-/** Whether the page stands in another one: `m=embed` in its link. */
+/** Returns whether the page is embedded in another one (`m=embed` in its link). */
 export function isEmbedded({ view }: AppState): boolean {
   return view.mode === 'embed';
 }
 
-/** The state and the actions of the page. One per page; tests make their own. */
+/** Creates the store with the page's state and actions. The page has one; tests create their own. */
 export function createApp(first: Scenario, getTexts: (language: Language) => StoreTexts): App {
-  // The actions need the store, and the store wants a whole state first.
+  // The actions need the store, so create it with the state alone and add them afterwards.
   const api = createStore<AppStore>()(() => createInitialState(first, getTexts) as AppStore);
   const texts = (): StoreTexts => getTexts(api.getState().language);
   const playhead = new Playhead(api);
@@ -208,7 +210,7 @@ function navigationActions(app: App, texts: () => StoreTexts) {
   } satisfies Partial<AppActions>;
 }
 
-/** Whether a selected server still has to do with what was jumped to. Otherwise the event itself is what matters. */
+/** Returns whether the selection should survive a jump to these events. A host must be involved in one of them. */
 function isSelectionRelevant(selection: Selection | null, events: readonly TraceEvent[]): boolean {
   if (selection?.kind === 'server' || selection?.kind === 'client') {
     return events.some(({ server }) => server === selection.id);
@@ -217,8 +219,8 @@ function isSelectionRelevant(selection: Selection | null, events: readonly Trace
 }
 
 /**
- * Looks for something after the cursor and plays on until it comes, but not for ever. What is far is played in slices, with
- * progress. `find` is given the last step that it has seen.
+ * Extends the run until `find` returns a result or the limit is reached. Long searches are time-sliced and show
+ * progress. `find` receives the last step that it has already checked.
  */
 export function searchRunAhead<T>(
   app: App,
@@ -232,7 +234,7 @@ export function searchRunAhead<T>(
     const [wasFound, beginMs] = [next.done === true, performance.now()];
     while (next.done !== true && performance.now() < beginMs + SIMULATION_BUDGET_PER_FRAME_MS) next = search.next();
     if (next.done !== true) return next.value;
-    // After some work, to show what was found takes a frame of its own.
+    // If this slice did substantial work, render the result in the next frame.
     if (!wasFound && performance.now() > beginMs + SIMULATION_BUDGET_PER_FRAME_MS / 3) return 1;
     onDone(next.value);
     return null;
@@ -240,7 +242,7 @@ export function searchRunAhead<T>(
   if (runSlice() !== null) app.playhead.startTask({ runSlice, stop: () => undefined });
 }
 
-/** Goes to the next or previous stop of a scene, if there is one. Forward it plays on. */
+/** Seeks to the next or previous stop of a scene, if there is one. Extends the run when searching forward. */
 function seekToAdjacentStop(app: App, direction: 1 | -1, moveTo: (cursor: RunCursor) => void): void {
   const [from, beats] = [app.playhead.settle(), getStopFinderFromEngine(app.getState())];
   const find = (): SceneStop | null => beats.nearest(from, direction);
@@ -251,7 +253,10 @@ function seekToAdjacentStop(app: App, direction: 1 | -1, moveTo: (cursor: RunCur
   else onDone(find());
 }
 
-/** Plays on until something is found. Beyond what is near it rests now and then, and tells how far it is, from 0 to 1. */
+/**
+ * Extends the run until `find` returns a result. After the first `syncSteps` steps, periodically yields its progress
+ * from 0 to 1.
+ */
 export function* simulateUntilFound<T>(
   timeline: Timeline,
   find: (lastChecked: number) => T | null,
@@ -271,10 +276,10 @@ export function* simulateUntilFound<T>(
 }
 
 interface UndoHistory {
-  /** Everything that undo brings back, as it is now. */
+  /** Returns the current undoable state. */
   readonly snapshot: () => UndoSnapshot;
   readonly restore: (next: UndoSnapshot, overrides?: Partial<AppState>) => void;
-  /** To be called before a change that undo takes back. */
+  /** Call before an undoable change. */
   readonly pushUndo: () => void;
   readonly undo: () => void;
   readonly redo: () => void;
@@ -289,7 +294,7 @@ function createUndoHistory(app: App): UndoHistory {
     return { scenario, source, branches, branchId, cursor: playhead.settle() };
   };
   const restore = (next: UndoSnapshot, overrides: Partial<AppState> = {}): void => {
-    // A run that comes from a session has not been played yet; the cursor must never stand where nothing was played.
+    // A run restored from a session has not been simulated yet, and the cursor must stay within the simulated steps.
     const run = next.branches.find((branch) => branch.id === next.branchId)?.timeline;
     if (run !== undefined && next.cursor.step > run.steps + MAX_SYNC_SEEK_STEPS) {
       restore({ ...next, cursor: cursorAt(run, run.steps) }, overrides);
@@ -352,7 +357,7 @@ function editActions(app: App, texts: () => StoreTexts) {
       pushUndo();
       const { scenario, source } = app.getState();
       const changed = change(scenario);
-      // The short link of a scene would lead to the scene as it was.
+      // A changed scene is not a library scene, whose short link would open the unmodified version.
       const kind: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
       restore(createInitialSnapshot(changed, kind, texts()), { playing: false, selection: null, firstVisit: false });
     },
@@ -394,7 +399,7 @@ function editActions(app: App, texts: () => StoreTexts) {
   } satisfies Partial<AppActions>;
 }
 
-/** Where a run stands right after `step`, or at its end if it is not that long. */
+/** Returns the cursor right after `step`, or at the end of the run if that is shorter. */
 function cursorAt(timeline: Timeline, step: number): RunCursor {
   const reached = Math.max(0, Math.min(step, timeline.steps));
   return { step: reached, atUs: timeline.index.atUs(reached) };
@@ -413,7 +418,7 @@ function viewActions(app: App) {
       const shouldPersist = !isEmbedded(app.getState());
       if (shouldPersist) persistedPreferences.update(changed);
       const preferences = shouldPersist ? persistedPreferences.get() : changed(app.getState().preferences);
-      // Whoever chooses a theme has overruled the one that a link asked for.
+      // Choosing a theme overrides the one requested by a link.
       const { theme: _, ...view } = app.getState().view;
       app.setState({
         preferences,
@@ -425,7 +430,7 @@ function viewActions(app: App) {
   } satisfies Partial<AppActions>;
 }
 
-/** Whether two selections mean the same thing. */
+/** Compares two selections by value. */
 export function isSameSelection(a: Selection | null, b: Selection | null): boolean {
   return a === b || (a?.kind === b?.kind && JSON.stringify(a) === JSON.stringify(b));
 }

@@ -4,20 +4,20 @@ import { getMessages, type Language, type Messages } from '../../texts/index.ts'
 import type { HostNamer } from '../../texts/types.ts';
 import { useAppState } from './hooks.ts';
 
-/** The text of the page in the person's language. */
+/** Returns the UI texts in the user's language. */
 export function useText(): Messages {
   return getMessages(useAppState((state) => state.language));
 }
 
 /**
- * Words that a tool brings itself, by language: for a few it needs no file among the texts of the page.
+ * Picks the user's language from a tool's inline translations, so that a few texts need no file in src/texts.
  * @public
  */
 export function useToolTexts<T>(translations: { readonly [L in Language]: T }): T {
   return translations[useAppState((state) => state.language)];
 }
 
-/** A text of a scenario, as its author wrote it: in the person's language, or as written. */
+/** Returns a function that translates a scenario's text into the user's language, falling back to the original. */
 export function useSceneTextLocalizer(): (text: TranslatedTextJson | string) => string {
   return createSceneTextLocalizer(useAppState((state) => state.language));
 }
@@ -31,7 +31,7 @@ export function createSceneTextLocalizer(language: Language): (text: TranslatedT
   };
 }
 
-/** What the scenario on show is called. */
+/** Returns the localized title of the current scenario. */
 export function useScenarioTitle(): string {
   const localize = useSceneTextLocalizer();
   const { topbar } = useText();
@@ -39,7 +39,7 @@ export function useScenarioTitle(): string {
   return title === undefined ? topbar.untitled : localize(title);
 }
 
-/** What the page calls servers and clients of a scenario; the same function for the same scenario. */
+/** Returns a function that maps an address to its display name. Memoized per scenario. */
 export const getHostNamer = weakMemoize((scenario: Scenario): HostNamer => {
   const isLesson = scenario.lesson !== undefined;
   return Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });

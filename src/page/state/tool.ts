@@ -16,39 +16,39 @@ import type { App } from './store.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
 
 /**
- * What a tool gives the page. The page knows its tools by nothing else, so that each can be taken out with its folder and
- * its line in src/tools/list.ts. It only names what is loaded when somebody asks for it.
+ * The extension points through which a tool plugs into the page. The page knows tools only through this interface, so
+ * removing one means deleting its folder and its line in src/tools/list.ts. Heavy code is loaded on demand.
  */
 export interface ToolPlugin {
   readonly windows?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
-  /** What it shows in the slots that the page has for tools. */
+  /** The components that the tool renders in the page's slots. */
   readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
-  /** What can be done with it to a thing, for the menu of the thing. */
+  /** Returns the tool's commands for the context menu of a target. */
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly MenuCommand[];
-  /** What else people find when they look for it by name. */
+  /** Returns additional commands that appear only in the command palette. */
   readonly paletteCommands?: (context: CommandContext) => readonly MenuCommand[];
-  /** Opens files that are no scenario; false if it does not know them either. */
+  /** Opens files that are not scenarios. Resolves to false if the tool does not recognize them. */
   readonly openFiles?: (files: readonly File[]) => Promise<boolean>;
-  /** What it has to say about the moment on show, in place of these parts of the headline. */
+  /** Returns overrides for parts of the headline, or null. */
   readonly headline?: (
     state: AppState,
     content: { readonly main: string },
   ) => (Partial<Record<'tag' | 'above' | 'main' | 'below', string>> & { readonly kind?: 'broken' | 'question' }) | null;
-  /** An arrow was pressed. True if the tool has used the press, so that the run stays where it is. */
+  /** Called on an arrow key press. Returns true if the tool handled it, in which case the cursor does not move. */
   readonly onArrowKey?: (direction: 1 | -1) => boolean;
-  /** A link was opened, with all that it says. The answer is a sentence about what the tool did not understand. */
+  /** Called after a link was opened. Resolves to a message about anything that the tool did not understand, or null. */
   readonly openLink?: (view: LinkViewOptions, request: LinkToolRequest | null) => Promise<string | null> | undefined;
-  /** The link to the moment on show, if the tool has made the run and needs a link of its own for it. */
+  /** Returns the link hash of the current moment if the tool created the run and has its own link format, else null. */
   readonly getLinkHash?: (app: App, view: LinkViewOptions) => Promise<string> | null;
-  /** What follows a scene that this tool has made; null if it has not made it. */
+  /** Returns a function that opens the next scene if this tool generated the given one, else null. */
   readonly next?: (source: ScenarioOrigin) => ((app: App) => Promise<void>) | null;
-  /** A question of the scene on show was answered. */
+  /** Called when the user answers a question of the current scene. */
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
 }
 
 type RequestFor<K extends keyof DialogParams> = Extract<DialogRequest, { readonly kind: K }>;
 
-/** Where tools can show something, and what a part is told there. Each place is such a slot, and tells which of its pages is open. */
+/** The slots in which tools can render, with the props of each. Every route is a slot too, and receives its subpage. */
 export interface ToolSlotProps extends Record<RouteName, { readonly part: string }> {
   /** At the top of the page, after the title. */
   title: object;
@@ -56,40 +56,42 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   card: object;
   /** Beside the headline. */
   head: object;
-  /** In place of the answers to a question. `children` are the page's own, which the part may show instead. */
+  /**
+   * Replaces the answer options of a question. `children` are the default options, which the tool may render instead.
+   */
   answers: { readonly children: ReactNode };
-  /** What only a speaker sees, in place of the page; and in that window, above the notes. */
+  /** `speaker` replaces the page in the speaker's window; `speakerNotes` appears there above the notes. */
   speaker: object;
   speakerNotes: object;
-  /** Beside the sentence about an event; within it; and beside a safety rule that has fallen there. */
+  /** `event` is beside an event's description, `sentence` inside it, and `violation` beside a violated invariant. */
   event: { readonly timeline: Timeline; readonly step: number };
   sentence: { readonly timeline: Timeline; readonly step: number };
   violation: { readonly timeline: Timeline; readonly step: number; readonly rule: InvariantName };
-  /** Behind the marks of the timeline, which has this size in pixels and stands for so many microseconds. */
+  /** Behind the timeline's marks. `width` and `base` are in pixels, and `span` is its duration in microseconds. */
   timeline: { readonly timeline: Timeline; readonly span: number; readonly width: number; readonly base: number };
-  /** Beside the name of a rule or property. `breaking`: a rule that servers would break. */
+  /** Beside the name of an invariant or property. `breaking` is a rule that the servers would break. */
   rule: {
     readonly goal: SearchGoal;
     readonly breaking?: BrokenRuleName;
     readonly what: string;
     readonly isShort?: boolean;
   };
-  /** Under a question that this tool has made: how it goes so far, and the way to the next one. */
+  /** Below a question that the tool generated, for the score so far and a button to the next question. */
   nextQuestion: object;
-  /** Beside a scene or a list of scenes in Learn, under its name. */
+  /** Below the name of a scene or a list of scenes on the Learn page. */
   scenes: { readonly name: string; readonly list: Playlist };
-  /** Where a link to the moment on show is made. */
+  /** In the share dialog. */
   share: object;
 }
 
-/** None until the first picture is there. */
+/** Empty until the tools are loaded, after the first render. */
 const toolStore = createStore<readonly ToolPlugin[]>()(() => []);
 
 export function registerTools(all: readonly ToolPlugin[]): void {
   toolStore.setState(all, true);
 }
 
-/** A tool has something else to say in the headline, although the moment on show is the same. */
+/** Forces a re-render when a tool's headline changes although the cursor has not moved. */
 export function notifyToolsChanged(): void {
   registerTools([...getTools()]);
 }
@@ -102,7 +104,7 @@ export function useTools(): readonly ToolPlugin[] {
   return useStore(toolStore);
 }
 
-/** What follows the scene on show, if a tool has made it. */
+/** Returns the function that opens the next scene if a tool generated the current one, else null. */
 export function findNextSceneGenerator(source: ScenarioOrigin): ((app: App) => Promise<void>) | null {
   for (const { next } of getTools()) {
     const generator = next?.(source) ?? null;

@@ -7,39 +7,40 @@ import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
 
-/** Where in a run: the last step that has happened, and the virtual time, at or after that step and before the next. */
+/** A position in a run: the last executed step, and a virtual time at or after that step and before the next. */
 export interface RunCursor {
   readonly step: number;
   readonly atUs: number;
 }
 
-/** What a person can point at. The same thing is lit in all views. */
+/** An item that the user can select or hover over. It is highlighted in all views. */
 export type Selection =
   | { readonly kind: 'server'; readonly id: Address }
   | { readonly kind: 'client'; readonly id: Address }
   /** Both directions of a link; `from` < `to`. */
   | { readonly kind: 'link'; readonly from: Address; readonly to: Address }
   | { readonly kind: 'message'; readonly ref: MessageRef }
-  /** The same (index, term) on every server. */
+  /** Identifies the entry with this index and term on every server. */
   | { readonly kind: 'entry'; readonly index: number; readonly term: number }
   | { readonly kind: 'event'; readonly step: number; readonly i: number };
 
-/** A run and where it came from. The old future of a run survives as a branch of its own. */
+/** A run and its position in the branch tree. Acting in the past creates a new branch and keeps the old future. */
 export interface Branch {
   readonly id: number;
   readonly name: string;
   readonly timeline: Timeline;
   readonly parent: number | null;
-  /** The step of the parent after which this branch goes its own way. */
+  /** The last step that this branch shares with its parent. */
   readonly forkStep: number;
-  /** Where the cursor was when this branch was left. */
+  /** The cursor at the time the user switched away from this branch. */
   readonly cursor: RunCursor;
-  /** The stops of the scenario at that time. Absent in sessions of older pages, where all branches had the same. */
+  /** The scenario's stops at that time. Absent in sessions from older versions, whose branches shared one list. */
   readonly beats?: readonly StopJson[];
 }
 
 /**
- * Where a scenario can come from: decides title, link and what "start again" means. A tool adds what it makes itself.
+ * Maps each origin of a scenario to its parameters. The origin determines the title, the link and what "start again"
+ * does. Tools add their own origins by augmenting this interface.
  * @public
  */
 export interface ScenarioOriginParams {
@@ -54,13 +55,13 @@ export type ScenarioOrigin = {
   [K in keyof ScenarioOriginParams]: { readonly kind: K } & ScenarioOriginParams[K];
 }[keyof ScenarioOriginParams];
 
-/** A condition at which the run stops. Breakpoints belong to whoever looks, not to the scenario: no link carries them. */
+/** A condition that pauses playback. Breakpoints belong to the user, not the scenario, and are never part of a link. */
 export interface Breakpoint {
   readonly query: Query;
   readonly isOn: boolean;
-  /** It stops at this hit of the run and at all later ones; hits count from 1. */
+  /** The 1-based number of the first hit that pauses playback. All later hits pause it too. */
   readonly fromHit: number;
-  /** The first of the steps `from` .. `to` at which it stops; null when there is none. */
+  /** Returns the first step from `from` to `to` at which the breakpoint pauses, or null if there is none. */
   readonly firstStop: (timeline: Timeline, from: number, to: number) => number | null;
 }
 
@@ -71,7 +72,7 @@ interface ComparedEvent {
 
 type Theme = 'light' | 'dark' | 'system';
 
-/** A sentence for the narration strip that is not about an event: a damaged link, a lost storage, a link copied. */
+/** A status message that is not about an event, such as "the link is damaged" or "link copied". */
 interface Notice {
   readonly kind: 'info' | 'problem';
   readonly text: string;
@@ -79,112 +80,118 @@ interface Notice {
 
 export interface Preferences {
   readonly theme: Theme;
-  /** null: as the browser says. */
+  /** Null means that the browser's language is used. */
   readonly language: Language | null;
-  /** Single-character shortcuts can be switched off (WCAG 2.1.4). */
+  /** Whether single-character shortcuts are enabled. WCAG 2.1.4 requires that they can be turned off. */
   readonly singleKeys: boolean;
 }
 
 export interface AppState {
   readonly scenario: Scenario;
   readonly source: ScenarioOrigin;
-  /** How to look at it, as the link says by which it was opened. */
+  /** The view options of the link that opened the page. */
   readonly view: LinkViewOptions;
   readonly branches: readonly Branch[];
   readonly branchId: number;
   readonly cursor: RunCursor;
-  /** Counts growth of the current timeline, which is mutable: subscribe to it where the future matters (scrubber). */
+  /**
+   * Incremented when the current timeline grows in place. Views that show its extent, like the scrubber, subscribe to
+   * it.
+   */
   readonly revision: number;
   readonly playing: boolean;
   /** Virtual seconds per real second: 1 to 0.001. */
   readonly speed: number;
   readonly selection: Selection | null;
   readonly hover: Selection | null;
-  /** The event that others are compared with, and the branch that it belongs to. */
+  /** The reference event for comparisons, with its branch. */
   readonly compared: ComparedEvent | null;
   readonly notice: Notice | null;
-  /** Until the person asks for more: only the ring, and one thing at a time to try. */
+  /** True during the first-visit tutorial, which shows only the cluster and one suggestion at a time. */
   readonly firstVisit: boolean;
   readonly preferences: Preferences;
-  /** What the page speaks. */
+  /** The current UI language. */
   readonly language: Language;
-  /** It speaks that because a link asked for it: links made here ask for it, too. */
+  /** True if a link set the language. Links created on this page then carry it too. */
   readonly languageOfLink: boolean;
   readonly breakpoints: readonly Breakpoint[];
   readonly canUndo: boolean;
   readonly canRedo: boolean;
-  /** A long way is being played through, 0 to 1; null otherwise. */
+  /** Progress of the current long-running task from 0 to 1, or null if there is none. */
   readonly progress: number | null;
-  /** What was answered to the questions of the scene, by beat. */
+  /** The user's answers to the scene's questions. */
   readonly guesses: GuessesByStop;
-  /** The question whose answer a presenter has gone past: the words of the stop at which it was resolved are on. */
+  /** The question whose answer has been dismissed, so that the text of its reveal stop is shown instead. */
   readonly told: number | null;
-  /** Where play stops by itself: where a question is resolved. */
+  /** The position at which playback pauses automatically to reveal a question's answer. */
   readonly playUntil: RunCursor | null;
 }
 
-/** A guess, by the number of its beat: a place among choices, an index, or servers. */
+/** Guesses by stop index. Each is a choice index, a log index or a list of servers. */
 export interface GuessesByStop {
   readonly [beat: number]: number | readonly Address[];
 }
 
-/** What a kept session comes back as. */
+/** The app state rebuilt from a stored session. */
 export type RestoredSession = Pick<
   AppState,
   'scenario' | 'source' | 'view' | 'branches' | 'branchId' | 'cursor' | 'firstVisit' | 'guesses' | 'told'
 >;
 
 export interface AppActions {
-  /** Opens a scenario at its start. Stops playing. A recorded run brings its timeline. */
+  /** Opens a scenario at its start and pauses playback. A recorded run passes its own timeline. */
   readonly openScenario: (scenario: Scenario, source: ScenarioOrigin, timeline?: Timeline) => void;
-  /** Brings back a session that `restoreSession` made. */
+  /** Opens a session returned by `restoreSession`. */
   readonly openSession: (session: RestoredSession) => void;
-  /** Changes the scenario itself (number of servers, seed, timers, switches) and runs it again from the start; can be undone. */
+  /** Modifies the scenario (servers, seed, timers, switches) and restarts it from the beginning. Undoable. */
   readonly changeScenario: (change: (scenario: Scenario) => Scenario) => void;
   readonly play: () => void;
   readonly pause: () => void;
   readonly setSpeed: (speed: number) => void;
-  /** One step forward (playing on at the end of what was played), or back. Stops playing. */
+  /** Moves one step forward (extending the run if needed) or back, and pauses playback. */
   readonly stepForward: () => void;
   readonly stepBack: () => void;
-  /** The next or previous step of one of these kinds; forward it plays on until one comes (at most 10 virtual seconds). */
+  /** Seeks to the next or previous step with one of these marks, extending the run by at most 10 virtual seconds. */
   readonly jump: (kinds: readonly StepMarkName[], direction: 1 | -1) => void;
   readonly setBreakpoints: (breakpoints: readonly Breakpoint[]) => void;
-  /** To the next or previous stop of a scene; forward it plays on until one comes (at most 60 virtual seconds). */
+  /** Seeks to the next or previous stop of a scene, extending the run by at most 60 virtual seconds. */
   readonly jumpBeat: (direction: 1 | -1) => void;
   readonly seekStep: (step: number) => void;
-  /** Goes to a place that a link names: so many microseconds after a step, however far it is. */
+  /** Seeks to `offsetUs` microseconds after a step, however distant. Used to open links. */
   readonly openAt: (step: number, offsetUs: number) => void;
   readonly seekTime: (atUs: number) => void;
   /**
-   * Does something to the cluster now; several actions are one thing to undo. In the past this opens a branch and keeps
-   * the old future.
+   * Applies actions to the cluster at the cursor, as one undo step. In the past, this creates a branch and keeps the
+   * old future.
    */
   readonly act: (...actions: readonly ClusterAction[]) => void;
-  /** Does the same again and again from now on, for so long. */
+  /** Repeats an action at a fixed interval for the given duration, starting at the cursor. */
   readonly repeat: (action: ClusterAction, times: { readonly everyUs: number; readonly forUs: number }) => void;
-  /** Shows another run that shares the one on show up to `forkStep`, at the same time, played as far as that one was. It has the same stops, or these. */
+  /**
+   * Adds and opens a branch that shares the current run up to `forkStep`. Keeps the cursor's time, and simulates as far
+   * as the current run. The branch has the same stops unless `beats` is given.
+   */
   readonly openBranch: (timeline: Timeline, forkStep: number, name: string, beats?: readonly StopJson[]) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   readonly switchBranch: (id: number) => void;
-  /** Drops a branch that is not on show; what left it leaves its parent now. */
+  /** Removes a branch other than the current one. Its children are reattached to its parent. */
   readonly removeBranch: (id: number) => void;
   readonly renameBranch: (id: number, name: string) => void;
-  /** Stops a long way where it is. */
+  /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;
   readonly select: (selection: Selection | null) => void;
   readonly setCompared: (event: ComparedEvent | null) => void;
   readonly setHover: (hover: Selection | null) => void;
   readonly setNotice: (notice: Notice | null) => void;
   readonly setPreferences: (change: Partial<Preferences>) => void;
-  /** Speaks a language whose words are there: what a link asks for, and not what the person chose. */
+  /** Switches to a link's language without changing the user's preference. Its texts must already be loaded. */
   readonly setLanguageFromLink: (language: Language) => void;
 }
 
 export type AppStore = AppState & AppActions;
 
-/** What is to be seen at the cursor. `displayUs` runs ahead of the cursor within a step's glide and while playing. */
+/** What to render in a frame. `displayUs` runs ahead of the cursor during a step animation and during playback. */
 export interface AnimationFrameState {
   readonly world: World;
   readonly displayUs: number;

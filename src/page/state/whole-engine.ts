@@ -17,5 +17,5 @@ provideEngine({
   },
 });
 
-/** The page shows no small protocol before it has the words for it. */
+/** Load the lesson texts together with the lesson protocols, so that no lesson is shown without them. */
 setLessonTextsLoader(() => loadLessonTexts(appStore.getState().language));

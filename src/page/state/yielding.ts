@@ -2,10 +2,10 @@ import type { ProgressYield } from '../../run/scenario/packed-choices.ts';
 import type { Playhead } from './playhead.ts';
 import type { App } from './store.ts';
 
-/** Work may keep the page from drawing and listening for so long, in real milliseconds. */
+/** Maximum time for which work may block rendering and input, in wall-clock milliseconds. */
 const MAX_BLOCKING_MS = 15;
 
-/** Pauses for work that nobody waits for. */
+/** Returns a function that periodically yields to the event loop, for background work without a progress display. */
 export function createBackgroundYielder(): ProgressYield {
   let sinceMs = performance.now();
   return async () => {
@@ -16,7 +16,7 @@ export function createBackgroundYielder(): ProgressYield {
   };
 }
 
-/** Does work that a person waits for: if it is long, the page shows how far it is, and a way to stop it. */
+/** Runs work that the user is waiting for. If it takes long, shows its progress and a button to cancel it. */
 export async function runWithProgress<T>({ playhead }: App, work: (pause: ProgressYield) => Promise<T>): Promise<T> {
   const yielder = new ProgressYielder(playhead);
   const outcome = await work((done) => yielder.next(done));
@@ -24,7 +24,7 @@ export async function runWithProgress<T>({ playhead }: App, work: (pause: Progre
   return outcome;
 }
 
-/** One pause in each frame, as long as somebody waits. */
+/** Yields once per frame and reports progress, until the work ends or is cancelled. */
 class ProgressYielder {
   private readonly playhead: Playhead;
   private sinceMs = performance.now();

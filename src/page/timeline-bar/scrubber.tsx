@@ -22,29 +22,31 @@ import {
 } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 
-/** The heights of the drawing, in px: all of it, the middle of the stops, and the middle of the terms. */
+/** Vertical layout in px: the total height, the centre of the stop markers and the centre of the term band. */
 const HEIGHT = 44;
 const STOPS_Y = 11;
 const TERMS_Y = 30;
 const STOP_WIDTH = 16;
 const PAGE_STEPS = 20;
 
-/** The stops of a scene, and how far it has come. */
+/** The stops of a scene and the user's progress through them. */
 export interface SceneProgress {
-  /** A copy of the scene's run that has been played to its last stop. */
+  /** A copy of the scene's run, simulated up to its last stop. */
   readonly run: Timeline;
   readonly stops: readonly SceneStop[];
   readonly branchId: number;
-  /** A what-if is on show. */
+  /** True if the user has left the scene for a branch. */
   readonly isLeft: boolean;
-  /** How many stops were reached, at the moment on show or where the what-if began. */
+  /** Number of stops reached at the cursor, or at the point where the branch left the scene. */
   readonly passed: number;
   readonly isAtStop: boolean;
-  /** The time of the next question without an answer. What follows it would give the answer away. */
+  /** Time of the next unanswered question. Anything later is hidden, since it would give away the answer. */
   readonly shownUs: number;
 }
 
-/** The plan of the scene on show, or of the one that a what-if has left. Null in a run without stops. */
+/**
+ * Returns the progress through the current scene, or through the one that this branch left. Null if it has no stops.
+ */
 export function useSceneProgress(): SceneProgress | null {
   const original = useAppState(findOriginalSceneBranch);
   const current = useAppState(currentBranch);
@@ -65,7 +67,7 @@ export function useSceneProgress(): SceneProgress | null {
   });
 }
 
-/** Plays a copy, because the panels show all that was played of the run itself. */
+/** Simulates a copy of the run, because the panels would reveal everything simulated on the original. */
 function* locateStops(
   timeline: Timeline,
   beats: readonly StopJson[],
@@ -78,13 +80,15 @@ function* locateStops(
   return { run, stops: finder.all() };
 }
 
-/** How many microseconds the timeline spans. It doubles when the run outgrows it, so that marks stand still in between. */
+/**
+ * Returns the scrubber's time range in microseconds. It doubles when the run outgrows it, so that marks rarely move.
+ */
 function useSpan(timeline: Timeline, plan: SceneProgress | null): number {
   const run = plan?.run ?? timeline;
   const [widest, setWidest] = useState({ run, span: 0 });
   const last = plan?.stops.at(-1);
   let span = last === undefined ? US_PER_SECOND : Math.round(last.atUs * 1.06) + 10 * US_PER_MS;
-  // A scene is played further than anybody has gone, in search of its next stop.
+  // Ignore the simulated length of a scene, which runs ahead of the user in search of the next stop.
   const endUs = Math.max(plan?.isLeft === false ? 0 : timeline.endUs, appStore.getState().cursor.atUs);
   while (span < endUs) span *= 2;
   if (plan?.isLeft !== false) return span;
@@ -93,13 +97,13 @@ function useSpan(timeline: Timeline, plan: SceneProgress | null): number {
   return span;
 }
 
-/** The terms and stops of the run over time, and the one handle that moves in it. */
+/** Slider that shows the run's terms and stops over time and seeks within it. */
 export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport } = useText();
   const [frame, { width }] = useElementSize<HTMLDivElement>({ width: 600, height: HEIGHT });
-  // While it plays, the terms grow a few times in a second; only the handle moves with every frame.
+  // During playback the terms re-render a few times per second; only the thumb moves on every frame.
   const { timeline, step } = useThrottledStep();
-  // The timeline grows in place; its revision says when.
+  // The timeline grows in place, so subscribe to its revision.
   useAppState((state) => (state.playing ? -1 : state.revision));
   const span = useSpan(timeline, plan);
   const xOf = (us: number): number => Math.round(Math.min(1, us / span) * width * 10) / 10;
@@ -122,7 +126,8 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
       aria-valuenow={step}
       aria-valuetext={transport.position(step, timeline.steps, formatMs(timeline.index.atUs(step)))}
       onKeyDown={onKey}
-      // The next key would draw the ring of the focus, in front of a whole room. The page has the same keys.
+      // Do not take the focus: the next key press would show a focus ring to the audience. The global shortcuts do the
+      // same.
       onMouseDown={(event) => {
         event.preventDefault();
         if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
@@ -165,7 +170,7 @@ function onKey(event: KeyboardEvent): void {
     ArrowDown: store.stepBack,
     Home: () => store.seekStep(0),
     End: () => store.seekStep(currentTimeline(store).steps),
-    // In a scene these are the keys of a clicker.
+    // In a scene, these keys are reserved for presentation clickers.
     ...(store.scenario.beats === undefined && {
       PageUp: () => store.seekStep(step + PAGE_STEPS),
       PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),
@@ -182,10 +187,10 @@ interface Scale {
   readonly xOf: (us: number) => number;
 }
 
-/** Where the bar has no room for all terms, it shows the last of those that begin within so many px. */
+/** If not all terms fit, only the last term that starts within each bucket of this many px is drawn. */
 const MIN_TERM_WIDTH = 8;
 
-/** The terms, twice: pale as what is to come, and solid up to the handle, which moves by reference. */
+/** Draws the terms twice: pale for the future, and solid up to the thumb. The thumb is moved through a ref. */
 function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
   const { run, endUs, span, width, xOf } = props;
   const clip = useId();
@@ -208,7 +213,7 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
   const shown = termChanges.filter(
     (change, index) => !isCrowded || getBucket(change) < getBucket(termChanges[index + 1]),
   );
-  // Terms that are left out between two of the same colour must not look like one long term.
+  // Leave gaps, so that two terms of the same colour with omitted terms between them do not look like one.
   const gap = isCrowded ? 1.5 : 0;
   const terms = shown.map(({ term, atUs }, index, all) => {
     const x = xOf(atUs);
@@ -250,7 +255,7 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
   );
 }
 
-/** A dot for each stop. Dots that would touch move apart, so that each can be clicked. */
+/** Draws a dot for each stop. Overlapping dots are spread apart, so that each stays clickable. */
 function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
   const { transport } = useText();
   const { stops, passed, isLeft } = plan;
@@ -289,7 +294,7 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
   );
 }
 
-/** Where what-ifs leave the run on show, and where it has left another. */
+/** Marks where child branches fork from the current run, and where it forks from its parent. */
 function Forks({ xOf }: Pick<Scale, 'xOf'>) {
   const { transport } = useText();
   const branches = useAppState((state) => state.branches);

@@ -11,10 +11,10 @@ import { currentBranch, goToNextStopOrEvent, goToPreviousStopOrEvent, isEmbedded
 import { useText } from '../state/text.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
-/** While playing the clock changes so often (real milliseconds): nobody reads faster, and each change is a layout. */
+/** Wall-clock ms between clock updates during playback. Faster would be unreadable, and each update forces a layout. */
 const CLOCK_UPDATE_INTERVAL_MS = 60;
 
-/** The timeline at the foot of the page. Nothing in it ever moves or changes its width, whatever the run does. */
+/** The playback controls and timeline at the bottom of the page. Their positions and widths never depend on the run. */
 export function PlaybackBar() {
   const { transport } = useText();
   const plan = useSceneProgress();
@@ -67,7 +67,7 @@ export function PlaybackBar() {
 function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport } = useText();
   const { step, timeline } = useLogsRenderedStep();
-  // The timeline grows in place; its revision says when. While it plays, both are at its end.
+  // The timeline grows in place, so subscribe to its revision. During playback, each step re-renders anyway.
   useAppState((state) => (state.playing ? -1 : state.revision));
   const { name, parent } = useAppState(currentBranch);
   const time = useRef<HTMLSpanElement>(null);
@@ -77,7 +77,7 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
       const now = performance.now();
       if (appStore.getState().playing && now - shownAt < CLOCK_UPDATE_INTERVAL_MS) return;
       shownAt = now;
-      // The same text node again and again: a new one would cost style and layout anew.
+      // Reuse the text node, because replacing it would trigger style recalculation and layout.
       if (time.current?.firstChild instanceof Text)
         time.current.firstChild.data = `${Math.round(displayUs / US_PER_MS)} ms`;
     });
@@ -95,7 +95,7 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
   );
 }
 
-/** `1×`, `1/100×`. */
+/** Formats a speed such as `1×` or `1/100×`. */
 export function formatPlaybackSpeed(speed: number): string {
   return speed >= 1 ? `${speed}×` : `1/${Math.round(1 / speed)}×`;
 }

@@ -14,17 +14,17 @@ import type { AppStore, Selection } from '../state/types.ts';
 
 interface OpenQuestion {
   readonly question: WhyNotQuestion;
-  /** What was selected then: whoever selects something else wants to see that. */
+  /** The selection when the question was asked. Changing the selection closes the answer. */
   readonly selection: Selection | null;
-  /** What gets the focus back. */
+  /** The element that gets the focus back when the answer closes. */
   readonly opener: Element | null;
 }
 
-/** What is asked; null when nothing is. */
+/** The open "why not?" question, or null if there is none. */
 export const whyNotStore = createStore<OpenQuestion | null>()(() => null);
 let unsubscribe: (() => void) | null = null;
 
-/** Asks why something has not happened: the answer stands in Details, and the run stands still for it. */
+/** Pauses playback and shows in the Details panel why something has not happened. */
 export function askWhyNot(question: WhyNotQuestion): void {
   const { selection, playing, pause } = appStore.getState();
   if (playing) pause();
@@ -44,7 +44,7 @@ export function closeWhyNotPanel(restoreFocus = true): void {
   if (restoreFocus) restoreFocusTo(opener);
 }
 
-/** Asks why what is selected has not happened, or what the cluster waits for. */
+/** Asks the first applicable "why not?" question about the selection or, without one, about the cluster. */
 export function askWhyNotAboutSelection(store: AppStore): void {
   const context = createCommandContext(currentTimeline(store).worldAt(store.cursor.step), store);
   const [first] = listCandidateTargets(store).flatMap((target) => listWhyNotQuestions(target, context));
@@ -52,7 +52,7 @@ export function askWhyNotAboutSelection(store: AppStore): void {
   else askWhyNot(first.question);
 }
 
-/** What is selected; else the event on show, then the cluster, then each client. */
+/** Returns the selection or, without one, the current event, the cluster and each client, in that order. */
 function listCandidateTargets(store: AppStore): readonly MenuTarget[] {
   const { selection, cursor } = store;
   if (selection !== null) return [selection];
@@ -64,7 +64,7 @@ function listCandidateTargets(store: AppStore): readonly MenuTarget[] {
   return [...shown, { kind: 'cluster' }, ...clients.map(({ address: id }): MenuTarget => ({ kind: 'client', id }))];
 }
 
-/** A question that can be asked about a thing, and what it is called there. */
+/** A question that can be asked about a target, with its menu label. */
 interface QuestionOption {
   readonly id: string;
   readonly label: string;
@@ -73,7 +73,7 @@ interface QuestionOption {
 
 const option = (id: string, label: string, question: WhyNotQuestion): QuestionOption => ({ id, label, question });
 
-/** What has not happened to a thing, and can be asked about. */
+/** Returns the "why not?" questions about things that have not happened to a target. */
 export function listWhyNotQuestions(target: MenuTarget, context: CommandContext): readonly QuestionOption[] {
   switch (target.kind) {
     case 'server':
@@ -127,7 +127,7 @@ function aboutServer(id: number, { world, text, name }: CommandContext): Questio
   return options;
 }
 
-/** The first entry after `lastApplied` that somebody knows to be committed. */
+/** Returns the entry right after `lastApplied` if some server knows that it is committed, else null. */
 function findNextCommittedEntry(world: World, lastApplied: number): { index: number; term: number } | null {
   const index = lastApplied + 1;
   for (const { commitIndex, log } of listServers(world)) {
@@ -167,7 +167,7 @@ function aboutEntry(index: number, term: number, { world, text, name }: CommandC
   return options;
 }
 
-/** A vote, or pre-vote, that was refused: it is asked about as things are at the cursor. */
+/** Offers a question for an event that refused a vote or pre-vote. It is answered for the state at the cursor. */
 function aboutEvent(step: number, i: number, { store, text, name }: CommandContext): QuestionOption[] {
   const timeline = currentTimeline(store);
   const event = step <= timeline.steps ? timeline.eventsOf(step)[i] : undefined;
@@ -178,7 +178,7 @@ function aboutEvent(step: number, i: number, { store, text, name }: CommandConte
   return [option('whyVote', label, { kind: 'vote', voter: event.server, candidate })];
 }
 
-/** Whom an event refuses a vote. */
+/** Returns the candidate to which this event refuses a vote, or null. */
 function refusedCandidate(fact: Fact): number | null {
   if (fact.type === 'CandidateIgnored') return fact.candidate;
   const isVote = fact.type === 'VoteDecided' || fact.type === 'PreVoteDecided';
@@ -193,7 +193,7 @@ function aboutCluster({ world, text }: CommandContext): QuestionOption[] {
   return [option('whyCommit', questions.commitAt(index), { kind: 'commit', index, term })];
 }
 
-/** The first entry that nobody knows to be committed, as the leader of the newest term has it. */
+/** Returns the first index that no server knows to be committed, with its term in the newest leader's log. */
 function firstUncommitted(servers: readonly Server[]): readonly [index: number, term: number | undefined] {
   const index = Math.max(0, ...servers.map(({ commitIndex }) => commitIndex)) + 1;
   const leaders = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);

@@ -33,7 +33,7 @@ import { openDialog } from '../state/open-dialog.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import { closeWhyNotPanel } from './questions.ts';
 
-/** Why something has not happened: one sentence, then the conditions, at the moment on show. */
+/** Explains why something has not happened at the cursor: a one-sentence answer, followed by the conditions. */
 export default function WhyNotPanel({ question }: { readonly question: WhyNotQuestion }) {
   const text = useText();
   const { whyNot } = text;
@@ -47,16 +47,16 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const since = useSinceSteps(timeline, step, answer);
   const outlook = useWhyNotForecast(timeline, step, question);
   const world = timeline.worldAt(step);
-  // What is offered as a repair is not offered twice.
+  // Actions that are already offered as repairs are not repeated under the conditions.
   const offered = outlook?.repairs.map(({ actions }) => JSON.stringify(actions)) ?? [];
-  // Another server's heartbeats set a timer again before it runs out.
+  // Hides steps that will not occur, such as a timeout that another server's heartbeats will reset.
   const isApplicable = (next: ConditionRemedy): boolean => {
     if (next.kind === 'act') return !offered.includes(JSON.stringify(next.actions));
     return (
       outlook === null || !('server' in next) || next.kind === 'command' || outlook.waiting?.server === next.server
     );
   };
-  // Whoever asks wants to hear the answer: it is read from its beginning.
+  // Focus the heading, so that screen readers read the answer from the start.
   useEffect(() => {
     heading.current?.focus();
   }, []);
@@ -87,7 +87,7 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
           <ol className="whynot-list">
             {conditions.map((condition, index) => (
               <ConditionItem
-                // biome-ignore lint/suspicious/noArrayIndexKey: the order of the conditions is that in which they come about
+                // biome-ignore lint/suspicious/noArrayIndexKey: the conditions have a fixed order, in which they become true
                 key={index}
                 condition={condition}
                 since={since}
@@ -102,7 +102,6 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   );
 }
 
-/** The first thing that is missing. */
 function describeFirstUnmetCondition(conditions: readonly WhyNotCondition[], text: Messages, name: HostNamer): string {
   const first = filterUnmetConditions(conditions)[0];
   return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
@@ -110,12 +109,12 @@ function describeFirstUnmetCondition(conditions: readonly WhyNotCondition[], tex
 
 const advanceSearch = (search: WhyNotForecast | ConditionLastChangeFinder): void => search.advance();
 
-/** What comes of it if everybody waits. Null for votes and candidates. It is found out bit by bit. */
+/** Forecasts, in time slices, what happens if nobody intervenes. Null for questions about votes and candidacy. */
 export function useWhyNotForecast(timeline: Timeline, step: number, question: WhyNotQuestion): WhyNotForecast | null {
   const outlook = useMemo(() => {
     if (question.kind === 'stand' || question.kind === 'vote') return null;
     const created = new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
-    // Mostly one slice is enough to say what comes. In a long run the answer itself has taken its time.
+    // One slice usually suffices. Skip it in a long run, where computing the answer has already used up the frame.
     if (!isRunLong())
       runTimeSlice(() => {
         created.advance();
@@ -132,7 +131,7 @@ interface OutlookProps {
   readonly nowUs: number;
 }
 
-/** When it comes about if everybody waits, or what would help. */
+/** Shows when the event will happen without intervention, or which repairs would help. */
 function OutlookSection({ outlook, nowUs }: OutlookProps) {
   const labels = useText().whyNot.outlook;
   const { waiting, repairs } = outlook;
@@ -158,25 +157,25 @@ function OutlookSection({ outlook, nowUs }: OutlookProps) {
   );
 }
 
-/** Looks back from where the answer was given. */
+/** Searches backwards from `step`, in time slices, for when each condition last changed. */
 function useSinceSteps(timeline: Timeline, step: number, answer: WhyNotAnswer): SinceSteps {
   const search = useMemo(() => new ConditionLastChangeFinder(timeline, step, answer), [timeline, step, answer]);
   useTimeSlicedWork(search, advanceSearch);
   return search.found;
 }
 
-/** The steps since when the conditions of an answer have been as they are, as far as they were found. */
+/** For each condition found so far, the step since which it has had its current value. */
 type SinceSteps = ReadonlyMap<string, number>;
 
 interface Props {
   readonly condition: WhyNotCondition;
   readonly since: SinceSteps;
   readonly timeline: Timeline;
-  /** Whether this comes by itself, if everybody waits. */
+  /** Returns whether a next step should be displayed. Excludes duplicates and steps that will not occur. */
   readonly isApplicable: (next: ConditionRemedy) => boolean;
 }
 
-/** One condition: whether it holds, what it says, since when, what would make it true, and what it comes down to. */
+/** Shows a condition's status and text, since when it has been so, how to satisfy it, and its subconditions. */
 function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
   const { holds, parts } = condition;
   const shown = getVisibleSubconditions(condition);
@@ -209,7 +208,7 @@ function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
   );
 }
 
-/** What it says, who would be enough, and the rule that asks for it. */
+/** Shows a condition's text, the servers that would suffice, and the rule that requires it. */
 function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
   const { whyNot, claimText, namesText, ruleAndSource } = useText();
   const name = useHostNamer();
@@ -242,7 +241,7 @@ const SHAPES = {
   notYet: 'M10 5.500a4.5 4.5 0 1 1 0 9a4.5 4.5 0 0 1 0-9',
 } as const;
 
-/** A tick, a cross or an open ring: the shape tells, whatever the colour. */
+/** A tick, a cross or an open circle, so that the status does not depend on colour alone. */
 function StatusIcon({ state }: { readonly state: ConditionDisplayState }) {
   return (
     <svg className="whynot-mark" width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
@@ -251,7 +250,7 @@ function StatusIcon({ state }: { readonly state: ConditionDisplayState }) {
   );
 }
 
-/** What would make a condition true: a button where the page can do it, a time where it comes by itself. */
+/** Lists ways to satisfy a condition: an action to take, or the time at which it happens by itself. */
 function NextSteps({ steps }: { readonly steps: readonly ConditionRemedy[] }) {
   const { whyNot } = useText();
   if (steps.length === 0) return null;
@@ -290,7 +289,7 @@ function NextStep({ step }: { readonly step: ConditionRemedy }) {
   }
 }
 
-/** What comes by itself, at a time; the button goes there. */
+/** Button that seeks to the time at which something happens by itself. */
 function TimeButton({ text, atUs }: { readonly text: string; readonly atUs: number }) {
   return <Button onClick={() => appStore.getState().seekTime(atUs)}>{text}</Button>;
 }
@@ -317,7 +316,7 @@ function MessageStep({ step }: { readonly step: Extract<ConditionRemedy, { kind:
   );
 }
 
-/** A button that does this to the cluster. */
+/** Button that applies the actions to the cluster. */
 function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] }) {
   const text = useText();
   const name = useHostNamer();
@@ -328,7 +327,7 @@ function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] 
   );
 }
 
-/** What only conditions propose: to let a timer run out, or to go on leading. */
+/** Returns the label of an action that only conditions suggest (firing a timer, aborting a transfer), else null. */
 function getSpecialActionLabel(
   action: ClusterAction,
   { whyNot: { acts } }: Messages,

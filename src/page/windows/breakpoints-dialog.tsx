@@ -20,7 +20,7 @@ import { QueryListDialog } from './query-dialogs.tsx';
 
 const MAX_HIT_COUNT = 999_999;
 
-/** Where the run is to stop: conditions that can be switched and counted, the way to their next hit, and all hits so far. */
+/** Dialog for editing breakpoints, running to their next or previous hit, and listing all hits so far. */
 export default function BreakpointsDialog() {
   const labels = useText().dialogs.breakpoints;
   const breakpoints = useAppState((state) => state.breakpoints);
@@ -101,7 +101,7 @@ function formatHitCount(
 
 function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChange: (fromHit: number) => void }) {
   const { breakpoint, onChange } = props;
-  // As it is being written: an empty field is no number yet.
+  // Kept as text, because the field can be empty while the user is typing.
   const [draft, setDraft] = useState(String(breakpoint.fromHit));
   const labels = useText().dialogs.breakpoints;
   return (
@@ -128,11 +128,11 @@ function HitCountField(props: { readonly breakpoint: Breakpoint; readonly onChan
 interface Props {
   readonly timeline: Timeline;
   readonly breakpoints: readonly Breakpoint[];
-  /** Of each breakpoint, all that was found so far. */
+  /** The hits found so far, for each breakpoint. */
   readonly hits: readonly (readonly QueryHit[])[];
 }
 
-/** Every step of the run so far at which one of the breakpoints that are on is hit; each line jumps there. */
+/** Lists all hits of the enabled breakpoints in the run so far. Each row seeks to its step. */
 function BreakpointHits({ timeline, breakpoints, hits }: Props) {
   const text = useText();
   const name = useHostNamer();
@@ -166,7 +166,7 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
 }
 
 interface NumberedHit extends QueryHit {
-  /** Which hit of its breakpoint, from 1; and which breakpoint. */
+  /** `nth` is the 1-based hit number within its breakpoint, and `index` identifies the breakpoint. */
   readonly nth: number;
   readonly index: number;
 }

@@ -13,13 +13,13 @@ import { DialogFooter, ModalDialog, ValidationErrorList } from './modal-dialog.t
 
 const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local'];
 
-/** Commands a second, and for how long; 0 is a single command. */
+/** Selectable rates in commands per second, and the duration of the load. 0 sends a single command. */
 const COMMAND_RATES: readonly number[] = [0, 5, 20, 50, 200];
 const LOAD_DURATION_US = 10 * US_PER_SECOND;
 
 type CommandRequest = Extract<DialogRequest, { readonly kind: 'command' }>;
 
-/** A client asks a server, or any server, to run a command. */
+/** Dialog for sending a client command to a specific server or to any server. */
 export default function ClientCommandDialog({ request }: { readonly request: CommandRequest }) {
   const { dialogs } = useText();
   const name = useHostNamer();
@@ -95,7 +95,7 @@ function isRead(draft: string): boolean {
   return /^\s*get\s/.test(draft);
 }
 
-/** How a `get` is served. A lease can be asked for only where leaders keep one. */
+/** Selects the read mode of a `get`. Lease reads are available only if they are the cluster's default. */
 function ReadField(props: {
   readonly value: ReadMode | undefined;
   readonly onChange: (mode: ReadMode | undefined) => void;

@@ -7,7 +7,7 @@ import { getTools, type ToolPlugin } from '../state/tool.ts';
 
 const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');
 
-/** Each window is loaded when it is first asked for. */
+/** The built-in dialogs. Each is loaded on first use. */
 const windows: ToolPlugin['windows'] = {
   command: lazyDialog(() => import('./command-dialog.tsx')),
   link: lazyDialog(() => import('./network-dialogs.tsx')),
@@ -26,7 +26,7 @@ const windows: ToolPlugin['windows'] = {
   palette: preload(lazyDialog(() => import('./palette-dialog.tsx'))),
 };
 
-/** Windows about the moment on show. */
+/** Dialogs that act on the current moment and therefore pause playback. */
 const PAUSING_DIALOGS: readonly (keyof DialogParams)[] = [
   'command',
   'link',
@@ -37,7 +37,7 @@ const PAUSING_DIALOGS: readonly (keyof DialogParams)[] = [
   'branches',
 ];
 
-/** The run stands still while such a window is open, so that a change or a link has the moment that was meant. */
+/** Pauses playback while such a dialog is open, so that an action or link refers to the intended moment. */
 function usePauseWhileOpen(kind: keyof DialogParams | undefined): void {
   const shouldPause = kind !== undefined && PAUSING_DIALOGS.includes(kind);
   useEffect(() => {
@@ -45,19 +45,19 @@ function usePauseWhileOpen(kind: keyof DialogParams | undefined): void {
     if (!shouldPause || !playing) return;
     pause();
     return () => {
-      // Not under a window that follows, such as the one that saves a picture, nor in a file that was opened.
+      // Do not resume if another dialog has opened (such as the picture export) or another scenario was loaded.
       if (openDialogStore.getState() === null && appStore.getState().source === source) appStore.getState().play();
     };
   }, [shouldPause]);
 }
 
-/** The window that `openDialog` asked for, one of the page or of a tool. Stands once in the page. */
+/** Renders the dialog requested with `openDialog`, whether built in or from a tool. Mounted once per page. */
 export function DialogHost() {
   const request = useStore(openDialogStore);
   usePauseWhileOpen(request?.kind);
   if (request === null) return null;
   const owner = [{ windows }, ...getTools()].find((one) => one.windows?.[request.kind] !== undefined);
-  // The table pairs each kind with its window; TypeScript cannot see that through the union.
+  // The table pairs each kind with its dialog, but TypeScript cannot correlate the two through the union.
   const Dialog = owner?.windows?.[request.kind] as ComponentType<{ readonly request: DialogRequest }> | undefined;
   return Dialog && <Dialog request={request} />;
 }

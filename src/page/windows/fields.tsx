@@ -6,11 +6,11 @@ interface FieldProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  /** Stands beneath the field. */
+  /** Help text displayed below the field. */
   readonly about?: string | undefined;
 }
 
-/** A label with its field, and what there is to know about it. */
+/** Renders a label, its control and optional help text. */
 function LabelledField(props: Pick<FieldProps, 'label' | 'about'> & { readonly children: (ids: Ids) => ReactNode }) {
   const id = useId();
   const aboutId = `${id}-about`;
@@ -34,7 +34,7 @@ interface Ids {
   readonly 'aria-describedby': string | undefined;
 }
 
-/** A line of text. What else is given goes to the input element. */
+/** A labelled single-line text input. Other props are passed to the input element. */
 export function TextField({
   label,
   about,
@@ -48,7 +48,7 @@ export function TextField({
   );
 }
 
-/** One of several ways. */
+/** A labelled drop-down list. */
 export function SelectField(
   props: FieldProps & { readonly options: readonly { readonly value: string; readonly label: string }[] },
 ) {
@@ -80,10 +80,10 @@ export function CheckboxField(props: {
   );
 }
 
-/** The fields of a form, one under the other. */
+/** Renders the controls for the fields of a form schema. */
 export function FormFields<F extends FormSchema>(props: {
   readonly fields: F;
-  /** Some of them; absent: all. */
+  /** The fields to render. Defaults to all of them. */
   readonly names?: readonly (keyof F & string)[];
   readonly labels: FormLabels<F>;
   readonly form: RawFormInput<F>;

@@ -6,7 +6,7 @@ import { ModalDialog } from './modal-dialog.tsx';
 
 type Row = readonly [keys: readonly string[], what: string];
 
-/** What each key does. */
+/** Dialog that lists the keyboard shortcuts. */
 export default function KeyboardHelpDialog() {
   const { title, groups, rows, singleKeys, changed, changes } = useText().dialogs.help;
   const areOn = useAppState((state) => state.preferences.singleKeys);

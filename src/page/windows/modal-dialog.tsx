@@ -7,11 +7,11 @@ import './dialogs.css';
 import { Button } from '../shared/button.tsx';
 import { closeDialog } from '../state/open-dialog.ts';
 
-/** A window over the page: the browser keeps the focus inside, and gives it back. Esc and a click beside it close. */
+/** A native modal dialog. The browser traps and restores the focus. Esc or a click on the backdrop closes it. */
 export function ModalDialog(props: {
   readonly title: string;
   readonly wide?: boolean;
-  /** As large as the page allows. */
+  /** Makes the dialog as large as the viewport allows. */
   readonly full?: boolean;
   readonly children: ReactNode;
 }) {
@@ -22,28 +22,28 @@ export function ModalDialog(props: {
     const element = dialog.current;
     if (element === null) return;
     element.showModal();
-    // The browser would focus the first button, which closes.
+    // By default the browser would focus the close button, which comes first.
     const first = element.querySelector<HTMLElement>(
       'form :is(input, select), .palette-input, .scene, [data-first] :is(button, select)',
     );
     first?.focus();
-    // What stands in a field is an example: whoever types replaces it.
+    // The initial text is only an example, so select it for the user to overwrite.
     if (first instanceof HTMLInputElement) first.select();
-    // Closing before the element leaves the page is what gives the focus back to where it was.
+    // The focus is restored only if the dialog is closed before it is removed from the DOM.
     return () => element.close();
   }, []);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the browser closes a dialog by Esc itself.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the browser already closes the dialog on Esc.
     <dialog
       ref={dialog}
       className={props.full === true ? 'window full' : props.wide === true ? 'window wide' : 'window'}
       aria-labelledby={heading}
       onCancel={(event) => {
-        // At once after Esc: `close` comes later, and would take a window with it that a key has opened since.
+        // Close right on Esc. The `close` event fires later and could close a dialog that was opened in the meantime.
         if (event.target === dialog.current) closeDialog();
       }}
       onClose={() => {
-        // A window that gave way to another one tells so late: it must not take that one with it.
+        // A replaced dialog fires `close` late, which must not close its replacement.
         if (dialog.current?.open === false) closeDialog();
       }}
       onClick={(event) => {
@@ -63,7 +63,7 @@ export function ModalDialog(props: {
   );
 }
 
-/** The foot of a form: what it does, and the way out. */
+/** The footer of a dialog form, with cancel and submit buttons. */
 export function DialogFooter({ submitLabel }: { readonly submitLabel: string }) {
   const { dialogs } = useText();
   return (
@@ -76,13 +76,13 @@ export function DialogFooter({ submitLabel }: { readonly submitLabel: string }) 
   );
 }
 
-/** Beside buttons that save or print: in some frames they do nothing, and the browser does not tell the page. */
+/** Warns that downloads and printing may be blocked, since a sandboxed iframe cannot detect that. */
 export function SandboxWarning() {
   const { embed } = useText();
   return isSandboxed() && <p className="window-note">{embed.mayBeForbidden}</p>;
 }
 
-/** What is wrong with what was written. */
+/** Lists validation errors. Renders nothing if there are none. */
 export function ValidationErrorList({ problems }: { readonly problems: readonly string[] }) {
   if (problems.length === 0) return null;
   return (

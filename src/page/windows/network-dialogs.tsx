@@ -17,7 +17,7 @@ import { DialogFooter, ModalDialog, ValidationErrorList } from './modal-dialog.t
 
 const FIELDS = { ...NETWORK_LINK_FIELDS, cut: { kind: 'flag' } } as const satisfies FormSchema;
 
-/** One direction as it is being written. */
+/** The form input for one direction of a link. */
 interface DirectionDraft {
   readonly from: Address;
   readonly to: Address;
@@ -31,7 +31,7 @@ function createDraft(world: World, from: Address, to: Address): DirectionDraft {
   return { from, to, form: toRawFormInput(FIELDS, values) };
 }
 
-/** Both directions of a link: latency, loss, duplicates, cut. */
+/** Dialog for editing both directions of a link: latency, loss, duplication and whether it is cut. */
 export default function LinkSettingsDialog({
   request,
 }: {
@@ -86,7 +86,7 @@ export default function LinkSettingsDialog({
   );
 }
 
-/** What has to be done so that a direction is as written; only what differs. */
+/** Returns the actions that apply the form values to one direction, omitting anything unchanged. */
 function buildChangeActions(
   world: World,
   { from, to }: DirectionDraft,
@@ -108,7 +108,7 @@ function buildChangeActions(
 
 const DELAY_FIELDS = { by: { kind: 'number', unit: 'ms', least: 0.001, most: 100_000 } } as const satisfies FormSchema;
 
-/** A message takes longer on what is left of its road. */
+/** Dialog for adding a delay to an in-flight message. */
 export function DelayMessageDialog({ request }: { readonly request: Extract<DialogRequest, { kind: 'delay' }> }) {
   const { message } = request;
   const text = useText();
@@ -141,7 +141,7 @@ const GROUPS = ['A', 'B', 'C'] as const;
 type Group = (typeof GROUPS)[number];
 type Assignment = ReadonlyMap<Address, Group>;
 
-/** As the network is split now; where it is whole, the first two against the others. */
+/** Returns the current partition or, if the network is intact, the largest minority against the other servers. */
 function getInitialAssignment(world: World): Assignment {
   const servers = listServerAddresses(world);
   const sides: Address[][] = [];
@@ -165,7 +165,7 @@ function toGroups(assignment: Assignment): Address[][] {
   );
 }
 
-/** Every server gets a group; what that means for elections is said before it is done. */
+/** Dialog for assigning servers to partition groups, with a preview of which group could elect a leader. */
 export function PartitionDialog() {
   const {
     dialogs,

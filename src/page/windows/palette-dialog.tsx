@@ -22,17 +22,17 @@ import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../timeline-bar/timeline-b
 import { ModalDialog } from './modal-dialog.tsx';
 
 const MAX_RESULTS = 60;
-/** What all other items do is seen in the picture. */
+/** Items that leave an open route page alone. All others close it, because their effect is shown in the picture. */
 const ROUTE_INDEPENDENT_IDS = /^(scene|broken|0\.(theme|language|help|share|search))/;
 
-/** Finds everything by its name: actions, scenes, jumps, events by number. */
+/** The command palette: searches actions, scenes, jumps and event numbers by name. */
 export default function CommandPaletteDialog() {
   const { palette } = useText();
   const { world } = useWorldAtCursor();
   const [query, setQuery] = useState('');
   const [index, setIndex] = useState(0);
   const list = useId();
-  // To open or close a window takes long over a page full of messages, so the list and the deed get tasks of their own.
+  // Opening or closing a dialog is slow on a page full of messages, so the list and the action run in separate tasks.
   const isListed = useDeferredMount(true) || query !== '';
   const items = useMemo(() => (isListed ? paletteItems(world, appStore.getState()) : []), [world, isListed]);
   const { found, isNear } = searchPaletteItems(items, query, appStore.getState());
@@ -74,7 +74,7 @@ export default function CommandPaletteDialog() {
       </p>
       <div id={list} role="listbox" aria-label={palette.title} className="palette-list" tabIndex={-1}>
         {found.map((item, row) => (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the field above has the keys.
+          // biome-ignore lint/a11y/useKeyWithClickEvents: the input above handles the keyboard.
           <div
             key={item.id}
             id={`${list}-${row}`}
@@ -85,7 +85,7 @@ export default function CommandPaletteDialog() {
             className="palette-item"
             ref={(element) => {
               if (row === current && element !== null && 'scrollIntoView' in element) {
-                // At once it would lay the page out, which the next frame does anyway.
+                // Deferred, because scrolling now would force a layout that the next frame does anyway.
                 requestAnimationFrame(() => element.scrollIntoView({ block: 'nearest' }));
               }
             }}
@@ -100,26 +100,26 @@ export default function CommandPaletteDialog() {
   );
 }
 
-/** Something that the palette finds. */
+/** A searchable item of the command palette. */
 interface PaletteItem extends SearchableItem {
   readonly id: string;
-  /** What it is, or why it is not possible now. */
+  /** The item's category, or the reason why it is disabled. */
   readonly about: string;
   readonly enabled: boolean;
   readonly run: () => void;
 }
 
-/** Something that is always possible. */
+/** Creates an item that is always enabled. */
 function item(id: string, label: string, about: string, run: () => void, also = ''): PaletteItem {
   return { id, label, about, also, enabled: true, run };
 }
 
-/** Everything that can be done now, every scene, every jump. */
+/** Returns all palette items: commands, view options, scenes and tool commands. */
 function paletteItems(world: World, store: AppStore): readonly PaletteItem[] {
   return [...commandItems(world, store), ...viewItems(store), ...sceneItems(store), ...toolItems(world, store)];
 }
 
-/** What only the tools know by name. */
+/** Returns the palette-only commands of the tools. */
 function toolItems(world: World, store: AppStore): PaletteItem[] {
   const context = createCommandContext(world, store);
   const { groups, also } = context.text.palette;
@@ -128,7 +128,7 @@ function toolItems(world: World, store: AppStore): PaletteItem[] {
     .map(({ id, label, run }) => item(id, label, groups.broken, run, also['broken']));
 }
 
-/** What else has a key or a switch, and stands in no menu. */
+/** Returns items for features that have a shortcut or control but no menu entry. */
 function viewItems({ language, setSpeed }: AppStore): PaletteItem[] {
   const { palette } = getMessages(language);
   const { action } = palette.groups;
@@ -175,7 +175,7 @@ function commandItems(world: World, store: AppStore): PaletteItem[] {
 
 const MAX_LISTED_ENTRIES = 5;
 
-/** What is not known to be committed yet, as the leaders have it: other entries are found in the logs. */
+/** Returns the first few uncommitted entries of each leader. Other entries can be reached through the log view. */
 function uncommittedEntries(world: World): MenuTarget[] {
   const found = new Map<string, MenuTarget>();
   for (const { state } of world.hosts) {
@@ -212,7 +212,7 @@ const UNITS_MS = [
   [/^(m|mins?|minutes?|分钟?)$/, 60_000],
 ] as const;
 
-/** A number is an event to go to, and a time. With its unit it is only a time. */
+/** Turns a number into "go to event" and "go to time" items. A number with a unit gives only the time. */
 function numberItems(query: string, store: AppStore): PaletteItem[] {
   const plain = query.normalize('NFKC').trim().toLowerCase();
   const [, sign, digits, unit = ''] = /^(?:go to )?(#|event )?(\d{1,9}(?:\.\d{1,3})?) *(\p{L}*)$/u.exec(plain) ?? [];
@@ -229,7 +229,7 @@ function numberItems(query: string, store: AppStore): PaletteItem[] {
   ];
 }
 
-/** What is possible now comes first. */
+/** Searches the palette's items. Enabled items are listed first. */
 export function searchPaletteItems(items: readonly PaletteItem[], query: string, store: AppStore) {
   const numbers = numberItems(query, store);
   const described = items.map((one) => ({ ...one, said: `${one.about} ${one.said ?? ''}` }));

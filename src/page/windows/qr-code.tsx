@@ -4,16 +4,16 @@ import type { DialogRequest } from '../state/open-dialog.ts';
 import { useText } from '../state/text.ts';
 import { ModalDialog } from './modal-dialog.tsx';
 
-/** Longer addresses make a code whose squares a phone cannot tell apart from a seat. In characters. */
+/** Maximum URL length in characters. Longer URLs give a code too dense to scan from a seat in the audience. */
 const MAX_LENGTH = 300;
-/** The white margin that readers need, in squares. */
+/** The quiet zone that scanners need, in modules. */
 const MARGIN = 4;
 
 export function fitsInQrCode(url: string): boolean {
   return url.length <= MAX_LENGTH;
 }
 
-/** A link as a QR code: black on white in every theme, since not every reader takes the opposite. */
+/** Renders a URL as a QR code. Always black on white, because some scanners cannot read inverted codes. */
 export function QrCode({ url, label }: { readonly url: string; readonly label: string }) {
   const { size, data } = encode(url, { ecc: 'M', border: MARGIN });
   return (
@@ -24,7 +24,7 @@ export function QrCode({ url, label }: { readonly url: string; readonly label: s
   );
 }
 
-/** One shape for all dark squares; those side by side are one. */
+/** Builds one SVG path for all dark modules, merging horizontal runs. */
 function toSvgPath(rows: readonly (readonly boolean[])[]): string {
   const shapes: string[] = [];
   for (const [y, row] of rows.entries()) {
@@ -41,7 +41,7 @@ function toSvgPath(rows: readonly (readonly boolean[])[]): string {
 
 type CodeRequest = Extract<DialogRequest, { readonly kind: 'code' }>;
 
-/** The code of a link as large as the page allows, for a whole room; the link itself stands under it. */
+/** Dialog that shows a link's QR code as large as possible for an audience, with the URL below it. */
 export default function QrCodeDialog({ request }: { readonly request: CodeRequest }) {
   const { embed } = useText();
   return (

@@ -16,13 +16,13 @@ interface Props extends Pick<ComponentProps<typeof QueryField>, 'parse' | 'claim
   readonly labels: Record<'title' | 'about' | 'condition' | 'example', string>;
   readonly queries: readonly Query[];
   readonly onChange: (queries: readonly Query[]) => void;
-  /** What stands before a question, and beneath it. */
+  /** Render extra content before a query and below it. */
   readonly renderPrefix?: (query: Query, index: number) => ReactNode;
   readonly renderDetails?: (query: Query, index: number) => ReactNode;
   readonly children?: ReactNode;
 }
 
-/** A window of questions about the run: a field for a new one, and those that there are, each with what belongs to it. */
+/** Dialog for managing a list of queries about the run, with an input field for adding one. */
 export function QueryListDialog({ labels, queries, onChange, renderPrefix, renderDetails, children, ...field }: Props) {
   const { remove, removeThis } = useText().dialogs.breakpoints;
   const { servers } = useCurrentTimeline().spec;
@@ -38,7 +38,7 @@ export function QueryListDialog({ labels, queries, onChange, renderPrefix, rende
       />
       <ul className="window-list">
         {queries.map((query, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two questions may read the same; their places tell them apart.
+          // biome-ignore lint/suspicious/noArrayIndexKey: two queries can have the same text; only the index differs.
           <li key={index} className="query">
             {renderPrefix?.(query, index)}
             <code>{query.source}</code>
@@ -67,14 +67,14 @@ interface QueryFieldProps {
   readonly example: string;
   readonly servers: number;
   readonly parse: typeof parseQuery;
-  /** Whether it begins with `always` and its like. */
+  /** Whether the query starts with a temporal operator such as `always`. */
   readonly claims?: boolean;
-  /** Why a question that is sound cannot be taken here; null when it can. */
+  /** Returns why a syntactically valid query is not allowed here, or null if it is. */
   readonly refuse?: (query: Query) => string | null;
   readonly onAdd: (query: Query) => void;
 }
 
-/** A question as it is being written: what could come next, and what is wrong with it, at its place. */
+/** Input field for a query, with completions and an error message that highlights the offending text. */
 function QueryField({ label, example, servers, parse, claims = false, refuse, onAdd }: QueryFieldProps) {
   const text = useText();
   const labels = text.dialogs.breakpoints;
@@ -95,7 +95,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
     if (parsed === null || 'problem' in parsed || refusal !== null) return;
     onAdd(parsed.query);
     setSource('');
-    // The button is about to be disabled, and keys, Escape too, get lost in a disabled button.
+    // The button is about to be disabled, and a disabled button swallows key presses, including Escape.
     input.current?.focus();
   };
   const applyCompletion = (word: string): void => {
@@ -153,7 +153,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   );
 }
 
-/** Which values Details shows at every moment. */
+/** Dialog for editing the watch expressions that the Details panel shows at each step. */
 export function WatchExpressionsDialog() {
   const labels = useText().watches;
   return (
@@ -170,7 +170,7 @@ export function WatchExpressionsDialog() {
   );
 }
 
-/** What is claimed of the whole run, and what can be said of it so far. */
+/** Dialog for editing claims about the whole run, with their verdicts so far. */
 export function RunPropertiesDialog() {
   return (
     <QueryListDialog

@@ -15,7 +15,7 @@ interface SceneQuestion extends QuizItem {
   readonly beat: number;
 }
 
-/** All questions of the scene on show, with what its own run says; each is played to where it is decided. */
+/** Returns all questions of the current scene with their answers, simulating the unmodified scene up to each reveal. */
 export function buildQuizItems(state: AppState, texts: TextContext): Promise<readonly SceneQuestion[]> {
   const scene = withUnmodifiedScene(state);
   const questions = (scene.scenario.beats ?? []).flatMap((json, beat) =>
@@ -54,7 +54,7 @@ function buildAnswerKey(
   return { kind: 'servers', options: [...options, { name: text.quiz.noServer, isRight: answer.servers.length === 0 }] };
 }
 
-/** The link to the very moment of a question; empty for a page on a disk, which nobody else can open. */
+/** Returns a link to the moment of a question. Empty for a page opened from a file, which others cannot reach. */
 async function buildQuestionLink(scene: AppState, beat: number): Promise<string> {
   const { scenario, source } = scene;
   const stop = findStopByIndex(getStopFinder(scene), beat);

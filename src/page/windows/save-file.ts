@@ -1,10 +1,13 @@
 import { appStore } from '../state/hooks.ts';
 import { buildScenarioFile } from '../state/share.ts';
 
-/** Safari reads the file only after the click has been dealt with, and asks first. In real milliseconds. */
+/**
+ * Delay before revoking the blob URL, in ms. Safari reads it only after the click is handled and the user has
+ * confirmed.
+ */
 const REVOKE_URL_DELAY_MS = 60_000;
 
-/** Lets the browser save a text or a picture as a file. */
+/** Triggers a browser download of the text or blob. */
 export function downloadFile(name: string, content: string | Blob, type = 'text/plain'): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([content], { type }));
@@ -13,13 +16,13 @@ export function downloadFile(name: string, content: string | Blob, type = 'text/
   setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_URL_DELAY_MS);
 }
 
-/** Saves the branch on show as a scenario. */
+/** Downloads the current branch as a scenario file. */
 export function downloadScenario(): void {
   const { name, text } = buildScenarioFile(appStore);
   downloadFile(name, text, 'application/json');
 }
 
-/** Where the reader's system writes 0,5 for a half, spreadsheets expect a semicolon between cells, and read 22.5 as a date. */
+/** In locales with a decimal comma, spreadsheets expect semicolons between cells and would read 22.5 as a date. */
 export function getCsvSeparator(): ',' | ';' {
   return new Intl.NumberFormat().format(0.5).includes(',') ? ';' : ',';
 }

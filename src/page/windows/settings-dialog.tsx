@@ -35,7 +35,7 @@ function useLabels() {
   return { ...settings, ...settings.switches };
 }
 
-/** How many servers, how fast, how reliable, by which rules. Applying starts the run again. */
+/** Dialog for the cluster's size, timing, network and rules. Applying it restarts the run. */
 export default function ClusterSettingsDialog() {
   const text = useText();
   const labels = useLabels();
@@ -87,7 +87,7 @@ function Group({ name, ...formProps }: FormProps & { readonly name: keyof typeof
   );
 }
 
-/** Chooses all switches at once. */
+/** Selects a preset, which sets all Raft switches at once. */
 function PresetField({ form, onChange }: FormProps) {
   const text = useText();
   const labels = useLabels();
@@ -128,7 +128,7 @@ function BrokenRules(props: BrokenProps) {
   );
 }
 
-/** Closed at first, unless one of its rules is broken: all rules together are too many to go through by keys. */
+/** Starts collapsed unless one of its rules is broken, because there are too many rules to tab through. */
 function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group: GroupName }) {
   const text = useText();
   const labels = text.dialogs.settings;

@@ -12,7 +12,7 @@ import { ModalDialog, SandboxWarning, ValidationErrorList } from './modal-dialog
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
 
-/** This very moment as a link, a code, a frame or a file; and the way to open a file. */
+/** Dialog for sharing the current moment as a link, QR code, iframe or file, and for opening a file. */
 export default function ShareDialog() {
   const { dialogs, embed } = useText();
   const labels = dialogs.share;
@@ -75,7 +75,7 @@ function OpenFileButton({ onProblem }: { readonly onProblem: (problem: string) =
         accept=".json,application/json"
         onChange={({ target }) => {
           void open(target.files?.[0]);
-          // Else the browser says nothing when the same file is chosen again, as after a correction.
+          // Reset the input, or choosing the same file again (for example after fixing it) would fire no change event.
           target.value = '';
         }}
       />
@@ -85,7 +85,7 @@ function OpenFileButton({ onProblem }: { readonly onProblem: (problem: string) =
 
 type ProblemHandler = (problem: string) => void;
 
-/** The address of this moment, to be looked at in a way; null until it is made. */
+/** Returns the URL of the current moment with the given view options, or null while it is being built. */
 function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrl | null {
   const { failed } = useText().dialogs.share;
   const [shareUrl, setShareUrl] = useState<ShareUrl | null>(null);
@@ -103,15 +103,15 @@ function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: Prob
   return shareUrl;
 }
 
-/** A text to be copied. Where the browser does not let the page copy, it is selected, to be copied by hand. */
+/** Read-only text with a copy button. If the clipboard is blocked, selects the text for manual copying. */
 function CopyField(props: {
   readonly label: string;
   readonly text: string;
-  /** Absent: one line. */
+  /** Number of rows of the text area. If omitted, a single-line input is used. */
   readonly rows?: number;
   readonly isReady: boolean;
   readonly button: ReactNode;
-  /** What is said when it is copied. */
+  /** The notice shown after copying. */
   readonly copied: string;
   readonly onProblem: ProblemHandler;
   readonly children?: ReactNode;
@@ -157,7 +157,7 @@ function CopyField(props: {
   );
 }
 
-/** The link as a code for phones, and the way to show it to a room. */
+/** Shows the link as a QR code, with a button to enlarge it for an audience. */
 function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
   const { embed } = useText();
   const title = useScenarioTitle();
@@ -182,7 +182,7 @@ function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
 const FRAME_THEMES = ['own', 'light', 'dark'] as const;
 type FrameTheme = (typeof FRAME_THEMES)[number];
 
-/** The code of a frame that shows this moment in another page (docs/embedding.md). */
+/** Shows the iframe code that embeds this moment in another page (docs/embedding.md). */
 function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
   const { embed } = useText();
   const title = useScenarioTitle();
@@ -211,7 +211,7 @@ function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
   );
 }
 
-/** The page itself to be taken along, where it is served together with its one file. */
+/** Link for downloading the single-file build of the app, shown only where that file is served. */
 function SingleFileDownload() {
   const { embed } = useText();
   if (document.querySelector('link[rel="manifest"]') === null) return null;
