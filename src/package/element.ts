@@ -1,6 +1,6 @@
 import type { PlayedMoment, RunAction, RunViolation } from './run.ts';
 
-/** Where somebody wants to go in a run: right after an event, or to a virtual time. */
+/** A position to seek to: right after an event, or at a virtual time. */
 type FramePlace = { readonly step: number } | { readonly ms: number };
 
 export type { FramePlace as Place };
@@ -9,23 +9,23 @@ export type { FramePlace as Place };
 export interface RaftLightAttributes {
   /** A scene of the library, such as `first-election` or `figure-8/off`. */
   readonly scene?: string | undefined;
-  /** Instead of a scene: the address of a scenario file, or its text. */
+  /** Alternative to `scene`: the URL of a scenario file, or its text. */
   readonly scenario?: string | undefined;
-  /** The event after which it opens, such as `84`, or the virtual time, such as `500ms`. */
+  /** The initial position: an event number such as `84`, or a virtual time such as `500ms`. */
   readonly at?: string | number | undefined;
-  /** Shows the buttons and the timeline. */
+  /** Shows the playback buttons and the timeline. */
   readonly controls?: boolean | '' | undefined;
-  /** The address of a copy of Raftlight's page, to be used in place of the one in this package. */
+  /** The URL of a copy of Raftlight's page, to use instead of the one in this package. */
   readonly page?: string | undefined;
 }
 
 /** The events of `<raft-light>`. */
 export interface RaftLightEvents {
-  /** Another moment is on show, or the run has begun or stopped to play. */
+  /** Fired when the current step changes, or when playback starts or stops. */
   readonly moment: CustomEvent<PlayedMoment & { readonly playing: boolean }>;
-  /** A safety rule was broken. */
+  /** Fired when an invariant is violated. */
   readonly violation: CustomEvent<Omit<RunViolation, 'values'>>;
-  /** Something that was asked for cannot be done. */
+  /** Fired when a request cannot be carried out. */
   readonly problem: CustomEvent<{ readonly message: string }>;
 }
 
@@ -41,28 +41,33 @@ interface FrameMessage {
   readonly text?: string;
 }
 
-/** The package has this file three times, because each kind of use finds the page in another way. */
+/** This file is built three times, because a module, a classic script and a bundle each locate the page differently. */
 declare const USED_AS: 'module' | 'script' | 'bundled';
 
-/** A script is told its own address only while it first runs. */
+/** `document.currentScript` is available only during a script's initial execution. */
 const SCRIPT_URL = USED_AS === 'script' ? (document.currentScript as HTMLScriptElement).src : '';
 let bundledPage: string | undefined;
 
 async function getDefaultPageUrl(): Promise<string> {
   if (USED_AS === 'bundled') {
-    // A bundler takes modules along and leaves other files behind, so the page comes as a module.
+    // Bundlers include modules but not other files, so the page is imported as a module.
     const { default: html } = await import('virtual:one-file');
     bundledPage ??= URL.createObjectURL(new Blob([html], { type: 'text/html' }));
     return bundledPage;
   }
-  // From a disk, browsers run only the page in one file.
+  // From a file URL, browsers can run only the single-file build.
   const file = location.protocol === 'file:' ? 'raftlight.html' : 'index.html';
   return new URL(`../dist/${file}`, USED_AS === 'script' ? SCRIPT_URL : import.meta.url).href;
 }
 
-/** By this name a page finds out that it was loaded in place of Raftlight's, as sites do for addresses that they lack. */
+/**
+ * The iframe's name. It lets the host page detect that it was served in place of Raftlight, as a site's fallback for
+ * unknown URLs.
+ */
 const FRAME_NAME = 'raft-light';
-/** How long the page may take to give a first sign once its frame is loaded. If it answers later, it is shown all the same. */
+/**
+ * How long after the iframe loads to wait for its first message before showing an error. A later response still works.
+ */
 const RESPONSE_TIMEOUT_MS = 10_000;
 
 const STYLES = `
@@ -73,12 +78,12 @@ const STYLES = `
   p { position: absolute; inset: 0 0 auto; margin: 0; padding: 0.75em; border: 1px solid; white-space: pre-line;
     overflow-wrap: anywhere; background: Canvas; color: CanvasText }`;
 
-/** In Node there are no elements; importing this there does no harm. */
+/** Node has no HTMLElement; the fallback makes importing this module harmless there. */
 const Element = 'HTMLElement' in globalThis ? HTMLElement : (Object as unknown as typeof HTMLElement);
 
 /**
- * `<raft-light scene="figure-8" at="84">`: a run in somebody else's page (docs/element.md). It is a frame with the page of
- * Raftlight and speaks with it by messages, so it takes no key and no style from the page around it.
+ * `<raft-light scene="figure-8" at="84">` embeds a run in another page (docs/element.md). It wraps Raftlight's page in
+ * an iframe and talks to it by postMessage, so keys and styles are isolated from the host page.
  */
 export class RaftLight extends Element {
   static readonly observedAttributes = ['scene', 'scenario', 'at', 'controls', 'page'];
@@ -86,15 +91,17 @@ export class RaftLight extends Element {
   declare addEventListener: Listening<AddEventListenerOptions> & HTMLElement['addEventListener'];
   declare removeEventListener: Listening<EventListenerOptions> & HTMLElement['removeEventListener'];
 
-  /** Frameworks that render on a server expect the element and its children to be as they wrote them. */
+  /**
+   * Uses a shadow root, because server-rendering frameworks expect the element and its children to stay as rendered.
+   */
   private readonly inside = this.attachShadow({ mode: 'open' });
   private readonly sentence = document.createElement('p');
   private frame: HTMLIFrameElement | null = null;
-  /** Whether the page in the frame has given a sign, or has been given up. */
+  /** True once the iframe has responded or timed out. */
   private isSettled = false;
-  /** What the attributes ask for, until the page in the frame has answered. */
+  /** The commands derived from the attributes, held until the iframe is ready. */
   private opening: readonly object[] = [];
-  /** What was asked for before the page in the frame was there. Null once it is. */
+  /** Commands issued before the iframe was ready. Null once it is. */
   private waiting: FrameMessage[] | null = [];
   /** The calls that were sent right after `opening`. They are lost with the frame if the page refuses the scenario. */
   private sentAtStart: readonly FrameMessage[] = [];
@@ -130,12 +137,12 @@ export class RaftLight extends Element {
     this.ask('pause');
   }
 
-  /** Goes to a moment. */
+  /** Seeks to an event or a virtual time. */
   seek(place: FramePlace): void {
     this.ask('seek', place);
   }
 
-  /** Does something to the cluster now, such as `{ do: 'crash', server: 'S1' }`. */
+  /** Applies an action to the cluster at the current moment, such as `{ do: 'crash', server: 'S1' }`. */
   act(action: RunAction): void {
     this.ask('act', { action });
   }
@@ -196,7 +203,7 @@ export class RaftLight extends Element {
     if (frame === this.frame) this.load(frame, page, text, '');
   }
 
-  /** `text` is that of the scenario, if the element has one. */
+  /** Loads the page into the iframe. `text` is the scenario's text, if the element has one. */
   private load(frame: HTMLIFrameElement, page: string | null, text: string | null, at: string): void {
     if (page === null) return this.fail('Raftlight could not be loaded. Check the connection and reload this page.');
     const place = parsePosition(at);
@@ -259,14 +266,14 @@ export class RaftLight extends Element {
   }
 }
 
-/** `84`, `500ms` or `2 s`. Null for anything else. */
+/** Parses `84`, `500ms` or `2 s`. Returns null for anything else. */
 function parsePosition(at: string): FramePlace | null {
   if (/^\d+$/.test(at)) return { step: Number(at) };
   const [, number, unit = ''] = /^(\d*\.?\d+) *(ms|s)$/i.exec(at) ?? [];
   return number === undefined ? null : { ms: Number(number) * (unit.length === 1 ? 1000 : 1) };
 }
 
-/** Null also where the site answers with a page of its own, as many do for an address that they lack. */
+/** Returns null on failure, including when the site responds with an HTML fallback page. */
 async function fetchScenarioText(address: string): Promise<string | null> {
   try {
     const response = await fetch(new URL(address, document.baseURI));

@@ -5,7 +5,7 @@ import { loadSceneScenario } from '../run/scenario/scene.ts';
 import { createPlayedRun } from './played-run.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 
-/** The engine of Raftlight for other programs: `import { openRun } from 'raftlight'`. docs/package.md describes it. */
+/** Raftlight's engine as a library: `import { openRun } from 'raftlight'`. See docs/package.md. */
 
 export type {
   ClusterState,
@@ -22,12 +22,14 @@ export type {
 } from './run.ts';
 export { ScenarioError };
 
-/** The text or the bytes of a scenario file, or the object that stands in one. */
+/** The text or bytes of a scenario file, or the parsed object. */
 type ScenarioSource = string | Uint8Array | object;
 
 export type { ScenarioSource as Source };
 
-/** Reads a scenario. `warnings` name what is allowed but will never have an effect. Throws a ScenarioError. */
+/**
+ * Parses a scenario. `warnings` lists what is valid but can never take effect. Throws a ScenarioError if it is invalid.
+ */
 export function parseScenario(source: ScenarioSource): {
   readonly scenario: Scenario;
   readonly warnings: readonly Problem[];
@@ -38,12 +40,14 @@ export function parseScenario(source: ScenarioSource): {
   return read.value;
 }
 
-/** A scenario as the text of a file. The same scenario always gives the same text. */
+/** Serializes a scenario to the text of a file. The output is deterministic. */
 export function writeScenario(scenario: Scenario): string {
   return formatScenario(scenario);
 }
 
-/** Opens a run at its start. `scene:first-election` and the like name scenes of the library. Throws a ScenarioError. */
+/**
+ * Opens a run at its start. Sources like `scene:first-election` name library scenes. Throws a ScenarioError if invalid.
+ */
 export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
   const [, scene, variant = null] =
     (typeof source === 'string' ? /^scene:([^/]*)(?:\/(.*))?$/.exec(source) : null) ?? [];

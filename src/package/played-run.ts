@@ -16,7 +16,7 @@ export function createPlayedRun(
   timeline: Timeline = Timeline.of(scenarioToSpec(scenario)),
 ): PlayedRun {
   const getEnd = (): PlayedMoment => ({ step: timeline.steps, ms: usToMs(timeline.endUs) });
-  /** How far the caller has let time pass. That may be later than the last event. */
+  /** The virtual time up to which the caller has played, which can be later than the last event. */
   let passedUs = 0;
   return {
     get end() {

@@ -3,68 +3,68 @@ import type { Scenario } from '../run/scenario/types.ts';
 
 export type { Scenario };
 
-/** An action as it stands in a scenario, without the time at which it is done. */
+/** An action in the scenario format, without the time at which it is applied. */
 export type RunAction = WithoutPlace<NonNullable<Scenario['actions']>[number]>;
 type WithoutPlace<A> = A extends unknown ? Omit<A, 'at' | 'afterStep' | 'when'> : never;
 
 /** A moment of a run: right after the event with this number. */
 export interface PlayedMoment {
-  /** 0 is the start. */
+  /** The event number. 0 is the start. */
   readonly step: number;
   /** Virtual milliseconds since the start. */
   readonly ms: number;
 }
 
-/** What a server has to keep over a crash. */
+/** The state that a server must preserve across a crash. */
 export interface DurableState {
   readonly currentTerm: number;
   readonly votedFor: string | null;
-  /** A term for an empty entry, otherwise term and command. It begins after the snapshot. */
+  /** The entries after the snapshot. Each is a term and a command, or just a term for an empty entry. */
   readonly log: readonly (number | readonly [term: number, command: string])[];
 }
 
 type KeyValues = { readonly [key: string]: number | string };
 
-/** A server with the names of the paper (docs/cli.md). */
+/** The state of a server, using the Raft paper's names (docs/cli.md). */
 export interface ServerState extends DurableState {
   readonly id: string;
   readonly up: boolean;
-  /** Whether it is frozen. */
+  /** True if the process is paused, which the page calls frozen. */
   readonly paused: boolean;
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly leaderId: string | null;
-  /** The state machine. */
+  /** The contents of the key-value state machine. */
   readonly kv: KeyValues;
-  /** `old` has the voters of the old configuration during a joint consensus. */
+  /** During joint consensus, `old` holds the voters of the old configuration. */
   readonly configuration: {
     readonly voters: readonly string[];
     readonly learners: readonly string[];
     readonly old: readonly string[] | null;
   };
   readonly snapshot: { readonly lastIndex: number; readonly lastTerm: number; readonly kv: KeyValues } | null;
-  /** What has reached the disk. Null if the server has lost its disk. */
+  /** The state on disk. Null if the server has lost its disk. */
   readonly disk: DurableState | null;
-  /** How many writes are on their way to the disk. */
+  /** The number of writes that are not yet durable. */
   readonly pendingWrites: number;
-  /** Of a leader, by server. */
+  /** Leaders only, keyed by server. */
   readonly nextIndex?: { readonly [id: string]: number };
   readonly matchIndex?: { readonly [id: string]: number };
-  /** Of a candidate. */
+  /** Candidates only. */
   readonly votesGranted?: readonly string[];
-  /** Of a pre-candidate. */
+  /** Pre-candidates only. */
   readonly preVotesGranted?: readonly string[];
 }
 
-/** A message on its way, with its fields (docs/traces.md). */
+/** An in-flight message with its fields (docs/traces.md). */
 export interface MessageState {
   /** `S1>S2#5` is the fifth message from S1 to S2. */
   readonly name: string;
   readonly type: string;
   readonly arriveAtUs: number | null;
   readonly held: boolean;
-  /** Whether it will not arrive. */
+  /** True if the message will be lost. */
   readonly lost: boolean;
   readonly [field: string]: unknown;
 }
@@ -72,11 +72,11 @@ export interface MessageState {
 export interface ClusterState {
   readonly servers: readonly ServerState[];
   readonly messages: readonly MessageState[];
-  /** The fingerprint of the whole state: equal states have the same one, on every machine. */
+  /** A hash of the whole state. Equal states have the same hash on every machine. */
   readonly hash: string;
 }
 
-/** Something that happened, with its causes and the rule that decided (docs/traces.md). */
+/** An event, with its causes and the rule that decided it (docs/traces.md). */
 export interface RunEvent {
   readonly step: number;
   readonly i: number;
@@ -87,7 +87,7 @@ export interface RunEvent {
   readonly [member: string]: unknown;
 }
 
-/** A safety rule was broken. */
+/** A violation of an invariant. */
 export interface RunViolation {
   readonly rule: string;
   readonly title: string;
@@ -97,35 +97,37 @@ export interface RunViolation {
   readonly values: { readonly [name: string]: unknown };
 }
 
-/** A run of a cluster. It is played on at its end, and every moment up to there can be looked at again. */
+/** A run of a cluster. It can be extended at its end, and any earlier moment can be inspected. */
 export interface PlayedRun {
-  /** The end of what was played. */
+  /** The last simulated moment. */
   readonly end: PlayedMoment;
-  /** The safety rules that were broken so far. All are checked after every event. */
+  /** The invariant violations so far. All invariants are checked after every event. */
   readonly violations: readonly RunViolation[];
-  /** The scenario with all that was done. */
+  /** The scenario, including all actions applied since it was opened. */
   readonly scenario: Scenario;
-  /** Plays on until this virtual time or this event; without either, to the next event. Returns the end. */
+  /** Simulates up to a virtual time or an event number, or by default one more event. Returns the new end. */
   play(until?: { readonly ms?: number; readonly step?: number }): PlayedMoment;
-  /** The cluster right after an event that was played; by default the last one. */
+  /** Returns the cluster's state right after a simulated event, by default the last one. */
   state(step?: number): ClusterState;
-  /** What happened in a step: by default the last one. */
+  /** Returns the events of a step, by default the last one. */
   events(step?: number): readonly RunEvent[];
-  /** Another run with the same past, in which this is done at the time or event up to which this one was played. */
+  /**
+   * Returns a new run that shares this one's past and applies the action at the point up to which this one was played.
+   */
   act(action: RunAction): PlayedRun;
 }
 
-/** What is wrong with a scenario or odd in it, and where. */
+/** An error or warning in a scenario, with its location. */
 export interface Problem {
-  /** Such as `actions[3].server`; empty for the whole. */
+  /** A path such as `actions[3].server`, or empty for the scenario as a whole. */
   readonly path: string;
   readonly message: string;
-  /** The place in the text, if it was one; both count from 1. */
+  /** The 1-based position in the source text, if the scenario was given as text. */
   readonly line?: number;
   readonly column?: number;
 }
 
-/** A scenario cannot be read. Its `problems` say what is wrong and where. */
+/** Thrown for an invalid scenario. `problems` lists what is wrong and where. */
 export class ScenarioError extends Error {
   readonly problems: readonly Problem[];
 

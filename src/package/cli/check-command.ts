@@ -51,7 +51,7 @@ export const checkSubcommand: Subcommand = {
   },
 };
 
-/** One seed played to its end: faults, then healing. `faults` are the actions that were added to the scenario's own. */
+/** The result of one seed: faults followed by healing. `faults` are the actions added to the scenario's own. */
 interface SeedOutcome {
   readonly seed: number;
   readonly violations: readonly Violation[];
@@ -60,8 +60,8 @@ interface SeedOutcome {
 }
 
 /**
- * `check`: plays the scenario under many seeds, with random faults and commands besides its own actions, then heals
- * everything and demands a leader within 20 election timeouts and a command that commits.
+ * Runs the scenario once per seed with random faults and commands added. Then heals everything and requires a leader
+ * and a committed command within 20 election timeouts.
  */
 function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
@@ -87,7 +87,7 @@ function runWithFaults(spec: ClusterSpec, seed: number): SeedOutcome {
   return { seed, violations, healing, faults: played.actions };
 }
 
-/** The scenario's own actions are all there is; it is healed ten election timeouts after the last of them that is timed. */
+/** Runs only the scenario's own actions, and heals the cluster ten election timeouts after the last timed one. */
 function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutcome {
   const own = { ...spec, seed };
   const run = openClusterRun(own);
@@ -147,7 +147,7 @@ function buildJsonReport(args: CheckArguments, total: number, failures: readonly
   };
 }
 
-/** The failed seed as a scenario of its own: the faults have become actions, so that it opens in the page. */
+/** Saves a failed seed as a scenario with its faults as actions, so that it can be opened in the page. */
 function saveCounterexample(scenario: Scenario, outcome: SeedOutcome, folder: string, io: CliIo): boolean {
   const { seed, faults } = outcome;
   const actions = [...(scenario.actions ?? []), ...faults.map(scheduledActionToJson)];

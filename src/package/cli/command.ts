@@ -9,7 +9,7 @@ import { loadScenarioArgument } from './source.ts';
 import { type CliInvocation, getFileArgument, parsePortOption, type Subcommand, UsageError } from './subcommand.ts';
 import { whySubcommand } from './why-command.ts';
 
-/** What --help prints. */
+/** Returns the text that --help prints. */
 export function buildHelpText(toolSubcommands: readonly Subcommand[]): string {
   return `Raftlight plays Raft clusters: on a page in your browser, or here without one.
 
@@ -31,12 +31,12 @@ scene:figure-8/off. Try this:
 In a copy of the project, write "npm run --silent sim --" in place of "raftlight".`;
 }
 
-/** All that the program does; `more` is what the tools add. */
+/** Returns the built-in subcommands followed by those of the tools. */
 function listSubcommands(toolSubcommands: readonly Subcommand[]): readonly Subcommand[] {
   return [runSubcommand, checkSubcommand, whySubcommand, ...toolSubcommands];
 }
 
-/** Carries out a command line; the result is the exit code (docs/cli.md). Bad input is a sentence, never a stack trace. */
+/** Runs a command line and returns the exit code (docs/cli.md). Bad input prints a message, never a stack trace. */
 export async function runCommandLine(
   argv: readonly string[],
   io: CliIo,
@@ -69,7 +69,7 @@ export async function runCommandLine(
   return ExitCode.badInput;
 }
 
-/** Reads the command line after the program's name. Where there is a page to show, one without a verb means something. */
+/** Parses the arguments after the program name. If the built page is available, omitting the subcommand serves it. */
 function parseCommandLine(
   argv: readonly string[],
   subcommands: readonly Subcommand[],
@@ -84,7 +84,7 @@ function parseCommandLine(
     }
   } catch (error) {
     if (error instanceof UsageError) return fail(error.message);
-    // parseArgs says which option is unknown or lacks its value; what follows is advice for programmers.
+    // Keep only the first sentence of a parseArgs error, which names the option. The rest is advice for programmers.
     const [first = 'the options cannot be read'] = (error instanceof Error ? error.message : '').split(/\. |\n/);
     return fail(first);
   }

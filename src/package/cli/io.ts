@@ -2,14 +2,14 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 
-/** How the page is to be shown. */
+/** Options for serving the page. */
 export interface ServePageOptions {
-  /** Null: any that is free. */
+  /** Null means the default port or, if that is taken, any free one. */
   readonly port: number | null;
   readonly opens: boolean;
 }
 
-/** What a command may do to the world outside: print, and read and write files. */
+/** The side effects available to a subcommand: printing, and reading and writing files. */
 export interface CliIo {
   out(text: string): void;
   err(text: string): void;
@@ -17,19 +17,23 @@ export interface CliIo {
   readonly progress?: (text: string) => void;
   /** Reads a whole file. Throws an error with a `code` if it is missing or larger than `MAX_FILE_BYTES`. */
   read(path: string): Uint8Array;
-  /** The bytes of a file or, for `-`, of the standard input, part by part; a file compressed with gzip is unpacked. */
+  /** Streams a file, or standard input for `-`, in chunks. Gzip data is decompressed. */
   readChunks(path: string): AsyncIterable<Uint8Array>;
   /** Opens a file for writing. */
   open(path: string): OutputSink;
-  /** Lets a verb do its `work` on another processor. Task and news are plain data. Absent where there are no threads. */
+  /**
+   * Runs a subcommand's `runInWorker` in a worker thread. The task and updates are plain data. Absent without threads.
+   */
   readonly spawnWorker?: (
     verb: string,
     task: object,
     onUpdate: (update: unknown) => void,
   ) => { readonly stop: () => void };
-  /** Shows the page in a browser, with this scenario if there is one. Absent where the page is not at hand. */
+  /**
+   * Serves the page and opens it in a browser, with the scenario if given. Absent if the built page is not available.
+   */
   readonly showPage?: (args: ServePageOptions, scenario: Scenario | null) => Promise<ExitCode>;
-  /** Where the built page is, if it is at hand. */
+  /** The folder of the built page, if it is available. */
   readonly pageFolder?: string;
 }
 
@@ -65,13 +69,13 @@ export interface OutputSink {
 export const ExitCode = { ok: 0, badInput: 2, unsafe: 3, stuck: 4, undone: 5 } as const;
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
-/** Prints what a command has found. What was `saved` to the standard output is not mixed with it. */
+/** Prints a command's result. Uses standard error if one of the `saved` outputs goes to standard output. */
 export function printResult(text: string, saved: readonly (string | null)[], io: CliIo): void {
   if (saved.includes('-')) io.err(`${text}\n`);
   else io.out(`${text}\n`);
 }
 
-/** Writes what `-o` asked for; `-` is the standard output. False if that is impossible, which has been said then. */
+/** Writes the output of `-o`, where `-` means standard output. On failure, prints an error and returns false. */
 export function writeOutputFile(text: string, path: string, io: CliIo): boolean {
   if (path === '-') {
     io.out(text);

@@ -10,7 +10,7 @@ import { type CliIo, MAX_FILE_BYTES, type OutputSink } from './io.ts';
 import { servePage } from './page.ts';
 import { createTerminal } from './terminal.ts';
 
-/** Lines are collected before they go to the disk. */
+/** Output is buffered up to this length before it is written to disk. */
 const WRITE_BUFFER_SIZE = 65_536;
 
 function openFile(path: string): OutputSink {
@@ -50,10 +50,10 @@ function readSmallFile(path: string): Uint8Array {
   }
 }
 
-/** Large enough that the number of parts does not matter, and small beside the memory. */
+/** Large enough to make per-chunk overhead negligible, and small relative to memory. */
 const READ_CHUNK_SIZE = 1 << 20;
 
-/** The bytes of a file or of the standard input. The first two bytes tell whether they are compressed with gzip. */
+/** Streams a file or standard input. Detects gzip by its first two bytes and decompresses it. */
 async function* readChunks(path: string): AsyncIterable<Uint8Array> {
   const source: AsyncIterable<Uint8Array> =
     path === '-' ? process.stdin : createReadStream(path, { highWaterMark: READ_CHUNK_SIZE });
@@ -67,7 +67,7 @@ async function* readChunks(path: string): AsyncIterable<Uint8Array> {
     return;
   }
   const unpacked = createGunzip({ chunkSize: READ_CHUNK_SIZE });
-  // An error of the source or of the data also ends `unpacked`, so the loop of the caller meets it.
+  // A source or data error also destroys `unpacked`, so the caller's loop receives it.
   pipeline(Readable.from(all), unpacked).catch(() => undefined);
   yield* unpacked as AsyncIterable<Uint8Array>;
 }
@@ -86,10 +86,10 @@ async function* prepend(first: Uint8Array, rest: AsyncIterator<Uint8Array>): Asy
   for (let next = await rest.next(); next.done !== true; next = await rest.next()) yield next.value;
 }
 
-/** In the package the page stands beside the program. A copy of the project has `npm start` for it. */
+/** In the published package, the built page is next to the program. A checkout uses `npm start` instead. */
 const pageFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
 
-/** The thread runs this same program, which is one file. An error in it ends the whole program, as nobody listens for one. */
+/** The worker runs this same single-file program. An error in it ends the process, since there is no error listener. */
 const spawnWorker: NonNullable<CliIo['spawnWorker']> = (verb, task, onUpdate) => {
   const worker = new Worker(fileURLToPath(import.meta.url), { workerData: { verb, task } }).on('message', onUpdate);
   return { stop: () => void worker.off('message', onUpdate).terminate() };
@@ -109,7 +109,7 @@ const io: CliIo = {
   }),
 };
 
-// `sim -- run FILE --trace - | head` closes the pipe early; that is no error of ours.
+// `sim -- run FILE --trace - | head` closes the pipe early, which is not an error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
   process.exit();

@@ -11,10 +11,10 @@ import { listen, type RequestHandler, requestPath, sendFile, withErrorHandling }
 import { type CliIo, ExitCode, type ServePageOptions } from './io.ts';
 import { launchPage } from './launch-page.ts';
 
-/** What browsers have stored for the page belongs to its port, so it is the same one every time if it is free. */
+/** Browser storage is per origin, so use the same port whenever it is free. */
 export const DEFAULT_PORT = 4175;
 
-/** Serves the page to this machine only, and opens it in a browser. It ends with Ctrl+C. */
+/** Serves the page on localhost and opens it in a browser. Runs until Ctrl+C. */
 export async function servePage(
   folder: string,
   { port, opens }: ServePageOptions,
@@ -35,7 +35,7 @@ export async function servePage(
   return ExitCode.ok;
 }
 
-/** Serves the files of the page. `/open` leads to the link `hash`. */
+/** Serves the page's files. `/open` redirects to the link `hash`. */
 export function pageHandler(folder: string, hash: string): RequestHandler {
   return async (request, response) => {
     const path = requestPath(request);
@@ -61,7 +61,7 @@ export async function buildScenarioHash(scenario: Scenario, view: LinkViewOption
   );
 }
 
-/** Where no browser can be started, the printed address is there to be opened by hand. */
+/** Fails silently if no browser can be started, since the URL has been printed. */
 export function openInBrowser(address: string): void {
   const [program, ...args] =
     process.platform === 'darwin'

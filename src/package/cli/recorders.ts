@@ -6,13 +6,13 @@ import { createTextFormatters } from '../../texts/formatters.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { CliIo, OutputSink } from './io.ts';
 
-/** Writes down each step of a run. */
+/** Writes each step of a run to an output. */
 export interface StepRecorder {
   write(run: ClusterRun): void;
   close(): void;
 }
 
-/** Opens the files in which the run is written down; null if that is impossible, which has been said then. */
+/** Opens the trace and ShiViz outputs. On failure, prints an error and returns null. */
 export function openRecorders(trace: string | null, shiviz: string | null, io: CliIo): readonly StepRecorder[] | null {
   const recorders: StepRecorder[] = [];
   for (const [option, path] of [['--trace', trace] as const, ['--shiviz', shiviz] as const]) {
@@ -50,28 +50,28 @@ function openSink(option: string, path: string, io: CliIo): OutputSink | null {
   }
 }
 
-/** How the events below are written, for ShiViz: it takes this expression from the first line of the file. */
+/** The regular expression for the event format below. ShiViz reads it from the first line of the file. */
 const HEADER =
   '(?<event>.*) \\[(?<role>\\S*) term=(?<term>\\d*) commit=(?<commit>\\d*) log=(?<log>\\d*) atUs=(?<atUs>\\d+)\\]\\n(?<host>\\S+) (?<clock>{.*})';
 
-/** How many events of each host have happened before, by its name. */
+/** The number of events of each host that happened before, by host name. */
 type VectorClock = Readonly<Record<string, number>>;
 
 const speech = createTextFormatters(texts);
 
 /**
- * Writes a run as a log for ShiViz. What a server or client does in one step is one event. Its vector clock follows from the
- * messages that arrived; that the network lost one, nobody notices.
+ * Writes a run as a ShiViz log, with one event for what a server or client does in a step. Vector clocks are derived
+ * from delivered messages; no host observes a lost one.
  */
 class ShivizWriter {
   private readonly sink: OutputSink;
   private readonly clocks = new Map<string, VectorClock>();
-  /** The clocks with which messages left, by step and event. */
+  /** The vector clocks of sent messages, by step and event index. */
   private readonly sent = new Map<string, VectorClock>();
 
   constructor(sink: OutputSink) {
     this.sink = sink;
-    // The second line would separate several runs.
+    // The second line is ShiViz's delimiter between runs, which stays empty.
     sink.write(`${HEADER}\n\n`);
   }
 
@@ -115,7 +115,7 @@ class ShivizWriter {
   }
 }
 
-/** A client, and a process of a small protocol, have no state of Raft. */
+/** Formats a host's Raft state. The fields are empty for clients and lesson processes. */
 function formatHostState({ state, up }: ClusterHost): string {
   if (state.kind !== 'server') return `${state.kind} term= commit= log=`;
   const { role, currentTerm, commitIndex, log } = state.raft;

@@ -31,7 +31,7 @@ interface RunArguments {
   readonly shiviz: string | null;
   readonly state: boolean;
   readonly json: boolean;
-  /** Whether an action that could not be done is an error. */
+  /** Whether an action that could not be applied counts as an error. */
   readonly strict: boolean;
 }
 
@@ -71,7 +71,7 @@ export const runSubcommand: Subcommand = {
   },
 };
 
-/** `run`: plays a scenario up to a time or a step, watched by all invariants. */
+/** Simulates a scenario up to a time or step, checking all invariants. */
 function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const recorders = openRecorders(args.trace, args.shiviz, io);
@@ -166,7 +166,7 @@ function reportText(
   ].join('\n');
 }
 
-/** The first old value that a client was told although the settings allow it, and how many there were. */
+/** Describes the first stale read that the settings permit, and counts the others. */
 function formatStaleReads([first, ...others]: readonly Violation[]): string[] {
   if (first?.allowedBy === undefined) return [];
   const more = others.length === 0 ? '' : ` Later answers that were stale, too: ${others.length}.`;
@@ -177,12 +177,12 @@ function formatStaleReads([first, ...others]: readonly Violation[]): string[] {
 
 const speech = createTextFormatters(texts);
 
-/** Finds the actions of a run that could not be done. `next` is to be called before each step, `see` after it. */
+/** Collects the actions of a run that could not be applied. Call `beforeStep` and `afterStep` around each step. */
 class RefusedActionTracker {
-  /** Each in a sentence with its place. */
+  /** One message per refused action, with its step and time. */
   readonly found: string[] = [];
   private readonly name: (address: number) => string;
-  /** Whether every step is explained anyway. Otherwise only those are in which something is done. */
+  /** True if every step is explained anyway. Otherwise only the steps with an action are. */
   private readonly explains: boolean;
 
   constructor(scenario: Scenario, run: ClusterRun) {
@@ -204,7 +204,7 @@ class RefusedActionTracker {
   }
 }
 
-/** The stops of a story that a run does not reach by then, counted from 1. */
+/** Returns the 1-based numbers of the scene's stops that the run does not reach within the limit. */
 function findUnreachedStops(
   scenario: Scenario,
   until: { readonly atUs: number; readonly steps: number },

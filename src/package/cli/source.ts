@@ -8,9 +8,8 @@ import type { CliIo } from './io.ts';
 import type { Subcommand } from './subcommand.ts';
 
 /**
- * Reads the scenario that FILE names: a path, `scene:<id>`, `scene:<id>/<variant>`, or one of `ready`, such as
- * `network:threeRegions`. The error is ready to print. Warnings are printed and do no harm, unless `strict`: then they are
- * errors.
+ * Loads the scenario that FILE names: a path, `scene:<id>`, `scene:<id>/<variant>`, or a built-in one such as
+ * `network:threeRegions`. The error is ready to print. Warnings are printed, or treated as errors if `strict`.
  */
 export async function loadScenarioArgument(
   file: string,
@@ -44,7 +43,7 @@ export async function loadScenarioArgument(
   return ok(scenario);
 }
 
-/** One of the scenarios of a kind that FILE can name. */
+/** Looks up a built-in scenario of the given kind by name. */
 function findBuiltInScenario(
   name: string,
   builtIn: { readonly [name: string]: Scenario },
@@ -56,7 +55,7 @@ function findBuiltInScenario(
     : ok(scenario);
 }
 
-/** Why a file cannot be read, in a few words. */
+/** Returns a short explanation of why a file could not be read. */
 export function describeReadError(error: unknown): string {
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
   if (code === 'ENOENT') return 'there is no such file';
@@ -67,7 +66,7 @@ export function describeReadError(error: unknown): string {
   return `this file cannot be read (${code === '' ? String(error) : code})`;
 }
 
-/** One line a problem, the file and the place in it first, as editors and terminals know it. */
+/** Formats one problem per line, prefixed with `file:line:column` as editors and terminals expect. */
 export function formatScenarioProblems(file: string, problems: readonly ScenarioProblem[]): string {
   return problems
     .map(({ line, column, ...problem }) => {

@@ -12,7 +12,7 @@ import { lessonTexts } from '../../texts/en/lesson-texts.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { formatProcessFields } from '../../texts/say/lessons.ts';
 
-/** The fields of a message as they are printed: `term 1, prevLogIndex 0`. */
+/** Formats a message's fields, such as `term 1, prevLogIndex 0`. */
 function messageFields(envelope: ClusterEnvelope): string {
   const { message } = envelope;
   const fields = Object.entries(message.type === 'Telling' ? message.values : encodeMessage(message)).filter(
@@ -23,7 +23,9 @@ function messageFields(envelope: ClusterEnvelope): string {
     .join(', ');
 }
 
-/** Every server with the names of the paper, every client, and the messages in flight, as `--state` prints them. */
+/**
+ * Formats the output of `--state`: every server (with the Raft paper's names), every client and the in-flight messages.
+ */
 export function formatClusterState(scenario: Scenario, world: World): string {
   const hosts = world.hosts.flatMap((host) => [
     ...serverLines(scenario, host),
@@ -49,7 +51,7 @@ function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role
   return `${name}${label === name ? '' : ` "${label}"`} ${status}`;
 }
 
-/** What a process of a small protocol remembers, in the words of the page. */
+/** Formats the state of a lesson process, with the same labels as the page. */
 function processLines(scenario: Scenario, host: ClusterHost): string[] {
   if (host.state.kind !== 'process') return [];
   const { leads, values } = host.state;
@@ -89,7 +91,7 @@ function snapshotLines({ snapshot }: Server): string[] {
   ];
 }
 
-/** What each client was told, and what it still waits for. */
+/** Formats a client's finished and pending operations. */
 function clientLines({ address, state }: ClusterHost): string[] {
   if (state.kind !== 'client') return [];
   const answered = state.finished.toArray().map(({ request, operation, outcome, result, finishedAtUs }) => {
@@ -107,7 +109,7 @@ function durableText({ currentTerm, votedFor }: Durable): string {
   return `currentTerm ${currentTerm}, votedFor ${formatAddressOrNull(votedFor) ?? 'none'}`;
 }
 
-/** `1:1 set x 3` is index 1, term 1. */
+/** Formats a log. `1:1 set x 3` is the entry at index 1 with term 1. */
 function logText({ log }: Durable): string {
   const entries = log
     .toArray()
@@ -122,7 +124,7 @@ function roleLines(server: Server): string[] {
   });
 }
 
-/** The disk is worth a line only where it differs from memory. */
+/** Prints the disk only if it differs from memory or has pending writes. */
 function diskLines(raft: Server, { disk, writes }: ClusterHost): string[] {
   if (disk === null) return [];
   const same =

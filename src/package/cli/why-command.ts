@@ -27,7 +27,7 @@ const speech = createTextFormatters(texts);
 
 interface WhyArguments {
   readonly atUs: number;
-  /** A server, a client or an index. Null: why does nobody lead? */
+  /** A server, a client or a log index. Null asks why there is no leader. */
   readonly about: string | null;
   readonly json: boolean;
 }
@@ -56,7 +56,10 @@ export const whySubcommand: Subcommand = {
   },
 };
 
-/** `why`: why nobody leads at a moment, or why a server does not, an entry is not committed, or a client has no answer. */
+/**
+ * Explains why, at a given time, there is no leader, a server is not leader, an entry is uncommitted or a client is
+ * waiting.
+ */
 function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
@@ -83,7 +86,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
     commitments.getActualCommitPoint(spec, world),
   ];
   const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);
-  // A leader whom no majority answers is a leader, too.
+  // A leader may exist without reaching a majority, so still suggest repairs in that case.
   const isOpen = !answer.happened || question.value.kind === 'anyLeader';
   const repairs = !isOpen
     ? []
@@ -110,7 +113,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   return ExitCode.ok;
 }
 
-/** A condition as the page lists it. */
+/** A condition with its text and subconditions, as the page lists it. */
 interface DescribedCondition {
   readonly state: ReturnType<typeof getConditionDisplayState>;
   readonly text: string;
@@ -131,7 +134,7 @@ function formatConditions(conditions: readonly DescribedCondition[]): string[] {
     .map((line) => `  ${line}`);
 }
 
-/** Whom or what `--about` names: a server or client by name or label, or the index of an entry. */
+/** Turns `--about` into a question. It names a server or client (by name or label), or the index of an entry. */
 function parseQuestion(
   about: string | null,
   world: World,
