@@ -23,7 +23,10 @@ type TraceCheckOptions = { readonly files: readonly string[] } & Readonly<
 
 const { ownRaft: messages } = texts;
 
-/** Checks traces of somebody's own Raft. For other files it gives a way to read them again, also from a pipe. */
+/**
+ * Checks the files if they are traces of a user's Raft implementation, and returns the exit code. Otherwise returns an
+ * `CliIo` that can read them again from the start, even from a pipe.
+ */
 export async function checkFilesIfTraces(
   { files, json, markdown, neutral }: TraceCheckOptions,
   io: CliIo,
@@ -49,7 +52,7 @@ export async function checkFilesIfTraces(
   return clusters.every(({ isJudged }) => isJudged) ? ExitCode.ok : ExitCode.badInput;
 }
 
-/** What matters most comes last, where the output of a test ends. */
+/** Formats the results with the most important one last, where it is visible at the end of a test's output. */
 function formatReportLines(clusters: readonly ClusterTraceResult[], includesTraceText: boolean): string[] {
   const [main] = clusters.toSorted(compareResultsBySeverity);
   if (main === undefined) return [];

@@ -27,7 +27,7 @@ interface LogsArguments {
   readonly json: boolean;
   readonly markdown: boolean;
   readonly neutral: boolean;
-  /** The file that describes the lines of a program that is not known. */
+  /** Path of a file that describes a custom log format, or null. */
   readonly format: string | null;
 }
 
@@ -56,7 +56,7 @@ export const logsCliCommand: Subcommand = {
   },
 };
 
-/** `logs`: tells from the logs of a real cluster what happened to it. */
+/** Runs `raftlight logs`, which diagnoses a real cluster from its log files. */
 async function runLogsCommand(args: LogsArguments, originalIo: CliIo): Promise<ExitCode> {
   const io = args.format === null ? await checkFilesIfTraces(args, originalIo) : originalIo;
   if (typeof io === 'number') return io;
@@ -115,7 +115,7 @@ async function readLogs(
         isEmpty = false;
       }
     } catch (error) {
-      // A compressed file that was copied while it was written ends too early. What came before is good.
+      // A compressed file that was copied while being written is truncated. The part read so far is still valid.
       if (isEmpty)
         return fail(`${path}: ${describeReadError(error)}\nexpected the path of a log, or - for the standard input`);
       io.err(`${path}: only the first part could be read: ${describeReadError(error)}\n`);
@@ -125,7 +125,7 @@ async function readLogs(
   return ok(reader.finish());
 }
 
-/** Times as text, files by name, and each finding with its sentence. */
+/** Converts the report to JSON output, with formatted times, file names and a description of each finding. */
 function toJsonReport(report: ClusterLogReport, text: LocalizedLogReport) {
   const { files, servers, fromUs, toUs, lastLeader, showsEveryGap, areClocksKnown, findings, safety } = report;
   const toLocations = (lines: readonly LogLineLocation[]) =>

@@ -14,7 +14,7 @@ declare module '../../page/state/types.ts' {
 const loadTraceComponents = () => import('./view/trace-card.tsx');
 let traceComponents: Awaited<ReturnType<typeof loadTraceComponents>> | null = null;
 
-/** A part that only the run of a trace has. */
+/** Creates a lazy component that renders only while the run comes from a trace. */
 function lazyTraceComponent(name: 'TraceCard' | 'PlayOn' | 'ClusterChoice' | 'ShareNote') {
   const Component = lazyComponent(async () => {
     traceComponents = await loadTraceComponents();
@@ -24,7 +24,7 @@ function lazyTraceComponent(name: 'TraceCard' | 'PlayOn' | 'ClusterChoice' | 'Sh
   return () => useAppState(({ source }) => source.kind === 'trace') && <Component />;
 }
 
-/** Tells from the logs of a real cluster what happened to it. */
+/** The diagnose tool, which explains what happened to a real cluster from its logs. */
 export const diagnoseTool: ToolPlugin = {
   parts: {
     diagnose: lazyComponent(() => import('./view/diagnose-page.tsx')),

@@ -1,102 +1,92 @@
 /**
- * What the servers of a real cluster wrote down, in one form for all formats: text logs that say a little, and traces
- * that say everything.
+ * The common data model for the logs of a real cluster, from sparse text logs to complete traces. It lists the files,
+ * the servers, and one observation for each fact in a line.
  *
- *   Recording
- *     files         what was read, and how much of it says something about Raft
- *     servers       who appears in it, each with all of its names
- *     observations  one for each thing that a line says:
- *       file, line    where it stands
- *       atUs          when, by the clock of the server's own machine
- *       server        who wrote it
- *       fact          what happened there: { type: 'voteGranted', peer, term, ... }
- *       own           what the server says about itself in the same line: term, vote, commit index, ...
- *
- * Two things hold for every reader. What a line does not say is null or absent, and never guessed. And the observations
- * of one server are in the order in which it wrote them; between servers, only messages say what came first.
+ * Every parser keeps two guarantees. What a line does not state is null or absent, never guessed. One server's
+ * observations are in the order in which it wrote them; across servers, only messages establish an order.
  */
 
 /**
- * A server, by the one key that the whole recording uses for it: its id for Raft, such as etcd's `8e9e05c52164694d`, or
- * its address if no line tells the id.
+ * The key that identifies a server across all logs: its Raft ID, such as etcd's `8e9e05c52164694d`, or its address if
+ * no line gives the ID.
  */
 export type ServerKey = string;
 
 export interface ParsedClusterLogs {
   readonly files: readonly LogFileInfo[];
-  /** By label. */
+  /** The servers, sorted by label. */
   readonly servers: readonly LoggedServerIdentity[];
   readonly observations: readonly LogObservation[];
 }
 
 export interface LogFileInfo {
-  /** The name under which the file was opened, without its folder. */
+  /** The file name, without directories. */
   readonly name: string;
   readonly format: LogFileFormat;
-  /** All lines of the file, and those among them that say something about Raft. */
+  /** The total number of lines and, in `telling`, the number of lines about Raft. */
   readonly lines: number;
   readonly telling: number;
-  /** Whether some of its lines tell whole seconds only. Two things in the same second may then look simultaneous. */
+  /** Whether some timestamps have whole seconds only, so that events in the same second may look simultaneous. */
   readonly isCoarse: boolean;
-  /** Whether its times tell the time zone. Times without one are taken to be in UTC. */
+  /** Whether the timestamps include a time zone. Those without one are read as UTC. */
   readonly hasZone: boolean;
-  /** Lines of several servers are mixed in it, and those that do not say which server wrote them are left out. */
+  /** Whether the file interleaves several servers. Lines whose author is unknown are then dropped. */
   readonly isMixed: boolean;
 }
 
-/** Null: no line of the file is known. */
+/** The detected format of a log file, or null if no line was recognised. */
 export type LogFileFormat =
   | 'etcd'
   | 'hashicorp'
   | 'kafka'
   | 'systemd'
-  /** The traces of etcd's Raft library, of its tests, of ShiViz, and of this project's own runs. */
+  /** Trace formats: etcd's Raft library, its interaction tests, ShiViz, and Raftlight's own runs. */
   | 'etcdRaftTrace'
   | 'interaction'
   | 'shiviz'
   | 'raftlight'
-  /** Somebody has described how the lines look. */
+  /** A user-defined format. */
   | 'described'
   | null;
 
-/** The names of one server. A log may use any of them; the observations use only the key. */
+/** All names of one server. Logs may use any of them; observations use only the key. */
 export interface LoggedServerIdentity {
   readonly key: ServerKey;
-  /** What people call it: the name that its owner gave it, or else its address, its id or the file of its log. */
+  /** The display name: the configured name, or else the server's address, ID or log file name. */
   readonly label: string;
-  /** `10.0.0.1:2380`, without the scheme. */
+  /** Addresses without a scheme, such as `10.0.0.1:2380`. */
   readonly addresses: readonly string[];
-  /** Whether the recording holds a log of this server. The others are only mentioned by their peers. */
+  /** Whether this server's own log was provided. Otherwise it is only mentioned by its peers. */
   readonly hasLog: boolean;
-  /** From when to when its log goes, by its own clock, also with lines that say nothing about Raft. */
+  /** The time range of the server's log on its own clock, including lines unrelated to Raft. */
   readonly logSpanUs: readonly [fromUs: number, toUs: number] | null;
 }
 
-/** Where a line stands. */
+/** The file and line number of a log line. */
 export interface LogLineLocation {
-  /** Index into `Recording.files`. */
+  /** Index into `ParsedClusterLogs.files`. */
   readonly file: number;
-  /** Counted from 1, as editors do. */
+  /** The 1-based line number. */
   readonly line: number;
 }
 
 export interface LogObservation extends LogLineLocation {
-  /** Microseconds since 1970 in UTC, by the clock of the server's machine. Null if the line has no time. */
+  /** Microseconds since the Unix epoch, on the server's own clock. Null if the line has no timestamp. */
   readonly atUs: number | null;
   readonly server: ServerKey;
   readonly fact: LogFact;
   /**
-   * The server's own state. If the fact is a message that arrived, or a vote given or refused, it is the state in which
-   * the server judged the message. Otherwise it is the state after the fact.
+   * The server's own state. For a received message or a vote decision, it is the state in which the server handled the
+   * message. Otherwise it is the state after the fact.
    */
   readonly own?: SelfReportedState;
 }
 
-/** What a line says about the state of the server that wrote it. What it does not say is absent. */
+/** The logging server's own state, as far as a line reports it. Unreported values are absent. */
 export interface SelfReportedState {
   readonly role?: LoggedRaftRole;
   readonly term?: number;
-  /** Null: the line says that the server has voted for nobody in this term. */
+  /** Null if the line states that the server has not voted in this term. */
   readonly votedFor?: ServerKey | null;
   readonly commitIndex?: number;
   readonly lastIndex?: number;
@@ -105,33 +95,33 @@ export interface SelfReportedState {
 
 export type LoggedRaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** In every fact, `peer` is the other server that it is about. */
+/** One thing that a log line reports. `peer` is always the other server involved. */
 export type LogFact = ProcessFact | RoleFact | VoteFact | MemberFact | ContactFact | ReplicationFact | MessageFact;
 
 type ProcessFact =
   | { readonly type: 'started' }
-  /** The last line of a process, which says nothing about Raft. */
+  /** The last line of a process, unrelated to Raft. It only proves that the process was running. */
   | { readonly type: 'ran' }
-  /** After its start, the server has read term, vote and log from its disk. `own` tells them. */
+  /** The server has loaded its term, vote and log from disk after starting. The values are in `own`. */
   | { readonly type: 'stateRead' }
-  /** `ordered`: it was told to stop; otherwise the process or its manager may tell why it ended. */
+  /** The process exited. `ordered` is true if it was asked to stop; otherwise `why` may give the reason. */
   | {
       readonly type: 'stopped';
       readonly ordered: boolean;
       readonly why?: ProcessExitReason;
       readonly exitCode?: number;
     }
-  /** The machine has started again since the line before. */
+  /** The machine has rebooted since the previous line. */
   | { readonly type: 'booted' }
   | { readonly type: 'timeoutSet'; readonly timeoutUs: number }
   | { readonly type: 'complaint'; readonly what: LoggedErrorKind }
   | SlownessFact
-  /** For so long from here on, the lines of all servers were only counted. */
+  /** For `lengthUs` from here on, the lines of all servers were counted but not kept. */
   | ({ readonly type: 'counted'; readonly lengthUs: number } & Readonly<ElectionLineCounts>)
-  /** The server measured that its clock and the one of the peer differ by this much. */
+  /** The server measured a difference of `byUs` between its own clock and the peer's. */
   | { readonly type: 'clockDiffers'; readonly peer: ServerKey; readonly byUs: number };
 
-/** What lines say that were only counted. `longestUs`: the longest search for a leader that ended in them. */
+/** Statistics of lines that were counted but not kept. `longestUs` is the longest leader search that ended in them. */
 export type ElectionLineCounts = Record<'elections' | 'won' | 'leadersFound' | 'starts' | 'longestUs', number>;
 
 export function sumElectionLineCounts(counts: readonly ElectionLineCounts[]): ElectionLineCounts {
@@ -146,10 +136,13 @@ export function sumElectionLineCounts(counts: readonly ElectionLineCounts[]): El
   };
 }
 
-/** `dataLost`: its disk lacks what it had. `damaged`: it cannot read it. `shutDown`: in good order, for whatever reason. */
+/**
+ * Why a process exited. `dataLost`: data is missing from its disk. `damaged`: its data is unreadable. `shutDown`: a
+ * clean exit for an unknown reason.
+ */
 export type ProcessExitReason = 'diskFull' | 'killed' | 'outOfMemory' | 'removed' | 'dataLost' | 'damaged' | 'shutDown';
 
-/** What a running server says outright to be wrong. */
+/** An error that a running server reports explicitly. */
 export type LoggedErrorKind =
   | `certificate${'' | 'Address' | 'Expired'}`
   | 'wrongCluster'
@@ -158,53 +151,52 @@ export type LoggedErrorKind =
 type StateComplaint = 'quota' | 'corrupt' | 'removedPeer' | 'pendingChange';
 
 /**
- * The server was slow: with its disk, with carrying out commands, with getting time of its processor, or with sending its
- * heartbeats as a leader. Or it could not write to its disk at all, because that was full or failed. Such a machine writes a
- * great many lines about it, so one fact stands for all of a second.
+ * The server was slow at writing to disk, applying commands, getting CPU time or sending heartbeats, or a disk write
+ * failed. Such servers log this very often, so one fact summarises all lines within a second.
  */
 export interface SlownessFact {
   readonly type: 'slow';
   readonly what: 'disk' | 'diskFull' | 'diskFailed' | 'apply' | 'process' | 'heartbeat';
   readonly count: number;
-  /** How long the slowest took, or how late the latest was. Null if no line says it. */
+  /** The longest duration or delay among the summarised lines. Null if none of them gives one. */
   readonly worstUs: number | null;
 }
 
 type RoleFact =
-  /** The server took this role. A term that the line lacks is null. */
+  /** The server took this role. `term` is null if the line lacks it. */
   | { readonly type: 'role'; readonly role: LoggedRaftRole; readonly term: number | null }
-  /** The server learned of a term higher than its own, from a message of `peer`. `isAnswer`: this message answers one. */
+  /** The server saw a higher term in a message from `peer`. `isAnswer` is true if that message was a response. */
   | {
       readonly type: 'newerTerm';
       readonly peer: ServerKey | null;
       readonly term: number | null;
       readonly isAnswer: boolean;
     }
-  /** The server heard from no leader for its election timeout and starts an election. */
+  /** The server's election timeout expired, and it starts an election. */
   | { readonly type: 'electionTimeout'; readonly lastLeader: ServerKey | null }
-  /** The server starts no election although its timeout passed, as it is no voter of its configuration. */
+  /** The election timeout expired, but the server starts no election because it is not a voter. */
   | { readonly type: 'mayNotElect' }
-  /** A leader steps down: a majority of the voters has not answered for too long. */
+  /** The leader steps down because a majority of voters has not responded for too long. */
   | { readonly type: 'quorumLost' }
-  /** Who leads, in the eyes of this server. */
+  /** The server considers `peer` to be the leader. */
   | { readonly type: 'leaderKnown'; readonly peer: ServerKey; readonly term: number | null }
   | { readonly type: 'leaderLost'; readonly peer: ServerKey | null; readonly term: number | null }
-  /** The peer, or the server itself if that is null, leads or led until a moment ago. The line does not tell since when. */
+  /** `peer`, or the server itself if null, is leader or was until a moment ago. The line does not say since when. */
   | { readonly type: 'hasLed'; readonly peer: ServerKey | null }
-  /** The server refused a client, because it knows no leader. */
+  /** The server rejected a client because it knows no leader. */
   | { readonly type: 'noLeader' }
-  /** A leader starts to hand over to `peer`, or to any server if it is null. */
+  /** The leader starts a leadership transfer to `peer`, or to any server if it is null. */
   | { readonly type: 'transferStarted'; readonly peer: ServerKey | null }
-  /** The server starts an election because the leader `peer` hands over to it. */
+  /** The server starts an election because the leader `peer` is transferring leadership to it. */
   | { readonly type: 'transferReceived'; readonly peer: ServerKey | null };
 
-/** `isPre`: a vote of PreVote, which binds nobody. The term is then the one that the election would have. */
+/** `isPre` marks a non-binding PreVote. Its term is the one that the real election would have. */
 type VoteFact =
   | { readonly type: 'voteAsked'; readonly peer: ServerKey; readonly term: number | null; readonly isPre: boolean }
-  /** The server decided about the request of `peer`, whose log ended with the last index and term given here. */
+  /** The server decided on the vote request of `peer`, whose log ended at `lastIndex` and `lastTerm`. */
   | ({ readonly type: 'voteGranted' } & LoggedVoteDecision)
   | ({ readonly type: 'voteRefused'; readonly reason: VoteRefusalReason | null } & LoggedVoteDecision)
-  /** The candidate that wrote the line got this answer from `peer`. */
+  /** The candidate that logged the line received this response from `peer`. */
   | {
       readonly type: 'voteCounted';
       readonly peer: ServerKey;
@@ -221,13 +213,16 @@ export interface LoggedVoteDecision {
   readonly lastTerm: number | null;
 }
 
-/** `hasLeader`: the voter still hears from a leader. `olderLog`: the log of the candidate is behind the voter's. */
+/**
+ * Why a vote was refused. `hasLeader`: the voter still hears from a leader. `olderLog`: the candidate's log is behind
+ * the voter's.
+ */
 export type VoteRefusalReason = 'hasLeader' | 'olderLog' | 'votedForOther' | 'olderTerm' | 'notMember';
 
 type MemberFact =
   /**
-   * The configuration that the server uses from here on. During a joint change, `outgoing` has the old voters. `index`: the
-   * entry that brought it, if the server uses a configuration as soon as it is in its log.
+   * The configuration that the server uses from now on. During a joint change, `outgoing` holds the old voters. `index`
+   * is the configuration's log index, for servers that adopt it as soon as it is appended.
    */
   | {
       readonly type: 'configuration';
@@ -245,44 +240,43 @@ type ContactFact =
       readonly type: 'contactLost';
       readonly peer: ServerKey;
       readonly why: ConnectionErrorKind | null;
-      /** For how long the peer has been silent already, where the line says it. */
+      /** How long the peer has already been silent, if the line says so. */
       readonly silentUs?: number;
-      /** A leader counts from its election, so the peer may have been silent for longer. */
+      /** Set if the peer may have been silent for longer, because a leader only counts from its election. */
       readonly isAtLeast?: true;
-      /** A stream of etcd was open, and nothing came. */
+      /** Set if a read failed on an open etcd stream. */
       readonly isRead?: true;
-      /** The line repeats what a check found some seconds ago. */
+      /** Set if the line repeats the result of a probe from some seconds ago. */
       readonly isLate?: true;
     }
-  /** `isLate`: a leader has tried again only some time after it could have reached the peer. */
+  /** `isLate` is set if the leader may have retried only some time after the peer became reachable. */
   | { readonly type: 'contactRestored'; readonly peer: ServerKey; readonly isLate?: true };
 
 /**
- * `refused`: the machine answers, but no process listens there. `closed`: the other side ended the connection, as it does
- * when its process stops. `unreachable`: nothing answers. `certificate`: one of the two does not accept the certificate of
- * the other.
+ * Why a connection failed. `refused`: the machine is up but no process listens. `closed`: the peer closed it, as on
+ * process exit. `unreachable`: no response. `certificate`: one side rejected the other's certificate.
  */
 export type ConnectionErrorKind = 'refused' | 'closed' | 'unreachable' | 'certificate';
 
 type ReplicationFact =
   | { readonly type: 'snapshotSent'; readonly peer: ServerKey }
   | { readonly type: 'snapshotReceived'; readonly peer: ServerKey | null; readonly index?: number }
-  /** Entries that the server added at the end of its log. */
+  /** The server appended these entries to its log. */
   | { readonly type: 'appended'; readonly entries: readonly TracedLogEntry[] }
-  /** The server deleted its entries from this index on, as they differ from the leader's. */
+  /** The server deleted its entries from this index on, because they conflict with the leader's. */
   | { readonly type: 'truncated'; readonly fromIndex: number }
-  /** The commit index rose to this index. `term` is the one of the entry there, where the trace tells it. */
+  /** The commit index rose to `index`. `term` is that entry's term, if the trace gives it. */
   | { readonly type: 'committed'; readonly index: number; readonly term?: number }
-  /** The server told a client that its command has succeeded. The entry of the command has this index and term. */
+  /** The server reported success to a client for the command at this index and term. */
   | { readonly type: 'answered'; readonly index: number; readonly term: number }
-  /** Nothing happened that matters here, but the server ran. A trace tells its state, in `own`. */
+  /** Nothing relevant happened, but the server was running. In a trace, `own` holds its state. */
   | { readonly type: 'stateTold' };
 
-/** An entry as Raft knows it: two logs with the same term at an index hold the same entry there. */
+/** A Raft log entry, identified by its index and term. */
 export interface TracedLogEntry {
   readonly index: number;
   readonly term: number | null;
-  /** What the entry holds, as the trace writes it. */
+  /** The entry's content, as written in the trace. */
   readonly content?: string;
   readonly isConfiguration?: true;
 }
@@ -291,18 +285,21 @@ type MessageFact =
   | { readonly type: 'sent'; readonly message: TracedMessage }
   | { readonly type: 'received'; readonly message: TracedMessage };
 
-/** A message of a trace. What its kind does not have, or the trace does not say, is absent. */
+/** A Raft message in a trace. Fields that its kind lacks, or that the trace omits, are absent. */
 export interface TracedMessage {
   readonly kind: TracedMessageKind;
   readonly from: ServerKey;
   readonly to: ServerKey;
   readonly term: number | null;
-  /** The name of this one message, if the trace gives each its own. */
+  /** The message's unique ID, if the trace provides one. */
   readonly id?: string;
-  /** The entry before the new ones, or the last entry of a candidate or a snapshot, or the one that a follower confirms. */
+  /**
+   * Depending on the kind: prevLogIndex, the last index of a candidate or snapshot, or the index that a follower
+   * confirms.
+   */
   readonly index?: number;
   readonly logTerm?: number;
-  /** How many entries it brings. */
+  /** The number of entries in the message. */
   readonly entryCount?: number;
   readonly commitIndex?: number;
   readonly isRejected?: boolean;
@@ -325,12 +322,12 @@ export function toLineLocation({ file, line }: LogLineLocation): LogLineLocation
   return { file, line };
 }
 
-/** The places of those lines that are there, each once. */
+/** Returns the locations of the given lines, without nulls or duplicates. */
 export function toUniqueLineLocations(...lines: readonly (LogLineLocation | null | undefined)[]): LogLineLocation[] {
   return [...new Map(lines.flatMap((one) => (one ? [[`${one.file} ${one.line}`, toLineLocation(one)]] : []))).values()];
 }
 
-/** The value under a key, which is made if there is none yet. */
+/** Returns the map's value for a key, creating and storing it first if there is none. */
 export function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
   const known = map.get(key);
   if (known !== undefined) return known;
@@ -341,7 +338,7 @@ export function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: 
 
 type KeyMapper = (key: ServerKey) => ServerKey;
 
-/** The observation with other keys for all servers in it. */
+/** Returns a copy of the observation with every server key replaced through `mapKey`. */
 export function mapServerKeys(observation: LogObservation, mapKey: KeyMapper): LogObservation {
   const { own } = observation;
   const changed = { ...observation, server: mapKey(observation.server), fact: mapFactKeys(observation.fact, mapKey) };
@@ -367,7 +364,7 @@ function mapFactKeys(fact: LogFact, mapKey: KeyMapper): LogFact {
   }
 }
 
-/** The same recording without names, addresses and ids, so that it can be shown to others. */
+/** Replaces all names, addresses and IDs in the logs, so that the result can be shared. */
 export function anonymizeLogs({ files, servers, observations }: ParsedClusterLogs): ParsedClusterLogs {
   const keys = new Map(servers.map(({ key }, nth) => [key, `S${nth + 1}`]));
   const mapKey: KeyMapper = (key) => keys.get(key) ?? key;
@@ -383,7 +380,7 @@ export function anonymizeLogs({ files, servers, observations }: ParsedClusterLog
   };
 }
 
-/** A report without names and addresses. Its keys stay: no sentence shows them. */
+/** Replaces the names and addresses in a report. The server keys are kept, because no text displays them. */
 export function anonymizeReport<R extends Pick<ParsedClusterLogs, 'files' | 'servers'>>(report: R): R {
   return {
     ...report,

@@ -9,7 +9,7 @@ import {
 } from '../model/formats/custom-format.ts';
 import { LOG_PATTERN_PLACEHOLDERS } from '../model/formats/line-pattern.ts';
 
-/** Reads a description of log lines from JSON. Each problem has its place in it and a sentence. */
+/** Parses a custom log format from JSON. Each error has a path and a localised message. */
 export function parseLogFormatWithMessages(
   json: unknown,
   texts: TextTemplates,
@@ -39,7 +39,7 @@ function describeFormatError(problem: LogFormatError, texts: TextTemplates): str
   }
 }
 
-/** What is wrong with one sample line. */
+/** Describes what is wrong with one line rule. */
 export function describeLineRuleError(problem: LogLineRuleError, texts: TextTemplates): string {
   const { problems } = texts.logFormat;
   switch (problem.kind) {

@@ -11,15 +11,15 @@ import {
 import { isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
 import type { LogLineLocation, ServerKey } from '../model/recording.ts';
 
-/** One finding of the report about the logs of a cluster. */
+/** One finding of a cluster log report, formatted for display. */
 export interface FormattedFinding {
-  /** When it began; empty if the logs have no times. */
+  /** The formatted start time. Empty if the logs have no timestamps. */
   readonly time: string;
   readonly text: string;
   readonly evidence: readonly LogLineLocation[];
 }
 
-/** What the sentences of a report need: the texts, and the names and times that the report uses. */
+/** The localised texts, and the formatters for server names and times, that a report's sentences need. */
 export interface ReportFormatContext {
   readonly texts: TextTemplates;
   readonly name: (server: ServerKey) => string;
@@ -126,7 +126,7 @@ function describePartition(finding: FaultFinding, to: string, { texts, names }: 
   ].join(texts.betweenSentences);
 }
 
-/** Why a process ended, where a line says it. */
+/** Describes why a process exited, or returns null if no line gives a reason. */
 function describeExitReason(
   { why, exitCode }: { why?: ServerFault['why'] | null; exitCode?: number },
   texts: TextTemplates,
@@ -152,10 +152,10 @@ function describeFailedStarts(
   ];
 }
 
-/** Lengths that differ by less are told as one. */
+/** A minimum and maximum duration that differ by less than this are shown as one value. */
 const NEGLIGIBLE_RANGE_US = 500_000;
 
-/** `3.3 s`, `11 to 13 s`, `at least 2.5 s` */
+/** Formats how long there was no leader, for example `3.3 s`, `11 to 13 s` or `at least 2.5 s`. */
 export function formatOutageDuration(change: LeaderChangeFinding, endUs: number, texts: TextTemplates): string {
   const { fromUs, toUs, earliestUs, latestUs, before } = change;
   const { lengths } = texts.clusterLogs;
@@ -188,7 +188,7 @@ function describeLeaderChange(change: LeaderChangeFinding, context: ReportFormat
   ].join(texts.betweenSentences);
 }
 
-/** Who led next, and why that took so long. */
+/** Describes who became the next leader, and what delayed the election. */
 export function describeOutageRecovery(change: LeaderChangeFinding, context: ReportFormatContext): string[] {
   const { after, elections } = change;
   const obstacles = describeElectionObstacles(change, context);
@@ -199,7 +199,7 @@ export function describeOutageRecovery(change: LeaderChangeFinding, context: Rep
   return [...obstacles, ...(after === null ? [] : [describeWinner(after, context)]), ...lost];
 }
 
-/** What else kept the cluster from having a leader, and how the processes ended that the cause only names. */
+/** Describes what else prevented an election, and how the processes named in the cause exited. */
 export function describeElectionObstacles(
   { absent, lacksMajority, before, cause }: LeaderChangeFinding,
   { texts, name, names }: ReportFormatContext,
@@ -328,7 +328,7 @@ function describeSlowness(
   return head + texts.betweenSentences + fillTemplate(worst, { worst: formatReportDuration(worstUs) });
 }
 
-/** `17 ms`, `1.4 s`, `2 min 5 s`, `5 h 30 min` */
+/** Formats a duration as `17 ms`, `1.4 s`, `2 min 5 s` or `5 h 30 min`. */
 export function formatReportDuration(us: number): string {
   const ms = Math.round(us / 1000);
   if (ms < 1000) return `${ms} ms`;

@@ -2,7 +2,10 @@ import { type ClusterLogReport, type LeaderChangeFinding, listLeaderlessPeriods 
 import { IntervalIndex, type ServerFault } from '../model/conclusions/server-faults.ts';
 import type { ServerKey } from '../model/recording.ts';
 
-/** The times without a leader as programs get them: with one likely time for each end, and the causes in a few fixed words. */
+/**
+ * Converts the leaderless periods to JSON output, with one estimated time for each end and causes from a fixed
+ * vocabulary.
+ */
 export function outagesToJson(report: ClusterLogReport) {
   const { servers, timeoutUs, files } = report;
   const isCoarse = files.some((file) => file.isCoarse);
@@ -11,11 +14,11 @@ export function outagesToJson(report: ClusterLogReport) {
   return listLeaderlessPeriods(report).map(({ finding, fromUs, toUs }) => {
     const { earliestUs, latestUs } = finding;
     const [cause, blamed] = attributeOutage(finding);
-    // A higher term may have gone through several servers that were alone together.
+    // A higher term may have spread among several servers that were isolated together.
     const alone = cause[0] === 'returned' ? lost.during(fromUs - 2 * timeoutUs, fromUs - 1) : [];
     const who = [
       ...blamed,
-      // A leader without a log may have ended together with the others.
+      // A leader without a log may have exited together with the others.
       ...servers.flatMap(({ key, hasLog }) => (key === finding.before && !hasLog && finding.lacksMajority ? key : [])),
       ...alone.map(({ server }) => server),
       ...(finding.lacksMajority ? finding.absent.map(({ server }) => server) : []),
@@ -35,18 +38,18 @@ export function outagesToJson(report: ClusterLogReport) {
   });
 }
 
-/** Where the logs leave room, the true time mostly lies near the proven one. */
+/** Within an uncertain range, the true time usually lies near the proven end. */
 const estimateExtraUs = (uncertaintyUs: number): number => Math.min(uncertaintyUs / 2, 800_000);
 
-/** How long before the first proof a time without a leader probably began. */
+/** Estimates how long before its first proof a leaderless period began. */
 function estimateEarlierStartUs(
   { cause, before, after, fromUs, earliestUs }: LeaderChangeFinding,
   timeoutUs: number,
 ): number {
   const uncertaintyUs = fromUs - earliestUs;
-  // Had the others gone on meanwhile, they would have refused a server that came back with an older log.
+  // Had the others made progress meanwhile, they would have rejected a server that returned with an older log.
   if (cause.kind === 'challenged' && cause.peer === after?.leader && before !== null) return uncertaintyUs;
-  // Where nobody was left to notice the end, two thirds of the room fitted test clusters best. The logs do not tell.
+  // If no server was left to notice the end, the logs give no hint. Two thirds of the range fitted test clusters best.
   const isLost = ['ended', 'unknown', 'majorityGone'].includes(cause.kind) && uncertaintyUs > 2 * timeoutUs;
   return isLost ? Math.min((uncertaintyUs * 2) / 3, 15 * timeoutUs) : estimateExtraUs(uncertaintyUs);
 }
@@ -57,7 +60,10 @@ export function formatIsoTimestamp(us: number | null): string | null {
 
 type Attribution = readonly [causes: readonly string[], who: readonly (ServerKey | null)[]];
 
-/** The likelier cause comes first. There are two where two things happened, or where they leave the same lines. */
+/**
+ * Returns an outage's causes, the likelier first, and the servers involved. There are two causes if both happened or
+ * the logs cannot tell them apart.
+ */
 function attributeOutage({ cause, before, absent }: LeaderChangeFinding): Attribution {
   const attributeToFaults = (who: Attribution[1]): Attribution => {
     const labels = absent.filter(({ server, kind }) => who.includes(server) && kind !== 'cutOff').map(getCauseLabels);
@@ -95,7 +101,7 @@ function attributeOutage({ cause, before, absent }: LeaderChangeFinding): Attrib
   }
 }
 
-/** By the kind of a trouble, or else by how the process ended. */
+/** The cause labels for each kind of fault or, failing that, for each exit reason. */
 const CAUSE_LABELS: Partial<Record<ServerFault['kind'] | NonNullable<ServerFault['why']>, string[]>> = {
   stopped: ['stopped'],
   frozen: ['paused'],
@@ -112,7 +118,7 @@ const CAUSE_LABELS: Partial<Record<ServerFault['kind'] | NonNullable<ServerFault
 function getCauseLabels({ kind, why, failedStarts, fromUs, toUs, peers }: ServerFault): string[] {
   const labels = CAUSE_LABELS[kind] ?? (failedStarts && why !== 'removed' ? ['crash loop'] : why && CAUSE_LABELS[why]);
   if (labels !== undefined || kind === 'failed') return labels ?? ['unknown'];
-  // No machine is back so soon.
+  // No machine reboots that quickly, so a brief outage is not a power loss.
   const isBrief = peers.length === 0 && toUs !== null && (toUs > fromUs || kind === 'vanished') && toUs - fromUs < 2e6;
   return isBrief ? ['stopped', 'killed'] : ['power loss', 'killed'];
 }

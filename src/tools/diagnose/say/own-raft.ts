@@ -11,7 +11,7 @@ import {
 const SERVER_VALUE_NAMES = ['peer', 'votedFor', 'newVote', 'savedVote'];
 const INDEX_VALUE_NAME = /index$|commit$|^(majorityHas|confirmed|lastApplied)$/i;
 
-/** Server 0 of a trace is S0. */
+/** Returns the server's name from the trace, with `S` before a bare number: server 0 is S0. */
 export function formatTracedServerName({ names }: ClusterTraceResult, id: number): string {
   return (names[id - 1] ?? '?').replace(/^\d+$/, 'S$&');
 }
@@ -55,7 +55,7 @@ export function describeTraceDefect(mistake: LocatedTraceDefect, { ownRaft: mess
   return `${fillTemplate(messages.line, mistake.place)}: ${fillTemplateUnchecked(messages.mistakes[mistake.kind], values)}`;
 }
 
-/** What was found in a cluster, in one line. */
+/** Summarises the result of checking a cluster's trace in one line. */
 export function summarizeTraceResult(cluster: ClusterTraceResult, texts: TextTemplates): string {
   const [first] = cluster.dangers;
   if (first !== undefined)

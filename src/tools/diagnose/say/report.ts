@@ -21,14 +21,14 @@ import {
 } from './findings.ts';
 import { describeLoggedViolations, summarizeLogSafety } from './violations.ts';
 
-/** A report in words: what stands above it, and one text for each finding. */
+/** A log report as localised text: its header, and one text for each finding. */
 export interface LocalizedLogReport {
   readonly title: string;
-  /** When there was no leader, and why. */
+  /** Summarises when and why there was no leader. */
   readonly summary: string;
-  /** What the logs are, and how far their times can be trusted. */
+  /** Describes which logs were read and how reliable their timestamps are. */
   readonly about: string;
-  /** What Raft does not allow. */
+  /** The violations of Raft's invariants. */
   readonly violations: readonly FormattedFinding[];
   readonly findings: readonly FormattedFinding[];
 }
@@ -36,7 +36,7 @@ export interface LocalizedLogReport {
 const DAY_US = 86_400_000_000;
 const YEAR_US = 365 * DAY_US;
 
-/** A report in the words of a language: with all of its findings, or with those that are wanted. */
+/** Converts a report to localised text, with all its findings or only the `wanted` ones. */
 export function localizeLogReport(
   report: ClusterLogReport,
   texts: TextTemplates,
@@ -98,7 +98,7 @@ export function describeLogCoverage(report: ClusterLogReport, { texts, names }: 
   if (fromUs === null || toUs === null) return summarizeLogSafety(report, texts).length === 0 ? '' : summary.noTimes;
   if (toUs === 0) return summary.timeless;
   const logs = names(servers.flatMap(({ key, hasLog }) => (hasLog ? [key] : [])));
-  // Times that count from the start of a program, or from midnight, have no date.
+  // Times that count from a program's start or from midnight have no date.
   const isDated = fromUs >= YEAR_US;
   const [from = '', to = ''] = [fromUs, toUs].map((us) =>
     isDated ? `${formatDate(us)} ${formatTimeOfDay(us)}` : formatTimeOfDay(us),
@@ -113,7 +113,7 @@ export function describeLogCoverage(report: ClusterLogReport, { texts, names }: 
   return sentences.join(texts.betweenSentences);
 }
 
-/** What lines say outright to be wrong, besides what the times without a leader tell. It belongs to the answer. */
+/** Returns up to three findings that belong in the summary in addition to the outages, such as explicit errors. */
 export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
   const [main] = listOutagesBySeverity(report);
   const isOpen = main === undefined || ['unknown', 'unheard', 'challenged'].includes(main.finding.cause.kind);
@@ -124,7 +124,7 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     if (finding.type === 'slow')
       return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
     if (['failed', 'diskFull', 'clockMeasured'].includes(finding.type)) return main === undefined;
-    // A server that is removed goes on for a moment.
+    // A removed server keeps running for a moment, so brief errors about it are normal.
     if (finding.type === 'complaint')
       return finding.what !== 'removedPeer' || (finding.toUs ?? 0) - finding.fromUs > 5 * report.timeoutUs;
     return finding.type === 'counted' || (finding.type === 'outsider' && report.reigns.length === 0);
@@ -136,7 +136,7 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     .slice(0, 3);
 }
 
-/** If nobody ever led: that, and who is missing. */
+/** If no leader was ever elected, returns sentences that say so and name the unavailable servers. */
 function describeNeverLed({ findings }: ClusterLogReport, context: ReportFormatContext): string[] {
   const never = findings.find(({ type }) => type === 'neverLed');
   if (never === undefined) return [];
@@ -144,7 +144,7 @@ function describeNeverLed({ findings }: ClusterLogReport, context: ReportFormatC
   return [never, ...missing].map((finding) => describeLogFinding(finding, context));
 }
 
-/** How often there was no leader, and why there was none in the time that matters most. */
+/** Describes how often there was no leader, and the cause of the most severe outage. */
 function describeOutages(report: ClusterLogReport, context: ReportFormatContext): string[] {
   const { summary } = context.texts.clusterLogs;
   const { findings, showsEveryGap, shutdownFromUs } = report;
@@ -206,16 +206,16 @@ function formatDate(us: number): string {
   return new Date(us / 1000).toISOString().slice(0, 10);
 }
 
-/** `14:02:11.4` */
+/** Formats a time as `14:02:11.4`. */
 function formatTimeOfDay(us: number): string {
   return new Date(Math.round(us / 100_000) * 100).toISOString().slice(11, 21);
 }
 
-/** What a terminal would obey instead of showing it. Names come from the logs. */
+/** Names come from the logs, so they may contain control characters that a terminal would interpret. */
 const CONTROL_CHARACTERS = /\p{Cc}/gu;
 const MARKDOWN_SPECIAL_CHARACTERS = /[\\`*_[\]<>#|~&]/g;
 
-/** A report for a terminal: each finding with its time, and below it the lines that it rests on. The answer comes last. */
+/** Formats a report for a terminal: each finding with its time and source lines, and the summary last. */
 export function formatReportAsPlainText(
   { title, summary, about, violations, findings }: LocalizedLogReport,
   files: readonly LogFileInfo[],
@@ -230,7 +230,7 @@ export function formatReportAsPlainText(
   return `${parts.map((text) => text.replace(/[^\n]+/g, replaceControlCharacters)).join('\n\n')}\n`;
 }
 
-/** The same for a ticket or a wiki, with a picture that lies beside it. */
+/** Formats a report as Markdown for a ticket or wiki. `picture` is the path of an optional diagram. */
 export function formatReportAsMarkdown(
   { title, summary, about, violations, findings }: LocalizedLogReport,
   files: readonly LogFileInfo[],
@@ -252,7 +252,7 @@ function replaceControlCharacters(text: string): string {
   return text.replace(CONTROL_CHARACTERS, '\uFFFD');
 }
 
-/** The lines by file, each once. */
+/** Groups line numbers by file, sorted and without duplicates. */
 function groupLinesByFile(
   evidence: readonly LogLineLocation[],
   files: readonly LogFileInfo[],

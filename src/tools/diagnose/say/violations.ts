@@ -4,10 +4,10 @@ import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { LoggedViolationDetail, LogSafetyReport, SentStateField } from '../model/safety/violations.ts';
 import type { FormattedFinding, ReportFormatContext } from './findings.ts';
 
-/** Mismatches are told in one sentence, with the first of them. */
+/** All mismatches share one sentence, which cites only this many as evidence. */
 const SHOWN_MISMATCHES = 5;
 
-/** Each violation in a sentence, and then whether lines of the trace do not fit together. */
+/** Returns one sentence per violation, plus one if the trace is inconsistent. */
 export function describeLoggedViolations(
   { violations, mismatches }: LogSafetyReport,
   context: ReportFormatContext,
@@ -26,7 +26,10 @@ export function describeLoggedViolations(
   ];
 }
 
-/** Logs say little about safety, so that nothing was found is told only for traces. */
+/**
+ * Summarises the safety check. "No violations" is reported only for traces, because text logs prove little about
+ * safety.
+ */
 export function summarizeLogSafety(
   { safety, files }: ClusterLogReport,
   { clusterLogs: { summary } }: TextTemplates,
@@ -70,7 +73,7 @@ function describeViolation(detail: LoggedViolationDetail, { texts, name }: Repor
       });
     case 'saidOther':
       return fillTemplate(violations[SENT_VALUE_TEXT_KEYS[detail.what]], { ...detail, server: name(detail.server) });
-    // The other sentences call their numbers as the breach does.
+    // The remaining texts use the detail's field names as placeholders.
     default:
       return fillTemplateUnchecked(violations[detail.type], { ...detail, server: name(detail.server) });
   }

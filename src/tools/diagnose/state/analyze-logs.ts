@@ -7,13 +7,13 @@ import { ClusterLogReader } from '../model/read/log-reader.ts';
 import type { LogLineLocation } from '../model/recording.ts';
 import { buildClusterDiagramData, type ClusterDiagramData } from './lanes.ts';
 
-/** What the logs of a real cluster tell. */
+/** The result of analysing a real cluster's logs: the report and the data for its diagram. */
 export interface LogAnalysisResult {
   readonly report: ClusterLogReport;
   readonly lanes: ClusterDiagramData;
 }
 
-/** The lines that the report rests on, by file and number: `0 17`. */
+/** The text of the log lines that a report cites, keyed by file index and line number, as in `0 17`. */
 export type LogLineTextByLocation = ReadonlyMap<string, string>;
 
 export function getLineLocationKey({ file, line }: LogLineLocation): string {
@@ -22,13 +22,13 @@ export function getLineLocationKey({ file, line }: LogLineLocation): string {
 
 type ProgressCallback = (share: number) => void;
 
-/** Logs, and how lines in them look that only their owner knows. */
+/** The log files to analyse, with an optional user-defined format. */
 export interface LogAnalysisTask {
   readonly files: readonly File[];
   readonly format: CustomLogFormat | null;
 }
 
-/** Reads files of any size part by part; `tell` hears how much of them has been read, from 0 to 1. */
+/** Streams and analyses files of any size. `onProgress` receives the fraction read, from 0 to 1. */
 export async function analyzeLogFiles(
   { files, format }: LogAnalysisTask,
   onProgress: ProgressCallback,
@@ -45,10 +45,12 @@ export async function analyzeLogFiles(
   return { report, lanes: buildClusterDiagramData(recording, report) };
 }
 
-/** A report about thousands of incidents names the other lines by file and number only. */
+/** Lines beyond this number are cited by file and line number only. */
 const MAX_QUOTED_LINES = 20_000;
 
-/** Reads the files once more for the lines that the report names: to keep all lines would take too much memory. */
+/**
+ * Rereads the files to get the text of the lines that the report cites. Keeping all lines would use too much memory.
+ */
 export async function readEvidenceLines(
   files: readonly File[],
   { findings, safety }: ClusterLogReport,
@@ -60,7 +62,7 @@ export async function readEvidenceLines(
   const lines = claims.flatMap(({ evidence }) => evidence);
   const wanted = new Set(lines.slice(0, MAX_QUOTED_LINES).map(getLineLocationKey));
   const found = new Map<string, string>();
-  // An archive holds several, and the report counts each of them.
+  // An archive contains several files, and the report numbers each of them.
   let opened = 0;
   const open = (): LineSplitter => {
     const nth = opened++;
@@ -74,14 +76,14 @@ export async function readEvidenceLines(
   return found;
 }
 
-/** So much of a file tells what it is. */
+/** This many bytes are enough to detect a file's format. */
 const SAMPLE_BYTES = 500_000;
 
 export function sliceFileHead(file: File): File {
   return new File([file.slice(0, SAMPLE_BYTES)], file.name);
 }
 
-/** The lines at the beginning of each file. */
+/** Returns the first lines of each file. */
 export async function readFirstLines(files: readonly File[]): Promise<readonly string[]> {
   const found: string[] = [];
   const open = (): LineSplitter => new LineSplitter((text) => found.push(text.slice(0, MAX_QUOTED_LENGTH)));
@@ -89,12 +91,12 @@ export async function readFirstLines(files: readonly File[]): Promise<readonly s
   return found;
 }
 
-/** More of a line than this nobody reads in a report. */
+/** Quoted lines are truncated to this length. */
 const MAX_QUOTED_LENGTH = 2_000;
-/** Whole files in this form begin so, whatever their names are. */
+/** Gzip files are detected by these first bytes, regardless of their name. */
 const GZIP_MAGIC = [0x1f, 0x8b];
 
-/** Gives all of a file to `open`, and ends it. */
+/** Streams a whole file into the sink, decompressing it if needed, and then ends the sink. */
 async function streamFile(file: File, sink: ByteSink, onProgress?: ProgressCallback): Promise<void> {
   const start = new Uint8Array(await file.slice(0, GZIP_MAGIC.length).arrayBuffer());
   let read = 0;
@@ -117,7 +119,7 @@ async function streamFile(file: File, sink: ByteSink, onProgress?: ProgressCallb
       sink.push(value);
       isEmpty = false;
     } catch (error) {
-      // A compressed file that was copied while it was written ends too early. What came before is good.
+      // A compressed file that was copied while being written is truncated. The part read so far is still valid.
       if (isEmpty) throw error;
       break;
     }
@@ -126,11 +128,11 @@ async function streamFile(file: File, sink: ByteSink, onProgress?: ProgressCallb
 }
 
 /**
- * A million lines may tell of 50,000 things. To take them all in one message would stop the page for a second, so the
- * long lists of an incident come after it, in batches.
+ * Part of one long list of an analysis result. A million lines can yield 50,000 items, and receiving those in one
+ * message would block the page for a second.
  */
 export interface AnalysisResultBatch {
-  /** Which of the long lists. */
+  /** The index of the list, as returned by `getLongLists`. */
   readonly list: number;
   readonly items: readonly unknown[];
 }
@@ -141,7 +143,7 @@ function getLongLists({ report, lanes }: LogAnalysisResult): readonly (readonly 
   return [report.findings, report.troubles, report.reigns, lanes.laneChanges, lanes.logEnds];
 }
 
-/** The incident with its long lists still empty. */
+/** Returns a copy of the result whose long lists are empty. */
 export function withEmptyResultLists({ report, lanes }: LogAnalysisResult): LogAnalysisResult {
   return {
     report: { ...report, findings: [], troubles: [], reigns: [] },
@@ -156,25 +158,27 @@ export function* splitResultIntoBatches(incident: LogAnalysisResult): Generator<
   }
 }
 
-/** Puts a batch into the incident, which nobody else has seen yet. */
+/** Appends a batch by mutating the result, which must not have been published yet. */
 export function appendResultBatch(incident: LogAnalysisResult, { list, items }: AnalysisResultBatch): void {
   (getLongLists(incident)[list] as unknown[]).push(...items);
 }
 
-/** What a worker tells while it reads logs, so that the page can answer meanwhile. */
+/** The messages that the log worker sends to the page. */
 export type LogWorkerMessage =
   | { readonly kind: 'progress'; readonly share: number }
-  /** Without its long lists, which follow. */
+  /** The result without its long lists, which follow in batches. */
   | { readonly kind: 'incident'; readonly incident: LogAnalysisResult }
   | { readonly kind: 'batch'; readonly batch: AnalysisResultBatch }
   | { readonly kind: 'whole' }
   | { readonly kind: 'quoted'; readonly quoted: LogLineTextByLocation }
   | { readonly kind: 'failed'; readonly message: string };
 
-/** Progress is told at every hundredth. */
+/** Progress is reported once per percent. */
 const PROGRESS_STEPS = 100;
 
-/** Needs no slices: between two parts of a file the browser draws and answers. */
+/**
+ * Runs an analysis and posts its progress and results. It needs no time slicing, because it yields between file chunks.
+ */
 export function runLogAnalysisTask(
   task: LogAnalysisTask,
   _sliceMs: number,

@@ -5,22 +5,22 @@ import { groupEventsByServer } from '../model/evidence/events.ts';
 import type { LogObservation, ParsedClusterLogs, ServerKey } from '../model/recording.ts';
 
 /**
- * A real cluster as its diagram shows it: servers have the numbers 1, 2, ... in the order of the report, and times count
- * from the first line. An unknown term is 0.
+ * A real cluster's history, prepared for the diagram. Servers are numbered from 1 in report order, and times count from
+ * the first line. An unknown term is 0.
  */
 export interface ClusterDiagramData {
   readonly laneChanges: readonly LaneChange[];
   readonly cutChanges: readonly CutChange[];
-  /** By server: when its log ends. A server of which nothing is known has no entry. */
+  /** When each server's lane ends. Servers about which nothing is known have no entry. */
   readonly endsUs: ReadonlyMap<number, number>;
   readonly endUs: number;
-  /** What servers said about the end of their logs, by time. */
+  /** The last log entries that servers reported, in time order for each server. */
   readonly logEnds: readonly ReportedLastEntry[];
-  /** Whether the servers ask before they start an election, and whether a leader steps down without a majority. */
+  /** Whether the cluster appears to use PreVote and CheckQuorum. */
   readonly options: { readonly preVote: boolean; readonly checkQuorum: boolean };
 }
 
-/** The last entry of a server's log. */
+/** The last entry of a server's log at a given time. */
 export interface ReportedLastEntry {
   readonly atUs: number;
   readonly address: number;
@@ -58,10 +58,13 @@ export function buildClusterDiagramData(recording: ParsedClusterLogs, report: Cl
   };
 }
 
-/** An observation on the common clock. */
+/** An observation whose time is corrected for clock skew. */
 type StatedFact = Pick<LogObservation, 'fact' | 'own'> & { readonly us: number; readonly ledTerm?: number };
 
-/** Adds what other logs tell about a server: that it led, and the term of a leader that it followed without a word. */
+/**
+ * Adds what other logs reveal about a server: that it was leader, and the terms of leaders that it followed without
+ * logging it.
+ */
 function addInferredLeadership(
   log: readonly StatedFact[],
   server: ServerKey,
@@ -80,7 +83,7 @@ function addInferredLeadership(
   return [...log, ...inferred].sort((a, b) => a.us - b.us);
 }
 
-/** Followers hear of a new leader within this time. */
+/** Followers learn of a new leader within this time. */
 const LEADER_DISCOVERY_US = 50_000;
 
 function listLastEntries(log: readonly StatedFact[], address: number, startUs: number): ReportedLastEntry[] {
@@ -91,7 +94,10 @@ function listLastEntries(log: readonly StatedFact[], address: number, startUs: n
   );
 }
 
-/** That a process is gone is known also after the last line of its log, and a healthy server has nothing to write. */
+/**
+ * Returns when a server's lane ends. It extends past the last line if the server is known to be down, or is healthy and
+ * has nothing to log.
+ */
 function getLaneEndUs(
   { troubles, toUs, lastLeader, servers }: ClusterLogReport,
   server: ServerKey,
@@ -104,7 +110,10 @@ function getLaneEndUs(
 
 type OwnChange = Omit<LaneChange, 'step' | 'address'>;
 
-/** How a server stood from when on: its role and term from its own lines, and whether it ran from what the report found. */
+/**
+ * Returns a server's state changes: role and term from its own lines, and whether it was running from the report's
+ * faults.
+ */
 function listLaneChanges({ troubles }: ClusterLogReport, server: ServerKey, log: readonly StatedFact[]): OwnChange[] {
   const own = troubles.filter(
     (fault) => fault.server === server && fault.kind !== 'neverSeen' && (log.length > 0 || fault.kind !== 'cutOff'),
@@ -129,7 +138,7 @@ function listLaneChanges({ troubles }: ClusterLogReport, server: ServerKey, log:
   return changes;
 }
 
-/** When troubles begin and end. */
+/** Returns the start and end times of the faults. */
 function listFaultBoundaries(troubles: readonly ServerFault[]): number[] {
   return troubles.flatMap(({ fromUs, toUs }) => (toUs === null ? [fromUs] : [fromUs, toUs]));
 }
@@ -150,7 +159,7 @@ function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, serve
   }
 }
 
-/** Which pairs of servers could not talk, from when on. */
+/** Returns how the set of disconnected server pairs changes over time. */
 function listCutChanges({ servers, troubles }: ClusterLogReport, startUs: number): CutChange[] {
   const addresses = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
   const cuts = troubles.filter(({ kind }) => kind === 'cutOff');
@@ -168,25 +177,27 @@ function listCutChanges({ servers, troubles }: ClusterLogReport, startUs: number
     });
 }
 
-/** How each server stood at a time; a server of which nothing is known yet is absent. */
+/** Returns each server's state at a time. Servers about which nothing is known yet are absent. */
 export function getLaneStatesAt({ laneChanges }: ClusterDiagramData, atUs: number): ReadonlyMap<number, LaneChange> {
   const states = new Map<number, LaneChange>();
   for (const change of laneChanges) if (change.atUs <= atUs) states.set(change.address, change);
   return states;
 }
 
-/** Who could not talk to whom at a time. */
+/** Returns the server pairs that could not communicate at a time. */
 export function getCutLinksAt({ cutChanges }: ClusterDiagramData, atUs: number): ReadonlySet<string> {
   return cutChanges.findLast((change) => change.atUs <= atUs)?.cut ?? new Set();
 }
 
-/** From when to when; times count from the first line of the logs. */
+/** A time range, counted from the first line of the logs. */
 export interface LogTimeRange {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-/** The members of the cluster at a time, with their numbers. All servers, if no line tells the configuration. */
+/**
+ * Returns the cluster's members at a time, with their numbers. Returns all servers if no line gives the configuration.
+ */
 export function getClusterMembersAt({ servers, configurations, fromUs }: ClusterLogReport, atUs: number) {
   const { now } = configurations.findLast(({ us }) => us <= (fromUs ?? 0) + atUs) ?? configurations[0] ?? {};
   const all = servers.map((server, nth) => ({

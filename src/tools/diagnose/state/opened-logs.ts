@@ -20,14 +20,14 @@ import {
 } from './analyze-logs.ts';
 import { openFilesIfTraces } from './opened-trace.ts';
 
-/** The logs of a real cluster that somebody opened, from the first byte to the report. */
+/** The state of the log files that the user opened, from reading them to the finished report. */
 export type OpenedLogsState =
   | { readonly kind: 'none' }
   | { readonly kind: 'reading'; readonly names: readonly string[]; readonly share: number }
   | { readonly kind: 'failed'; readonly message: string }
-  /** What is wrong with a description of logs, in a sentence with its place. */
+  /** A log format file is invalid. The message says where and why. */
   | { readonly kind: 'badDescription'; readonly message: string }
-  /** A description came without logs. */
+  /** A log format file was opened without any logs. */
   | { readonly kind: 'described' }
   | {
       readonly kind: 'ready';
@@ -40,10 +40,10 @@ const openedLogsStore = createStore<{ readonly now: OpenedLogsState }>()(() => (
 
 const setLogsState = (now: OpenedLogsState): void => openedLogsStore.setState({ now });
 
-/** Ends what reads at the moment. */
+/** Cancels the analysis in progress. */
 let stopReading = (): void => undefined;
 
-/** What was opened last. A description that comes later is for these logs, and serves for the next ones, too. */
+/** The most recently opened files and format. A format opened later applies to these logs and to subsequent ones. */
 let lastTask: LogAnalysisTask = { files: [], format: null };
 
 export function getLastCustomLogFormat(): CustomLogFormat | null {
@@ -59,7 +59,7 @@ export function closeLogs(): void {
   setLogsState({ kind: 'none' });
 }
 
-/** Reads files beside the page, which shows how far it is. Other files that are being read are given up. */
+/** Analyses files in the background and shows the progress. Cancels any analysis in progress. */
 export async function openLogFiles(files: readonly File[]): Promise<void> {
   if (await openFilesIfTraces(files)) return;
   stopReading();
@@ -74,7 +74,7 @@ export async function openLogFiles(files: readonly File[]): Promise<void> {
   else setLogsState({ kind: 'described' });
 }
 
-/** Reads the logs that were opened last once more, by this description. */
+/** Analyses the most recently opened logs again with this format. */
 export function reanalyzeLogsWithFormat(format: CustomLogFormat): void {
   lastTask = { ...lastTask, format };
   startAnalysis(lastTask);
@@ -91,7 +91,7 @@ function startAnalysis(task: LogAnalysisTask): void {
   ).stop;
 }
 
-/** Whether a file calls itself a log, describes logs, or has a line at its beginning that a Raft server wrote. */
+/** Whether a file has a log extension, is a log format file, or starts with lines from a Raft server. */
 export async function looksLikeLogFile(file: File): Promise<boolean> {
   if (/\.log(?:\.gz|\.\d+)*$/i.test(file.name)) return true;
   const sorted = await classifyFiles([file]);
@@ -100,7 +100,7 @@ export async function looksLikeLogFile(file: File): Promise<boolean> {
   return report.files.some(({ telling }) => telling > 0);
 }
 
-/** What has come of an incident that is not whole yet. */
+/** The result received so far, while its batches are still arriving. */
 let partialResult: LogAnalysisResult | null = null;
 
 function handleWorkerMessage(message: LogWorkerMessage): void {
@@ -117,21 +117,21 @@ function handleWorkerMessage(message: LogWorkerMessage): void {
 
 interface ClassifiedFiles {
   readonly logs: readonly File[];
-  /** The last one, if there are several. */
+  /** The last format file, if there are several. */
   readonly format: CustomLogFormat | null;
 }
 
-/** No description is larger. */
+/** Larger files are never treated as format files. */
 const MAX_FORMAT_FILE_BYTES = 200_000;
 const FORMAT_FILE_MARKER = /"logFormat"\s*:/i;
 
-/** Tells descriptions of logs apart from the logs. The error is a sentence. */
+/** Separates log format files from logs. The error is a message for the user. */
 async function classifyFiles(files: readonly File[]): Promise<Result<ClassifiedFiles, string>> {
   const logs: File[] = [];
   let format: CustomLogFormat | null = null;
   for (const file of files) {
     const bytes = file.size > MAX_FORMAT_FILE_BYTES ? null : new Uint8Array(await file.arrayBuffer());
-    // In UTF-16, a zero stands beside each letter.
+    // Strip the zero bytes that UTF-16 puts next to each ASCII letter.
     if (bytes === null || !FORMAT_FILE_MARKER.test(new TextDecoder().decode(bytes).replaceAll('\0', ''))) {
       logs.push(file);
       continue;

@@ -15,16 +15,16 @@ type CheckedTraceFiles = { readonly files: readonly File[]; readonly clusters: r
 export type OpenedTrace = CheckedTraceFiles &
   Awaited<ReturnType<typeof buildRunFromTrace>> & { readonly cluster: ClusterTraceResult };
 
-/** By the record of a run, so that undo brings back both. */
+/** Keyed by the run's `recorded` object, so that undo restores the trace together with the run. */
 const tracesByRecording = new WeakMap<object, OpenedTrace>();
-/** The page can draw after so many bytes, or so many steps. */
+/** The page gets a chance to render after this many bytes or steps. */
 const SLICE_SIZE = { bytes: 32_768, steps: 200 };
 
 export function getOpenedTrace(state: AppState): OpenedTrace | undefined {
   return tracesByRecording.get(currentTimeline(state).spec.recorded ?? state);
 }
 
-/** Reads files while the page shows how far that is. Null if somebody has stopped it. */
+/** Reads files while showing a progress bar. Resolves to null if the user cancels. */
 function readWithProgress<T>(
   files: readonly File[],
   read: (sources: TraceFileReader[], others: string[]) => Promise<T>,
@@ -43,7 +43,7 @@ function readWithProgress<T>(
         isGzipped ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()
       ).getReader();
       for (let part = await reader.read(); !part.done && progress.isWanted; part = await reader.read()) {
-        // A trace shrinks to about a thirtieth.
+        // Gzip compresses a trace to about a thirtieth of its size.
         progress.bytes += part.value.length / (isGzipped ? 30 : 1);
         for (let from = 0; from < part.value.length && (await yieldToPage()); from += SLICE_SIZE.bytes) {
           yield part.value.subarray(from, from + SLICE_SIZE.bytes);
@@ -58,7 +58,10 @@ function readWithProgress<T>(
   });
 }
 
-/** Opens traces at their first dangerous step, or at the line that the address names. False if no file is a trace. */
+/**
+ * Opens trace files at their first dangerous deviation, or at the line named in the URL. Returns false if no file is a
+ * trace.
+ */
 export async function openFilesIfTraces(files: readonly File[]): Promise<boolean> {
   const { language, setNotice } = appStore.getState();
   const linked = Number(/^trace-(\d+)$/.exec(routeStore.getState()?.part ?? '')?.[1]);
@@ -103,12 +106,13 @@ export async function openTraceAtLine(
   const { spec, played } = run;
   let timeline = await replayToEnd(spec, played.length);
   const safeSteps = findStepOfTraceLine(played, cluster.dangers[0]?.place.nth ?? 0) || Infinity;
-  // The safety rules are those of the engine, which has none of the harmless differences.
+  // The engine's invariants do not allow for harmless deviations, so a violation before the first dangerous one is a
+  // false alarm.
   if (timeline.violations.some(({ step }) => step < safeSteps)) {
     spec.recorded.isWhole = false;
     timeline = await replayToEnd(spec, played.length);
   }
-  // The page is drawn in a task of its own, not in that of the last slice.
+  // Yield, so that rendering the page does not add to the last slice's task.
   await new Promise((resolve) => setTimeout(resolve));
   tracesByRecording.set(spec.recorded, { ...run, files, clusters, cluster });
   appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);

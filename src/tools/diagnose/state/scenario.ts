@@ -10,17 +10,17 @@ import {
   type ReportedLastEntry,
 } from './lanes.ts';
 
-/** Scenarios have no more servers, and no longer names. */
+/** Scenarios are limited in their number of servers and in the length of their labels. */
 export const MAX_SCENARIO_SERVERS = 9;
 const MAX_LABEL_LENGTH = 16;
-/** So many entries at most tell one log from another: only which one is ahead matters for a vote. */
+/** Logs differ by at most this many entries, because a vote depends only on which log is ahead. */
 const MAX_EXTRA_ENTRIES = 8;
 
 type State = NonNullable<ServerJson['state']>;
 
 /**
- * A run that starts as the cluster stood at a moment: members, options, terms, roles, who ran, who reached whom and, as far as the logs tell
- * it, whose log was ahead. What came before in the logs is one entry.
+ * Creates a scenario that starts in the cluster's state at a given time: members, options, terms, roles, running
+ * servers, partitions and, where known, whose log was ahead. The common earlier history becomes a single entry.
  */
 export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, atUs: number, title: string): Scenario {
   const laneStates = getLaneStatesAt(lanes, atUs);
@@ -35,7 +35,7 @@ export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, a
   const ledTerm = leader?.standing?.term || highest;
   const voters = servers.filter(({ isVoter }) => isVoter);
   const votes = voters.filter(({ standing }) => (standing?.term || ledTerm) === ledTerm).map(({ id }) => id);
-  // Whoever is still in an older term cannot have voted. Too few in the term of the leader: the logs miss something.
+  // A server in an older term cannot have voted for the leader. If too few are in its term, the logs are incomplete.
   const isElected = leader !== undefined && votes.length >= majorityOf(voters.length);
   const cut = getCutLinksAt(lanes, atUs);
   const neverSeen = report.troubles.flatMap(({ kind, server }) => (kind === 'neverSeen' ? [server] : []));
@@ -43,7 +43,7 @@ export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, a
     raftlight: 1,
     title,
     servers: servers.map(({ id, key, label, address, standing }) => {
-      // A follower seldom says where its log ends, but has what its leader has.
+      // A follower rarely logs where its log ends, so assume that it matches the leader's.
       const isUpToDate = isElected && votes.includes(id) && standing?.state !== 'down';
       const log = buildEquivalentLog(isUpToDate ? findNewestEntry(ends, ledTerm) : ends.get(address), ends);
       const state: State = {
@@ -67,19 +67,19 @@ export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, a
   };
 }
 
-/** The last thing that each server said about the end of its log. */
+/** Returns the last log end that each server had reported by this time. */
 function getLastEntriesAt({ logEnds }: ClusterDiagramData, atUs: number): ReadonlyMap<number, ReportedLastEntry> {
   const ends = new Map<number, ReportedLastEntry>();
   for (const end of logEnds) if (end.atUs <= atUs) ends.set(end.address, end);
   return ends;
 }
 
-/** A leader has every entry of its own term that anybody has, and it has seldom said so. */
+/** Returns the newest reported log end up to this term. It stands in for the leader's, which is rarely logged. */
 function findNewestEntry(ends: ReadonlyMap<number, ReportedLastEntry>, term: number): ReportedLastEntry | undefined {
   return [...ends.values()].filter((end) => end.term <= term).sort((a, b) => b.term - a.term || b.index - a.index)[0];
 }
 
-/** Short logs that compare as the long ones do: by the term of the last entry, then by length. */
+/** Builds a short log that compares like the real one: by the term of its last entry, then by length. */
 function buildEquivalentLog(
   end: ReportedLastEntry | undefined,
   ends: ReadonlyMap<number, ReportedLastEntry>,

@@ -16,7 +16,7 @@ interface Props {
   readonly atUs: number;
 }
 
-/** The members as they stood at a moment: above the leader, or those who were cut off, and below the others. */
+/** Draws the cluster's members at a given time: the leader or the isolated servers on top, the others below. */
 export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
   const { cluster, common, logsWindow } = useText();
   const [box, size] = useElementSize<HTMLDivElement>();
@@ -95,8 +95,8 @@ function buildServerMarks(laneState: LaneChange | undefined, name: string, terms
   ];
 }
 
-/** So many letters of a name fit into a disc at scale 1. */
+/** The number of letters of a name that fit into a disc at scale 1. */
 const MAX_LETTERS_IN_DISC = 6;
-/** Half of a disc, and a line of words below it. */
+/** The radius of a server's disc and the height of a text line below it, in pixels. */
 const DISC_RADIUS = 36;
 const LINE_HEIGHT = 16;

@@ -10,7 +10,7 @@ import { inlineComputedStyles, svgElementToPng } from '../../../picture/marks/sv
 import { formatReportAsMarkdown, type LocalizedLogReport, localizeLogReport } from '../say/report.ts';
 import { computeLogDiagramFrame, type LogDiagramProps, LogDiagramSvg } from './lanes.tsx';
 
-/** Copies the report as Markdown, and saves the picture of the lanes to which it refers. */
+/** Copies the report as Markdown, and saves the diagram that it references as a PNG file. */
 export function CopyReportButton(shown: LogDiagramProps) {
   const text = useText();
   const { logsWindow: messages } = text;
@@ -20,7 +20,7 @@ export function CopyReportButton(shown: LogDiagramProps) {
     const from = new Date(((report.fromUs ?? 0) + Math.max(0, window.fromUs)) / 1000).toISOString();
     const name = `cluster-${from.slice(0, 19).replaceAll(':', '-')}`;
     const markdown = formatReportAsMarkdown(localizeReportForTicket(shown, text), report.files, `${name}.png`);
-    // First, as a browser allows it only right after the click.
+    // Copy first, because browsers allow clipboard access only right after a click.
     const isCopied = await tryCopyToClipboard(markdown);
     if (!isCopied) downloadFile(`${name}.md`, markdown, 'text/markdown');
     downloadFile(`${name}.png`, await renderDiagramPng(shown), 'image/png');
@@ -36,10 +36,10 @@ export function CopyReportButton(shown: LogDiagramProps) {
   );
 }
 
-/** Logs of a bad week tell of 50,000 things, which no ticket takes and nobody reads. */
+/** The logs of a bad week can yield 50,000 findings, far too many for a ticket. */
 const MAX_FINDINGS = 500;
 
-/** The report with the findings that are nearest to the time in sight, which the picture shows. */
+/** Returns the report's text, limited to the findings nearest to the time window that the diagram shows. */
 export function localizeReportForTicket(
   { report, window }: Omit<LogDiagramProps, 'lanes'>,
   text: ReturnType<typeof useText>,
@@ -56,7 +56,7 @@ export function localizeReportForTicket(
   };
 }
 
-/** Pages that came over a network without encryption have no clipboard. */
+/** Returns false if copying fails. Pages served over plain HTTP have no clipboard API. */
 async function tryCopyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -66,15 +66,15 @@ async function tryCopyToClipboard(text: string): Promise<boolean> {
   }
 }
 
-/** Of the picture, px. */
+/** Dimensions of the exported image, in pixels. */
 const WIDTH = 1200;
 const INNER_WIDTH = 1168;
 const LANE_HEIGHT = 46;
-/** Above the lanes there is a title, and the axis and an explanation are below them. */
+/** The header holds the title; the footer holds the legend. */
 const HEADER_HEIGHT = 40;
 const FOOTER_HEIGHT = 34;
 
-/** The lanes as they are on show, as a PNG file. It is always light and of the same width, whatever the page is. */
+/** Renders the current diagram as a PNG, always in the light theme and at a fixed width. */
 async function renderDiagramPng(shown: LogDiagramProps): Promise<Blob> {
   const host = document.createElement('div');
   host.dataset['theme'] = 'light';

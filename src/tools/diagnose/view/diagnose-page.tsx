@@ -9,18 +9,18 @@ import { closeLogs, type OpenedLogsState, openLogFiles, useOpenedLogs } from '..
 import { LogFormatEditor } from './log-format-editor.tsx';
 import { LogReportView } from './log-report-view.tsx';
 
-/** Opens the logs of a real cluster, and shows what they tell. */
+/** The page that opens a real cluster's logs and shows their diagnosis. */
 export default function DiagnosePage() {
   const text = useText();
   const { logsWindow: messages } = text;
-  // Deferred, so that React draws a report about thousands of outages in slices.
+  // Deferred, so that React time-slices rendering a report with thousands of outages.
   const logsState = useDeferredValue(useOpenedLogs());
-  // A person may also describe more lines of logs that have a report already.
+  // The user can also define more line rules for logs that already have a report.
   const [editingFormatFor, setEditingFormatFor] = useState<LogAnalysisResult | null>(null);
   const hasReport = logsState.kind === 'ready' && logsState.incident.report.fromUs !== null;
   useEffect(() => {
     const onPaste = ({ clipboardData, target }: ClipboardEvent): void => {
-      // What is pasted into a field belongs there.
+      // Leave pastes into input fields alone.
       if (target instanceof HTMLInputElement) return;
       const files = getPastedFiles(clipboardData, messages.pasted);
       if (files.length > 0) void openLogFiles(files);
@@ -43,7 +43,7 @@ export default function DiagnosePage() {
   );
 }
 
-/** Files, or text that was copied from a terminal. */
+/** Returns the pasted files, or wraps pasted text in a file. */
 function getPastedFiles(data: DataTransfer | null, name: string): File[] {
   if (data === null) return [];
   if (data.files.length > 0) return [...data.files];
@@ -51,7 +51,7 @@ function getPastedFiles(data: DataTransfer | null, name: string): File[] {
   return text === '' ? [] : [new File([text, '\n'], name)];
 }
 
-/** They save the log of a server. */
+/** Example shell commands that save a server's log to a file. */
 const LOG_EXPORT_COMMANDS = {
   etcd: 'journalctl -u etcd --since "02:00" > n1.log',
   Kubernetes: 'kubectl -n kube-system logs etcd-NODE > NODE.log',
@@ -61,7 +61,7 @@ const LOG_EXPORT_COMMANDS = {
   Vault: 'journalctl -u vault --since "02:00" > n1.log',
 };
 
-/** What has to be done, how far the reading is, or why it did not succeed. */
+/** Shows the instructions for opening logs, the reading progress, or an error. */
 function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
   const { logsWindow: messages, common } = useText();
   const joinNames = (names: readonly string[]): string => names.join(common.signs.name);
@@ -108,7 +108,7 @@ function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
   );
 }
 
-/** Opens the logs that somebody chooses from the disk. */
+/** A button that opens log files through the browser's file picker. */
 function ChooseFilesButton({ label }: { readonly label: string }) {
   const input = useRef<HTMLInputElement>(null);
   return (
@@ -124,7 +124,7 @@ function ChooseFilesButton({ label }: { readonly label: string }) {
         aria-label={label}
         onChange={({ target }) => {
           const files = [...(target.files ?? [])];
-          // Else the browser says nothing when the same files are chosen again.
+          // Reset the input, or choosing the same files again would fire no change event.
           target.value = '';
           if (files.length > 0) void openLogFiles(files);
         }}

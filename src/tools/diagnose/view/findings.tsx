@@ -7,17 +7,17 @@ import { getLineLocationKey, type LogLineTextByLocation } from '../state/analyze
 
 interface Props<T> {
   readonly items: readonly T[];
-  /** So many are shown at first. */
+  /** The number of items shown initially. */
   readonly initialCount: number;
   readonly describe: (item: T) => readonly [label: string, text: string];
   readonly chosen?: unknown;
   readonly onChoose: (item: T) => void;
 }
 
-/** More than this nobody reads in one go, and the page would take long to show it. */
+/** The number of items that "show more" adds. Rendering more at once would be slow. */
 const PAGE_SIZE = 200;
 
-/** Sentences of the report, each of which leads to its moment. */
+/** A paged list of findings, each of which is a button that jumps to its time. */
 export function FindingList<T>({ items, initialCount, describe, chosen, onChoose }: Props<T>) {
   const { logsWindow } = useText();
   const [count, setCount] = useState(initialCount);
@@ -42,7 +42,9 @@ export function FindingList<T>({ items, initialCount, describe, chosen, onChoose
   );
 }
 
-/** The lines of the logs that a claim rests on. `quoted` is null until they are looked up, and where names are hidden. */
+/**
+ * Shows the log lines that support a finding. `quoted` is null while their text is loading, and when names are hidden.
+ */
 export function EvidenceLines(props: {
   readonly report: ClusterLogReport;
   readonly lines: readonly LogLineLocation[];

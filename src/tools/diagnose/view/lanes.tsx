@@ -39,7 +39,7 @@ import {
 
 interface Props extends LogDiagramProps {
   readonly atUs: number;
-  /** What leads from one outage to the next. */
+  /** The controls for moving between outages. */
   readonly children: ReactNode;
   readonly onTime: (atUs: number) => void;
   readonly onWindow: (window: TimeWindow) => void;
@@ -47,14 +47,14 @@ interface Props extends LogDiagramProps {
 
 const ZOOM_STEP = 2;
 
-/** The lanes of all servers: a click chooses a moment, the wheel zooms, and dragging moves through time. */
+/** The diagram with one lane per server. Clicking selects a time, the wheel zooms, and dragging pans. */
 export function InteractiveLogDiagram({ report, lanes, window, atUs, onTime, onWindow, children }: Props) {
   const { logsWindow, spacetime } = useText();
   const [box, size] = useElementSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
   useSvgPatterns();
   const frame = useMemo(() => computeLogDiagramFrame(size, { report, window }), [size, report, window]);
-  // The lanes follow the sentences in a task of their own, when their width is known.
+  // Render the lanes in a later task than the text, once their width is known.
   const isDrawn = useDeferredValue(true, false);
   const zoomBy = useTimeZoom(svg, frame, onWindow);
   const choose = ({ currentTarget, clientX }: MouseEvent): void => {
@@ -86,7 +86,7 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, onTime, onW
   );
 }
 
-/** Wheel, fingers and dragging change the window. What comes back zooms about the middle. */
+/** Zooms and pans the time window by wheel, touch and drag. Returns a function that zooms around the centre. */
 function useTimeZoom(
   svg: RefObject<SVGSVGElement | null>,
   frame: SpaceTimeFrame,
@@ -100,7 +100,7 @@ function useTimeZoom(
     zooming.current = watched;
     return () => watched.destroy();
   }, [svg, left, right, onWindow]);
-  // After each new watch, too: it begins without a window.
+  // This also runs after the zoom handler is recreated, because a new one has no window yet.
   useEffect(() => zooming.current?.show(frame.window), [frame]);
   return useCallback((factor) => zooming.current?.by(factor), []);
 }
@@ -108,11 +108,11 @@ function useTimeZoom(
 export interface LogDiagramProps {
   readonly report: ClusterLogReport;
   readonly lanes: ClusterDiagramData;
-  /** The stretch of time in sight. */
+  /** The visible time range. */
   readonly window: TimeWindow;
 }
 
-/** Where the lanes of a report lie in a drawing of this size. */
+/** Computes the layout of a report's lanes in a drawing of this size. */
 export function computeLogDiagramFrame(
   size: Size,
   { report, window }: Pick<LogDiagramProps, 'report' | 'window'>,
@@ -125,7 +125,7 @@ export function computeLogDiagramFrame(
   };
 }
 
-/** What each server was over time, as the diagram of a run shows it; above it how long nobody led. */
+/** Draws each server's state over time, as in a run's space-time diagram, with the leaderless periods marked above. */
 export function LogDiagramSvg({
   report,
   lanes,
@@ -215,13 +215,15 @@ export function LogDiagramSvg({
   );
 }
 
-/** What each server was is not known where lines were only counted. */
+/** Returns the ranges in which lines were only counted, so that the servers' states are unknown. */
 function listCountedRanges({ findings, fromUs: startUs }: ClusterLogReport): LogTimeRange[] {
   const times = findings.flatMap((finding) => (finding.type === 'counted' ? finding.times : []));
   return times.map(({ fromUs, toUs }) => ({ fromUs: fromUs - (startUs ?? 0), toUs: toUs - (startUs ?? 0) }));
 }
 
-/** Where cuts are drawn until the next contact although they may have ended before. Cuts lie between neighbouring lanes. */
+/**
+ * Locates the ends of partitions that may have healed earlier than drawn. Partitions are drawn between adjacent lanes.
+ */
 function locateUnknownCutEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs }: ClusterLogReport, endUs: number) {
   const laneByServer = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
   const ends = troubles.flatMap(({ kind, isEndUnknown, server, peers, toUs }) => {
@@ -234,10 +236,10 @@ function locateUnknownCutEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs
   return ends.filter(({ x, y }, nth) => ends.findIndex((end) => end.x === x && end.y === y) === nth);
 }
 
-/** For the words after a cut or over counted time, px. */
+/** The width in pixels reserved for a label after a partition or over a counted range. */
 const LABEL_WIDTH = 90;
 
-/** What stands above stretches of time. Where two texts would touch, the earlier in the list stays. */
+/** Positions the headings above time ranges. Of two that would overlap, the one earlier in the list is kept. */
 function layOutHeadings<T extends LogTimeRange>(
   frame: SpaceTimeFrame,
   ranges: readonly T[],

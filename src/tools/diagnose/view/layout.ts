@@ -4,20 +4,20 @@ import { type SpaceTimeFrame, type TimeWindow, timeToX } from '../../../picture/
 import { getServerPairKey } from '../../../run/timeline/changes.ts';
 import type { LogTimeRange } from '../state/lanes.ts';
 
-/** Logs go on for hours or days, and what matters in them takes a second. These say what a diagram shows of them. */
+/** Layout of the log diagram. Logs span hours or days, while the interesting events take about a second. */
 
-/** Everything, and a little room at both ends. */
+/** Returns a time window that covers all logs, with a small margin at both ends. */
 export function getFullTimeWindow(endUs: number): TimeWindow {
   const spanUs = Math.max(1000, endUs);
   return { fromUs: -spanUs * 0.01, spanUs: spanUs * 1.02 };
 }
 
-/** At least so much time is shown around something. */
+/** A window that focuses on a time range spans at least this long. */
 const MIN_FOCUS_SPAN_US = 30_000_000;
-/** A window that is at most so many times wider still shows it well. */
+/** A window up to this many times wider than the ideal one is left unchanged. */
 const MAX_SPAN_FACTOR = 4;
 
-/** The window, if a stretch can be made out in it, or else one around the stretch. */
+/** Returns the window if the range is clearly visible in it, otherwise a new window centred on the range. */
 export function fitTimeWindowToRange(window: TimeWindow, { fromUs, toUs }: LogTimeRange): TimeWindow {
   const spanUs = Math.max(MIN_FOCUS_SPAN_US, (toUs - fromUs) * 2);
   const isInside = fromUs >= window.fromUs && toUs <= window.fromUs + window.spanUs;
@@ -25,7 +25,10 @@ export function fitTimeWindowToRange(window: TimeWindow, { fromUs, toUs }: LogTi
   return { fromUs: (fromUs + toUs - spanUs) / 2, spanUs };
 }
 
-/** Upright bars from the top of the drawing to the axis, however short the stretches are. One path: there may be thousands. */
+/**
+ * Builds vertical bars for time ranges, each at least 2 px wide. They form a single SVG path, as there may be
+ * thousands.
+ */
 export function buildTimeRangeBarsPath(frame: SpaceTimeFrame, ranges: readonly LogTimeRange[]): string {
   const { left, right, bottom } = frame;
   let path = '';
@@ -40,14 +43,14 @@ export function buildTimeRangeBarsPath(frame: SpaceTimeFrame, ranges: readonly L
   return path;
 }
 
-/** Of a letter, px. */
+/** The approximate width of one letter. */
 export const LETTER_WIDTH_PX = 8;
 const TICK_WIDTH = 110;
-/** Half of the longest text of a tick. */
+/** Half the width of the longest tick label. */
 const HALF_TICK_LABEL_WIDTH = 36;
 const DAY_US = 86_400_000_000;
 
-/** Round times of the clock with their places. `startUs`: when the logs begin, since 1970. */
+/** Returns axis ticks at round wall-clock times. `startUs` is the Unix time at which the logs begin. */
 export function computeWallClockTicks(
   frame: SpaceTimeFrame,
   startUs: number,
@@ -73,19 +76,19 @@ function isWholeSecond(text: string): boolean {
   return text.endsWith('.000Z');
 }
 
-/** What a server takes at scale 1, px: its disc with the signs around it, and two lines of words below it. */
+/** The size of one server at scale 1, in pixels: its disc with badges, and two lines of text below. */
 const CELL = { width: 96, height: 92 };
 const LABEL_HEIGHT = 36;
 
 interface ServerGrid {
-  /** The middle of each disc. */
+  /** The centre of each server's disc. */
   readonly centres: readonly Point[];
   readonly scale: number;
-  /** Of a cell. */
+  /** The width of one cell. */
   readonly width: number;
 }
 
-/** Servers side by side, in as many rows as make them largest. */
+/** Arranges servers in a grid, with the number of rows that makes them largest. */
 export function layOutServerGrid(size: Size, count: number): ServerGrid {
   const [best] = Array.from({ length: count }, (_, nth) => layOutInRows(size, count, nth + 1)).sort(
     (a, b) => b.scale - a.scale,
@@ -104,14 +107,16 @@ function layOutInRows({ width, height }: Size, count: number, rows: number): Ser
   return { centres, scale, width: cell.width };
 }
 
-/** Names of servers mostly differ at their beginning or at their end. */
+/** Shortens a name with an ellipsis in the middle, because server names mostly differ at their start or end. */
 export function truncateMiddle(name: string, maxLength: number): string {
   return name.length <= maxLength
     ? name
     : `${name.slice(0, Math.ceil(maxLength / 2))}…${name.slice(name.length + 1 - Math.floor(maxLength / 2))}`;
 }
 
-/** The two rows of a cluster: the server that has lost most others with those that it still reaches, or else the leader. */
+/**
+ * Splits the members into two rows. The top row is the most isolated side of a partition or, without one, the leader.
+ */
 export function splitMembersIntoRows<T extends { readonly address: number }>(
   members: readonly T[],
   cut: ReadonlySet<string>,

@@ -22,13 +22,12 @@ import { describeLineRuleError } from '../say/custom-format.ts';
 import { readFirstLines } from '../state/analyze-logs.ts';
 import { getLastCustomLogFormat, reanalyzeLogsWithFormat } from '../state/opened-logs.ts';
 
-/** More lines to choose from nobody reads. */
 const MAX_SAMPLE_LINES = 100;
 
-/** Lets a person say what the lines of unknown logs mean, and reads the logs with that. */
+/** Lets the user define what the lines of an unrecognised log mean, and analyses the logs with that format. */
 export function LogFormatEditor(props: {
   readonly files: readonly File[];
-  /** Whether there is already a report, to which the person may want to go back. */
+  /** Whether a report already exists, to which the user may want to return. */
   readonly hasReport: boolean;
 }) {
   const { files, hasReport } = props;
@@ -104,7 +103,7 @@ export function LogFormatEditor(props: {
   );
 }
 
-/** One sample line: its parts are marked by selecting them, or typed. */
+/** Edits the rule for one sample line. Placeholders are typed, or inserted in place of the selected text. */
 function LineRuleForm(props: {
   readonly draft: LogLineRuleSource;
   readonly lines: readonly string[];
@@ -151,7 +150,7 @@ function LineRuleForm(props: {
   );
 }
 
-/** How many lines fit, or why none can. */
+/** Shows how many lines match the rule, or why the rule is invalid. */
 function MatchCount({ draft, lines }: { readonly draft: LogLineRuleSource; readonly lines: readonly string[] }) {
   const text = useText();
   const read = compileLogLineRule(draft);
@@ -199,7 +198,7 @@ function useFirstLines(files: readonly File[]): readonly string[] {
   return lines;
 }
 
-/** A double click also selects the blank after a word, which is no part of it. */
+/** Replaces the selection with a placeholder, excluding surrounding spaces that a double click also selects. */
 function insertPlaceholder(line: string, start: number, end: number, part: LogPatternPlaceholder): string {
   const selected = line.slice(start, end);
   const from = start + selected.length - selected.trimStart().length;

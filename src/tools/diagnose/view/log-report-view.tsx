@@ -39,16 +39,19 @@ import { fitTimeWindowToRange, getFullTimeWindow } from './layout.ts';
 
 interface Props {
   readonly incident: LogAnalysisResult;
-  /** Null until the lines have been looked up. */
+  /** The text of the cited log lines. Null until it has been loaded. */
   readonly quoted: LogLineTextByLocation | null;
-  /** What leads to other logs. */
+  /** The controls for opening other logs. */
   readonly children: ReactNode;
 }
 
-/** What the headline tells: something that happened, the violation with this number, or, if null, the summary. */
+/** What the header describes: a finding, the violation at this index, or the summary if null. */
 type ReportSelection = LogFinding | number | null;
 
-/** The failure that hurt most, the cluster at that moment, all else by weight, and the lanes of the servers. */
+/**
+ * Shows a log report: the selected finding (initially the most severe), the cluster at that time, the other findings,
+ * and the diagram.
+ */
 export function LogReportView({ incident, quoted, children }: Props) {
   const text = useText();
   const { logsWindow: messages } = text;
@@ -63,14 +66,14 @@ export function LogReportView({ incident, quoted, children }: Props) {
   );
   const { inTime, chosen, choose, step, ...time } = useReportSelection(incident);
   const head = useRef<HTMLElement>(null);
-  // What was pressed to open the logs is gone. The answer is what a screen reader should read.
+  // The button that opened the logs is gone, so move focus to the result for screen readers.
   useEffect(() => head.current?.focus(), []);
   const clock = context.clock((report.fromUs ?? 0) + time.atUs);
   const header = useMemo(
     () => buildHeader(chosen, inTime, report, violations, text),
     [chosen, inTime, report, violations, text],
   );
-  // A full stop in a number or an address has no blank after it.
+  // Split after the first sentence. A full stop inside a number or address is not followed by a space.
   const [, headline = header.text, rest = ''] = /^(.*?(?:\. |。))(.*)/.exec(header.text) ?? [];
   const outageIndex = (inTime as readonly ReportSelection[]).indexOf(chosen);
   return (
@@ -137,7 +140,7 @@ export function LogReportView({ incident, quoted, children }: Props) {
   );
 }
 
-/** What is chosen, the moment on show and the time in sight. The arrow keys go from one outage to the next. */
+/** Holds the selected finding, the current time and the visible time window. The arrow keys move between outages. */
 function useReportSelection({ report, lanes }: LogAnalysisResult) {
   const startUs = report.fromUs ?? 0;
   const inTime = useMemo(() => listOutages(report).map(({ finding }) => finding), [report]);
@@ -148,7 +151,8 @@ function useReportSelection({ report, lanes }: LogAnalysisResult) {
       us - startUs,
       (typeof chosen === 'number' ? us : (chosen?.toUs ?? report.toUs ?? us)) - startUs,
     ];
-    // Servers that fail together do so a moment apart. Where nobody saw them fail, the first is about to start again.
+    // Servers that fail together do so slightly apart, so pick a time just after the start. For an unobserved exit,
+    // keep the start, as the first server is about to restart.
     const isUnseen = typeof chosen === 'object' && chosen?.type === 'leaderChange' && chosen.cause.kind === 'ended';
     return {
       chosen,
@@ -217,7 +221,7 @@ function buildHeader(
   };
 }
 
-/** What else matters: broken rules, what lines say to be wrong, and the other outages. All else is behind one line. */
+/** Lists the remaining violations, urgent findings and outages. All other findings are in a collapsed section. */
 function OtherFindings(props: {
   readonly report: ClusterLogReport;
   readonly violations: readonly FormattedFinding[];
@@ -267,7 +271,7 @@ function OtherFindings(props: {
   );
 }
 
-/** The moment becomes a scenario of the page, in which everything can be tried. */
+/** Opens the cluster's state at this time as a scenario in the simulator. */
 function openAsScenario(
   incident: LogAnalysisResult,
   atUs: number,

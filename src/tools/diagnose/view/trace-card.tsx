@@ -23,7 +23,9 @@ import { getOpenedTrace, openTraceAtLine } from '../state/opened-trace.ts';
 
 const hasRaftTakenOver = (state: AppState): boolean => currentTimeline(state).spec.actions.length > 0;
 
-/** The line on show, unless the run plays or Raft has taken over. */
+/**
+ * Returns the location of the current trace line. Undefined during playback or after the built-in Raft has taken over.
+ */
 function getCurrentLineLocation(state: AppState) {
   const event = getOpenedTrace(state)?.played[state.cursor.step - 1];
   return state.playing || hasRaftTakenOver(state) || event?.ends?.doomed ? undefined : event?.line.place;
@@ -50,7 +52,7 @@ export function getTraceHeadline(state: AppState) {
   return { kind: 'broken' as const, above, main: describeRaftDeviation(danger, cluster, text).did, below: '' };
 }
 
-/** Beside the cluster: both outcomes of the step on show, and all that was found in the trace. */
+/** Shows the traced and the correct outcome of the current step, and lists all deviations in the trace. */
 export function TraceCard() {
   const text = useText();
   const { ownRaft: messages } = text;
@@ -126,7 +128,7 @@ export function TraceCard() {
 const CELL = { width: 48, height: 26, letters: 2 };
 const CELL_COUNT = 5;
 
-/** A server after the step, with the entries around the one that matters. */
+/** Shows a server's state after the step, with the log entries up to the relevant one. */
 function Outcome({
   of,
   side,
@@ -166,7 +168,7 @@ function Outcome({
   );
 }
 
-/** Raft takes the step on show in place of the traced server, and all that follow. */
+/** A button that lets the built-in Raft take over from the traced servers, starting with the current step. */
 export function PlayOn() {
   const { playOn } = useText().ownRaft;
   const begin = (): void => {

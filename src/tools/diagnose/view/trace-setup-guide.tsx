@@ -4,7 +4,7 @@ import { Button } from '../../../page/shared/button.tsx';
 import { useRoute } from '../../../page/state/route.ts';
 import { useText } from '../../../page/state/text.ts';
 
-/** The loggers belong to the manual. */
+/** The source code of the trace loggers, which lives in the manual. */
 const LOGGER_SOURCES = import.meta.glob<string>('/docs/loggers/*', { query: '?raw', import: 'default', eager: true });
 const LANGUAGES = {
   Go: ['raftlog.go', 'calls.go.txt', 'go test -count=1 -run TestBackup'],
@@ -12,7 +12,7 @@ const LANGUAGES = {
   Java: ['RaftLog.java', 'calls.java.txt', 'mvn test'],
 } as const;
 
-/** The three steps to a first trace. */
+/** Shows the three steps for recording a trace of the user's own Raft implementation. */
 export function TraceSetupGuide() {
   const { ownRaft: messages } = useText();
   return (
@@ -38,7 +38,7 @@ export function TraceSetupGuide() {
   );
 }
 
-/** A button for each name, and what belongs to the chosen one. */
+/** Shows one button per key, and renders the content for the selected one. */
 export function TabbedChoice<T>({
   all,
   children,
@@ -62,7 +62,7 @@ export function TabbedChoice<T>({
   );
 }
 
-/** Text to copy. A file shows only its `name`, unless the browser does not let the page copy. */
+/** Shows text with a copy button. If `name` is given, it is displayed instead of the text unless copying fails. */
 export function CopyableCode({ text = '', name }: { readonly text: string | undefined; readonly name?: string }) {
   const { ownRaft: messages } = useText();
   const [copied, setCopied] = useState<string | null>('');

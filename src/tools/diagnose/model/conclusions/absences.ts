@@ -24,12 +24,12 @@ import { type ServerKey, toUniqueLineLocations } from '../recording.ts';
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import { IntervalIndex, type ServerFault } from './server-faults.ts';
 
-/** Whoever was told to stop has ended after this time, and whoever cannot start has failed. */
+/** The time within which a process exits after a stop request, or fails if it cannot start. */
 export const SHUTDOWN_GRACE_US = 6_000_000;
-/** A server that nobody hears for longer than this wrote something about it, unless it was frozen. */
+/** A server that is unreachable for longer than this would have logged something, unless its process was frozen. */
 const MIN_FREEZE_US = 1_500_000;
 
-/** What is known about one server: its own lines, and those of others about it. */
+/** The evidence about one server: its own log lines, and the lines in which other servers mention it. */
 export interface ServerEvidence extends LogEvidence {
   readonly server: ServerKey;
   readonly log: LogEventList;
@@ -37,7 +37,10 @@ export interface ServerEvidence extends LogEvidence {
   readonly voters: (us: number) => readonly ServerKey[];
 }
 
-/** The times in which the process of a server did not exist. Starts that failed at once belong to the time before. */
+/**
+ * Returns the intervals in which a server's process was not running. A start that fails immediately extends the
+ * preceding interval.
+ */
 export function findProcessDowntimes(serverEvidence: ServerEvidence): ServerFault[] {
   const stops: ServerFault[] = findExitBeforeLog(serverEvidence);
   const ends = splitByProcess(serverEvidence.log).flatMap((processLines, nth, lives) => {
@@ -63,7 +66,10 @@ export function findProcessDowntimes(serverEvidence: ServerEvidence): ServerFaul
   return [...stops, ...inferExitsAfterLog(lastUs, serverEvidence)];
 }
 
-/** A log may begin with a start, as that of a container does. Others tell since when the process before had been silent. */
+/**
+ * Handles logs that begin with a process start, as container logs do. Other servers' logs show when the previous
+ * process went silent.
+ */
 function findExitBeforeLog(serverEvidence: ServerEvidence): ServerFault[] {
   const { server, log, mentions, doClocksDiffer } = serverEvidence;
   const [start] = log;
@@ -88,7 +94,10 @@ function findExitBeforeLog(serverEvidence: ServerEvidence): ServerFault[] {
   ];
 }
 
-/** The lines of each process. Lines that stand out of order may come before the start that they follow. */
+/**
+ * Splits a log into the lines of each process run. A start line may be preceded by a few out-of-order lines of its own
+ * process.
+ */
 function splitByProcess(log: LogEventList): LogEventList[] {
   const isEarly = ({ us }: ClusterLogEvent) =>
     !isEventType(log[0], 'started', 'stopped') && us - (log[0]?.us ?? 0) < US_PER_SECOND;
@@ -98,7 +107,7 @@ function splitByProcess(log: LogEventList): LogEventList[] {
   return starts.map((start, nth) => log.slice(start, starts[nth + 1]));
 }
 
-/** The process or its manager says that it ended. */
+/** Returns the exit that the process or its service manager logged, or null if there is none. */
 function findLoggedExit(
   processLines: LogEventList,
   next: ClusterLogEvent | undefined,
@@ -107,10 +116,10 @@ function findLoggedExit(
   const lines = processLines.filter((event) => isEventType(event, 'stopped'));
   const [stop] = lines;
   if (stop === undefined) return null;
-  // The first words tell most: a manager only sees that the process is gone.
+  // Prefer the first line with a specific reason: a service manager only sees that the process is gone.
   const reasonLine = lines.find(({ fact }) => fact.why !== undefined && fact.why !== 'killed') ?? stop;
   const { type: _, ordered, ...how } = stop.fact.ordered ? stop.fact : { ...lines.at(-1)?.fact, ...reasonLine.fact };
-  // The line that tells the next start may be missing, but whoever reads its configuration has just started.
+  // The next start line may be missing, but a server that reads its configuration has just started.
   const start =
     processLines.find((event) => event.us > stop.us && isEventType(event, 'configuration') && how.why !== 'removed') ??
     next;
@@ -120,7 +129,7 @@ function findLoggedExit(
     (one) =>
       one.us > stop.us + SHUTDOWN_GRACE_US && one.us < (start?.us ?? Infinity) && !isEventType(one, 'stopped', 'ran'),
   );
-  // journald tells whole seconds.
+  // journald timestamps have a resolution of one second.
   const closed = sliceByTime(mentions, stop.us, stop.us + US_PER_SECOND).find(
     (one) => stop.us % US_PER_SECOND === 0 && showsPeerExit(one),
   );
@@ -141,7 +150,10 @@ function findLoggedExit(
   return hasRun || back !== start ? { ...fault, isEndUnknown: true } : fault;
 }
 
-/** `vanished` if the logs show when the process ended, and would show why. */
+/**
+ * Describes an exit with no logged reason. Its kind is `vanished` if the logs pin down the time and have no gaps there,
+ * otherwise `ended`.
+ */
 function createUnexplainedExit(
   fromUs: number,
   earliestUs: number,
@@ -151,7 +163,7 @@ function createUnexplainedExit(
   return { kind: isKnown ? 'vanished' : 'ended', server, fromUs, earliestUs, peers: [] } as const;
 }
 
-/** The process ended without a word: after the last proof that it ran, and before others missed it. */
+/** Infers an exit that was not logged. It lies between the last sign of life and the time when peers lost contact. */
 function inferSilentExit(
   processLines: LogEventList,
   next: ClusterLogEvent,
@@ -163,18 +175,18 @@ function inferSilentExit(
     next.us + CONNECTION_TIMEOUT_US,
   ).filter((event) => !showsPeerExit(event) || isConnectionRefused(event) || !isReopened(event, serverEvidence));
   const last = processLines.findLast((event) => !isEventType(event, 'ran')) ?? next;
-  // Of a new connection, etcd would have written itself. A server that was frozen finds old ones, and takes them for new.
+  // etcd would have logged a new connection itself. A peer that was frozen mistakes old connections for new ones.
   const isHeard = (event: ClusterLogEvent): boolean =>
     isEventType(event, 'contactRestored') ? event.fact.isLate === true : showsPeerContact(event);
   const lastUs = (sliceByTime(mentions, last.us, next.us - US_PER_SECOND).findLast(isHeard) ?? last).us;
-  // Until it closed its connections, the process ran, even if somebody missed it before.
+  // The process was running until its connections closed, even if a peer lost contact earlier.
   const closed = sliceByTime(mentions, lastUs, next.us - US_PER_SECOND).find(
     (event) => showsPeerExit(event) && !isDelayedLossReport(event),
   );
   const aliveUs = closed && !isConnectionRefused(closed) ? Math.max(lastUs, closed.us - US_PER_SECOND) : lastUs;
   const silence = findSilenceOnset(mentions, aliveUs, next.us, serverEvidence);
   const { sinceUs, earliestUs } = silence ?? estimateUnnoticedExit(processLines, lastUs, next.us, serverEvidence);
-  // What others noticed counts first: a line that says nothing about Raft may be an early one of the next process.
+  // Peers' observations take priority, because a line unrelated to Raft may be an early line of the next process.
   const ranUs = processLines.find((event) => isEventType(event, 'ran') && event.us < sinceUs)?.us ?? earliestUs;
   const fault = createUnexplainedExit(sinceUs, Math.max(earliestUs, ranUs), serverEvidence);
   const isClosed = sliceByTime(mentions, lastUs, next.us - US_PER_SECOND / 10).some(showsPeerExit);
@@ -190,8 +202,9 @@ function inferSilentExit(
 }
 
 /**
- * As long as etcd runs and misses a server, it says so every five seconds. Otherwise only the next start shows its end. A
- * follower that misses it as its leader after that start had heard it shortly before.
+ * Bounds the time of an exit that no peer noticed. A running etcd logs an unreachable peer every five seconds, so a
+ * missing repeat reveals the exit; otherwise only the next start does. A follower that times out on this leader after
+ * that start must have heard from it shortly before.
  */
 function estimateUnnoticedExit(
   processLines: LogEventList,
@@ -208,9 +221,9 @@ function estimateUnnoticedExit(
 }
 
 /**
- * Processes that ended without a word, and before any of them missed another. A server that ran would have noticed that one
- * of the others started again, so all had ended by then. A follower of hashicorp/raft notices only its leader. And where a
- * follower ran on without missing its leader, that leader was gone for no longer than the follower waits.
+ * Refines the times of unlogged exits that no peer noticed. A running server would have noticed another one restarting,
+ * so all of them had exited by the first restart. A hashicorp/raft follower only notices its leader. If a follower kept
+ * running without timing out, its leader was down for at most the follower's timeout.
  */
 export function correlateSimultaneousExits(
   faults: readonly ServerFault[],
@@ -248,7 +261,7 @@ export function correlateSimultaneousExits(
   });
 }
 
-/** Where there is no log of the server, others tell that its process had ended, and when they heard the next one. */
+/** Infers exits and restarts from peers' logs, for the time after the server's own log ends or if it has no log. */
 function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): ServerFault[] {
   const { log, mentions, timeoutUs } = serverEvidence;
   if (log.length === 0 && !mentions.some(showsLife)) return [];
@@ -266,7 +279,7 @@ function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): Ser
         (isConnectionRefused(event) || isPermanentClose(event, serverEvidence)),
     );
     if (end === undefined) return [];
-    // Before its process ended, the server may have lost its network.
+    // The server may have lost its network before its process exited.
     const silence = findSilenceOnset(
       lines,
       Math.max(aliveUs, end.us - SHUTDOWN_GRACE_US - timeoutUs),
@@ -300,7 +313,10 @@ function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): Ser
   });
 }
 
-/** Connections are also closed where two servers open others, where the writer stops, and while it is frozen. */
+/**
+ * Whether a closed connection indicates that the peer exited. Connections also close on reconnects, and when the
+ * logging server itself stops or is frozen.
+ */
 function isPermanentClose(event: ClusterLogEvent, serverEvidence: ServerEvidence): boolean {
   const [{ us }, { server, logs }, log = []] = [event, serverEvidence, serverEvidence.logs.get(event.server)];
   const isAtEdge = !hasItemInTimeRange(log, 0, us - US_PER_SECOND)
@@ -318,8 +334,9 @@ function isReopened({ server, us }: ClusterLogEvent, { mentions }: ServerEvidenc
 }
 
 /**
- * The times in which a server wrote nothing while others got no answer from it, and then went on without a start. Had it
- * run and only lost its network, it would have written that it misses its leader or its followers.
+ * Returns the intervals in which a server's process was frozen: it logged nothing, did not answer its peers, and then
+ * continued without a restart. A running server that had only lost its network would have logged losing its leader or
+ * followers.
  */
 export function findProcessFreezes(
   serverEvidence: ServerEvidence,
@@ -337,7 +354,7 @@ export function findProcessFreezes(
     const silence = own ?? findSilenceOnset(mentions, heard ? heard.us : beforeUs, toUs, serverEvidence);
     if (silence === null || stops.at(silence.sinceUs).length > 0 || woken.some(showsStart)) return [];
     const { sinceUs: fromUs, earliestUs, event } = silence;
-    // Where a connection is closed or refused, a process has ended. A frozen one lets it wait.
+    // A closed or refused connection means that the process exited. Connections to a frozen process just hang.
     if (sliceByTime(mentions, fromUs, toUs - US_PER_SECOND / 10).some(showsPeerExit)) return [];
     const isShown =
       own ??
@@ -359,7 +376,10 @@ export function findProcessFreezes(
   });
 }
 
-/** A leader of hashicorp/raft that runs says whom it misses before it steps down. */
+/**
+ * Whether a hashicorp/raft leader stepped down without first logging the unreachable peers, which a running leader
+ * does.
+ */
 function isAbruptStepDown(woken: LogEventList, fromUs: number, { followersLogLeader, missing }: LogEvidence): boolean {
   const [first, ...next] = woken.filter((event) => isEventType(event, 'quorumLost', 'newerTerm', 'contactLost'));
   const isDown =
@@ -373,7 +393,7 @@ const showsStart = (event: ClusterLogEvent): boolean =>
   isEventType(event, 'timeoutSet', 'stateRead') ||
   (isEventType(event, 'configuration') && event.fact.voters.length < 2);
 
-/** A leader that goes on tells for how long it has sent no heartbeat, or why it steps down. */
+/** Finds the pause that a resumed leader reports itself, as a late heartbeat or as its reason for stepping down. */
 function findSelfReportedSilence(woken: LogEventList, fromUs: number, toUs: number) {
   const silences = woken.map((event) => {
     const lateUs = isEventType(event, 'slow') && event.fact.what === 'heartbeat' ? event.fact.worstUs : 0;
@@ -384,7 +404,10 @@ function findSelfReportedSilence(woken: LogEventList, fromUs: number, toUs: numb
   return silences.find(({ sinceUs }) => sinceUs > fromUs - US_PER_SECOND / 2 && sinceUs < toUs);
 }
 
-/** A server that runs notices that most miss it, a leader that it was replaced, and a follower that nobody leads. */
+/**
+ * Whether a running server would have logged something in this interval. It would have noticed losing a majority, being
+ * replaced as leader, or having no leader.
+ */
 function wouldHaveLogged(
   fromUs: number,
   toUs: number,
@@ -393,7 +416,7 @@ function wouldHaveLogged(
 ): boolean {
   const { server, log, mentions, timeoutUs, missing, voters } = serverEvidence;
   const [woken, isComplete] = [sliceByTime(log, toUs, toUs + US_PER_SECOND), missing.noGapsNear(fromUs, toUs)];
-  // Where lines are missing, those of its elections may be among them.
+  // The lines of its elections may be among the missing lines.
   const first = woken.find((event) => isEventType(event, 'newerTerm', 'electionTimeout', 'role'));
   if (!isComplete && !isEventType(first, 'newerTerm')) return false;
   if (toUs - fromUs <= Math.max(MIN_FREEZE_US, (isComplete ? 2.5 : 5) * timeoutUs)) return false;
@@ -410,9 +433,9 @@ function wouldHaveLogged(
   return isOverdue && woken.some((event) => isEventType(event, 'role'));
 }
 
-/** A voter without a log that others miss, and that nobody ever heard. */
+/** Reports a voter that has no log, that peers fail to reach, and that no peer ever heard from. */
 export function findNeverSeenFaults({ server, log, mentions, spans, voters }: ServerEvidence): ServerFault[] {
-  // A late line may be about a time before the log of its writer begins, and before the last contact.
+  // A delayed report may refer to a time before the reporting server's log begins, and before the last contact.
   const isEarly = ({ server: writer, us }: ClusterLogEvent): boolean =>
     spans.some((span) => span.server === writer && us - span.fromUs < ETCD_PROBE_DELAY_US);
   const losses = mentions.filter(
@@ -421,10 +444,10 @@ export function findNeverSeenFaults({ server, log, mentions, spans, voters }: Se
   const [first, last] = [losses[0], losses.at(-1)];
   if (log.length > 0 || first === undefined || last === undefined || mentions.some(showsLife)) return [];
   if (!voters(last.us).includes(server)) return [];
-  // If only one server misses it, that one may have lost its own network.
+  // If only one peer cannot reach the server, that peer may have lost its own network.
   const missedBy = new Set(losses.map((loss) => loss.server));
   const peers = missedBy.size === 1 ? [...missedBy] : [];
-  // It was missed from the start, although etcd writes so only after ten seconds.
+  // The server was unreachable from the start, although etcd only logs this after ten seconds.
   const fromUs = spans.find((span) => span.server === first.server)?.fromUs ?? first.us;
   const evidence = toUniqueLineLocations(...losses.slice(0, 3));
   return [
@@ -440,7 +463,10 @@ export function findNeverSeenFaults({ server, log, mentions, spans, voters }: Se
   ];
 }
 
-/** Whether the server has answered, or led. Whoever closes a connection, has a certificate or refuses one, has run. */
+/**
+ * Whether the line shows that the peer was running: it answered, led, closed a connection, or presented or rejected a
+ * certificate.
+ */
 function showsLife(event: ClusterLogEvent): boolean {
   if (isEventType(event, 'contactLost')) return event.fact.why === 'certificate' || event.fact.why === 'closed';
   return showsPeerContact(event) || isEventType(event, 'leaderKnown', 'leaderLost', 'electionTimeout', 'hasLed');

@@ -18,11 +18,11 @@ import type { LostElectionStreak } from './lost-elections.ts';
 import type { LeadershipEndCause } from './report.ts';
 import { type IntervalIndex, isProcessExit, type ServerFault } from './server-faults.ts';
 
-/** Less than this does not make others start an election. */
+/** Delays shorter than this do not cause other servers to start an election. */
 const SLOW_US = 500_000;
 const MAX_SLOW_US = 60_000_000;
 
-/** Everything that can tell when and why there was no leader. */
+/** All intermediate results needed to determine when and why the cluster had no leader. */
 export interface DiagnosisContext extends LogEvidence {
   readonly endUs: number;
   readonly troubles: IntervalIndex<ServerFault>;
@@ -33,7 +33,7 @@ export interface DiagnosisContext extends LogEvidence {
   readonly areVotersKnown: (us: number) => boolean;
 }
 
-/** A leader led no longer at `us`, and perhaps since `earliestUs`. */
+/** When and why a leader lost its leadership: at `us` at the latest, and possibly as early as `earliestUs`. */
 export interface LeadershipEnd {
   readonly us: number;
   readonly earliestUs: number;
@@ -41,7 +41,10 @@ export interface LeadershipEnd {
   readonly evidence: readonly LogLineLocation[];
 }
 
-/** When and why a reign ended: the first thing from which the leader did not recover. Null if no line shows it. */
+/**
+ * Returns when and why a leader period ended, which is the first fault the leader did not recover from. Null if no line
+ * shows it.
+ */
 export function findLeadershipEnd(
   leaderPeriod: LoggedLeaderPeriod,
   next: LoggedLeaderPeriod | undefined,
@@ -60,7 +63,7 @@ export function findLeadershipEnd(
   );
 }
 
-/** The leader did not run, or too many others did not. */
+/** Detects that leadership ended because the leader, or too many other servers, were down or frozen. */
 function findEndByDowntime(
   leaderPeriod: LoggedLeaderPeriod,
   untilUs: number,
@@ -69,7 +72,7 @@ function findEndByDowntime(
   const own = context.troubles
     .during(leaderPeriod.fromUs + 1, untilUs)
     .filter(({ server }) => server === leaderPeriod.leader);
-  // Whoever was told to stop may still be elected.
+  // A server that is already shutting down can still be elected.
   const died = own.find(
     (one) => isProcessExit(one) && one.fromUs >= leaderPeriod.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
   );
@@ -109,7 +112,10 @@ function findEndByRemoval(
     : null;
 }
 
-/** The leader says that it has no majority: since when, as far as its lines about single followers tell it. */
+/**
+ * Finds where the leader logged losing its quorum, and estimates when that began from its lines about individual
+ * followers.
+ */
 function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: DiagnosisContext) {
   const [{ logs, voters }, timeoutUs] = [context, getElectionTimeoutEstimate(leader, context)];
   const log =
@@ -123,7 +129,7 @@ function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: D
     const about = log.filter((event) => isEventType(event, 'contactLost') && event.fact.peer === peer);
     return findSilenceOnset(about, line.us - 2.5 * timeoutUs, line.us, context) ?? [];
   });
-  // hashicorp/raft steps down as soon as it has missed one follower too many.
+  // hashicorp/raft steps down as soon as one more unreachable follower costs it the majority.
   const isLast = ({ sinceUs, earliestUs, event }: SilenceOnset) =>
     sinceUs === earliestUs && line.us - event.us < SLOW_US / 50;
   silences.sort((a, b) => a.sinceUs - b.sinceUs);
@@ -136,7 +142,7 @@ function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: D
   return { us, earliestUs, evidence: toUniqueLineLocations(isExact ? last.event : null, line) };
 }
 
-/** The leader ran, but so many others did not that no majority was left. */
+/** Detects that the leader was running, but too many other servers were down to form a majority. */
 function findEndByMajorityDown(
   leaderPeriod: LoggedLeaderPeriod,
   endUs: number,
@@ -144,7 +150,7 @@ function findEndByMajorityDown(
 ): LeadershipEnd | null {
   const { troubles, timeoutUs } = context;
   const [voters, loss] = [context.voters(endUs), findQuorumLoss(leaderPeriod, context)];
-  // Where the leader misses its majority, it is enough that a process may have ended by then.
+  // If the leader logged a quorum loss, it is enough that a process may have exited by then.
   const gone = troubles
     .during(loss === null ? endUs : endUs - timeoutUs, loss === null ? endUs : endUs + MAX_SLOW_US)
     .filter(
@@ -157,7 +163,7 @@ function findEndByMajorityDown(
     )
     .filter(({ server }, nth, all) => all.findIndex((other) => other.server === server) === nth);
   const last = gone[Math.ceil(voters.length / 2) - 1];
-  // A leader that has committed its own removal had a majority until then.
+  // A leader that committed its own removal had a majority until then.
   if (last === undefined || findEndByRemoval(leaderPeriod, endUs, context) !== null) return null;
   const [peers = [], ended = []] = [gone, gone.filter(isProcessExit)].map((some) => some.map(({ server }) => server));
   const evidence = [...gone.flatMap((fault) => fault.evidence.slice(0, 2)), ...(loss?.evidence ?? [])];
@@ -183,14 +189,17 @@ function findEndByPartition(
       : { ...endFromLeaderFault(cut), cause: { kind: 'cutOff', peers: cut.peers, isHearsay: true } };
   return {
     ...loss,
-    // Followers may have missed it earlier.
+    // Followers may have lost contact with the leader earlier.
     us: cut && cut.fromUs >= loss.earliestUs ? Math.min(loss.us, cut.fromUs) : loss.us,
     cause: { kind: 'cutOff', peers: cut?.peers ?? [] },
     evidence: [...(cut?.evidence ?? []), ...loss.evidence],
   };
 }
 
-/** The leader was slow just before it was replaced. A line is written when the slow thing is done, so it may come later. */
+/**
+ * Detects that the leader was slow just before it was replaced. A slow operation is logged on completion, so the line
+ * may come later.
+ */
 function findEndBySlowness(
   { leader, fromUs }: LoggedLeaderPeriod,
   endUs: number,
@@ -207,7 +216,7 @@ function findEndBySlowness(
   return null;
 }
 
-/** The leader asked another server to take over: because somebody ordered it, or because its process was to end. */
+/** Detects a leadership transfer, either requested by an operator or caused by the leader shutting down. */
 function findEndByTransfer(
   leaderPeriod: LoggedLeaderPeriod,
   next: LoggedLeaderPeriod,
@@ -223,7 +232,7 @@ function findEndByTransfer(
     );
   const start = meanwhile(leaderPeriod.leader).findLast((event) => isEventType(event, 'transferStarted'));
   const lines = meanwhile(next.leader);
-  // hashicorp/raft only leaves out the timeout before the election.
+  // With hashicorp/raft, the only sign of a transfer is an election without a preceding timeout.
   const isComplete = missing.noGapsNear(us, us) && hasItemInTimeRange(logs.get(next.leader) ?? [], 0, us - SLOW_US);
   const isAsked =
     !followersLogLeader &&
@@ -240,7 +249,7 @@ function findEndByTransfer(
   const stop = sliceByTime(own, us - SHUTDOWN_GRACE_US, start?.us ?? us).findLast((event) =>
     isEventType(event, 'stopped'),
   );
-  // The line that tells a stop may be missing. But whoever was told to stop soon writes nothing, until it starts again.
+  // The stop line may be missing, but a server that was asked to stop soon logs nothing until it restarts.
   const [, later] = findItemsAroundTime(own, us + SHUTDOWN_GRACE_US);
   const isRunning =
     later !== undefined && !sliceByTime(own, us, later.us).some((event) => isEventType(event, 'started'));
@@ -254,7 +263,10 @@ function findEndByTransfer(
   };
 }
 
-/** A higher term ends every reign. Whoever brings it may have reached it alone, by elections that nobody answered. */
+/**
+ * Detects that the leader stepped down on seeing a higher term, which an isolated server may have reached through
+ * unanswered elections.
+ */
 function findEndByHigherTerm(
   leaderPeriod: LoggedLeaderPeriod,
   untilUs: number,
@@ -269,7 +281,7 @@ function findEndByHigherTerm(
   );
   const rivals = sliceByTime(events, us - SLOW_US / 5, us).filter((event) => entersRole(event, 'candidate'));
   const peer = [sign?.fact.peer, rivals.at(-1)?.server].find((one) => one && areDistinct(one, leader));
-  // A line that is missing may say that the leader asked the other one to take over.
+  // A missing line could have shown a leadership transfer.
   const isComplete = hasItemInTimeRange(log, 0, us - SLOW_US) && missing.noGapsNear(fromUs, us);
   const plain = { us, earliestUs: us, evidence: toUniqueLineLocations(sign, end) };
   if (peer && (isComplete || sign?.fact.isAnswer))

@@ -6,7 +6,7 @@ import type { LostElectionStreak } from './lost-elections.ts';
 import type { LogFinding, LogFindingDetail } from './report.ts';
 import { isProcessExit, type ServerFault } from './server-faults.ts';
 
-/** Everything that happened, in time: one finding for each thing that somebody wants to know. */
+/** Builds the report's list of findings, sorted by time. */
 export function buildLogFindings(
   evidence: LogEvidence,
   changes: readonly LogFinding[],
@@ -30,13 +30,13 @@ export function buildLogFindings(
   return findings.sort((a, b) => a.fromUs - b.fromUs);
 }
 
-/** Troubles that begin and end within this time of each other are told together. */
+/** Faults that begin and end within this time of each other are reported together. */
 const GROUPING_TOLERANCE_US = 2_000_000;
 
-/** They are in time, so those that fit are among the last ones. */
+/** Groups are sorted by time, so only this many recent ones are searched for a match. */
 const MAX_GROUPS_SEARCHED = 20;
 
-/** Puts servers together that had the same trouble at the same time, as when a switch fails or a cluster is shut down. */
+/** Groups servers that had the same fault at the same time, as when a switch fails or a cluster is shut down. */
 function groupSimultaneousFaults(faults: readonly ServerFault[]): (readonly ServerFault[])[] {
   const groups: ServerFault[][] = [];
   for (const fault of [...faults].sort((a, b) => a.fromUs - b.fromUs)) {
@@ -54,7 +54,7 @@ function belongToSameGroup(a: ServerFault, b: ServerFault): boolean {
     one === other || (one !== null && other !== null && Math.abs(one - other) < GROUPING_TOLERANCE_US);
   const isSameTime = isNear(a.fromUs, b.fromUs) && isNear(a.toUs, b.toUs);
   const isSameKind = a.kind === b.kind && (a.kind !== 'failed' || a.why === b.why);
-  // Besides each other, both have lost the same servers.
+  // Apart from each other, both servers must have lost the same peers.
   const isShared = (peer: ServerKey): boolean => [a, b].every((one) => [one.server, ...one.peers].includes(peer));
   const others = [...a.peers, ...b.peers].filter((peer) => peer !== a.server && peer !== b.server);
   return isSameKind && a.server !== b.server && isSameTime && others.every(isShared);
@@ -71,7 +71,7 @@ function toFaultFindings(group: readonly ServerFault[], changes: readonly LogFin
   return first.toUs === null || first.isEndUnknown ? [] : [toRestartFinding(first)];
 }
 
-/** Nothing shows when the process before had ended. */
+/** Whether only the restart is known, and not when the previous process exited. */
 function isBareRestart({ fromUs, toUs, why }: ServerFault): boolean {
   return fromUs === toUs && why !== 'booted';
 }
@@ -102,7 +102,9 @@ function toFaultFinding(group: readonly ServerFault[]): LogFinding {
   };
 }
 
-/** Where lines are missing, there may have been more elections. Terms that follow each other leave none out. */
+/**
+ * Drops the term details if missing lines could hide further elections. Consecutive terms prove that none is hidden.
+ */
 function toLostElectionsFinding(elections: LostElectionStreak, { missing }: LogEvidence): LogFinding {
   const { terms, count, fromUs, toUs, evidence } = elections;
   const isComplete = terms.length === count && terms.every((term, nth) => term === (terms[0] ?? 0) + nth);
@@ -110,12 +112,12 @@ function toLostElectionsFinding(elections: LostElectionStreak, { missing }: LogE
   return { type: 'electionsLost', lost, fromUs, toUs, evidence };
 }
 
-/** With PreVote, a server that asks once and is refused disturbs nobody. */
+/** Whether lost elections are worth reporting. A single rejected PreVote disturbs nobody. */
 function isDisruptive({ isPre, count }: LostElectionStreak): boolean {
   return !isPre || count > 1;
 }
 
-/** A finding that goes from the first of these lines to the last. */
+/** Creates a finding that spans from the first of these lines to the last. */
 function createFinding(detail: LogFindingDetail, ...lines: (ClusterLogEvent | undefined)[]): LogFinding {
   return {
     ...detail,
@@ -125,7 +127,7 @@ function createFinding(detail: LogFindingDetail, ...lines: (ClusterLogEvent | un
   };
 }
 
-/** What a single line tells. Servers repeat most of it, and the report tells it once. */
+/** Returns a function that maps a single line to a finding, skipping lines that repeat an earlier finding. */
 function createSingleLineFinder({ clocksAheadUs }: LogEvidence): (event: ClusterLogEvent) => LogFinding | [] {
   const seen = new Set<string>();
   const isNew = (...servers: ServerKey[]): boolean => seen.size < seen.add(servers.sort().join(' ')).size;
@@ -138,7 +140,7 @@ function createSingleLineFinder({ clocksAheadUs }: LogEvidence): (event: Cluster
   };
 }
 
-/** The lines of each kind of complaint, or of slowness. */
+/** Groups complaint or slowness lines by their kind. */
 function groupByKind<T extends ClusterLogEvent<'complaint' | 'slow'>>(all: readonly T[]): [T['fact']['what'], T[]][] {
   const kinds = new Set(all.map(({ fact }) => fact.what));
   return [...kinds].map((what) => [what, all.filter(({ fact }) => fact.what === what)]);
@@ -161,13 +163,13 @@ function findCountedRanges({ events }: LogEvidence): LogFinding[] {
   return lines.length === 0 ? [] : [{ ...finding, toUs: times.at(-1)?.toUs ?? null }];
 }
 
-/** Slow disks, late heartbeats and the like come by the dozen: one finding for each server and kind. */
+/** Summarises slow disks, late heartbeats and similar lines into one finding per server and kind. */
 function findSlowness({ logs, missing }: LogEvidence): LogFinding[] {
   return [...logs].flatMap(([server, log]) =>
     groupByKind(log.filter((event) => isEventType(event, 'slow'))).map(([what, lines]): LogFinding => {
       const worst = lines.reduce((a, b) => ((b.fact.worstUs ?? 0) > (a.fact.worstUs ?? 0) ? b : a));
       const [first = worst, count] = [lines[0], lines.reduce((sum, { fact }) => sum + fact.count, 0)];
-      // The line is written when the slow thing is done.
+      // A slow operation is logged when it completes.
       const [fromUs, toUs] = [first.us - (first.fact.worstUs ?? 0), (lines.at(-1) ?? worst).us];
       const finding = {
         ...worst.fact,
@@ -183,10 +185,10 @@ function findSlowness({ logs, missing }: LogEvidence): LogFinding[] {
   );
 }
 
-/** Servers that start within this time are one finding. */
+/** Servers that start within this time are reported in one finding. */
 const STARTED_TOGETHER_US = 10_000_000;
 
-/** The starts before which nothing of the server is known. The others belong to the end of the process before. */
+/** Reports the starts with which logs begin. Later starts are reported with the exit of the previous process. */
 function findInitialStarts({ logs }: LogEvidence): LogFinding[] {
   const firsts = [...logs.values()].flatMap(([first, next]) =>
     isEventType(first, 'started') && !isImpliedStart(first, next) ? [first] : [],
@@ -201,16 +203,19 @@ function findInitialStarts({ logs }: LogEvidence): LogFinding[] {
   );
 }
 
-/** No line tells this start, but the ones after it: it may have been earlier. */
+/** Whether the start is only inferred from a later line, so that it may have happened earlier. */
 function isImpliedStart(start: ClusterLogEvent, next: ClusterLogEvent | undefined): boolean {
   const isFull = isEventType(next, 'configuration') && next.fact.voters.length > 0;
-  // Kafka tells no more than its term, and does so at once.
+  // Kafka logs only its term, but does so right at startup.
   const isReported =
     isFull || isEventType(next, 'timeoutSet') || (isEventType(next, 'stateRead') && next.own?.lastIndex === undefined);
   return next?.file === start.file && next.line === start.line && !isReported;
 }
 
-/** Clocks that differ. Which one is wrong is known only if others agree with the right one, and messages leave little room. */
+/**
+ * Reports clock skew. The wrong clock can be identified only if other servers agree with the right one and message
+ * timings give tight bounds.
+ */
 function findClockSkew({ clockBounds: bounds, logs, clocksAheadUs, areClocksKnown }: LogEvidence): LogFinding[] {
   return [...clocksAheadUs].flatMap(([server, byUs]) => {
     const pairs = [...logs.keys()].map((peer) => {
@@ -230,15 +235,18 @@ function findClockSkew({ clockBounds: bounds, logs, clocksAheadUs, areClocksKnow
   });
 }
 
-/** A server that starts one election after the other has no leader. A single one may have been won after the last line. */
+/**
+ * Reports that no leader was ever elected. This needs repeated elections, because a single one may have been won after
+ * the last line.
+ */
 export function findNeverHadLeader({ recording: { files }, logs, events }: LogEvidence): LogFinding[] {
   const tries = [...logs.values()].flatMap((log) => {
     const format = files[log[0]?.file ?? 0]?.format;
-    // A follower of hashicorp/raft may have a leader without a word about it.
+    // A hashicorp/raft follower may have a leader without logging it.
     const ends = log.filter(
       (event) => isEventType(event, 'electionTimeout') || (format === 'hashicorp' && entersRole(event, 'follower')),
     );
-    // Kafka tells the timeout of an election, and not the one before it.
+    // Kafka logs the timeout of a running election, but not the timeout that started it.
     return ends.filter(
       (event, nth) =>
         !isEventType(event, 'role') && (format === 'kafka' || isEventType(ends[nth - 1], 'electionTimeout')),

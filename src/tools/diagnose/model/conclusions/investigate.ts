@@ -23,19 +23,20 @@ import { findPartialPartitions, findServerIsolations, flagUncertainPartitionEnd 
 import type { ClusterLogReport } from './report.ts';
 import { IntervalIndex, type ServerFault } from './server-faults.ts';
 
-/** Logs may name fewer servers than there are: a cluster has three at least. */
+/** Placeholders that pad the voter list when the logs name fewer than three servers, the smallest cluster assumed. */
 const PLACEHOLDER_SERVERS: readonly ServerKey[] = ['unnamed 1', 'unnamed 2'];
 
 /**
- * Finds out what happened to a cluster from what its servers wrote: first what the logs show, then who led and who could not
- * take part, then why there was no leader. Each step says less where lines are missing.
+ * Diagnoses a cluster from its parsed logs. It collects the evidence, derives the leader periods and server faults, and
+ * then explains each time without a leader. Every step makes weaker claims where lines are missing.
  */
 export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogReport {
   const evidence = collectLogEvidence(recording);
   const { events, missing, clocksAheadUs, areClocksKnown } = evidence;
   const members = new MembershipHistory(evidence);
   const all = recording.servers.map(({ key }) => key);
-  // Where lines are missing, they may tell of other voters. Whoever lacks a majority of all servers lacks one of these, too.
+  // Missing lines could name other voters, so near a gap all known servers count as voters, which is the conservative
+  // choice.
   const votersAt: VotersAtTimeLookup = (us) =>
     missing.noGapsNear(us, us) ? (members.at(us)?.voters ?? null) : likelyVotersAt(us);
   const likelyVotersAt = (us: number): readonly ServerKey[] => {
@@ -99,13 +100,13 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
   };
 }
 
-/** When servers did not run or were frozen, and when they had lost so many others that they could not lead. */
+/** Returns the intervals in which servers were down, frozen, or isolated from too many peers to lead. */
 function findServerFaults(
   cases: readonly ServerEvidence[],
   leaderPeriods: readonly LoggedLeaderPeriod[],
 ): ServerFault[] {
   const absences = cases.flatMap((one) => {
-    // If no line links a name with a log, the log may be that of this server.
+    // If no line links this name to a log, one of the other logs may belong to this server.
     const others = [...one.logs.keys()].filter((other) => !one.mentions.some(({ server }) => server === other));
     if (one.log.length === 0 && others.some((other) => !one.areDistinct(one.server, other))) return [];
     const stops = findProcessDowntimes(one);

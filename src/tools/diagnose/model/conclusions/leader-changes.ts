@@ -22,17 +22,23 @@ import {
 } from './report.ts';
 import { isFaultActiveAt, isProcessExit, type ServerFault } from './server-faults.ts';
 
-/** So many election timeouts pass at most until servers that reach each other have a leader. */
+/** Servers that can reach each other elect a leader within this many election timeouts. */
 const MAX_TIMEOUTS_TO_ELECT = 4;
 
-/** The time from the start of a reign to the start of the next one. The first has no reign, and the last no next one. */
+/**
+ * The interval from the start of one leader period to the start of the next. `reign` is undefined for the first
+ * interval, and `next` for the last.
+ */
 interface Succession extends TimeIntervalUs {
   readonly reign: LoggedLeaderPeriod | undefined;
   readonly next: LoggedLeaderPeriod | undefined;
   readonly end: LeadershipEnd | null;
 }
 
-/** The times without a leader, each with its cause and the leader after it, and the leaders that no such time leads to. */
+/**
+ * Returns a finding for each leaderless interval, with its cause and the next leader, and one for each leader that
+ * appears without such an interval.
+ */
 export function findLeaderChanges(
   leaderPeriods: readonly LoggedLeaderPeriod[],
   context: DiagnosisContext,
@@ -63,7 +69,7 @@ export function findLeaderChanges(
   });
 }
 
-/** A time without a cause may belong to the one before, whose bounds then include it. */
+/** Filters out unexplained intervals that may be part of the previous one, whose bounds then cover them. */
 function isWorthReporting(
   { cause, fromUs, toUs, after }: LeaderChangeFinding,
   before: LeaderChangeFinding | undefined,
@@ -77,7 +83,7 @@ function isWorthReporting(
   return (cause.kind !== 'unknown' && before === undefined) || lengthUs > 0;
 }
 
-/** When surely nobody led. Between these times, a leader may be hidden whose lines are missing. */
+/** Returns the intervals in which there was certainly no leader. Missing lines may hide a leader between them. */
 function findLeaderlessIntervals(succession: Succession, context: DiagnosisContext): TimeIntervalUs[] {
   const { reign, next, end, fromUs, toUs } = succession;
   const { timeoutUs, events, searches, proven, doClocksDiffer } = context;
@@ -85,13 +91,14 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
     fromUs: Math.min(toUs, Math.max(fromUs, one.fromUs)),
     toUs: Math.min(toUs, one.toUs),
   });
-  // A leader gets over a short time without a majority, if nobody misses it.
+  // A leader survives a short loss of its majority if no server times out.
   const isNoticed = (one: TimeIntervalUs): boolean =>
     sliceByTime(events, Math.max(one.fromUs, fromUs + timeoutUs / 2), one.toUs).some(showsLeaderOrQuorumTimeout);
   const counted = doClocksDiffer ? [] : proven.during(fromUs + timeoutUs / 2, toUs).map(clipped);
   const isSeen = next !== undefined && isElectionSeen(next, context);
   if (reign === undefined) {
-    // A cluster that starts has no leader either. But servers that start again and hold an election had lost theirs.
+    // A cluster that starts for the first time has no outage, but servers that restart and hold an election had lost
+    // their leader.
     const usualUs = MAX_TIMEOUTS_TO_ELECT * timeoutUs + SHUTDOWN_GRACE_US;
     const long = counted.filter((one) => next && one.toUs - one.fromUs > usualUs);
     const back = context.troubles.during(toUs - usualUs, toUs).filter((one) => isProcessExit(one) && !one.failedStarts);
@@ -101,7 +108,7 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
       .find((one) => isEventType(one.first, 'started') && one.fromUs === startUs);
     return long.length === 0 && isSeen && search ? [{ fromUs: startUs, toUs }] : long;
   }
-  // A leader that loses its majority as soon as it is elected has not ended the time without one.
+  // A leader that loses its majority right after its election does not end the outage.
   const isAtOnce = (one: TimeIntervalUs): boolean =>
     one.fromUs - fromUs < 3 * MIN_OUTAGE_US && one.toUs - fromUs > US_PER_SECOND && one.toUs < context.endUs;
   const found = counted.filter(
@@ -114,13 +121,16 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
   }
   for (const search of searches.during(fromUs + timeoutUs / 2, toUs))
     found.push(...findClusterWidePart(search, succession, isSeen, context));
-  // Whoever hands over has led until then.
+  // In a leadership transfer, the old leader was in office until the transfer.
   const timeouts = end?.cause.kind === 'handOver' ? 0 : context.missing.noGapsNear(fromUs, toUs) ? 2 : 1.5;
   const all = mergeTimeIntervals(found.map(clipped), timeouts * timeoutUs);
   return all.filter((one) => one.toUs > one.fromUs || one.toUs === toUs || one.fromUs === end?.us);
 }
 
-/** Followers wait for an election timeout, unless a candidate has told them more. Servers that ended together have to start. */
+/**
+ * Returns the earliest time at which a new leader was possible. Followers first wait for an election timeout, unless a
+ * candidate contacted them. Servers that exited together must restart first.
+ */
 function earliestNextLeaderUs(
   { us, earliestUs, cause: { kind } }: LeadershipEnd,
   toUs: number,
@@ -138,7 +148,10 @@ function earliestNextLeaderUs(
   return isExplained ? us : Math.max(us, Math.min(us, earliestUs + timeoutUs) + timeoutUs);
 }
 
-/** Others may notice a leader long after its election, unless they have just voted. */
+/**
+ * Whether the time of the election is known. Other servers may notice a leader long after its election, unless they
+ * have just voted.
+ */
 function isElectionSeen({ isHearsay, fromUs, term }: LoggedLeaderPeriod, { events }: DiagnosisContext): boolean {
   const isVote = (event: ClusterLogEvent): boolean =>
     isEventType(event, 'voteGranted', 'voteRefused') || entersRole(event, 'candidate');
@@ -150,18 +163,22 @@ function isElectionSeen({ isHearsay, fromUs, term }: LoggedLeaderPeriod, { event
   );
 }
 
-/** Whether another leader after this end would show: there is no term for it, or every majority has a log that would tell. */
+/**
+ * Whether the logs rule out another leader after this end: either no term is left for it, or every majority includes a
+ * log that would show it.
+ */
 function rulesOutHiddenLeader(
   { reign, next, toUs }: Succession,
   { us, earliestUs }: LeadershipEnd,
   context: DiagnosisContext,
 ): boolean {
   const { voters, spans, missing, troubles, doClocksDiffer, followersLogLeader } = context;
-  // A leader that nobody could replace goes on in its term.
+  // A leader that nobody could replace continues in its term.
   const later = sliceByTime(context.allMentions.get(reign?.leader ?? '') ?? [], us + 2 * context.timeoutUs, toUs);
   if (!next && later.some((event) => isEventType(event, 'leaderKnown'))) return false;
   if (next?.term === (reign?.term ?? Number.NaN) + 1) return true;
-  // A leader would have put an entry on a majority of the logs, and these would have refused a server that lacks it.
+  // A hidden leader would have replicated an entry to a majority, which would then have rejected a candidate that lacks
+  // it.
   const hasWon = (one: LeaderSearchInterval): boolean =>
     entersRole(one.last, 'leader') && one.fromUs < us + 3 * context.timeoutUs;
   if (context.searches.during(toUs, toUs).some(hasWon) && missing.noGapsNear(us, toUs)) return true;
@@ -186,7 +203,10 @@ function rulesOutHiddenLeader(
   );
 }
 
-/** The part of the search of one server in which the others had no leader either. It may only have lost its own network. */
+/**
+ * Returns the part of one server's leader search in which the other servers had no leader either. The server may merely
+ * have lost its own network.
+ */
 function findClusterWidePart(
   search: LeaderSearchInterval,
   { reign, end, toUs }: Succession,
@@ -223,7 +243,7 @@ function findClusterWidePart(
   const heard = lines.filter(
     (event) => showsPeerContact(event) && 'peer' in event.fact && event.fact.peer !== event.server,
   );
-  // Where no line tells the election, another candidate shows that this server was not alone in its search.
+  // If the election was not logged, a rival candidate shows that other servers had no leader either.
   const rival = lines.find((event) => isEventType(event, 'voteRefused', 'voteGranted'));
   if (!isElected) return rival ? [{ fromUs: rival.us, toUs: search.toUs }] : [];
   const moments = heard.map(({ us }) => ({ fromUs: us, toUs: us }));
@@ -246,7 +266,7 @@ function buildLeaderChange(
     .during(interval.toUs, interval.toUs)
     .filter((one) => one.hasFound && one.fromUs < one.toUs);
   const latestUs = Math.min(next ? next.fromUs : Infinity, ...found.map(({ toUs }) => toUs));
-  // Where nothing else tells why, it matters who was gone since the last sign of the leader.
+  // If the cause is unknown, consider all servers that were down since the last sign of the leader.
   const sinceUs = end.cause.kind === 'unknown' ? end.earliestUs : fromUs;
   const obstacles = findElectionObstacles(
     { ...interval, fromUs: Math.min(fromUs, sinceUs) },
@@ -268,14 +288,14 @@ function buildLeaderChange(
   };
 }
 
-/** Whose end began this time, and what that end was. */
+/** Determines which leader's loss began this leaderless interval, and its cause. */
 function attributeEnd(interval: TimeIntervalUs, succession: Succession, context: DiagnosisContext) {
   const { reign, end, fromUs, toUs } = succession;
   const [heard, before] = [inferEndFromFollowers(interval, succession, context), reign?.leader ?? null];
   const [isUnheard, isFirst] = [['unheard', 'ended'].includes(heard.cause.kind), fromUs === reign?.fromUs];
   if (end === null || Math.min(end.us, toUs) > interval.toUs || (end.us <= fromUs && !isFirst))
     return { ...heard, before: isUnheard || isFirst ? before : null };
-  // A leader that learns of a higher term long after the others had missed it was not deposed by that term.
+  // If the leader sees a higher term long after its followers lost contact, that term was not the cause.
   const isLate = isUnheard && !('peers' in end.cause) && end.us > interval.fromUs + 3 * MIN_OUTAGE_US;
   return { ...(isLate ? heard : end), before };
 }
@@ -290,7 +310,7 @@ function findElectionObstacles(
   const absent = near.filter(
     (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs,
   );
-  // Of some processes only the next start is known.
+  // For some processes, only the next start is known.
   const countAt = (us: number) =>
     new Set(
       absent
@@ -302,14 +322,17 @@ function findElectionObstacles(
   return { absent, lacksMajority, elections: tries.find(({ why }) => why !== 'otherWon') ?? null };
 }
 
-/** Whether nobody leads when the logs end. The last proof may also end because a server has found a leader. */
+/**
+ * Whether the cluster has no leader when the logs end. The last proven interval may instead end because a server found
+ * a leader.
+ */
 function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: DiagnosisContext): boolean {
   const { proven, searches, timeoutUs, doClocksDiffer } = context;
   const { end, toUs } = succession;
-  // A leader that lacked a majority only at first goes on without a word.
+  // A leader that lacked a majority only at first continues without logging anything.
   if (end === null && fromUs - (succession.reign?.fromUs ?? 0) < 3 * MIN_OUTAGE_US) return false;
   if (end !== null && toUs - end.us > timeoutUs && rulesOutHiddenLeader(succession, end, context)) return true;
-  // Somebody may have been elected just after the last line, unless too few servers ran.
+  // A leader may have been elected just after the last line, unless too few servers were running.
   const last =
     doClocksDiffer || (toUs - fromUs < timeoutUs && searches.during(toUs, toUs).length > 0)
       ? undefined
@@ -317,7 +340,7 @@ function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: Diag
   return last !== undefined && !searches.during(last.toUs, last.toUs).some((one) => one.hasFound);
 }
 
-/** What followers know about the end of a leader whose own lines do not tell it. */
+/** Infers the end of a leadership from the followers' logs, when the leader's own log does not show it. */
 function inferEndFromFollowers(
   { fromUs, toUs }: TimeIntervalUs,
   { reign, fromUs: afterUs }: Succession,
@@ -368,7 +391,10 @@ function inferEndFromFollowers(
   };
 }
 
-/** So many servers were told to stop that no majority was left. The others may follow the leader before they elect one. */
+/**
+ * Detects a cluster shutdown: so many servers were stopped that no majority was left. The others may stop shortly after
+ * the leader, before they elect a new one.
+ */
 function detectShutdown(
   absent: readonly ServerFault[],
   { cause, us }: LeadershipEnd,
@@ -384,7 +410,10 @@ function detectShutdown(
   return isShutdown ? { kind: 'shutdown', peers: [...new Set(stops.map(({ server }) => server))] } : null;
 }
 
-/** How the leader was elected. If its log shows fewer votes than a majority, some of its lines are missing. */
+/**
+ * Summarises the leader's election. The vote count is null if the log shows less than a majority, which means that
+ * lines are missing.
+ */
 function summarizeElection(
   { leader, isHearsay, term, fromUs, evidence }: LoggedLeaderPeriod,
   context: DiagnosisContext,
@@ -399,10 +428,10 @@ function summarizeElection(
   return { after, evidence: toUniqueLineLocations(...evidence, ...lines) };
 }
 
-/** Whoever shuts a cluster down by hand stops the next server within this time. */
+/** In a manual cluster shutdown, the next server is stopped within this time. */
 const MAX_SHUTDOWN_GAP_US = 60_000_000;
 
-/** When somebody began to stop the servers for good; null if the cluster ran on, or tried to. */
+/** Returns when the final shutdown of the cluster began, or null if the cluster kept running or tried to. */
 export function findClusterShutdownStart(
   last: LogFinding | undefined,
   { endUs, troubles, voters }: DiagnosisContext,
@@ -413,7 +442,10 @@ export function findClusterShutdownStart(
   return stops.reduceRight((us, stop) => (us - stop < MAX_SHUTDOWN_GAP_US ? Math.min(us, stop) : us), last.fromUs);
 }
 
-/** The last leader, if a log would show that it led no longer. */
+/**
+ * Returns the leader at the end of the logs, or 'nobody'. Null unless some log would have shown that leader losing
+ * office.
+ */
 export function findLeaderAtEndOfLogs(
   last: LogFinding | undefined,
   context: DiagnosisContext,
@@ -431,7 +463,10 @@ export function findLeaderAtEndOfLogs(
   return isWatched && missing.noGapsNear(us, endUs) ? { leader, term } : null;
 }
 
-/** Whether enough whole logs go from the start of the cluster to its last leader, and each change is explained. */
+/**
+ * Whether enough gap-free logs cover the time from the cluster's start to its last leader, and every leader change is
+ * explained.
+ */
 export function logsCoverAllOutages(
   leaderPeriods: readonly LoggedLeaderPeriod[],
   changes: readonly LogFinding[],

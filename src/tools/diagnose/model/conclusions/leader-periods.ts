@@ -11,24 +11,26 @@ import {
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type LogLineLocation, type ServerKey, toLineLocation, toUniqueLineLocations } from '../recording.ts';
 
-/** Nobody starts another election within this time. */
+/** No server starts a new election within this time of the previous one. */
 const MIN_ELECTION_GAP_US = 500_000;
 
-/** The time in which a server led. */
+/** The interval in which one server was leader, as reconstructed from log files. */
 export interface LoggedLeaderPeriod {
   readonly leader: ServerKey;
-  /** Null if no line tells it. */
+  /** The leader's term, or null if no line reports it. */
   readonly term: number | null;
   readonly fromUs: number;
-  /** When it learned that it leads no longer. Null if its log does not say it. */
+  /** When the leader learned that it had lost leadership. Null if its log does not show that. */
   readonly toUs: number | null;
   readonly evidence: readonly LogLineLocation[];
   readonly end: LogLineLocation | null;
-  /** No line of the leader tells its election, which may have been earlier. */
+  /** True if the leader's own log does not show its election, which may therefore have been earlier. */
   readonly isHearsay: boolean;
 }
 
-/** Who led when: by the lines about elections, and where these are missing, by any line that names a leader. */
+/**
+ * Reconstructs the leader periods from election lines or, where those are missing, from any line that names a leader.
+ */
 export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeriod[] {
   const { logs, events, missing } = evidence;
   const roles = new Map(
@@ -60,7 +62,7 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
       const before = log[nth - 1];
       if (!entersRole(event, 'leader') || (entersRole(before, 'leader') && event.us - before.us <= US_PER_SECOND))
         return [];
-      // hashicorp/raft does not write in which term it leads.
+      // hashicorp/raft does not log the term in which it becomes leader.
       const isOwn =
         entersRole(before, 'candidate') &&
         (event.us - before.us < MIN_ELECTION_GAP_US || missing.noGapsNear(before.us, event.us));
@@ -71,7 +73,7 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
   const periods = found.filter(({ term }) => term === null || (!terms.has(term) && terms.add(term)));
   for (const event of events) {
     if (!isEventType(event, 'leaderKnown') || terms.has(event.fact.term)) continue;
-    // Old versions of etcd also name servers that never led.
+    // Old etcd versions also name servers that were never leader.
     const [before, after] = findItemsAroundTime(roles.get(event.fact.peer) ?? [], event.us);
     if (
       entersRole(before, 'follower') &&
@@ -107,7 +109,10 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
   return sorted;
 }
 
-/** The first line after the election in which the leader is none. Lines of the same moment may be out of order. */
+/**
+ * Finds the first line after the election in which the server is no longer leader. Lines with the same timestamp may be
+ * out of order.
+ */
 function findStepDownLine(roles: LogEventList, { us, line }: ClusterLogEvent, term: number | null) {
   const [, later] = findItemsAroundTime(roles, us + US_PER_SECOND);
   return sliceByTime(roles, us, later?.us ?? Infinity).find((event) => {
@@ -118,7 +123,9 @@ function findStepDownLine(roles: LogEventList, { us, line }: ClusterLogEvent, te
   });
 }
 
-/** Where lines tell whole seconds only, or a server learns of a leader late, terms tell who led first. */
+/**
+ * Adjusts start times to follow term order, for logs with one-second timestamps or servers that learn of a leader late.
+ */
 function alignStartsByTerm(periods: readonly LoggedLeaderPeriod[]): LoggedLeaderPeriod[] {
   let nextUs = Infinity;
   return periods
@@ -130,7 +137,7 @@ function alignStartsByTerm(periods: readonly LoggedLeaderPeriod[]): LoggedLeader
     });
 }
 
-/** Who leads, or has led until now, by a line that tells no election. */
+/** Returns the current or previous leader that a line implies without reporting an election, or null. */
 export function getImpliedLeader({ fact, server }: ClusterLogEvent): ServerKey | null {
   if (fact.type === 'electionTimeout') return fact.lastLeader;
   if (fact.type === 'leaderLost' || (fact.type === 'leaderKnown' && fact.term === null)) return fact.peer;
@@ -138,7 +145,10 @@ export function getImpliedLeader({ fact, server }: ClusterLogEvent): ServerKey |
   return isLeaderOnlyFact(fact) ? server : null;
 }
 
-/** Whether the line names a leader that its writer cannot have from one of these reigns. `since`: its last change of role. */
+/**
+ * Whether the line names a leader that none of the known periods accounts for. `since` is the logging server's last
+ * role change.
+ */
 function revealsUnknownLeader(
   event: ClusterLogEvent,
   since: ClusterLogEvent | undefined,
@@ -150,9 +160,10 @@ function revealsUnknownLeader(
     findItemsAroundTime(periods, showsLeaderOrQuorumTimeout(event) ? us - 1 : us),
     isEventType(event, 'leaderKnown'),
   ];
-  // Some lines of a leader come after the one in which it steps down.
+  // A leader may log some lines after the one in which it steps down.
   if (server === leader && (since ? !entersRole(since, 'candidate') : last)) return false;
-  // Whoever learns of a leader also names the one before, and so does a server that has not heard of it.
+  // Just after a leader change, lines still name the previous leader, both on servers that know the new one and on
+  // those that do not.
   if (
     last &&
     !isNews &&
@@ -168,7 +179,7 @@ function revealsUnknownLeader(
   return possible.every((period) => period === undefined || evidence.areDistinct(period.leader, leader));
 }
 
-/** Whoever learns of the first leader in these logs also names the one that led until then. */
+/** Moves a line that names the predecessor of the first known leader to just before that leader's period. */
 function backdateBeforeFirstLeader(line: ClusterLogEvent, first: LoggedLeaderPeriod | undefined): ClusterLogEvent {
   const isEarlier =
     first &&
@@ -178,7 +189,10 @@ function backdateBeforeFirstLeader(line: ClusterLogEvent, first: LoggedLeaderPer
   return isEarlier ? { ...line, us: Math.min(line.us, first.fromUs - 1) } : line;
 }
 
-/** A candidate becomes a follower when it finds a leader. A follower of hashicorp/raft changes its leader without a word. */
+/**
+ * Estimates when an inferred leader took office. A candidate becomes a follower on finding a leader, but a
+ * hashicorp/raft follower switches leaders without logging it.
+ */
 function estimateLeadershipStart(
   event: ClusterLogEvent,
   roles: LogEventList,
@@ -193,10 +207,10 @@ function estimateLeadershipStart(
   const hasFound = entersRole(findItemsAroundTime(roles, sinceUs - 1)[0], 'candidate') && entersRole(since, 'follower');
   if (isEventType(event, 'leaderKnown')) return event.us;
   if (hasFound && lastUs < sinceUs && missing.noGapsNear(sinceUs, event.us)) return sinceUs;
-  // A late heartbeat tells since when the leader has sent none.
+  // A late-heartbeat warning shows for how long the leader has sent none.
   const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
   const latestStartUs = event.us - lateUs - (showsLeaderOrQuorumTimeout(event) ? 2.5 : Number(!last)) * timeoutUs;
-  // etcd would have told of another leader since its log began.
+  // etcd would have logged any other leader since its log began.
   const lines = followersLogLeader && !last && missing.noGapsNear(0, event.us) ? logs.get(event.server) : undefined;
   return Math.max(lastUs + 1, sinceUs, Math.min(latestStartUs, lines?.[0]?.us ?? latestStartUs));
 }

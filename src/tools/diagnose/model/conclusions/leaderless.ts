@@ -10,18 +10,19 @@ export interface TimeIntervalUs {
   toUs: number;
 }
 
-/** A time in which a running server knew no leader, with its first and its last line. */
+/** An interval in which a running server knew no leader, with its first and last log line. */
 export interface LeaderSearchInterval extends TimeIntervalUs {
   readonly server: ServerKey;
   readonly first: ClusterLogEvent;
   last: ClusterLogEvent;
-  /** It ends because the server has found a leader, and not only because its lines do. */
+  /** True if the interval ends because the server found a leader, rather than because its lines end. */
   hasFound: boolean;
 }
 
 /**
- * When each server looked for a leader. Such a server writes a line every few election timeouts, so each line proves only
- * the time until the next one is due: where lines are missing, the times become shorter, and never wrong.
+ * Returns the intervals in which each server was looking for a leader. Such a server logs a line every few election
+ * timeouts, so each line only proves the time until the next one is due. Missing lines therefore shorten the intervals
+ * but never make them wrong.
  */
 export function findLeaderSearches(
   { logs, events, timeoutUs, missing }: LogEvidence,
@@ -30,13 +31,16 @@ export function findLeaderSearches(
   const countedWithoutLeader = events
     .filter((event) => isEventType(event, 'counted'))
     .filter(({ fact }) => fact.leadersFound === 0);
-  /** Where lines were only counted, and none of them found a leader, no time passes for a search. */
+  /**
+   * Whether the search continues to this event. Time covered by lines that were only counted, with no leader found, is
+   * ignored.
+   */
   const continues = ({ last }: LeaderSearchInterval, event: ClusterLogEvent): boolean => {
     const countedUs = countedWithoutLeader.reduce(
       (sum, { us, fact }) => sum + Math.max(0, Math.min(event.us, us + fact.lengthUs) - Math.max(last.us, us)),
       0,
     );
-    // Before and after such lines, a server may wait once each.
+    // A server may wait once before and once after the counted lines.
     const isComplete = countedUs > 0 || missing.noGapsNear(event.us, event.us);
     return staysLeaderless(last, event, event.us - last.us - countedUs, timeoutUs, isComplete);
   };
@@ -51,7 +55,7 @@ export function findLeaderSearches(
       )
         continue;
       if (open !== null && !continues(open, event)) open = null;
-      // A voter need not write that its candidate has won.
+      // A voter does not necessarily log that its candidate has won.
       if (
         open !== null &&
         !isFound &&
@@ -78,18 +82,21 @@ export function findLeaderSearches(
   return searches.sort((a, b) => a.fromUs - b.fromUs);
 }
 
-/** A follower of hashicorp/raft does not write that it has found a leader, but only stops looking. */
+/**
+ * Whether this line shows that the server found a leader. A hashicorp/raft follower does not log that; it just stops
+ * searching.
+ */
 function hasFoundLeader(first: ClusterLogEvent, log: LogEventList, nth: number): boolean {
   const [before, last] = [log[nth - 1], log[nth]];
   if (!entersRole(last, 'follower') || last.fact.term !== null) return isEventType(last, 'leaderKnown');
-  // Every server starts as a follower, and a candidate also becomes one when it only learns of a higher term.
+  // Every server starts as a follower, and a candidate also becomes one when it merely learns of a higher term.
   const isBehind = isEventType(before, 'newerTerm') ? before.fact.isAnswer : entersRole(before, 'candidate');
   const isRefusal = isEventType(before, 'voteRefused') && before.fact.reason === 'olderLog';
   const isAtOnce = (isBehind || isRefusal) && last.us - (before?.us ?? 0) < US_PER_SECOND / 50;
   return !isAtOnce && !(isEventType(first, 'started') && last.us - first.us < US_PER_SECOND / 2);
 }
 
-/** Whether the server had no leader between two of its lines. */
+/** Whether the server had no leader between two of its log lines. */
 function staysLeaderless(
   last: ClusterLogEvent,
   event: ClusterLogEvent,
@@ -99,12 +106,12 @@ function staysLeaderless(
 ): boolean {
   if (isEventType(event, 'started') || (getImpliedLeader(event) !== null && !isEventType(event, 'leaderKnown')))
     return false;
-  // Whoever becomes a candidate without a timeout was asked to by its leader.
+  // A follower that becomes a candidate without a timeout was asked to by its leader.
   if (entersRole(event, 'candidate') && entersRole(last, 'follower')) return false;
   return waitUs <= (isComplete ? 3 * timeoutUs + US_PER_SECOND : 2.1 * timeoutUs);
 }
 
-/** The times in which so many voters knew no leader, or did not run, that nobody can have had a majority. */
+/** Returns the intervals in which so many voters were down or knew no leader that no server can have had a majority. */
 export function findProvenLeaderlessIntervals(
   searches: readonly LeaderSearchInterval[],
   faults: readonly ServerFault[],
@@ -133,7 +140,7 @@ export function findProvenLeaderlessIntervals(
   return mergeTimeIntervals(times, 0);
 }
 
-/** Makes one of stretches between which there is no more than this time. */
+/** Merges intervals that overlap or are at most `maxGapUs` apart. */
 export function mergeTimeIntervals(intervals: readonly TimeIntervalUs[], maxGapUs: number): TimeIntervalUs[] {
   const all: TimeIntervalUs[] = [];
   for (const { fromUs, toUs } of intervals.toSorted((a, b) => a.fromUs - b.fromUs)) {

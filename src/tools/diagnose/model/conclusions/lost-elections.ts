@@ -10,30 +10,33 @@ import { type LogLineLocation, type ServerKey, toLineLocation, type VoteRefusalR
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import { type IntervalIndex, isUnresponsiveAt, type ServerFault } from './server-faults.ts';
 
-/** Elections that a server started one after the other and did not win. */
+/** Consecutive elections that one server started and did not win. */
 export interface LostElectionStreak {
   readonly server: ServerKey;
   readonly count: number;
   readonly fromUs: number;
   readonly toUs: number;
   readonly terms: readonly number[];
-  /** All of them were only asked about, as PreVote demands. */
+  /** True if all of them were PreVote rounds only. */
   readonly isPre: boolean;
-  /** Null if the logs do not tell it. */
+  /** Why the elections were lost, or null if the logs do not show it. */
   readonly why: LossReason | null;
   readonly evidence: readonly LogLineLocation[];
 }
 
-/** `noAnswer`: too few servers answered. `otherWon`: another candidate of the same time won. The others are refusals. */
+/**
+ * Why an election was lost. `noAnswer`: too few servers answered. `otherWon`: a concurrent candidate won. The other
+ * values are reasons for a refused vote.
+ */
 type LossReason = 'noAnswer' | 'otherWon' | VoteRefusalReason;
 
-/** A request for a vote arrives within this time. */
+/** A vote request arrives within this time. */
 const VOTE_REQUEST_LATENCY_US = 100_000;
 
-/** One try of a server to become leader: its first line, and the one that tells that it is over. */
+/** One attempt to become leader: the line that starts it and the line that ends it. */
 type ElectionAttempt = readonly [start: ClusterLogEvent<'role'>, end: ClusterLogEvent];
 
-/** The elections that each server lost, those for the same reason in a row taken together. */
+/** Returns the elections that each server lost, grouping consecutive losses that have the same reason. */
 export function findLostElections(
   evidence: LogEvidence,
   leaderPeriods: readonly LoggedLeaderPeriod[],
@@ -51,7 +54,10 @@ export function findLostElections(
       activeFaults.some((one) => one.server === server && one.kind === 'cutOff')
     );
   };
-  /** The line in which it became leader may be missing. But whoever leads waits twice before it starts another election. */
+  /**
+   * Whether the attempt certainly failed. The "became leader" line may be missing, but a leader waits two timeouts
+   * before starting another election.
+   */
   const isLost = ([{ server, us, fact }, end]: ElectionAttempt, why: LossReason | null): boolean => {
     const winner = fact.role === 'candidate' ? winners.get(fact.term ?? 0) : undefined;
     if (winner !== undefined) return winner !== server;
@@ -86,7 +92,10 @@ export function findLostElections(
   });
 }
 
-/** The elections of a server after which it did not lead. How one would have ended in a process that ends, nobody knows. */
+/**
+ * Returns a server's elections that did not make it leader. Elections cut short by a process exit are skipped, as their
+ * outcome is unknown.
+ */
 function findFailedAttempts(log: LogEventList): ElectionAttempt[] {
   const steps = log.filter(
     (event) => isEventType(event, 'role', 'started', 'stopped', 'leaderKnown') || isLeaderOnlyFact(event.fact),
@@ -102,14 +111,14 @@ function findFailedAttempts(log: LogEventList): ElectionAttempt[] {
       !isEventType(end, 'role', 'leaderKnown')
     )
       return [];
-    // A pre-candidate that became a candidate goes on with the same election.
+    // A pre-candidate that becomes a candidate continues the same election.
     return entersRole(end, 'leader') || (start.fact.role === 'pre-candidate' && entersRole(end, 'candidate'))
       ? []
       : [[start, end]];
   });
 }
 
-/** Which refusal says most about why an election was lost. */
+/** Reasons for refusing a vote, the most informative first. */
 const REFUSALS_BY_PRIORITY: readonly VoteRefusalReason[] = [
   'olderLog',
   'notMember',
@@ -130,19 +139,19 @@ function findLossReason(
   if (rival !== undefined && rival.term === term) return 'otherWon';
   const lines = sliceByTime(evidence.events, us, end.us);
   const reasons = lines.flatMap(({ fact, ...line }) => {
-    // hashicorp/raft does not say whom it refuses when it has voted already, but in which term.
+    // When hashicorp/raft has already voted, it logs the term but not the candidate that it refuses.
     if (fact.type !== 'voteRefused' || line.server === server || (fact.peer ?? server) !== server) return [];
-    // If clocks may differ, only a request that was refused at once is surely the one of this election.
+    // If clocks may differ, only an immediate refusal can be attributed to this election.
     return (fact.term === null ? evidence.areClocksKnown || line.us - us < VOTE_REQUEST_LATENCY_US : fact.term === term)
       ? [fact.reason]
       : [];
   });
   const refusal = REFUSALS_BY_PRIORITY.find((reason) => reasons.includes(reason));
-  // The others follow from the lack of a refusal.
+  // The remaining reasons are inferred from the absence of a refusal, so they need gap-free logs.
   if (refusal !== undefined || !evidence.missing.noGapsNear(us, end.us)) return refusal ?? null;
   const own = lines.filter((line) => line.server === server);
   if (own.some((line) => isEventType(line, 'newerTerm') && line.fact.isAnswer)) return 'olderTerm';
-  // etcd writes every answer.
+  // etcd logs every response to a vote request.
   const isUnanswered =
     own.some((line) => isEventType(line, 'voteAsked')) &&
     own.every((line) => !isEventType(line, 'voteCounted') || line.fact.peer === server);

@@ -11,17 +11,17 @@ import { getOrCreate, type MembershipChangeKind, type ServerKey, toUniqueLineLoc
 import type { LogFinding, LoggedMembership } from './report.ts';
 
 const NEARBY_LINES_US = 500_000;
-/** In this time after it has found a leader, a server may still read old configurations from its log. */
+/** For this long after finding a leader, a server may still be replaying old configurations from its log. */
 const REPLAY_WINDOW_US = 1_000_000;
 
 /**
- * The configuration of the cluster at any time. A server that starts first goes through the old configurations of its
- * log, so only those are changes that it writes once it knows a leader.
+ * The cluster's configuration over time. A starting server first replays the old configurations in its log, so only
+ * those that it logs once it knows a leader count as changes.
  */
 export class MembershipHistory {
   readonly changes: LogFinding[] = [];
   readonly configurations: { readonly us: number; readonly now: LoggedMembership }[] = [];
-  /** When a line first says that a server was removed. */
+  /** For each removed server, the time of the first line that reports its removal. */
   readonly removedUs = new Map<ServerKey, number>();
   private readonly evidence: LogEvidence;
 
@@ -39,7 +39,7 @@ export class MembershipHistory {
       if (isEventType(event, 'configuration')) this.recordConfiguration(event.fact, event, us <= untilUs);
       if (isEventType(event, 'memberChanged') && event.fact.change === 'removed')
         getOrCreate(this.removedUs, event.fact.peer, () => us);
-      // Old versions of etcd write only the changes, so all of them count from the start of a server on.
+      // Old etcd versions log only the changes, so the configuration is accumulated from the server's start.
       if (hasLists || !isEventType(event, 'memberChanged') || !isEventType(logs.get(server)?.[0], 'started')) continue;
       const others = (this.configurations.at(-1)?.now.voters ?? []).filter((peer) => peer !== event.fact.peer);
       const voters = event.fact.change === 'added' ? [...others, event.fact.peer] : others;
@@ -47,7 +47,9 @@ export class MembershipHistory {
     }
   }
 
-  /** Null if no line until then tells it, or if no log would show that it has changed since. */
+  /**
+   * Returns the configuration at a time. Null if no earlier line reports it, or if no log would show a later change.
+   */
   at(us: number): LoggedMembership | null {
     const [last] = findItemsAroundTime(this.configurations, us);
     const isWatched = last && this.evidence.spans.some((span) => span.fromUs <= last.us && span.toUs >= us);
@@ -59,7 +61,8 @@ export class MembershipHistory {
     const now = this.configurations.at(-1)?.now ?? { voters: [], learners: [] };
     const log = this.evidence.logs.get(server) ?? [];
     const near = sliceByTime(log, us - NEARBY_LINES_US, us + NEARBY_LINES_US);
-    // While a server reads, each configuration is larger than the one before. If its log ends there, a larger one may follow.
+    // During replay, each configuration is larger than the previous one. If the log ends there, a larger one may
+    // follow.
     const isReplayed = near.some(
       (other) => other.us >= us && isEventType(other, 'configuration') && other.fact.voters.length > next.voters.length,
     );
@@ -68,7 +71,7 @@ export class MembershipHistory {
     const isOld = this.configurations.some((before) => changesBetween(before.now, next).length === 0);
     if (next.voters.length === 0 || isReplayed || isOld || (isReplaying && !isLargest)) return;
     this.configurations.push({ us, now: next });
-    // A cluster changes one server at a time, so otherwise lines are missing.
+    // Membership changes one server at a time, so a larger difference means that lines are missing.
     const [change, more] = isReplaying ? [] : changesBetween(now, next);
     if (change === undefined || more !== undefined) return;
     const isNamed = near.some((other) => other.line === event.line && isEventType(other, 'memberChanged'));
@@ -83,7 +86,7 @@ export class MembershipHistory {
   }
 }
 
-/** By what a server was and what it is: no member, a learner or a voter. */
+/** The kind of membership change, indexed by a server's old and new status: non-member, learner or voter. */
 const CHANGE_BY_TRANSITION: readonly (readonly (MembershipChangeKind | null)[])[] = [
   [null, 'addedAsLearner', 'added'],
   ['removed', null, 'promoted'],

@@ -23,41 +23,44 @@ import type { ServerEvidence } from './absences.ts';
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import type { IntervalIndex, ServerFault } from './server-faults.ts';
 
-/** Connections report their loss late: etcd after five seconds without an answer. An election comes sooner. */
+/**
+ * The maximum delay before a lost connection is logged. etcd waits five seconds for an answer; an election starts
+ * sooner.
+ */
 const REPORT_DELAY_US = 6_000_000;
-/** When a connection is back, messages of both sides arrive within this time. */
+/** After a connection is restored, messages arrive in both directions within this time. */
 const BOTH_WAYS_US = 3_000_000;
-/** Connections that are cut at the same time report it within this time. */
+/** Connections that fail at the same moment are all reported within this time. */
 const SIMULTANEOUS_LOSS_US = 5_000_000;
 
 type ContactSignal = { readonly event: ClusterLogEvent } & (
   | { readonly says: 'lost'; readonly other: ServerKey }
-  /** A message arrived. It was from another server (`in`), from this one (`out`), or there was an answer (`both`). */
+  /** A message arrived: at this server (`in`), from this server (`out`), or a request was answered (`both`). */
   | { readonly says: 'contact'; readonly other: ServerKey | null; readonly way: 'in' | 'out' | 'both' }
-  /** The process of the server does not run. */
+  /** The server's process is not running. */
   | { readonly says: 'ended' }
 );
 
 type LossSignal = Extract<ContactSignal, { readonly says: 'lost' }>;
 type OngoingPartition = Omit<ServerFault, 'toUs' | 'isOneWay'> & { isOneWay?: true };
 
-/** With whom the server has contact, as far as the lines until now tell it. */
+/** Tracks which peers a server is in contact with, according to the lines seen so far. */
 class ContactTracker {
-  /** For each lost peer the first line that tells it. */
+  /** For each lost peer, the first line that reports the loss. */
   readonly lost = new Map<ServerKey, ClusterLogEvent>();
   lastUs = -Infinity;
   private readonly times = new Map<ServerKey, number>();
-  /** When somebody was heard whom the line does not name. */
+  /** When a message last arrived from a peer that the line does not name. */
   private heardUs = -Infinity;
   private hasEnded = false;
 
-  /** Whether a line about a loss tells something new. */
+  /** Whether a reported loss of contact is new information. */
   isNew({ event, other }: LossSignal): boolean {
-    // Once its process has ended, others miss the server until they reach the next process.
+    // After the server's process exits, peers keep reporting it as lost until they reach the next process.
     return !this.hasEnded && !isStaleLossReport(event, this.times.get(other) ?? this.heardUs);
   }
 
-  /** `isWhole`: whether the log of the server would tell the end of older losses. */
+  /** Records a signal. `isLogComplete` says whether the server's log would show the recovery from older losses. */
   record(sign: ContactSignal, isLogComplete: boolean): void {
     const { us } = sign.event;
     if (sign.says === 'lost') {
@@ -79,8 +82,8 @@ class ContactTracker {
 }
 
 /**
- * The times in which a running server had lost so many others that it could neither lead nor be elected. `isDown` tells
- * whether a process did not exist: a server that has lost only stopped ones is not cut off.
+ * Returns the intervals in which a running server had lost so many peers that it could neither lead nor be elected.
+ * `isDown` reports whether a process was not running: losing only stopped peers does not count as isolation.
  */
 export function findServerIsolations(
   serverEvidence: ServerEvidence,
@@ -119,7 +122,7 @@ export function findServerIsolations(
       };
       if (sign.says === 'lost') open = withLoss(open, sign, lost.keys());
     } else if (sign.says !== 'lost') {
-      // Where the process of the server had ended, its network was not cut.
+      // If the server's process had exited, this was not a network partition.
       if (open !== null && sign.says === 'contact')
         cuts.push({ ...open, toUs: event.us, evidence: [...open.evidence, toLineLocation(event)] });
       open = null;
@@ -135,7 +138,7 @@ function withLoss(open: OngoingPartition, { event, other }: LossSignal, lost: It
   return { ...open, peers, ...(isForCertificate && { isForCertificate }) };
 }
 
-/** What the lines tell about the contact between the server and the other voters, in time. */
+/** Returns the logged signals of contact between the server and the other voters, sorted by time. */
 function collectContactSignals(
   server: ServerKey,
   log: LogEventList,
@@ -146,7 +149,7 @@ function collectContactSignals(
     .flatMap((event): ContactSignal[] => {
       const isOwn = event.server === server;
       if (!isOwn && isConnectionRefused(event)) return [{ event, says: 'ended' }];
-      // hashicorp/raft does not say from whom a newer term came, but it came from somebody.
+      // hashicorp/raft does not log who sent a newer term, but some peer must have.
       if (isOwn && event.fact.type === 'newerTerm') return [{ event, says: 'contact', other: null, way: 'in' }];
       const other = !isOwn ? event.server : 'peer' in event.fact ? event.fact.peer : null;
       if (other === null || other === server || !voters(event.us).includes(other)) return [];
@@ -159,8 +162,8 @@ function collectContactSignals(
 }
 
 /**
- * The messages that arrived although the connection did not work: later lines miss the server again, and nothing arrived
- * the other way meanwhile. Only the log of the receiver can show that.
+ * Finds messages that arrived over a connection that worked in one direction only: later lines report the server as
+ * lost again, and nothing arrived the other way in between. Only the receiver's log can show this.
  */
 function findOneWayContacts(
   signs: readonly ContactSignal[],
@@ -188,7 +191,9 @@ function findOneWayContacts(
   return found;
 }
 
-/** When the losses began: an election of the server, or against it, shows it before the connections do. */
+/**
+ * Estimates when the isolation began. An election timeout on either side reveals it before the connection errors do.
+ */
 function estimateIsolationStart(
   silences: LogEventList,
   losses: LogEventList,
@@ -207,14 +212,17 @@ function estimateIsolationStart(
   return { fromUs, evidence };
 }
 
-/** A server without contact starts elections, and is missed by others, so it shows up more often than this. */
+/**
+ * An isolated server keeps starting elections and being reported as lost, so it appears in the logs more often than
+ * this.
+ */
 const MAX_ISOLATION_SILENCE_US = 3_000_000;
-/** Whoever is still missed at the end of the logs was missed in this time before it. */
+/** A server that is still unreachable when the logs end is reported as lost within this time of the end. */
 const LOG_TAIL_US = 5_000_000;
 
 /**
- * A cut as far as lines show it. Where lines are missing, the one that tells its end may be among them: then it would seem
- * to last until the next contact, or two cuts would look like one.
+ * Marks a partition's end as unknown unless the logs establish it. If the recovery line is missing, the partition would
+ * seem to last until the next contact, or two partitions would look like one.
  */
 export function flagUncertainPartitionEnd(fault: ServerFault, serverEvidence: ServerEvidence): ServerFault {
   const [{ isOneWay, ...cut }, { fromUs, toUs }, { log, mentions, missing, timeoutUs }] = [
@@ -228,13 +236,13 @@ export function flagUncertainPartitionEnd(fault: ServerFault, serverEvidence: Se
     ...sliceByTime(mentions, fromUs, untilUs).filter(showsLossOrTimeout),
   ];
   const times = [fromUs, ...signs.map(({ us }) => us).sort((a, b) => a - b), toUs ?? log.at(-1)?.us ?? fromUs];
-  // What arrived in one direction may have been the end, if another line is missing.
+  // If lines are missing, an apparently one-way message may in fact have been the recovery.
   const isOver =
     isOneWay &&
     times.some((us, nth) => us - (times[nth - 1] ?? us) >= Math.max(MAX_ISOLATION_SILENCE_US, 3 * timeoutUs));
   const isLogged =
     endsWithContact(fault, serverEvidence) || wouldRecoveryBeLogged(fault, times.at(-2) ?? fromUs, serverEvidence);
-  // A log that begins or ends meanwhile may lack the first contact.
+  // A log that begins or ends during the partition may lack the first contact.
   const spans = serverEvidence.spans.filter(({ server }) => [cut.server, ...cut.peers].includes(server));
   const isPartial = spans.some((span) => [span.fromUs, span.toUs].some((us) => fromUs < us && us < (toUs ?? 0)));
   return isLogged && !isOver && !isPartial && missing.noGapsNear(fromUs, untilUs)
@@ -242,7 +250,10 @@ export function flagUncertainPartitionEnd(fault: ServerFault, serverEvidence: Se
     : { ...cut, isEndUnknown: true };
 }
 
-/** Whether the trouble ends with the first contact: nothing had arrived before, and no answer with a newer term. */
+/**
+ * Whether the partition ends with an explicit reconnection, with no earlier one-way message and no reply with a newer
+ * term.
+ */
 function endsWithContact({ toUs, isOneWay }: ServerFault, { log, mentions }: ServerEvidence): boolean {
   const ends = toUs === null || isOneWay ? [] : [...sliceByTime(log, toUs, toUs), ...sliceByTime(mentions, toUs, toUs)];
   return (
@@ -252,8 +263,8 @@ function endsWithContact({ toUs, isOneWay }: ServerFault, { log, mentions }: Ser
 }
 
 /**
- * Whether the logs would tell that the server was back earlier. A message that it got does not show that others reach it
- * again: their logs do.
+ * Whether an earlier recovery would have been logged. This requires a peer's log, because a message that the server
+ * received does not prove that contact is fully restored.
  */
 function wouldRecoveryBeLogged(
   { peers, toUs }: ServerFault,
@@ -270,12 +281,12 @@ function showsIsolation(event: ClusterLogEvent): boolean {
   return isCandidate || isEventType(event, 'voteAsked', 'voteCounted') || showsLossOrTimeout(event);
 }
 
-/** From an election timeout to a new leader. */
+/** The usual time from an election timeout to a new leader. */
 const ELECTION_US = 1_000_000;
 
 /**
- * The times in which a follower missed its leader although the leader led on: the network between these two was cut, and
- * both still reached the others.
+ * Returns the intervals in which a follower lost its leader although the leader stayed in office. Only the link between
+ * the two was down; both still reached the other servers.
  */
 export function findPartialPartitions(
   logs: LogEventsByServer,
@@ -298,7 +309,7 @@ export function findPartialPartitions(
           findItemsAroundTime(heard, missed.us),
         ];
         const nextUs = next ? next.fromUs : Infinity;
-        // Whoever is elected just after that has not missed a leader that led on.
+        // If a new leader is elected right afterwards, the old leader did not stay in office.
         if (leaderPeriod?.leader !== leader || missed.us > Math.min(leaderPeriod.toUs ?? nextUs, nextUs) - ELECTION_US)
           return [];
         const cut = findPartitionAround(
@@ -318,7 +329,10 @@ export function findPartialPartitions(
   );
 }
 
-/** The cut between the last time that the follower heard its leader and the next; null if no connection was lost. */
+/**
+ * Returns the partition between the follower's last and next contact with its leader, or null if no connection was
+ * lost.
+ */
 function findPartitionAround(
   missed: ClusterLogEvent,
   between: LogEventList,
@@ -332,7 +346,7 @@ function findPartitionAround(
   const loss = lines.find(
     (event) => event.us <= us + 2 * REPORT_DELAY_US && showsPeerUnreachable(event) && !isStaleLossReport(event, lastUs),
   );
-  // Where a connection is refused, the process of the leader had ended.
+  // A closed or refused connection means that the leader's process had exited.
   if (loss?.fact.type !== 'contactLost' || lines.some(showsPeerExit)) return null;
   const fromUs = Math.max(earliestUs, Math.min(us - timeoutUs, loss.us - (loss.fact.silentUs ?? 0)));
   const isOneWay = lines.some((event) => event.us >= us && event.us !== back?.us && showsPeerContact(event));

@@ -15,32 +15,32 @@ import type { TimeIntervalUs } from './leaderless.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
 import type { ServerFault, ServerFaultKind } from './server-faults.ts';
 
-/** What happened to a cluster, as its logs tell it. Every claim has the lines that it rests on. */
+/** The diagnosis of a cluster's logs. Every finding references the log lines that support it. */
 export interface ClusterLogReport {
   readonly files: readonly LogFileInfo[];
   readonly servers: readonly LoggedServerIdentity[];
-  /** The first and the last time in the logs, by the common clock. Null if no line has a time. */
+  /** The first and last timestamp in the logs, corrected for clock skew. Null if no line has a timestamp. */
   readonly fromUs: number | null;
   readonly toUs: number | null;
-  /** Who led when the logs end. Null: they do not show it. */
+  /** The leader when the logs end, or null if they do not show it. */
   readonly lastLeader: { readonly leader: ServerKey; readonly term: number | null } | 'nobody' | null;
-  /** When somebody began to shut the cluster down for good; null if the logs show no such end. */
+  /** When the final shutdown of the cluster began, or null if the logs do not end with one. */
   readonly shutdownFromUs: number | null;
-  /** Whether every time without a leader would show. Otherwise there may have been more than the findings tell. */
+  /** Whether the logs would reveal every leaderless period. If false, there may be more than the findings list. */
   readonly showsEveryGap: boolean;
-  /** Who led when, and who could not take part when. */
+  /** The leader periods and, in `troubles`, the intervals in which servers were unavailable. */
   readonly reigns: readonly LoggedLeaderPeriod[];
   readonly troubles: readonly ServerFault[];
   readonly configurations: readonly { readonly us: number; readonly now: LoggedMembership }[];
-  /** About how long a server waits for a leader. */
+  /** The estimated election timeout. */
   readonly timeoutUs: number;
-  /** By how much the clock of a server is ahead of the others. All times of the report are corrected by it. */
+  /** How far each server's clock is ahead of the others. All times in the report are corrected for this. */
   readonly clocksAheadUs: ReadonlyMap<ServerKey, number>;
-  /** Whether the logs show how much the clocks differ. Otherwise times of different servers may not fit together. */
+  /** Whether the logs reveal the clock skew. If false, times from different servers may be inconsistent. */
   readonly areClocksKnown: boolean;
-  /** By time. */
+  /** The findings, sorted by time. */
   readonly findings: readonly LogFinding[];
-  /** Whether the cluster followed Raft. */
+  /** The result of checking the logs against Raft's invariants. */
   readonly safety: LogSafetyReport;
 }
 
@@ -49,23 +49,26 @@ export type LeaderChangeFinding = Extract<LogFinding, { readonly type: 'leaderCh
 
 export type LogFinding = LogFindingDetail & {
   readonly fromUs: number;
-  /** Null if it lasts until the end of the logs. Equal to `fromUs` if it has no length. */
+  /** Null if the finding lasts until the end of the logs. Equal to `fromUs` for an instant. */
   readonly toUs: number | null;
   readonly evidence: readonly LogLineLocation[];
 };
 
 export type LogFindingDetail =
   | { readonly type: 'started'; readonly servers: readonly ServerKey[] }
-  /** The first leader that the logs show, at all or after some time. */
+  /** A leader that appears without a known preceding outage, such as the first one in the logs. */
   | { readonly type: 'firstLeader'; readonly after: ElectionWinner }
-  /** Servers started elections or refused clients, and nobody ever led. */
+  /** Servers started elections or rejected clients, and no leader was ever elected. */
   | { readonly type: 'neverLed'; readonly hasElections: boolean }
-  /** From `fromUs` to `toUs` surely nobody led, and perhaps from `earliestUs` to `latestUs`, which may be unknown. */
+  /**
+   * There was certainly no leader from `fromUs` to `toUs`, and possibly none from `earliestUs` to `latestUs` (null if
+   * unknown).
+   */
   | {
       readonly type: 'leaderChange';
       readonly earliestUs: number;
       readonly latestUs: number | null;
-      /** Who could not take part meanwhile, whether too few were left to elect a leader, and who tried in vain. */
+      /** The servers that were unavailable, whether too few were left to elect a leader, and the failed elections. */
       readonly absent: readonly ServerFault[];
       readonly lacksMajority: boolean;
       readonly elections: LostElectionStreak | null;
@@ -74,14 +77,19 @@ export type LogFindingDetail =
       readonly after: ElectionWinner | null;
     }
   | { readonly type: 'electionsLost'; readonly lost: LostElectionStreak }
-  /** Servers with the same trouble at the same time. `peers`: whom those without contact have lost, besides each other. */
+  /**
+   * Servers with the same fault at the same time. For a partition, `peers` lists the servers they lost, apart from each
+   * other.
+   */
   | ({
       readonly type: ServerFaultKind;
       readonly servers: readonly ServerKey[];
       readonly peers: readonly ServerKey[];
     } & Pick<ServerFault, 'isOneWay' | 'isEndUnknown' | 'isForCertificate' | 'why' | 'exitCode' | 'failedStarts'>)
   | { readonly type: 'complaint'; readonly what: LoggedErrorKind; readonly servers: readonly ServerKey[] }
-  /** Where the finding about the leader has told already why the process ended. */
+  /**
+   * A restart whose preceding exit is not reported with it, for example because a leader change already explains it.
+   */
   | { readonly type: 'startedAgain'; readonly server: ServerKey }
   | { readonly type: 'memberChanged'; readonly change: MembershipChangeKind; readonly peer: ServerKey }
   | { readonly type: 'snapshotSent'; readonly server: ServerKey; readonly peer: ServerKey }
@@ -89,70 +97,73 @@ export type LogFindingDetail =
       readonly type: 'slow';
       readonly what: SlownessFact['what'];
       readonly server: ServerKey;
-      /** How many the log reports, and how long the worst took. */
+      /** The number of reported occurrences, and the duration of the worst one. */
       readonly count: number;
       readonly worstUs: number | null;
-      /** There may have been more, and worse ones, whose lines are missing. */
+      /** Set if lines are missing, so there may have been more or worse occurrences. */
       readonly isAtLeast?: true;
     }
-  /** Negative: behind. */
+  /** The server's clock is ahead by `byUs`, or behind if that is negative. */
   | { readonly type: 'clockAhead'; readonly server: ServerKey; readonly byUs: number }
-  /** Nothing shows which of the two is right. */
+  /** Two clocks differ, and the logs do not show which one is right. */
   | { readonly type: 'clocksDiffer'; readonly server: ServerKey; readonly peer: ServerKey; readonly byUs: number }
-  /** The server itself measured it. */
+  /** A clock difference that the server measured and logged itself. */
   | { readonly type: 'clockMeasured'; readonly server: ServerKey; readonly peer: ServerKey; readonly byUs: number }
-  /** The times in which the logs repeat themselves, and were only counted. */
+  /** The intervals in which repetitive log lines were counted but not analysed. */
   | ({ readonly type: 'counted'; readonly times: readonly TimeIntervalUs[] } & ElectionLineCounts)
-  /** The server runs, but is no member, or not yet. */
+  /** The server is running but is not, or not yet, a member of the cluster. */
   | { readonly type: 'outsider'; readonly server: ServerKey };
 
 export interface ElectionWinner {
   readonly leader: ServerKey;
-  /** The logs show the election itself, and not only that others followed this leader. */
+  /** True if the logs show the election itself, not just that other servers followed this leader. */
   readonly isElected: boolean;
   readonly term: number | null;
-  /** Null if no line tells it. */
+  /** The number of votes received and of voters. Each is null if the logs do not show it. */
   readonly votes: number | null;
   readonly voters: number | null;
 }
 
-/** Why a leader led no longer. */
+/** Why a leader lost its leadership. */
 export type LeadershipEndCause =
-  /** The leader itself was in trouble. `isHearsay`: only the lines of others tell it. */
+  /** The leader itself had a fault. `isHearsay` is set if only other servers' logs show it. */
   | {
       readonly kind: Exclude<ServerFaultKind, 'neverSeen'>;
       readonly peers: readonly ServerKey[];
       readonly isHearsay?: true;
     }
-  /** The leader was so slow that its heartbeats came too late. */
+  /** The leader was so slow that its heartbeats arrived too late. */
   | { readonly kind: 'slow'; readonly what: Exclude<SlownessFact['what'], 'apply'> }
-  /** Too many of the others were in trouble. `ended`: those among them whose processes had ended. */
+  /** Too many other servers were unavailable. `ended` lists those whose processes had exited. */
   | { readonly kind: 'majorityGone'; readonly peers: readonly ServerKey[]; readonly ended: readonly ServerKey[] }
-  /** So many servers were told to stop that no majority was left. */
+  /** So many servers were stopped deliberately that no majority was left. */
   | { readonly kind: 'shutdown'; readonly peers: readonly ServerKey[] }
-  /** `isOrdered`: somebody told it to. False: its process was to stop. Null if the line that says so may be missing. */
+  /**
+   * A leadership transfer. `isOrdered` is true if an operator requested it, false if the leader was shutting down, and
+   * null if unknown.
+   */
   | { readonly kind: 'handOver'; readonly isOrdered: boolean | null }
-  /** A server that had been alone came back with a higher term, which it had reached by its lost elections. */
+  /** An isolated server rejoined with a higher term, which it had reached through failed elections. */
   | { readonly kind: 'returned'; readonly peer: ServerKey }
-  /** Another server started an election while the leader ran. */
+  /** Another server started an election while the leader was running. */
   | { readonly kind: 'challenged'; readonly peer: ServerKey | null }
-  /** The election timeout of the peer is much shorter than that of the leader. */
+  /** The peer's election timeout is much shorter than the leader's. */
   | { readonly kind: 'timeouts'; readonly peer: ServerKey }
-  /** The peer heard the leader no longer, and no line of the leader tells why. */
+  /** The peer stopped hearing from the leader, and the leader's log does not show why. */
   | { readonly kind: 'unheard'; readonly peer: ServerKey }
   | { readonly kind: 'removed' | 'unknown' };
 
-/** Shorter times without a leader belong to every election, so they are not counted as missing. */
+/** Shorter leaderless periods are part of any election and do not count as outages. */
 export const MIN_OUTAGE_US = 100_000;
 
-/** A time in which no server led. */
+/** An interval in which the cluster had no leader. */
 export interface LeaderlessPeriod {
   readonly finding: LeaderChangeFinding;
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-/** When there was no leader, by time. */
+/** Returns the report's leaderless periods, sorted by time. */
 export const listLeaderlessPeriods = weakMemoize(
   ({ findings, toUs: endUs }: ClusterLogReport): readonly LeaderlessPeriod[] =>
     findings
@@ -162,24 +173,24 @@ export const listLeaderlessPeriods = weakMemoize(
 );
 
 /**
- * What people open logs for comes first: a time without a leader that has not ended, then the longest. Where a leader was told to
- * stop, somebody knows the reason, so such times come last.
+ * Sorts by severity: an ongoing outage first, then the longest. Planned outages come last, because their cause is
+ * already known.
  */
 export function sortOutagesBySeverity(times: readonly LeaderlessPeriod[]): LeaderlessPeriod[] {
   const getRank = (time: LeaderlessPeriod): number => (time.finding.toUs === null ? 0 : isPlannedOutage(time) ? 2 : 1);
-  // Where all servers ended together, the lines prove little of a long time.
+  // If all servers exited together, the logs prove only a small part of a long outage.
   const lengthOf = ({ finding: { cause, earliestUs }, fromUs, toUs }: LeaderlessPeriod): number =>
     toUs - (cause.kind === 'ended' && cause.peers.length > 0 ? (earliestUs + fromUs) / 2 : fromUs);
   return [...times].sort((a, b) => getRank(a) - getRank(b) || lengthOf(b) - lengthOf(a));
 }
 
-/** The times without a leader that somebody has to explain: all but those of a shutdown at the end of the logs. */
+/** Returns the leaderless periods, except those of a planned shutdown at the end of the logs. */
 export function listOutages(report: ClusterLogReport): readonly LeaderlessPeriod[] {
   const shutdownFromUs = report.shutdownFromUs ?? Infinity;
   return listLeaderlessPeriods(report).filter((time) => time.fromUs < shutdownFromUs || !isPlannedOutage(time));
 }
 
-/** The outages, the one that matters most first. */
+/** Returns the outages, the most severe first. */
 export const listOutagesBySeverity = weakMemoize((report: ClusterLogReport): readonly LeaderlessPeriod[] =>
   sortOutagesBySeverity(listOutages(report)),
 );
@@ -191,7 +202,10 @@ export function isPlannedOutage({ finding }: Pick<LeaderlessPeriod, 'finding'>):
   );
 }
 
-/** Whether the time is worth telling. Where a leader failed, there was one, however little of it the logs prove. */
+/**
+ * Whether a leader change lasted long enough to report. For a failed leader, the longest possible duration counts,
+ * however little of it the logs prove.
+ */
 export function isReportableOutage(
   { fromUs, earliestUs, latestUs, cause }: LeaderChangeFinding,
   toUs: number,

@@ -1,39 +1,48 @@
 import type { LogLineLocation, ProcessExitReason, ServerKey } from '../recording.ts';
 
-/** A time in which a server could not take part, and the lines that show it. */
+/** An interval in which a server was unavailable, with the log lines that show it. */
 export interface ServerFault {
   readonly kind: ServerFaultKind;
   readonly server: ServerKey;
-  /** When it began, as far as the logs show it. */
+  /** When the fault began, as far as the logs show. */
   readonly fromUs: number;
-  /** It may have begun as early as this. */
+  /** The earliest time at which the fault may have begun. */
   readonly earliestUs?: number;
-  /** Where only others tell of it: when they last missed the server, which may have been back soon after. */
+  /**
+   * For a fault known only from peers' logs: when they last reported the server as lost. It may have recovered soon
+   * after.
+   */
   readonly missedUs?: number;
-  /** How the process ended. `booted`: with its machine. `closed`: its machine ran on, and closed or refused connections. */
+  /**
+   * How the process exited. `booted`: its machine rebooted. `closed`: its machine stayed up and closed or refused
+   * connections.
+   */
   readonly why?: ProcessExitReason | 'booted' | 'closed';
   readonly exitCode?: number;
-  /** How often it was started meanwhile and ended at once, and why. */
+  /** The number of restarts during the fault that failed immediately, and their reason. */
   readonly failedStarts?: { readonly count: number; readonly why: ServerFault['why'] | null };
-  /** Null if it lasts until the end of the logs. */
+  /** Null if the fault lasts until the end of the logs. */
   readonly toUs: number | null;
-  /** Whom a server without contact has lost. */
+  /** The peers that an isolated server lost contact with. */
   readonly peers: readonly ServerKey[];
-  /** The logs do not show how long it lasted. */
+  /** Set if the logs do not show how long the fault lasted. */
   readonly isEndUnknown?: true;
-  /** Messages still arrived in one direction. */
+  /** Set if messages still arrived in one direction. */
   readonly isOneWay?: true;
-  /** A certificate was not accepted, so no connection was opened. */
+  /** Set if connections failed because a certificate was rejected. */
   readonly isForCertificate?: true;
   readonly evidence: readonly LogLineLocation[];
 }
 
 /**
- * `stopped`: the process was told to end. `failed`: it ended with an error of its own, and `diskFull`: with this one.
- * `vanished`: it ended, and its log does not say why, as after `kill -9`, for lack of memory, or when the machine loses
- * power. A log that was cut off looks the same. `ended`: the process ended at this time or before, and the lines that say
- * when and why may be missing. `frozen`: it existed and did nothing. `cutOff`: it ran, and did not reach its leader, or too
- * few others. `neverSeen`: no line shows that it ran, and others miss it.
+ * The kinds of server fault:
+ * - `stopped`: the process was asked to exit.
+ * - `failed`: it exited with an error. `diskFull`: it exited because the disk was full.
+ * - `vanished`: it exited without logging why (`kill -9`, out of memory, power loss). A truncated log looks the same.
+ * - `ended`: it exited at or before this time, and the lines that say when and why may be missing.
+ * - `frozen`: the process existed but did nothing.
+ * - `cutOff`: it was running, but could not reach its leader or enough peers.
+ * - `neverSeen`: peers cannot reach it, and no line shows that it ever ran.
  */
 export type ServerFaultKind =
   | 'stopped'
@@ -45,30 +54,30 @@ export type ServerFaultKind =
   | 'cutOff'
   | 'neverSeen';
 
-/** Whether the process did not exist any more. */
+/** Whether the fault means that the server's process had exited. */
 export function isProcessExit({ kind }: ServerFault): boolean {
   return kind !== 'frozen' && kind !== 'cutOff' && kind !== 'neverSeen';
 }
 
-/** Whether the server could not take part at this time. */
+/** Whether the time lies within the fault's interval. */
 export function isFaultActiveAt(fault: ServerFault, us: number): boolean {
   return fault.fromUs <= us && us < (fault.toUs ?? Infinity);
 }
 
-/** Whoever was told to stop still answers others in this time. */
+/** A server that was asked to stop still answers its peers for this long. */
 const STOPPING_US = 1_000_000;
 
-/** Whether others surely got no answer any more, where the trouble lasts at this time. */
+/** Given a fault that is active at this time, returns whether the server had certainly stopped answering. */
 export function isUnresponsiveAt({ kind, fromUs }: ServerFault, us: number): boolean {
   return kind !== 'stopped' || us - fromUs > STOPPING_US;
 }
 
 /**
- * Finds what lasts at a time without going through everything: a cluster that fails again and again for days has tens of
- * thousands of troubles, and every change of leader asks for them. Answers are by time.
+ * Finds the intervals that overlap a time without a linear scan. A cluster that keeps failing for days has tens of
+ * thousands of faults, and every leader change queries them. Results are sorted by start time.
  */
 export class IntervalIndex<T extends Pick<ServerFault, 'fromUs' | 'toUs'>> {
-  /** Each block knows when the last thing in it ends. */
+  /** The intervals in blocks of about the square root of their number, each with its earliest start and latest end. */
   private readonly blocks: { readonly items: readonly T[]; readonly fromUs: number; readonly toUs: number }[] = [];
 
   constructor(all: readonly T[]) {
@@ -83,7 +92,7 @@ export class IntervalIndex<T extends Pick<ServerFault, 'fromUs' | 'toUs'>> {
     return this.during(us, us).filter((item) => us < getEndUs(item));
   }
 
-  /** What lasts at any time from the first to the second, both included. */
+  /** Returns the intervals that overlap the inclusive time range. */
   during(fromUs: number, toUs: number): T[] {
     const overlaps = (item: Pick<ServerFault, 'fromUs' | 'toUs'>): boolean =>
       item.fromUs <= toUs && getEndUs(item) >= fromUs;
@@ -91,7 +100,7 @@ export class IntervalIndex<T extends Pick<ServerFault, 'fromUs' | 'toUs'>> {
   }
 }
 
-/** Where the clock of a machine was set back, the line about the end may be earlier than the one about the begin. */
+/** Returns an interval's end, clamped to its start: if a clock was set back, the end may be logged before the start. */
 function getEndUs({ fromUs, toUs }: Pick<ServerFault, 'fromUs' | 'toUs'>): number {
   return Math.max(fromUs, toUs ?? Infinity);
 }

@@ -8,26 +8,28 @@ import {
 } from '../recording.ts';
 import { entersRole, hasItemInTimeRange, type LogEventList, type LogEventsByServer } from './events.ts';
 
-/** Differences below this do not matter: a line is not written at the very moment at which the thing happens. */
+/** Clock differences below this are ignored, because lines are not logged at the exact moment of an event. */
 const TOLERANCE_US = 50_000;
 
-/** How much earlier than `from` the clock of `to` can be at most, and why: a message shows it. */
+/**
+ * For each sender and receiver, an upper bound on how far the receiver's clock is ahead, derived from message timings.
+ */
 export type ClockSkewBounds = Map<ServerKey, Map<ServerKey, number>>;
 
 /**
- * By how much the clock of each server is ahead of the others. Nobody can see a message before it was sent: if a log says
- * so, the clocks differ. Servers whose clocks fit together are not in the result.
+ * Estimates how far each server's clock is ahead of the others. A message that seems to arrive before it was sent
+ * reveals clock skew. Servers whose clocks agree are omitted.
  */
 export function estimateClockOffsets(recording: ParsedClusterLogs, bounds: ClockSkewBounds): Map<ServerKey, number> {
   const tolerance = recording.files.some(({ isCoarse }) => isCoarse) ? US_PER_SECOND : TOLERANCE_US;
   const servers = recording.servers.filter(({ hasLog }) => hasLog).map(({ key }) => key);
   const fits = (a: ServerKey, b: ServerKey): boolean =>
     getClockSkewBound(bounds, a, b) >= -tolerance && getClockSkewBound(bounds, b, a) >= -tolerance;
-  // Messages of one direction alone do not show that two clocks agree.
+  // Messages in one direction alone do not show that two clocks agree.
   const isKnown = (a: ServerKey, b: ServerKey): boolean =>
     getClockSkewBound(bounds, a, b) < Infinity && getClockSkewBound(bounds, b, a) < Infinity;
   const countAgreeing = (a: ServerKey): number => servers.filter((b) => isKnown(a, b) && fits(a, b)).length;
-  // They are compared with the clock that most others agree with.
+  // Use the clock that most others agree with as the reference.
   const order = [...servers].sort((a, b) => countAgreeing(b) - countAgreeing(a));
   const placed = new Map<ServerKey, number>();
   for (const server of order) placed.set(server, estimateOffset(server, placed, bounds, tolerance));
@@ -36,7 +38,10 @@ export function estimateClockOffsets(recording: ParsedClusterLogs, bounds: Clock
   return new Map(ahead.filter(([, aheadUs]) => Math.abs(aheadUs) > tolerance));
 }
 
-/** The clock in the middle is taken to be right; of two in the middle, the one to which the others were compared. */
+/**
+ * Returns the median offset, which is assumed to be correct. Of two middle values, picks the one closer to the
+ * reference clock.
+ */
 function pickMedianOffset(times: readonly number[]): number {
   const sorted = [...times].sort((a, b) => a - b);
   const [low = 0, high = 0] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
@@ -53,7 +58,7 @@ function estimateOffset(
   const min = Math.max(...[...placed].map(([other, aheadUs]) => aheadUs - getClockSkewBound(bounds, server, other)));
   if (min <= tolerance && max >= -tolerance) return 0;
   if (max === Infinity) return min;
-  // Where messages leave much room, the difference is near the smallest one that they allow.
+  // If the bounds are loose, choose an offset near the smallest one that they allow.
   const slack = Math.min((max - min) / 2, TOLERANCE_US);
   return Math.round(min > 0 ? min + slack : max - slack);
 }
@@ -62,7 +67,7 @@ export function getClockSkewBound(bounds: ClockSkewBounds, from: ServerKey, to: 
   return bounds.get(from)?.get(to) ?? Infinity;
 }
 
-/** For each pair, the shortest time that a message seems to have taken. It is negative where clocks differ. */
+/** Computes the shortest apparent message delay for each pair of servers. A negative delay indicates clock skew. */
 export function computeClockSkewBounds({ observations, servers }: ParsedClusterLogs): ClockSkewBounds {
   const bounds: ClockSkewBounds = new Map();
   const { sent, candidates } = indexSends(observations);
@@ -70,7 +75,8 @@ export function computeClockSkewBounds({ observations, servers }: ParsedClusterL
   if (servers.some(({ hasLog }) => !hasLog)) candidates.clear();
   const followers = new Set<ServerKey>();
   for (const { server, fact, atUs } of observations) {
-    // A follower has the term from others. A candidate may have raised it alone, and the line about that may be missing.
+    // A follower learned its term from another server. A candidate may have raised it itself, in a line that is
+    // missing.
     const arrival =
       getArrival(server, fact) ?? (followers.has(server) ? inferArrivalOfPreviousTerm(fact, candidates) : null);
     if (fact.type === 'role' && fact.role === 'candidate') followers.delete(server);
@@ -86,7 +92,7 @@ export function computeClockSkewBounds({ observations, servers }: ParsedClusterL
   return applyShortestPaths(bounds);
 }
 
-/** When things were sent, and who started an election for each term. */
+/** Indexes the send time of each message, and the candidates of each term. */
 function indexSends(observations: ParsedClusterLogs['observations']) {
   const sent = new Map<string, number>();
   const candidates = new Map<number, Set<ServerKey>>();
@@ -104,7 +110,7 @@ function tightenBound(bounds: ClockSkewBounds, from: ServerKey, to: ServerKey, u
   row.set(to, Math.min(row.get(to) ?? Infinity, us));
 }
 
-/** The bounds between two servers also follow from what each has heard of a third. */
+/** Tightens the bounds transitively through third servers (Floyd-Warshall). */
 function applyShortestPaths(bounds: ClockSkewBounds): ClockSkewBounds {
   for (const [via, further] of bounds) {
     for (const [from, row] of bounds) {
@@ -122,7 +128,10 @@ function candidateTerm(fact: LogFact): number | null {
   return fact.type === 'role' && fact.role === 'candidate' ? fact.term : null;
 }
 
-/** A candidate adds one to the term that it knows. If only one server has started that term, it heard of it from there. */
+/**
+ * A candidate increments the term that it knows. If only one server started that previous term, the candidate learned
+ * it from that server.
+ */
 function inferArrivalOfPreviousTerm(
   fact: LogFact,
   candidates: ReadonlyMap<number, ReadonlySet<ServerKey>>,
@@ -134,8 +143,8 @@ function inferArrivalOfPreviousTerm(
 }
 
 /**
- * A thing that a server does once, and that others hear of. Several lines of the same moment tell it, as one may be
- * missing.
+ * Returns a key for a one-off event that other servers hear of, or null. Several simultaneous lines map to the same
+ * key, because any of them may be missing.
  */
 function getSendKey(server: ServerKey, fact: LogFact): string | null {
   switch (fact.type) {
@@ -158,7 +167,7 @@ function getSendKey(server: ServerKey, fact: LogFact): string | null {
 
 interface Arrival {
   readonly from: ServerKey;
-  /** What `sendingOf` calls the thing. */
+  /** The key that `getSendKey` returns for the matching send. */
   readonly key: string;
 }
 
@@ -179,14 +188,16 @@ function getArrival(server: ServerKey, fact: LogFact): Arrival | null {
   }
 }
 
-/** A request arrives within this time, or always about as late. */
+/** The delays of vote requests between two servers vary by at most this much. */
 const DELAY_JITTER_US = 25_000;
-/** Fewer elections may fit by chance. */
+/** With fewer elections, delays could match by chance. */
 const MIN_ELECTIONS = 3;
-/** The first elections of a server are enough. */
+/** Only this many of a server's first elections are examined. */
 const MAX_ELECTIONS = 100;
 
-/** `from` starts an election and `to` notes the request for its vote: the time between, each read off the server's own clock. */
+/**
+ * The time from `from` starting an election to `to` logging the vote request, each measured on the server's own clock.
+ */
 export interface VoteRequestDelay {
   readonly from: ServerKey;
   readonly to: ServerKey;
@@ -194,8 +205,8 @@ export interface VoteRequestDelay {
 }
 
 /**
- * hashicorp/raft does not write for which election a server got a request. But elections start at random times, so if
- * requests follow most of them after the same time, they belong together.
+ * Estimates vote request delays by correlation. hashicorp/raft does not log which election a request belongs to, but
+ * elections start at random times, so a delay that fits most of them identifies the matching pairs.
  */
 export function estimateVoteRequestDelays(observations: readonly LogObservation[]): VoteRequestDelay[] {
   const elections = new Map<ServerKey, number[]>();
@@ -226,7 +237,7 @@ function addTo<Value>(lists: Map<ServerKey, Value[]>, server: ServerKey, value: 
   if (list.length < MAX_ELECTIONS) list.push(value);
 }
 
-/** After which time requests follow most elections; null if another time fits almost as well. */
+/** Returns the delay after which requests follow most elections, or null if another delay fits almost as well. */
 function findTypicalDelay(delays: { readonly us: number; readonly start: number }[]): number | null {
   delays.sort((a, b) => a.us - b.us);
   let [best, bestUs, next] = [0, 0, 0];
@@ -243,14 +254,14 @@ function findTypicalDelay(delays: { readonly us: number; readonly start: number 
   return best >= MIN_ELECTIONS && best > 2 * next ? bestUs : null;
 }
 
-/** Clocks that are known this well make no difference for what a report says. */
+/** Uncertainty in clock skew below this does not affect the report. */
 export const NEGLIGIBLE_CLOCK_SKEW_US = 1_000_000;
-/** When two servers connect, both write it within this time. */
+/** When two servers connect, both log it within this time. */
 const SIMULTANEOUS_US = 500_000;
 
 /**
- * Whether the logs show by how much the clocks of their servers differ: by messages of both directions, or by things that
- * two servers note at the same time.
+ * Whether the logs reveal the skew between all servers' clocks, through messages in both directions or events that two
+ * servers log simultaneously.
  */
 export function isClockSkewKnown(bounds: ClockSkewBounds, logs: LogEventsByServer): boolean {
   const servers = [...logs.keys()];
@@ -274,7 +285,10 @@ export function isClockSkewKnown(bounds: ClockSkewBounds, logs: LogEventsByServe
   return reached.size === servers.length;
 }
 
-/** Whether the server gets the requests of candidates when these write that they are candidates. Some may fit by chance. */
+/**
+ * Whether the server logs vote requests at the times when the others log becoming candidates. A few may match by
+ * chance.
+ */
 function receivesRequestsOnTime(server: ServerKey, others: ReadonlySet<ServerKey>, logs: LogEventsByServer): boolean {
   const log = logs.get(server) ?? [];
   const elections = [...others]
@@ -290,8 +304,8 @@ function receivesRequestsOnTime(server: ServerKey, others: ReadonlySet<ServerKey
 }
 
 /**
- * Something that a server writes when it gets the request of a candidate. Where it tells the term, it shows more than the
- * time at which it came.
+ * Whether the fact records receiving a vote request but lacks the term or sender, so that it can only be matched by
+ * time.
  */
 function isVoteRequestReceipt(fact: LogFact): boolean {
   return (fact.type === 'newerTerm' || fact.type === 'voteRefused') && (fact.term === null || fact.peer === null);
@@ -301,7 +315,9 @@ function connectionsTo(logs: LogEventsByServer, server: ServerKey, peer: ServerK
   return (logs.get(server) ?? []).filter(({ fact }) => fact.type === 'contactRestored' && fact.peer === peer);
 }
 
-/** How many more events of the first list have one of the second at the same time than have none. */
+/**
+ * Returns the number of events in the first list that coincide with one in the second, minus the number that do not.
+ */
 function countNetMatches(one: LogEventList, other: LogEventList): number {
   const together = one.filter(({ us }) => hasItemInTimeRange(other, us - SIMULTANEOUS_US, us + SIMULTANEOUS_US));
   return 2 * together.length - one.length;

@@ -1,7 +1,7 @@
 import { getOrCreate, type LogFact, type ServerKey } from '../recording.ts';
 import { type ClusterLogEvent, CONNECTION_TIMEOUT_US, isEventType, type LogEventList, sliceByTime } from './events.ts';
 
-/** For each server, everything that others say about it, in time. */
+/** Returns, for each server, the events in which other servers mention it, in time order. */
 export function groupEventsByMentionedServer(events: LogEventList): ReadonlyMap<ServerKey, LogEventList> {
   const mentions = new Map<ServerKey, ClusterLogEvent[]>();
   for (const event of events) {
@@ -16,7 +16,9 @@ function getMentionedServer({ fact }: ClusterLogEvent): ServerKey | null {
   return 'peer' in fact ? fact.peer : null;
 }
 
-/** Since when a server was surely silent, since when perhaps, and the line that shows it. */
+/**
+ * When a server stopped responding: certainly by `sinceUs`, possibly from `earliestUs`, with the line that shows it.
+ */
 export interface SilenceOnset {
   readonly sinceUs: number;
   readonly earliestUs: number;
@@ -24,13 +26,16 @@ export interface SilenceOnset {
 }
 
 export interface ElectionTimeoutEstimates {
-  /** About how long a server waits for a leader. */
+  /** The estimated election timeout of the cluster. */
   readonly timeoutUs: number;
-  /** The election timeouts of those servers whose lines show them. */
+  /** The election timeouts of the servers whose logs reveal them. */
   readonly timeoutsUs: ReadonlyMap<ServerKey, number>;
 }
 
-/** What was measured of a single server counts only if it was set to a much shorter or longer timeout than the others. */
+/**
+ * Returns a server's election timeout. Its own estimate is used only if it differs from the cluster's by more than a
+ * factor of three.
+ */
 export function getElectionTimeoutEstimate(
   server: ServerKey,
   { timeoutUs, timeoutsUs }: ElectionTimeoutEstimates,
@@ -39,7 +44,9 @@ export function getElectionTimeoutEstimate(
   return 3 * ownUs < timeoutUs || ownUs > 3 * timeoutUs ? ownUs : timeoutUs;
 }
 
-/** When a server fell silent between two times, by what others wrote about it; null if nobody noticed anything. */
+/**
+ * Finds when a server stopped responding within a time range, according to its peers' logs. Null if no peer noticed.
+ */
 export function findSilenceOnset(
   mentions: LogEventList,
   fromUs: number,
@@ -50,7 +57,8 @@ export function findSilenceOnset(
   const lines = sliceByTime(mentions, fromUs, toUs + CONNECTION_TIMEOUT_US);
   const found: SilenceOnset[] = [];
   const missed = lines.find(showsLeaderOrQuorumTimeout);
-  // Servers that have just met close connections, too. Whoever misses its leader much later has heard it since.
+  // Servers also close connections just after connecting. A follower that times out much later has heard from its
+  // leader since.
   const isHeardLater = (missed ? missed.us : 0) > fromUs + 4 * timeoutUs;
   for (const event of lines) {
     if (event.us > (found[0]?.sinceUs ?? Infinity) + 2 * CONNECTION_TIMEOUT_US + 3 * timeoutUs) break;
@@ -59,7 +67,7 @@ export function findSilenceOnset(
       getElectionTimeoutEstimate(event.server, timeouts),
     );
     const sinceUs = event.us - minUs;
-    // The line may be about an earlier silence.
+    // The line may refer to an earlier silence.
     const triedUs =
       maxUs === Infinity && showsPeerUnreachable(event) ? sinceUs - 2 * CONNECTION_TIMEOUT_US - timeoutUs : sinceUs;
     if (triedUs < fromUs - timeoutUs || sinceUs >= toUs || (isHeardLater && sinceUs < fromUs + 3 * SPREAD_US)) continue;
@@ -72,20 +80,22 @@ export function findSilenceOnset(
   return exact ?? { ...first, earliestUs: Math.min(first.sinceUs, Math.max(...fitting)) };
 }
 
-/** How long a server had been silent when this line was written, at least and at most. Empty if it does not tell. */
+/**
+ * Returns the minimum and maximum time for which the peer had been silent when this line was logged. Empty if unknown.
+ */
 function getSilenceDurationBounds(event: ClusterLogEvent, timeoutUs: number): number[] {
   if (isEventType(event, 'leaderLost', 'electionTimeout'))
     return [timeoutUs, (isEventType(event, 'leaderLost') ? 2 : 3) * timeoutUs];
   if (!isEventType(event, 'contactLost')) return [];
   const { why, silentUs, isRead, isAtLeast } = event.fact;
   if (silentUs !== undefined) return [silentUs, isAtLeast ? event.us : silentUs];
-  // A stream of etcd that has nothing else to carry has a sign of life three times in the time that it waits.
+  // An idle etcd stream carries three keepalives per connection timeout.
   if (isRead && why === 'unreachable') return [(CONNECTION_TIMEOUT_US * 2) / 3, CONNECTION_TIMEOUT_US];
   if (why === 'closed') return isDelayedLossReport(event) ? [] : [0];
   return why === null ? [] : [0, Infinity];
 }
 
-/** The line may be about a time before the last contact. */
+/** Whether the line is a delayed report of lost contact, which may refer to a time before the last contact. */
 export function isDelayedLossReport(event: ClusterLogEvent): boolean {
   return isEventType(event, 'contactLost') && event.fact.isLate === true;
 }
@@ -94,7 +104,7 @@ export function showsLossOrTimeout(event: ClusterLogEvent): boolean {
   return showsPeerUnreachable(event) || showsLeaderOrQuorumTimeout(event);
 }
 
-/** Whether the line proves that a message of the peer has arrived. */
+/** Whether the line proves that a message from the peer arrived. */
 export function showsPeerContact(event: ClusterLogEvent): boolean {
   if (isEventType(event, 'leaderKnown')) return event.fact.term !== null;
   const isVote = isEventType(event, 'voteGranted', 'voteRefused', 'voteCounted', 'newerTerm');
@@ -104,7 +114,10 @@ export function showsPeerContact(event: ClusterLogEvent): boolean {
   );
 }
 
-/** A connection that was closed tells only that a process ended, or that the two opened another one. */
+/**
+ * Whether the line shows that a peer is unreachable. A closed connection does not count: it only indicates an exit or a
+ * reconnect.
+ */
 export function showsPeerUnreachable({ fact }: ClusterLogEvent): boolean {
   return (
     fact.type === 'contactLost' &&
@@ -112,18 +125,18 @@ export function showsPeerUnreachable({ fact }: ClusterLogEvent): boolean {
   );
 }
 
-/** Servers notice the same thing within this time. */
+/** Different servers notice the same event within this time. */
 const SPREAD_US = 300_000;
 
-/** Whether the line about a loss is only about the time before the last contact. */
+/** Whether a report of lost contact refers to a time before the last contact. */
 export function isStaleLossReport({ fact, us }: ClusterLogEvent, contactUs: number): boolean {
   if (fact.type !== 'contactLost') return false;
   return us - (fact.silentUs ?? CONNECTION_TIMEOUT_US) < contactUs;
 }
 
 /**
- * Which way the message went that shows contact, seen from the server: `both` if it was an answer, or if a connection was
- * opened.
+ * Returns the direction of the message that shows contact, as seen from the server. It is `both` for a response or a
+ * newly opened connection.
  */
 export function getContactDirection(
   { fact, server: writer }: ClusterLogEvent,
@@ -133,22 +146,30 @@ export function getContactDirection(
   return writer === server ? 'in' : 'out';
 }
 
-/** Whether somebody has waited in vain: a follower for its leader, or a leader for its followers. */
+/**
+ * Whether the line reports a timeout: of a follower waiting for its leader, or of a leader waiting for its followers.
+ */
 export function showsLeaderOrQuorumTimeout({ fact }: ClusterLogEvent): boolean {
   return fact.type === 'electionTimeout' || fact.type === 'quorumLost' || fact.type === 'leaderLost';
 }
 
-/** Nobody listens: the process has ended. */
+/** Whether a connection was refused, which means that the peer's process is not running. */
 export function isConnectionRefused({ fact }: ClusterLogEvent): boolean {
   return fact.type === 'contactLost' && fact.why === 'refused';
 }
 
-/** The connection is closed, or nobody listens. If the server had only lost its network, nothing would have answered. */
+/**
+ * Whether a connection was closed or refused. That indicates a process exit, since a network failure gives no response
+ * at all.
+ */
 export function showsPeerExit({ fact }: ClusterLogEvent): boolean {
   return fact.type === 'contactLost' && (fact.why === 'closed' || fact.why === 'refused');
 }
 
-/** Only a leader waits for answers of its followers, and only it hands over or sends snapshots. */
+/**
+ * Whether only a leader logs this fact: late heartbeats, silent followers, quorum loss, leadership transfers and sent
+ * snapshots.
+ */
 export function isLeaderOnlyFact(fact: LogFact): boolean {
   if (fact.type === 'slow') return fact.what === 'heartbeat';
   if (fact.type === 'contactLost') return fact.silentUs !== undefined;

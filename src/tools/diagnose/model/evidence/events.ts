@@ -1,6 +1,6 @@
 import type { LogFact, LoggedRaftRole, LogObservation, ParsedClusterLogs, ServerKey } from '../recording.ts';
 
-/** An observation on the common clock of the cluster. */
+/** A parsed log line whose time has been corrected for clock skew. */
 export interface ClusterLogEvent<Type extends LogFact['type'] = LogFact['type']>
   extends Omit<LogObservation, 'atUs' | 'fact'> {
   readonly us: number;
@@ -23,23 +23,24 @@ export function entersRole<R extends LoggedRaftRole>(
 
 type Timed = { readonly us: number } | { readonly fromUs: number };
 
-/** Lines of any servers, by time. */
+/** Log events from any servers, sorted by time. */
 export type LogEventList = readonly ClusterLogEvent[];
 
-/** What one server wrote, in its order. */
+/** Each server's log events, in the order in which it wrote them. */
 export type LogEventsByServer = ReadonlyMap<ServerKey, LogEventList>;
 
-/** etcd tries its connections every four seconds, and writes every five seconds what the last try has found. */
+/** How late etcd may report a failed probe: it probes every four seconds and logs the latest result every five. */
 export const ETCD_PROBE_DELAY_US = 10_000_000;
-/** Connections wait this long for an answer before they report a loss: etcd five seconds, others longer. */
+/** How long a connection waits for an answer before a loss is logged. etcd waits five seconds, others longer. */
 export const CONNECTION_TIMEOUT_US = 5_000_000;
 const SIMULTANEOUS_US = 50_000;
-/** From an election timeout to the votes. */
+/** The usual time from an election timeout to the votes. */
 const ELECTION_US = 1_000_000;
 
 /**
- * The observations by server, each server's clock set back by what it is ahead. A line without a time has the one of the
- * line before it; lines before the first time are left out, and so are losses that had ended when they were written.
+ * Groups the observations by server and corrects their times for clock skew. A line without a timestamp inherits the
+ * previous one. Lines before the first timestamp are dropped, as are delayed reports of a connection that is already
+ * restored.
  */
 export function groupEventsByServer(
   recording: ParsedClusterLogs,
@@ -60,7 +61,10 @@ export function groupEventsByServer(
   return reclassifyHandOvers(new Map([...logs].map(([server, log]) => [server, markUnboundedSilences(log)])));
 }
 
-/** Marks the losses of peers that a leader has not heard since its election, or finds when it goes on after a pause. */
+/**
+ * Marks contact losses whose start is unknown: peers that a leader has not heard since its election, or finds lost
+ * after a pause.
+ */
 function markUnboundedSilences(log: LogEventList): LogEventList {
   let electedUs = -Infinity;
   return log.map((event) => {
@@ -81,7 +85,7 @@ function markUnboundedSilences(log: LogEventList): LogEventList {
   });
 }
 
-/** Where no line has a time, only what single lines say outright can be told. */
+/** If no line has a timestamp, keeps only the facts that are meaningful on their own, at time zero. */
 function ensureTimestamps(all: readonly LogObservation[]): readonly LogObservation[] {
   if (all.some(({ atUs }) => atUs !== null)) return all;
   return all.flatMap((one) =>
@@ -90,8 +94,8 @@ function ensureTimestamps(all: readonly LogObservation[]): readonly LogObservati
 }
 
 /**
- * A follower also loses its leader when that hands over. Only an election timeout, or a connection that fell silent, shows
- * that somebody missed it.
+ * Reclassifies "leader lost" events that may stem from a leadership transfer. Only an election timeout or a silent
+ * connection shows that the leader was really lost.
  */
 function reclassifyHandOvers(logs: LogEventsByServer): LogEventsByServer {
   const timeouts = [...logs.values()]
@@ -112,24 +116,24 @@ function reclassifyHandOvers(logs: LogEventsByServer): LogEventsByServer {
   return new Map([...logs].map(([server, log]) => [server, log.map(reclassify)]));
 }
 
-/** All events of all servers, by the common clock. */
+/** Returns the events of all servers, sorted by corrected time. */
 export function mergeLogsByTime(logs: LogEventsByServer): ClusterLogEvent[] {
   return [...logs.values()].flat().sort((a, b) => a.us - b.us);
 }
 
-/** The things from one time to another, both included, of a list that is in time. */
+/** Returns the items of a time-sorted list that lie in the inclusive time range. */
 export function sliceByTime<T extends Timed>(list: readonly T[], fromUs: number, toUs: number): readonly T[] {
   const first = countBefore(list, (us) => us < fromUs);
   const end = countBefore(list, (us) => us <= toUs);
   return list.slice(first, Math.max(first, end));
 }
 
-/** Whether there are things from one time to another, both included, in a list that is in time. */
+/** Whether a time-sorted list has any item in the inclusive time range. */
 export function hasItemInTimeRange(list: readonly { readonly us: number }[], fromUs: number, toUs: number): boolean {
   return countBefore(list, (us) => us < fromUs) < countBefore(list, (us) => us <= toUs);
 }
 
-/** The last thing until a time, and the first one after it, of a list that is in time. */
+/** Returns the last item at or before a time and the first item after it, from a time-sorted list. */
 export function findItemsAroundTime<T extends Timed>(
   list: readonly T[],
   us: number,

@@ -11,32 +11,34 @@ import {
 } from './events.ts';
 import { LogGapDetector } from './log-gaps.ts';
 
-/** From when to when the log of a server goes. */
+/** The time range that one server's log covers. */
 export interface ServerLogTimeSpan {
   readonly server: ServerKey;
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-/** The voters of the cluster at a time; null if no line tells who they are. */
+/** Returns the cluster's voters at a time, or null if the logs do not show them. */
 export type VotersAtTimeLookup = (us: number) => readonly ServerKey[] | null;
 
-/** What the logs show, on one clock, and how far it can be trusted. Everything else is concluded from this. */
+/**
+ * The log events on a common clock, with information on how reliable they are. All conclusions are derived from this.
+ */
 export interface LogEvidence extends ElectionTimeoutEstimates {
   readonly missing: LogGapDetector;
   readonly spans: readonly ServerLogTimeSpan[];
   readonly areClocksKnown: boolean;
-  /** Some clocks differ, and the logs do not show how much. */
+  /** True if some clocks differ by an amount that the logs do not reveal. */
   readonly doClocksDiffer: boolean;
-  /** Whether two names surely mean two servers. */
+  /** Whether two names certainly refer to different servers. */
   readonly areDistinct: (one: ServerKey, other: ServerKey) => boolean;
-  /** etcd writes whom it follows. With hashicorp/raft only the leader itself writes that it leads. */
+  /** Whether followers log who their leader is. They do in etcd; in hashicorp/raft only the leader itself logs it. */
   readonly followersLogLeader: boolean;
   readonly recording: ParsedClusterLogs;
   readonly logs: LogEventsByServer;
-  /** The same lines, by time. */
+  /** The events of all servers, sorted by time. */
   readonly events: LogEventList;
-  /** For each server, what others say about it. */
+  /** For each server, the events in which other servers mention it. */
   readonly allMentions: ReadonlyMap<ServerKey, LogEventList>;
   readonly clockBounds: ClockSkewBounds;
   readonly clocksAheadUs: ReadonlyMap<ServerKey, number>;
@@ -50,7 +52,7 @@ export function collectLogEvidence(recording: ParsedClusterLogs): LogEvidence {
   const missing = new LogGapDetector(recording, logs);
   const isKnown = isClockSkewKnown(clockBounds, logs);
   const isDifferent = clocksAheadUs.size > 0 || events.some(({ fact }) => fact.type === 'clockDiffers');
-  // Of two clocks either may be wrong, and the others may agree with either.
+  // With only two clocks to compare, either may be the wrong one.
   const isMeasured = [...clocksAheadUs.keys()].some(
     (one) => (clockBounds.get(one)?.size ?? 0) >= Math.min(2, logs.size - 1),
   );
@@ -75,7 +77,7 @@ export function collectLogEvidence(recording: ParsedClusterLogs): LogEvidence {
   };
 }
 
-/** From when to when the logs go, by the common clock. */
+/** Returns the time range of each server's log, corrected for clock skew. */
 function computeLogSpans({ servers }: ParsedClusterLogs, clocks: ReadonlyMap<ServerKey, number>): ServerLogTimeSpan[] {
   return servers.flatMap(({ key: server, logSpanUs }) => {
     if (logSpanUs === null) return [];
@@ -84,13 +86,14 @@ function computeLogSpans({ servers }: ParsedClusterLogs, clocks: ReadonlyMap<Ser
   });
 }
 
-/** What etcd and hashicorp/raft wait for a leader if nobody has set it. */
+/** The default election timeout of etcd and hashicorp/raft. */
 export const DEFAULT_ELECTION_TIMEOUT_US = 1_000_000;
 const MAX_ELECTION_TIMEOUT_US = 50_000_000;
 
 /**
- * How long servers wait for a leader at least. etcd tells it when it starts, and a leader of hashicorp/raft misses a follower
- * after half of it. Otherwise the waits before elections show it, which are drawn between it and its double.
+ * Estimates each server's minimum election timeout. etcd logs it at startup, and a hashicorp/raft leader reports a
+ * follower as lost after half of it. Otherwise it is inferred from the waits before elections, which are random between
+ * one and two timeouts.
  */
 function estimateElectionTimeouts(
   logs: LogEventsByServer,
@@ -124,7 +127,7 @@ function estimateElectionTimeouts(
         : [],
     );
     const minUs = leases.reduce((a, b) => Math.min(a, b), findRobustMinimum(waits) ?? Infinity);
-    // People set whole seconds.
+    // Configured timeouts are usually whole seconds.
     const roundUs =
       Math.floor(minUs / DEFAULT_ELECTION_TIMEOUT_US + (isCoarse ? 0.5 : 0.01)) * DEFAULT_ELECTION_TIMEOUT_US || minUs;
     const us = log.findLast((event) => isEventType(event, 'timeoutSet'))?.fact.timeoutUs ?? roundUs;
@@ -133,14 +136,14 @@ function estimateElectionTimeouts(
   return { timeoutsUs, timeoutUs: findRobustMinimum([...timeoutsUs.values()]) ?? DEFAULT_ELECTION_TIMEOUT_US };
 }
 
-/** The shortest time that is like most of the others. */
+/** Returns the shortest time, ignoring outliers below half the median. */
 function findRobustMinimum(times: readonly number[]): number | undefined {
   return times.toSorted((a, b) => a - b).find((us, _, all) => 2 * us >= (all[all.length >> 1] ?? 0));
 }
 
 /**
- * Tells whether two names surely mean two servers. If no line links the address of a server with its id, a report has both,
- * and the log of a server that no line names has the name of its file.
+ * Returns a check for whether two names certainly refer to different servers. One server can appear under several
+ * names: its address and its ID if no line links them, or its log's file name if no line names it.
  */
 function createDistinctnessCheck(
   servers: readonly LoggedServerIdentity[],
@@ -151,7 +154,7 @@ function createDistinctnessCheck(
     (getKeyForm(one) === getKeyForm(other) || (hasAddress.get(one) === true && hasAddress.get(other) === true));
 }
 
-/** How many servers these names surely mean. */
+/** Returns how many servers these names refer to at least. */
 export function countDistinctServers(names: Iterable<ServerKey>, areDistinct: LogEvidence['areDistinct']): number {
   const found: ServerKey[] = [];
   for (const name of names) if (found.every((other) => areDistinct(name, other))) found.push(name);

@@ -9,27 +9,28 @@ import {
   type LogEventsByServer,
 } from './events.ts';
 
-/** Where one line is missing, others near it probably are, too. */
+/** Lines within this time of a missing line are assumed to be possibly missing too. */
 const GAP_MARGIN_US = 60_000_000;
-/** Whoever has to write a line at once has written it after this time. */
+/** A line that must follow another immediately is logged within this time. */
 const MAX_LOGGING_DELAY_US = 2_000_000;
 
 /**
- * Tells where lines of the logs are missing. A claim that something did not happen needs logs without gaps in that time:
- * the line that tells it may be one of the missing ones. What lines prove holds in any case.
+ * Detects where lines are missing from the logs. A claim that something did not happen requires gap-free logs for that
+ * time. What the existing lines prove holds regardless.
  */
 export class LogGapDetector {
   private readonly gaps: readonly { readonly us: number }[];
 
-  /** Lines are missing everywhere. */
+  /** True if no part of the logs can be assumed complete. */
   private readonly hasGapsEverywhere: boolean;
 
   constructor({ files }: ParsedClusterLogs, logs: LogEventsByServer) {
-    // In a file with the lines of two servers, those that tell roles, starts and ends can be told apart.
+    // In a file that mixes two servers, the role, start and exit lines can still be attributed. With more servers they
+    // cannot.
     const countWriters = (nth: number): number =>
       [...logs.values()].filter((log) => log.some(({ file }) => file === nth)).length;
     this.hasGapsEverywhere = files.some((file, nth) => file.isMixed && countWriters(nth) > 2);
-    // Only of these it is known what they always write.
+    // Only for these formats is it known which lines are always logged.
     const gaps = ['etcd', 'hashicorp'].flatMap((format) =>
       [...logs.values()].flatMap((log) =>
         findGaps(
@@ -43,13 +44,16 @@ export class LogGapDetector {
     this.gaps = [...gaps, ...counted, ...ends].sort((a, b) => a.us - b.us);
   }
 
-  /** Whether nothing shows that lines are missing at this time, or near it. */
+  /** Whether there is no sign of missing lines in or near this time range. */
   noGapsNear(fromUs: number, toUs: number): boolean {
     return !this.hasGapsEverywhere && !hasItemInTimeRange(this.gaps, fromUs - GAP_MARGIN_US, toUs + GAP_MARGIN_US);
   }
 }
 
-/** The lines of a server near which another one must be missing: they do not fit the role that it has taken last. */
+/**
+ * Returns the lines that are inconsistent with the server's last logged role, which shows that a nearby line is
+ * missing.
+ */
 function findGaps(log: LogEventList, isEtcd: boolean): ClusterLogEvent[] {
   let role: ClusterLogEvent<'role'> | undefined;
   let since: ClusterLogEvent[] = [];
@@ -69,13 +73,13 @@ function fitsRole(event: ClusterLogEvent, { fact: { role }, us }: ClusterLogEven
   if (isEventType(event, 'voteCounted', 'voteAsked')) return role.endsWith('candidate');
   if (isEventType(event, 'leaderKnown'))
     return event.fact.term === null || (event.fact.peer === event.server ? role === 'leader' : role === 'follower');
-  // Some lines of a leader come after the one in which it steps down.
+  // A leader may log some lines after the one in which it steps down.
   const isOfLeader =
     isLeaderOnlyFact(event.fact) || (isEventType(event, 'contactRestored') && event.fact.isLate && role !== 'follower');
   return !isOfLeader || role === 'leader' || (role === 'follower' && event.us - us < MAX_LOGGING_DELAY_US);
 }
 
-/** Whether a server can take this role after the one before, with these lines between. */
+/** Whether this role can follow the previous one, given the lines between them. */
 function isValidTransition(
   { fact: { role, term }, us }: ClusterLogEvent<'role'>,
   { fact: before }: ClusterLogEvent<'role'>,
@@ -87,11 +91,14 @@ function isValidTransition(
   if (role === 'follower')
     return before.role !== 'follower' || term === 1 || lines.some((line) => isEventType(line, 'newerTerm'));
   if (before.role === 'leader' || (before.role === role && timeout === undefined)) return false;
-  // A candidate raises the term by one; with PreVote, it asks before it does.
+  // A candidate increments the term by one; a pre-candidate keeps it.
   return before.term === null || term === null || term === (role === 'candidate' ? before.term + 1 : before.term);
 }
 
-/** etcd always writes why it starts an election, its own vote, and that it knows itself as the leader. */
+/**
+ * Whether a line is absent that etcd always logs: the reason for an election, its own vote, or recognising itself as
+ * leader.
+ */
 function lacksMandatoryEtcdLines(
   next: ClusterLogEvent,
   { fact: { role }, server }: ClusterLogEvent<'role'>,

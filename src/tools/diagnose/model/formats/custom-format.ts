@@ -10,7 +10,7 @@ import {
   normalizeWhitespace,
 } from './line-pattern.ts';
 
-/** What a line can mean, and the parts that have to be marked in it, as the sentence would be empty without them. */
+/** The meanings that a log line can have, each with the placeholders that its pattern must contain. */
 export const REQUIRED_PLACEHOLDERS_BY_MEANING = {
   'became leader': [],
   'became candidate': [],
@@ -30,10 +30,10 @@ export const REQUIRED_PLACEHOLDERS_BY_MEANING = {
 
 export type LogLineMeaning = keyof typeof REQUIRED_PLACEHOLDERS_BY_MEANING;
 
-/** How a program writes about Raft, as somebody has described it. */
+/** A user-defined description of how a program logs Raft events. */
 export interface CustomLogFormat {
   readonly timeUnit: LogTimeUnit;
-  /** The first one that fits a line counts. */
+  /** The rules for log lines. The first one that matches is used. */
   readonly lines: readonly LogLineRule[];
 }
 
@@ -42,7 +42,7 @@ export interface LogLineRule {
   readonly means: LogLineMeaning;
 }
 
-/** The same as people write it, on the page or in a file. */
+/** A line rule in the form in which users enter it, on the page or in a file. */
 export interface LogLineRuleSource {
   readonly line: string;
   readonly means: LogLineMeaning;
@@ -50,7 +50,7 @@ export interface LogLineRuleSource {
 
 export type LogLineRuleError = LogPatternError | { readonly kind: 'missingPart'; readonly name: string };
 
-/** `path` is the place in the file, as in `lines[2].means`; empty for the whole. */
+/** An error in a format file. `path` locates it, as in `lines[2].means`, and is empty for the whole file. */
 export type LogFormatError = { readonly path: string } & (
   | LogLineRuleError
   | {
@@ -65,7 +65,7 @@ export type LogFormatError = { readonly path: string } & (
 
 const VERSION = 1;
 const FORMAT_KEYS = ['logFormat', 'timeUnit', 'lines'];
-/** More of a wrong value nobody needs to find it. */
+/** Invalid values are truncated to this length in error messages. */
 const MAX_QUOTED_LENGTH = 40;
 const RULE_KEYS = ['line', 'means'];
 export const DEFAULT_LOG_TIME_UNIT: LogTimeUnit = 'ms';
@@ -77,7 +77,7 @@ export function compileLogLineRule({ line, means }: LogLineRuleSource): Result<L
   return missing === undefined ? ok({ pattern: pattern.value, means }) : fail({ kind: 'missingPart', name: missing });
 }
 
-/** Reads a description from the value that the text of its file was turned into. */
+/** Validates and compiles a custom log format from parsed JSON. */
 export function parseCustomLogFormat(json: unknown): Result<CustomLogFormat, readonly LogFormatError[]> {
   if (!isRecord(json)) return fail([{ path: '', kind: 'noObject' }]);
   const { logFormat, timeUnit = DEFAULT_LOG_TIME_UNIT, lines, ...others } = normalizeKeyCase(json, FORMAT_KEYS);
@@ -110,7 +110,7 @@ function parseRule(json: unknown, path: string, problems: LogFormatError[]): Log
   return [];
 }
 
-/** The file that `readLogFormat` reads again. */
+/** Returns the JSON text of a format file, which `parseCustomLogFormat` can read back. */
 export function serializeCustomLogFormat(timeUnit: LogTimeUnit, lines: readonly LogLineRuleSource[]): string {
   const written = lines.map(({ line, means }) => ({ line, means }));
   return `${JSON.stringify({ logFormat: VERSION, timeUnit, lines: written }, null, 2)}\n`;
@@ -130,7 +130,7 @@ function parseEnum<Word extends string>(
   return null;
 }
 
-/** What a file says, as text: a terminal would obey some characters. Empty if it says nothing. */
+/** Quotes a value from the file as JSON, which escapes terminal control characters. Empty if there is no value. */
 function quoteValue(found: unknown): string {
   return found === undefined || found === '' ? '' : JSON.stringify(found).slice(0, MAX_QUOTED_LENGTH);
 }
@@ -143,14 +143,14 @@ function reportUnknownKeys(others: UnknownJsonObject, path: string, known: reado
   });
 }
 
-/** The members under the names that are known here, where only capital and small letters differ. */
+/** Returns the object with its keys matched case-insensitively to the known names. */
 function normalizeKeyCase(json: UnknownJsonObject, names: readonly string[]): UnknownJsonObject {
   const sameName = (written: string): string =>
     names.find((name) => name.toLowerCase() === written.toLowerCase()) ?? written;
   return Object.fromEntries(Object.entries(json).map(([name, value]) => [sameName(name), value]));
 }
 
-/** Words that tell what a line probably means; all words of a row have to be there, and the first row counts. */
+/** Keywords that suggest a line's meaning. The first row whose keywords all occur in the line is used. */
 const MEANING_KEYWORDS: readonly (readonly [means: LogLineMeaning, ...words: string[]])[] = [
   ['new cluster', 'test ('],
   ['vote refused', 'vot', 'reject'],
@@ -177,16 +177,16 @@ const MEANING_KEYWORDS: readonly (readonly [means: LogLineMeaning, ...words: str
 ];
 
 const SERVER = /\b(S|n|server[ :=]?|node[ :=]?|peer[ :=]?)\d{1,9}\b/gi;
-/** Words before the server that a line is about, not the one that writes. */
+/** Matches a preposition that marks the following server as the peer rather than the logging server. */
 const PEER_PREPOSITION = /\b(?:for|from|to|by) $/;
 const TERM = /\b(T|term[ :=]{0,2})\d{1,15}\b/i;
 const INDEX = /\b(index[ :=]{0,2}|commit\w{0,10}[ :=]{1,2})\d{1,15}\b/i;
 
-/** A first description of a line, which a person then corrects. */
+/** Suggests a rule for a sample log line, which the user can then correct. */
 export function suggestLogLineRule(line: string): LogLineRuleSource {
   const text = normalizeWhitespace(line).replace(/\{ ?[a-z]{1,40} ?\}/gi, '{any}');
   const means = guessMeaning(text) ?? 'became leader';
-  // `Test (3A): initial election ...`, as the tests of labs begin
+  // Course lab tests begin with a line such as `Test (3A): initial election ...`.
   if (means === 'new cluster') return { line: text.replace(/\([^()]{0,100}\).*/, '({any})'), means };
   const [end] = findTimestampEndOffsets(text, 0);
   const isTimed = end !== undefined && text[end] === ' ';
@@ -201,7 +201,7 @@ export function suggestLogLineRule(line: string): LogLineRuleSource {
     })
     .replace(TERM, '$1{term}')
     .replace(INDEX, means === 'committed' ? '$1{index}' : '$&')
-    // Other numbers differ from line to line.
+    // Any other number is assumed to vary between lines.
     .replace(/(?<![\w{])\d{1,15}(?!\w)/g, '{any}');
   return { line: isTimed ? `{time}${rest}` : rest, means };
 }
@@ -211,7 +211,7 @@ function guessMeaning(line: string): LogLineMeaning | null {
   return MEANING_KEYWORDS.find(([, ...words]) => words.every((word) => lower.includes(word)))?.[0] ?? null;
 }
 
-/** Lines to choose from: one of each kind, those first that probably tell something about Raft. */
+/** Picks one sample of each kind of line, with those that probably concern Raft first. */
 export function pickDistinctSampleLines(lines: readonly string[], maxCount: number): readonly string[] {
   const kinds = new Map<string, string>();
   for (const line of lines) {

@@ -5,12 +5,12 @@ import type { LogFact, LoggedRaftRole, SelfReportedState } from '../recording.ts
 import type { CustomLogFormat, LogLineMeaning } from './custom-format.ts';
 import { matchLogLinePattern, normalizeWhitespace, type PlaceholderValues } from './line-pattern.ts';
 
-/** Without any time, each line counts as a millisecond, so that the report has the right order. */
+/** In a log without timestamps, each line counts as one millisecond, so that the report keeps their order. */
 const LINE_US = 1_000;
 
-/** What somebody has described of a line. */
+/** The values extracted from a line by its pattern. */
 interface LineValues {
-  /** Empty if the line has none. Then nothing that needs one can be said. */
+  /** Empty if the pattern has no peer. Meanings that require one reject such patterns. */
   readonly peer: string;
   readonly term: number | null;
   readonly index: number;
@@ -30,7 +30,7 @@ const FACT_BUILDERS: {
   ],
   'election timeout': ({ term }) => [{ type: 'electionTimeout', lastLeader: null }, inTerm(term)],
   'vote given': (values) => [{ type: 'voteGranted', ...toVote(values) }, inTerm(values.term)],
-  // The term may be the one of the candidate or of the voter.
+  // The term may be the candidate's or the voter's, so it is not recorded as the server's own.
   'vote refused': (values) => [{ type: 'voteRefused', reason: null, ...toVote(values) }],
   'vote received': ({ peer, term }) => [
     { type: 'voteCounted', peer, term, isPre: false, isGranted: true },
@@ -61,8 +61,8 @@ function inTerm(term: number | null): SelfReportedState {
 }
 
 /**
- * A log that is read by a description. It may hold the lines of several servers: then these are the whole cluster, as in
- * the test of a lab, and each is known to have run from the first line to the last.
+ * Parses a log with a user-defined format. If the log contains several servers, as a lab test's does, they are taken to
+ * be the whole cluster and to have run from the first line to the last.
  */
 export class CustomLogParser {
   private readonly format: CustomLogFormat;
@@ -70,10 +70,10 @@ export class CustomLogParser {
   private readonly file: number;
   private readonly label: string;
   private readonly times: CustomLogTimeParser;
-  /** The servers that lines name as their writers. */
+  /** The servers that lines name as their author. */
   private readonly writers = new Set<string>();
   private hasUnnamed = false;
-  /** Each test of a lab sets up a cluster of its own, in which terms start again. */
+  /** The number of the current cluster. Each lab test sets up a new cluster, in which terms start over. */
   private cluster = 1;
   private readonly peers = new Set<string>();
   private first: { readonly line: number; readonly time: LogTimestamp | null; readonly writer: string } | null = null;
@@ -88,7 +88,7 @@ export class CustomLogParser {
     this.times = new CustomLogTimeParser(format.timeUnit);
   }
 
-  /** Notes what the line says. Null if the description does not know it. */
+  /** Records the fact in a line and returns its time. Null if no rule matches. */
   read(text: string, line: number): { readonly time: LogTimestamp | null } | null {
     const match = matchLogLineRule(text, this.format);
     if (match === null) return null;
@@ -100,7 +100,7 @@ export class CustomLogParser {
     const serverLine = values.time === undefined || values.server === undefined ? parseFirstServerLine(text) : null;
     const time = this.resolveTime(values.time, serverLine, line);
     const writer = values.server === undefined ? (serverLine?.source ?? '') : this.qualifyName(values.server);
-    // Among the lines of several servers, nothing tells who wrote it.
+    // In a log of several servers, a line without an author cannot be attributed.
     if (writer === '' && this.writers.size > 1) return null;
     this.first ??= { line, time, writer };
     if (!this.writers.has(writer)) this.selectWriter(writer, this.first);
@@ -137,7 +137,7 @@ export class CustomLogParser {
     this.hasUnnamed = false;
   }
 
-  /** The first cluster has the plain names, the second `S1 (2)`. */
+  /** Adds the cluster number to a server name: `S1` in the first cluster, `S1 (2)` in the second. */
   private qualifyName(written: string): string {
     return this.cluster === 1 ? normalizeServerName(written) : `${normalizeServerName(written)} (${this.cluster})`;
   }
@@ -170,7 +170,7 @@ export class CustomLogParser {
   }
 }
 
-/** What the first line of the description that fits says; null if none fits. */
+/** Returns the values and meaning from the first rule that matches the line, or null if none does. */
 export function matchLogLineRule(
   text: string,
   { lines }: Pick<CustomLogFormat, 'lines'>,
@@ -191,7 +191,7 @@ function parseFirstServerLine(text: string): UnwrappedLogLine | null {
   return found;
 }
 
-/** `S{server}` marks only the number, another line may mark all of `S1`: both are the same server. */
+/** Prefixes a bare number with `S`, so that the patterns `S{server}` and `{server}` yield the same name. */
 function normalizeServerName(written: string): string {
   return /^\d+$/.test(written) ? `S${written}` : written;
 }

@@ -1,6 +1,6 @@
 import type { ConnectionErrorKind, LogFact, ProcessExitReason } from '../recording.ts';
 
-/** What errors mean, in whichever sentence they stand. */
+/** Classifies error texts, independently of the log message that contains them. */
 export const DISK_FULL_PATTERN = /no space left on device|disk quota exceeded/;
 const EXIT_REASON_PATTERNS: readonly (readonly [RegExp, ProcessExitReason])[] = [
   [/OOM killer|oom-kill|out of memory/i, 'outOfMemory'],
@@ -13,7 +13,7 @@ const EXIT_REASON_PATTERNS: readonly (readonly [RegExp, ProcessExitReason])[] = 
   ],
 ];
 
-/** How a process ended, by its last words or by those of the process manager. */
+/** Parses how a process exited from its last log line or that of its service manager. */
 export function parseProcessExit(text: string): LogFact & { readonly type: 'stopped' } {
   if (/^Stopping |status=15\/TERM/.test(text)) return { type: 'stopped', ordered: true };
   const why = DISK_FULL_PATTERN.test(text)

@@ -2,8 +2,8 @@ import type { LogObservationCollector } from '../read/observation-collector.ts';
 import type { LoggedRaftRole, LoggedVoteDecision, SelfReportedState, VoteRefusalReason } from '../recording.ts';
 
 /**
- * The messages of etcd's Raft library, in all versions since 2.0: other databases use it, too. A server calls itself and
- * others by their hexadecimal ids, except in lists of voters, where ids are decimal.
+ * Matches the log messages of etcd's Raft library (2.0 and later), which other databases also use. Server IDs are
+ * hexadecimal, except in voter lists, where they are decimal.
  */
 
 export const ETCD_RAFT_MESSAGE_PATTERN =
@@ -15,7 +15,7 @@ type Handler = (found: RegExpExecArray, notes: LogObservationCollector, own: Sel
 
 const VOTE = '(?:Msg)?(Pre)?[Vv]ote(?:Resp)?';
 
-/** What follows the writer's id, and what it means. The first that fits counts. */
+/** Patterns for the text after the logging server's ID, each with its handler. The first match is used. */
 const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
   [
     /^became (follower|pre-candidate|candidate|leader) at term (\d+)/,
@@ -51,7 +51,7 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
   [
     /^received a (\w+) message with higher term from ([0-9a-f]+) \[term: (\d+)\]/,
     ([, kind = '', peer = '', term], notes, own) => {
-      // Only a leader gets answers about entries.
+      // Only a leader receives AppendEntries responses.
       if (kind === 'MsgAppResp') notes.record({ type: 'hasLed', peer: null });
       notes.record({ type: 'newerTerm', peer, term: Number(term), isAnswer: kind.endsWith('Resp') }, own);
     },
@@ -82,7 +82,7 @@ function createTransferHandler(type: 'transferStarted' | 'transferReceived'): Ha
   return ([, peer = ''], notes) => notes.record({ type, peer });
 }
 
-/** Notes what a message of the library says; false if it is none. */
+/** Records the facts in a message of etcd's Raft library. Returns false if the text is not such a message. */
 export function recordEtcdRaftMessage(text: string, notes: LogObservationCollector): boolean {
   if (text.startsWith('newRaft ')) return recordStart(text, notes);
   const conflict = /^found conflict at index (\d+) \[existing term/.exec(text);
@@ -103,7 +103,10 @@ export function recordEtcdRaftMessage(text: string, notes: LogObservationCollect
   return false;
 }
 
-/** `newRaft 69d88a3f5ae88b6f [peers: [], term: 2, commit: 8, applied: 0, lastindex: 9, lastterm: 2]` */
+/**
+ * Handles a line such as `newRaft 69d88a3f5ae88b6f [peers: [], term: 2, commit: 8, applied: 0, lastindex: 9, lastterm:
+ * 2]`.
+ */
 function recordStart(text: string, notes: LogObservationCollector): boolean {
   const [, writer] = /^newRaft ([0-9a-f]+) \[/.exec(text) ?? [];
   if (writer === undefined) return false;
@@ -112,7 +115,7 @@ function recordStart(text: string, notes: LogObservationCollector): boolean {
   return true;
 }
 
-/** PreVote asks about the term after the own one, but the line tells the own one. */
+/** Returns the term of the election. A PreVote is for the next term, but the line logs the current one. */
 function electionTerm(pre: string | undefined, term: string | undefined): number {
   return Number(term) + (pre === undefined ? 0 : 1);
 }
@@ -124,7 +127,7 @@ function handleVoteDecision(
 ): void {
   const { lastIndex = null, lastTerm = null } = parseState(log);
   const isPre = pre !== undefined;
-  // The line tells the term of the voter. It is the term of the request only when the voter has adopted that one.
+  // The line logs the voter's term, which equals the request's term only if the voter has adopted it.
   const isAdopted = !isPre && verb !== 'ignored';
   const decision = { peer, term: isAdopted ? Number(term) : null, isPre, lastIndex, lastTerm };
   const state = { ...own, term: Number(term) };
@@ -133,7 +136,7 @@ function handleVoteDecision(
   notes.record({ type: 'voteRefused', reason, ...decision }, state);
 }
 
-/** The library does not say why it rejects a vote, but the values that it compared. */
+/** Infers why a vote was rejected. The library logs only the values that it compared. */
 function inferRefusalReason(asked: LoggedVoteDecision, own: SelfReportedState): VoteRefusalReason | null {
   const { lastIndex, lastTerm } = own;
   if (asked.lastIndex === null || asked.lastTerm === null || lastIndex === undefined || lastTerm === undefined)
@@ -145,7 +148,7 @@ function inferRefusalReason(asked: LoggedVoteDecision, own: SelfReportedState): 
 
 const STATE_PART = /([a-z]+):? ([^\s,]+)/g;
 
-/** `logterm: 3, index: 18, vote: 0`: what a server says about its own state, or about the log of another one. */
+/** Parses text such as `logterm: 3, index: 18, vote: 0`, which describes a server's own state or a peer's log. */
 function parseState(text: string): SelfReportedState {
   const state: { -readonly [Member in keyof SelfReportedState]: SelfReportedState[Member] } = {};
   STATE_PART.lastIndex = 0;
@@ -160,7 +163,10 @@ function parseState(text: string): SelfReportedState {
   return state;
 }
 
-/** `voters=(1 2 3)&&(1 2) learners=(4)`: of two lists, the second has the voters that are on their way out. */
+/**
+ * Parses text such as `voters=(1 2 3)&&(1 2) learners=(4)`. In a joint configuration, the second list holds the
+ * outgoing voters.
+ */
 function parseConfiguration(text: string) {
   const [, voters = '', outgoing = ''] = /voters=\(([\d ]*)\)(?:&&\(([\d ]*)\))?/.exec(text) ?? [];
   const [, learners = ''] = /learners=\(([\d ]*)\)/.exec(text) ?? [];

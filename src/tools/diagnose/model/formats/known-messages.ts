@@ -4,12 +4,14 @@ import type { LogFact, LogFileFormat, LoggedErrorKind, LoggedRaftRole, Membershi
 import { CONNECTION_ERROR_PATTERNS, DISK_FULL_PATTERN, parseKnownError, parseProcessExit } from './errors.ts';
 import { ETCD_RAFT_MESSAGE_PATTERN, recordEtcdRaftMessage } from './etcd-raft.ts';
 
-/** The first of these values that a line has: as a group of the sentence, or as a field beside it. Empty if it has none. */
+/**
+ * Returns the first of the named values that a line has, as a regex group or a structured field. Empty if it has none.
+ */
 export type LogFieldGetter = (...names: string[]) => string;
 
 /**
- * A sentence in all its versions, in capitals or not, and what it says: old versions have their values in the text, newer
- * ones beside it. `text` is the line from the sentence on. False: it says nothing after all.
+ * A case-insensitive pattern for all versions of a log message, with its handler. Old versions put values in the text,
+ * newer ones in fields. The handler gets the line from the match onwards, and returns false to reject it.
  */
 type MessageRule = readonly [expression: RegExp, note: MessageHandler<LogFact | boolean> | MessageHandler<void>];
 type MessageHandler<Outcome> = (value: LogFieldGetter, notes: LogObservationCollector, text: string) => Outcome;
@@ -55,7 +57,7 @@ const ETCD_RULES: readonly MessageRule[] = [
   [
     /failed to send out heartbeat on time(?: \((?:exceeded the (?<every>\S+) timeout|deadline exceeded) for (?<by>[^,)\s]+))?/,
     (value, notes) => {
-      // etcd tells by how much the silence was longer than two intervals.
+      // etcd logs by how much the pause exceeded two heartbeat intervals.
       const [byUs, everyUs] = [
         parseGoDurationUs(value('by', 'exceeded-duration')),
         parseGoDurationUs(value('every', 'heartbeat-interval')),
@@ -98,11 +100,11 @@ const ETCD_RULES: readonly MessageRule[] = [
   [/rejected connection(?! on client)|failed to apply request/, complaintAbout],
 ];
 
-/** By their names in text, and in the order of their numbers in JSON. */
+/** The configuration commands by their name in text logs. The index is their number in JSON logs. */
 const COMMANDS = ['AddVoter', 'AddNonvoter', 'DemoteVoter', 'RemoveServer', 'Promote', 'AddStaging'];
 const CHANGES: readonly MembershipChangeKind[] = ['added', 'addedAsLearner', 'demoted', 'removed', 'promoted', 'added'];
 
-/** hashicorp/raft, and Consul, Nomad, Vault and rqlite around it. */
+/** The messages of hashicorp/raft and of Consul, Nomad, Vault and rqlite, which embed it. */
 const HASHICORP_RULES: readonly MessageRule[] = [
   [
     /initial configuration(?: \(index=\d+\): (?<servers>.*)|: |$)/,
@@ -166,7 +168,7 @@ const HASHICORP_RULES: readonly MessageRule[] = [
   [
     /failed to contact(?: (?<peer>\S+) in (?<time>\S+))?/,
     (value, notes) => {
-      // JSON has nanoseconds.
+      // JSON logs give durations in nanoseconds.
       const silentUs = parseGoDurationUs(value('time').replace(/^\d+$/, '$&ns'));
       return { ...parseContactLoss(value, notes), ...(silentUs !== null && { silentUs }) };
     },
@@ -175,7 +177,7 @@ const HASHICORP_RULES: readonly MessageRule[] = [
     /(?:(?<vote>request(?:Pre)?Vote) RPC(?=:| to|$)|failed to (?:heartbeat|(?:pipeline )?appendEntries))(?: to (?<peer>\{[^}]+\}|\S+): (?<error>.*))?/,
     (value, notes) => {
       const lost = parseContactLoss(value, notes);
-      // A candidate takes up old connections, which may have been closed long ago.
+      // A candidate reuses old connections, which may have been closed long ago.
       return value('vote') !== '' && lost.why === 'closed' ? { ...lost, isLate: true } : lost;
     },
   ],
@@ -230,7 +232,7 @@ const HASHICORP_RULES: readonly MessageRule[] = [
   ],
 ];
 
-/** Kafka calls a term an epoch, and a server a node. */
+/** The messages of Kafka (KRaft), which calls a term an epoch and a server a node. */
 const KAFKA_RULES: readonly MessageRule[] = [
   [/Completed transition to (?<state>\w+?)(?:State)?\(/, recordKafkaTransition],
   [/Election (?:has )?timed out|.{0,40}due to fetch timeout/, () => ({ type: 'electionTimeout', lastLeader: null })],
@@ -246,7 +248,7 @@ const KAFKA_RULES: readonly MessageRule[] = [
       return value('yes') === '' ? { type: 'voteRefused', reason: null, ...vote } : { type: 'voteGranted', ...vote };
     },
   ],
-  // While it starts, a server also fails to connect to itself.
+  // A starting server also fails to connect to itself, which is ignored.
   [
     /(?:Connection|Error connecting) to node (?:\S+ \(id: )?(?<peer>\d+) (?:rack|\(\S*\) could not be established)/,
     (value, notes, text) =>
@@ -271,7 +273,7 @@ export const LOG_MESSAGE_RULES_BY_FORMAT: readonly (readonly [LogFileFormat, rea
   ['kafka', KAFKA_RULES.map(withKafkaNodePrefix)],
 ];
 
-/** Java writes the error into the next line, which belongs to `text`. */
+/** Parses a failed connection. Java logs the exception on the next line, which is included in `text`. */
 function parseContactLoss(
   value: LogFieldGetter,
   notes: LogObservationCollector,
@@ -285,7 +287,7 @@ function parseContactLoss(
   return { type: 'contactLost', peer: parsePeer(value, notes), why, ...(isRead && { isRead }) };
 }
 
-/** `{Voter server-3 10.77.0.3:8300}`, or only the id or the address. */
+/** Parses a peer written as `{Voter server-3 10.77.0.3:8300}`, or as just an ID or address. */
 function parsePeer(value: LogFieldGetter, { names }: LogObservationCollector): string {
   const peer = value('peer', 'target', 'server-id', 'peer-id', 'remote-peer-id', 'remote-member-id');
   const [, id, address = ''] = /^\{\w+ (\S+) (\S+)\}$/.exec(peer) ?? [];
@@ -317,7 +319,8 @@ function recordSettings(value: LogFieldGetter, notes: LogObservationCollector): 
     .split(',')
     .map((member) => member.split('=')))
     if (address !== undefined) notes.names.registerAddress(address, name);
-  // Beside etcd's usual port for clients lies that for peers. The list of all may be the very thing that is wrong.
+  // etcd's default peer port is next to its client port. The initial cluster list is not used here, as it may be the
+  // misconfiguration.
   const address = value('host') ? `${value('host')}:2380` : value('initial-advertise-peer-urls');
   if (address !== '') notes.setWriterAddress(address, own || undefined);
   const timeoutUs = parseGoDurationUs(value('timeout', 'election-timeout'));
@@ -334,7 +337,7 @@ function parseMemberChange(value: LogFieldGetter, { names }: LogObservationColle
   return { type: 'memberChanged', change: verb === 'removed' ? verb : verb === 'promote' ? 'promoted' : added, peer };
 }
 
-/** `[{Suffrage:Voter ID:server-1 Address:10.77.0.1:8300} ...]` */
+/** Parses a server list such as `[{Suffrage:Voter ID:server-1 Address:10.77.0.1:8300} ...]`. */
 function parseConfiguration(value: LogFieldGetter, { names }: LogObservationCollector): LogFact | true {
   const [voters, learners]: [string[], string[]] = [[], []];
   const servers = value('servers').matchAll(/\{(?:Suffrage:)?(\w+) (?:ID:)?(\S+) (?:Address:)?([^}\s]*)\}/g);
@@ -378,7 +381,10 @@ const KAFKA_ROLES = new Map<string, LoggedRaftRole>([
   ['Leader', 'leader'],
 ]);
 
-/** The line tells the whole new state, and then the old one. Where there is none, the new one was read from the disk. */
+/**
+ * Handles a Kafka state transition, which logs the new state and then the old one. Without an old state, the new one
+ * was read from disk.
+ */
 function recordKafkaTransition(value: LogFieldGetter, notes: LogObservationCollector, text: string): void {
   const [state = text, old = ''] = text.split(') from ');
   if (old.startsWith('Leader(')) notes.record({ type: 'hasLed', peer: null });
@@ -395,7 +401,7 @@ function recordKafkaTransition(value: LogFieldGetter, notes: LogObservationColle
       outgoing: [],
     });
   const leader = /\bleader(?:Id)?=(?:\S+ \(id: )?(\d+)/.exec(state)?.[1];
-  // Whoever asked for votes in vain goes back to its leader without having heard it.
+  // After a failed PreVote, a server returns to its previous leader without having heard from it.
   const isBack = ['null', `ProspectiveState(epoch=${term},`].some((start) => old.startsWith(start));
   if (leader !== undefined && !isBack)
     notes.record({ type: 'leaderKnown', peer: registerKafkaNode(leader, notes), term });

@@ -2,27 +2,27 @@ import { findClosestName } from '../../../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../../../base/result.ts';
 import { findTimestampEndOffsets } from '../read/time.ts';
 
-/** What can be marked in a sample line. `any` is text that differs from line to line and does not matter. */
+/** The placeholders allowed in a line pattern. `any` matches variable text that is ignored. */
 export const LOG_PATTERN_PLACEHOLDERS = ['time', 'server', 'peer', 'term', 'index', 'any'] as const;
 export type LogPatternPlaceholder = (typeof LOG_PATTERN_PLACEHOLDERS)[number];
 export type CapturingPlaceholder = Exclude<LogPatternPlaceholder, 'any'>;
 
 type FoundValues = { [Name in CapturingPlaceholder]?: string };
 
-/** What stood in a line where the pattern has its marks. */
+/** The text that each placeholder captured from a line. */
 export type PlaceholderValues = Readonly<FoundValues>;
 
-/** A sample line in which parts are marked, as in `{time} S{server} became leader in term {term}`. */
+/** A compiled sample line with placeholders, such as `{time} S{server} became leader in term {term}`. */
 export interface LogLinePattern {
   readonly text: string;
   readonly parts: ReadonlySet<LogPatternPlaceholder>;
-  /** What stands between two `{any}`. */
+  /** The segments between the `{any}` placeholders. */
   readonly stretches: readonly PatternSegment[];
 }
 
 interface PatternSegment {
   readonly pieces: readonly PatternPiece[];
-  /** Whether it begins or ends within a word, as `S` does in `S{any}`. */
+  /** Whether the segment may begin or end inside a word, as `S` does in `S{any}`. */
   readonly beginsInside: boolean;
   readonly endsInside: boolean;
 }
@@ -32,14 +32,14 @@ type PatternPiece = { readonly text: string } | { readonly part: CapturingPlaceh
 export type LogPatternError =
   | { readonly kind: 'unknownPart'; readonly name: string; readonly near: string | null }
   | { readonly kind: 'partTwice'; readonly name: string }
-  /** Nothing tells where the first ends and the second begins. */
+  /** Two adjacent placeholders, with no text to separate their values. */
   | { readonly kind: 'noTextBetween'; readonly name: string; readonly next: string }
-  /** Such a pattern would fit nearly every line. */
+  /** A pattern without literal text, which would match nearly every line. */
   | { readonly kind: 'noText' }
   | { readonly kind: 'tooLong'; readonly most: number };
 
 const MAX_PATTERN_LENGTH = 500;
-/** What a program prints about Raft stands in the first part of a line. */
+/** Longer lines are truncated, because Raft messages appear near the start of a line. */
 const MAX_LINE_LENGTH = 10_000;
 const MAX_NAME_LENGTH = 100;
 
@@ -74,7 +74,7 @@ export function compileLogLinePattern(sample: string): Result<LogLinePattern, Lo
   return ok({ text: sample, parts, stretches: stretches.map(createSegment).filter(({ pieces }) => pieces.length > 0) });
 }
 
-/** Columns may be filled up with blanks or tabs, and then differ from line to line. */
+/** Truncates and trims a line and collapses runs of spaces and tabs, since column padding varies between lines. */
 export function normalizeWhitespace(line: string): string {
   return line
     .slice(0, MAX_LINE_LENGTH)
@@ -82,7 +82,7 @@ export function normalizeWhitespace(line: string): string {
     .trim();
 }
 
-/** `{any}` may also stand for nothing, so a blank beside it need not be there. */
+/** Builds a segment with its outer spaces trimmed, because an adjacent `{any}` may match the empty string. */
 function createSegment(
   all: readonly PatternPiece[],
   nth: number,
@@ -101,9 +101,8 @@ function createSegment(
 }
 
 /**
- * The values in a line, of which `evenBlanks` has been taken; null if the pattern does not fit. More text may stand before
- * and after. Each stretch is taken where it fits first and never looked for again, so the time grows only with the length
- * of the line.
+ * Matches a pattern anywhere in a line that has passed through `normalizeWhitespace`, and returns the captured values
+ * or null. Each segment takes its first match without backtracking, so the time is linear in the line length.
  */
 export function matchLogLinePattern(line: string, { stretches }: LogLinePattern): PlaceholderValues | null {
   for (const { pieces } of stretches) {
@@ -119,7 +118,7 @@ export function matchLogLinePattern(line: string, { stretches }: LogLinePattern)
   return values;
 }
 
-/** Where the first place ends at which the stretch fits; null if there is none. */
+/** Returns the end offset of the segment's first match, or null if there is none. */
 function findSegmentEnd(line: string, from: number, segment: PatternSegment, values: FoundValues): number | null {
   const { pieces, beginsInside, endsInside } = segment;
   const [first] = pieces;
@@ -157,7 +156,10 @@ function matchPiecesAt(
   return at;
 }
 
-/** Where the value ends that begins here; null if none does. `next` is the text that has to follow. */
+/**
+ * Returns the end offset of the value that starts at `at`, or null if there is none. `next` is the text that must
+ * follow it.
+ */
 function findValueEnd(line: string, at: number, part: CapturingPlaceholder, next: string): number | null {
   if (part === 'time') return findTimestampEndOffsets(line, at).find((end) => line.startsWith(next, end)) ?? null;
   if (part === 'term' || part === 'index') {
@@ -170,12 +172,12 @@ function findValueEnd(line: string, at: number, part: CapturingPlaceholder, next
   }
   NAME.lastIndex = at;
   const [name = ''] = NAME.exec(line) ?? [];
-  // The full stop of a sentence is no part of the last name in it.
+  // Trailing punctuation is not part of the name.
   const { length } = name.replace(/[.:/-]{1,9}$/, '');
   return length === 0 ? null : at + length;
 }
 
-/** `leader` does not fit into `leaders`, nor term 1 into 12. */
+/** Whether the offset is inside a word. Prevents `leader` from matching `leaders`, and term 1 from matching 12. */
 function isInsideWord(line: string, at: number): boolean {
   return at > 0 && /^\w\w$/.test(line.slice(at - 1, at + 1));
 }

@@ -11,18 +11,18 @@ const ANY_KNOWN_MESSAGE = new RegExp(
   `\\b(?:${MATCHERS.map(({ expression }) => expression.source.replace(/\(\?<\w+>/g, '(?:')).join('|')})`,
   'i',
 );
-/** No layout puts more than this before a sentence. */
+/** No log layout puts more than this many characters before the message. */
 const MAX_PREFIX_LENGTH = 1000;
-/** The beginning of a value in quotation marks. Unless it is the message, users may have written it. */
+/** Matches text that ends inside a quoted value other than the message field. Such values may contain user data. */
 const INSIDE_QUOTED_VALUE = /(?:\w(?<!msg|message|log|line|text)[=:]|request )\\?"[^"]*$/i;
 
-/** The first known sentence in a text, wherever it stands. */
+/** Finds the first known log message anywhere in a text. */
 export function findKnownLogMessage(text: string): RegExpExecArray | null {
   const found = ANY_KNOWN_MESSAGE.exec(text.slice(0, MAX_PREFIX_LENGTH));
   return found === null || INSIDE_QUOTED_VALUE.test(text.slice(0, found.index)) ? null : found;
 }
 
-/** Notes what a line says, and tells whose sentence that is; null if it says nothing about Raft. */
+/** Records the facts in a line and returns the log format it belongs to. Null if the line is not about Raft. */
 export function recordKnownLogMessage(
   { text, fields, isFatal }: UnwrappedLogLine,
   notes: LogObservationCollector,
@@ -35,7 +35,8 @@ export function recordKnownLogMessage(
   }
   const at = findKnownLogMessage(text)?.index;
   if (at === undefined) return null;
-  // A name that is cut out of the line itself would keep in memory the whole part of the file that the line is from.
+  // Force a copy of the string: a substring of the original would keep the whole file chunk from being garbage
+  // collected.
   const copy = `${text}\n`.trimEnd();
   for (const { format, expression, note } of MATCHERS) {
     expression.lastIndex = at;
@@ -45,7 +46,7 @@ export function recordKnownLogMessage(
     const value: LogFieldGetter = (...names) =>
       names.reduce((known, name) => known || (found.groups?.[name] ?? getFieldValue(rest, fields, name)), '');
     const result = note(value, notes, rest);
-    // A line that was cut off may lack the server that it is about.
+    // A truncated line may lack the peer that it refers to.
     if (result === false || (typeof result === 'object' && 'peer' in result && result.peer === '')) return null;
     if (typeof result === 'object') notes.record(result);
     return format;
@@ -55,7 +56,7 @@ export function recordKnownLogMessage(
 
 const VALUE = /"((?:[^"\\]|\\.){0,4000})"|[^\s"]*/y;
 
-/** A member of JSON, or what follows `name=` or `[name=`. Values with spaces have quotation marks. */
+/** Returns a JSON field, or the text after `name=` or `[name=`. Values that contain spaces are quoted. */
 function getFieldValue(text: string, fields: UnknownJsonObject | null, name: string): string {
   if (fields !== null && name in fields) return formatJsonValue(fields[name]);
   const at = Math.max(text.indexOf(` ${name}=`), text.indexOf(`[${name}=`));
@@ -65,7 +66,7 @@ function getFieldValue(text: string, fields: UnknownJsonObject | null, name: str
   return quoted ?? (text[at] === '[' ? plain.slice(0, -1) : plain);
 }
 
-/** A value of JSON as the same program writes it in text. */
+/** Formats a JSON value the way the same program writes it in its text log. */
 function formatJsonValue(value: unknown): string {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (Array.isArray(value))

@@ -34,7 +34,7 @@ import {
 } from './steps.ts';
 import { hasSameTermVoteAndLastEntry, TracedServerTracker } from './traced-server.ts';
 
-/** A correct server looks like this if the line of an answer is missing. */
+/** Deviations that a correct server also shows if the trace line of a response is missing. */
 const RESPONSE_DEPENDENT_KINDS: readonly RaftDeviationKind[] = [
   'leadsUnelected',
   'sendsUnelected',
@@ -46,10 +46,13 @@ const RESPONSE_DEPENDENT_KINDS: readonly RaftDeviationKind[] = [
 const MAX_DOUBTS = 100;
 const MAX_POSTPONED_ELECTIONS = 2;
 const MAX_DEFERRED_LINES = 10_000;
-/** A write that follows an answer so soon was made by the same handler, before the answer left. */
+/** A write that follows a response within this time was made by the same handler, before the response was sent. */
 const SAME_HANDLER_US = 1_000;
 
-/** These hold for all that the code writes. The others are gaps, and what came before a gap can be judged. */
+/**
+ * Whether a defect affects everything that the traced code logs. Other defects are gaps, and the lines before a gap can
+ * still be judged.
+ */
 export function invalidatesWholeTrace({ kind }: TraceDefect): boolean {
   return !['unexplained', 'unheard', 'notJson', 'noSteps'].includes(kind);
 }
@@ -71,7 +74,7 @@ function unsavedKind(request: RaftRpcMessage | null): RaftDeviationKind {
   return request?.type === 'RequestVoteRequest' ? 'voteUnsaved' : 'entriesUnsaved';
 }
 
-/** For a line that changes nothing in Raft. */
+/** Creates the step for a line that does not change Raft's state. */
 function createNoOpStep(line: ParsedTraceLine, before: Server, own = before): TraceStepComparison {
   return {
     line,
@@ -85,7 +88,10 @@ function createNoOpStep(line: ParsedTraceLine, before: Server, own = before): Tr
   };
 }
 
-/** Checks the lines of one cluster. After each line it goes on from what the line tells, so that a bug is told once. */
+/**
+ * Checks the trace lines of one cluster. After each line it continues from the reported state, so each bug is reported
+ * once.
+ */
 export class ClusterTraceChecker {
   readonly parser: TraceLineParser;
   readonly servers = new Map<number, TracedServerTracker>();
@@ -95,7 +101,10 @@ export class ClusterTraceChecker {
   readonly calls = new LoggerCallChecker();
   private readonly progress = new TraceLivenessChecker((kind, step) => this.record(kind, step));
   private readonly doubts: { readonly difference: RaftDeviation; readonly excuse: () => TraceLoggerCall | null }[] = [];
-  /** The first yes that was given before it was saved. It counts once such an answer has arrived. */
+  /**
+   * The first positive response of each kind that was sent before being persisted. It counts once such a response is
+   * received.
+   */
   private readonly unsaved = new Map<
     RaftDeviationKind,
     { readonly difference: RaftDeviation; readonly line: ParsedTraceLine }
@@ -108,14 +117,14 @@ export class ClusterTraceChecker {
     this.parser = lines;
   }
 
-  /** Gives the server after the line, or null if the line does not count. */
+  /** Checks one line. Returns the server's state after it, or null if the line is ignored. */
   checkLine(line: ParsedTraceLine): Server | null {
     const { type, state, message, place } = line;
     this.calls.seen.add(type === 'MessageReceived' && message !== null ? message.type : type);
     if (type === 'Started' && state !== null) return this.start(line, state);
     const server = this.servers.get(line.server);
     if (server === undefined || line.run > server.run) {
-      // A server may save its first state before it says that it has started.
+      // A server may persist its initial state before it logs its start.
       if (state !== null && type !== 'WriteCompleted') this.calls.report({ kind: 'missing', call: 'Started' }, place);
       return null;
     }
@@ -127,7 +136,7 @@ export class ClusterTraceChecker {
     return server.now;
   }
 
-  /** A thread of a stopped server may still answer, and save. */
+  /** Handles a line from a stopped server, whose threads may still respond and persist. */
   private handleLineAfterStop(server: TracedServerTracker, line: ParsedTraceLine): null {
     if (line.type !== 'Crashed') this.outlived++;
     if (line.type === 'MessageReceived') this.answers.add(line, null);
@@ -195,7 +204,7 @@ export class ClusterTraceChecker {
       applied !== null && applied.index <= server.now.commitIndex && !server.waiting.some((one) => one.applied);
     if (isDue) this.record(server.apply(applied), createNoOpStep(line, server.now));
     else if (request !== null) {
-      // An answer that has its own line may have waited for the disk until now.
+      // A response logged in its own line may have waited for the disk until now.
       const isOwed =
         isPositiveResponse(line.message) &&
         [...server.unsavedRequests].some((one) => getRpcMatchKey(one) === getRpcMatchKey(request));
@@ -237,8 +246,9 @@ export class ClusterTraceChecker {
   }
 
   /**
-   * To restart the timer for a newer term is harmless, and for every candidate is not. One refused candidate of a newer term
-   * does not tell which it is. It counts once a server does it within a term, or is kept from its own election.
+   * Restarting the election timer on a newer term is harmless; restarting it for every candidate is not. One rejected
+   * candidate with a newer term fits both, so it is reported only if the server also does it within a term or its own
+   * election is repeatedly postponed.
    */
   private checkTimer(server: TracedServerTracker, step: TraceStepComparison, found: StepCheckFinding | null): void {
     if (step.message?.type !== 'RequestVoteRequest') server.postponedElections = 0;
@@ -273,7 +283,7 @@ export class ClusterTraceChecker {
     const [wins, commits] = [before.role !== 'leader', own.commitIndex > before.commitIndex];
     if (!wins && !commits) return;
     if (!this.calls.seen.has('WriteCompleted')) return server.recordWrite(own, line.atUs);
-    // A server that decides alone may save a moment after its line.
+    // A server that is a quorum on its own may persist shortly after logging the line.
     if (isQuorum(own.configuration, [own.id])) return;
     const { currentTerm, votedFor, log } = server.disk;
     if (wins && rights.mayLead && (currentTerm < own.currentTerm || votedFor !== own.id))
@@ -284,7 +294,10 @@ export class ClusterTraceChecker {
     this.record(['commitsUnsaved', server.savedValues()], { ...step, raft });
   }
 
-  /** Where no line tells that a request leaves, its arrival does. A stopped server may still send. */
+  /**
+   * If the trace does not log sends, infers one from the request's arrival. Skips senders that were ever stopped, as
+   * they may still send.
+   */
   private inferSend(line: ParsedTraceLine): void {
     const sender = this.servers.get(line.peer);
     if (line.message?.type.endsWith('Request') && sender?.wasStopped === false)
@@ -312,10 +325,10 @@ export class ClusterTraceChecker {
     if (first !== undefined) countDeviation(this.found, first.difference);
   }
 
-  /** An answer arrives that no line of its sender fits. */
+  /** Handles a received response that matches no line of its sender. */
   private handleUnmatchedResponse(line: ParsedTraceLine, answer: RaftRpcMessage, request: RaftRpcMessage): void {
     const peer = this.servers.get(line.peer);
-    // A call that failed leaves an empty answer, and so does a server that has been stopped.
+    // A failed RPC leaves an empty response, and so does a stopped server.
     if (
       answer.term === 0 ||
       request.term <= this.answers.forgottenTerm ||
@@ -343,7 +356,7 @@ export class ClusterTraceChecker {
     const unread = all
       .sort(compareByTraceLocation)
       .filter(({ kind }) => ['badMember', 'noRequest', 'noSnapshot'].includes(kind));
-    // After a line that could not be read, calls only seem to be missing.
+    // After an unreadable line, logger calls only appear to be missing.
     const spoiling =
       all[0]?.kind === 'notJson' ? [] : unread.length > 0 ? unread.slice(0, 1) : all.filter(invalidatesWholeTrace);
     const end = spoiling.length > 0 ? 0 : (all[0]?.place.nth ?? Infinity);

@@ -12,7 +12,10 @@ import {
   type TraceStepComparison,
 } from './steps.ts';
 
-/** How a step differs from Raft's; or a change that the line cannot have caused, so that another line must be missing. */
+/**
+ * How a traced step deviates from Raft, or a trace defect: a change that the line cannot have caused, so another line
+ * must be missing.
+ */
 export type StepCheckFinding =
   | RaftDeviationKind
   | readonly [RaftDeviationKind, DeviationValues]
@@ -26,8 +29,8 @@ export function isHarmlessDeviation(found: StepCheckFinding): boolean {
 }
 
 /**
- * The first dangerous difference of a step, or else the first harmless one: what comes later in a handler follows from it.
- * As a rule it is dangerous to do more than Raft, and harmless to do less.
+ * Returns a step's first dangerous deviation, or else its first harmless one; later ones in the same handler are
+ * consequences. In general, doing more than Raft is dangerous and doing less is harmless.
  */
 export function compareStepWithRaft(step: TraceStepComparison, timerWasUs?: number): StepCheckFinding | null {
   let harmless: StepCheckFinding | null = null;
@@ -54,7 +57,7 @@ function checkTerm(step: TraceStepComparison): StepCheckFinding | null {
   const { line, message, before, own, raft, had } = step;
   if (own.currentTerm < before.currentTerm) return 'termFalls';
   if (line.type === 'TimerFired') return checkElectionStart(step);
-  // Such a line also stands for messages that a trace does not know, such as TimeoutNow.
+  // This line type also covers messages that the trace format lacks, such as TimeoutNow.
   if (line.type === 'StateChanged') return null;
   const startsElection = own.currentTerm > before.currentTerm && own.votedFor === own.id && own.role !== 'follower';
   if (
@@ -74,7 +77,7 @@ function checkElectionStart({ before, own }: TraceStepComparison): StepCheckFind
   return own.currentTerm > before.currentTerm + 1 ? unexplained('currentTerm') : null;
 }
 
-/** `stands`: it looks as if the server had started an election. */
+/** `startsElection` is true if the server appears to have started an election. */
 function checkTermIncrease(
   { line, message, before, own, raft }: TraceStepComparison,
   startsElection: boolean,
@@ -96,7 +99,7 @@ function classifyIgnoredTerm({ line, message, before, own }: TraceStepComparison
   return isAsker && (line.request?.term ?? Infinity) >= before.currentTerm ? 'ignoresTerm' : 'ignoresLateAnswer';
 }
 
-/** Whether the server says yes to a request. Without an answer in the line, its state may show it. */
+/** Whether the server accepts a request. If the line has no response, this is inferred from the server's state. */
 function acceptsRequest({ line, message, before, own, raft }: TraceStepComparison): boolean {
   if (message?.type === 'InstallSnapshotRequest')
     return own.log.baseIndex === message.lastIndex && message.lastIndex > before.commitIndex;
@@ -245,7 +248,7 @@ function checkLeaderAppends({ before, own, had }: TraceStepComparison, from: num
     const differing = differingVoters(last, { ...next, voters: next.old ?? next.voters });
     const changes = differing > 0 || (last.old === null) !== (next.old === null);
     if (changes && configurationIndex > own.commitIndex) return ['stacksChanges', { index }];
-    // The first entry of a log may found the cluster.
+    // The first entry of a log may bootstrap the cluster with any number of voters.
     if (differing > 1 && index > 1) return ['changesTooMany', { index }];
     if (differing === 1 && index > 1 && own.log.termAt(own.commitIndex) !== entryTerm)
       return ['changesTooEarly', { index }];
@@ -286,7 +289,7 @@ function checkResponse({ line: { answer: given }, message, own }: TraceStepCompa
   return 'leaderId' in message && message.term < own.currentTerm ? 'hidesTerm' : 'answersOldTerm';
 }
 
-/** A timer that was set longer ago was not set by this handler. Some clocks move only every 16 ms. */
+/** A timer set longer ago than this was not set by the current handler. Some clocks tick only every 16 ms. */
 const HANDLER_US = 20_000;
 
 function checkTimer(step: TraceStepComparison, wasUs?: number): StepCheckFinding | null {
@@ -311,7 +314,10 @@ function classifyTimerRestart(
   return raftAnswer === null ? null : message.type === 'PreVoteRequest' ? 'waitsLonger' : 'restartsTimer';
 }
 
-/** Compares a request with its sender, as the sender's next step shows it. `hasLed`: in the term of the request. */
+/**
+ * Checks a sent request against the sender's state in its next step. `hasLed` says whether it was leader in the
+ * request's term.
+ */
 export function checkSentRequest(
   sent: RaftRpcMessage,
   { before, own, rights }: TraceStepComparison,

@@ -8,7 +8,7 @@ const APPEND = ['prevLogIndex', 'entries', 'lastIndex', 'newLastIndex'] as const
 const COMMIT = ['commitIndex', 'majorityHas', 'newCommitIndex'] as const;
 const SNAPSHOT = ['commitIndex', 'snapshotIndex', 'newSnapshotIndex'] as const;
 
-/** Steps that can lose data or keep a cluster from working: the rule that each breaks, and the values that show it. */
+/** Deviations that can lose data or stall a cluster, each with the rule it breaks and the values that show it. */
 const DANGEROUS_DEVIATIONS = {
   termFalls: ['termInEveryMessage', 'currentTerm', 'newTerm'],
   hidesTerm: ['staleRequestRule', 'messageTerm', 'currentTerm', 'answerTerm'],
@@ -63,7 +63,7 @@ const DANGEROUS_DEVIATIONS = {
   changesTooEarly: ['commitBeforeChangeRule', 'commitIndex', 'currentTerm', 'index'],
 } as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
 
-/** Steps that differ from Raft's, and cost time at most. */
+/** Deviations from Raft that at worst cost time. */
 const HARMLESS_DEVIATIONS = {
   refusesNewTerm: ['logMatchingCheck', 'messageTerm', 'currentTerm', 'prevLogIndex', 'prevLogTerm', 'termThere'],
   refusesEntries: ['logMatchingCheck', 'prevLogIndex', 'prevLogTerm', 'termThere'],
@@ -100,13 +100,13 @@ export function isDangerousDeviation(kind: RaftDeviationKind): kind is Dangerous
 export interface TraceLineLocation {
   readonly file: string;
   readonly line: number;
-  /** Counts the lines of all files, in the order in which they are checked. */
+  /** The line's position among the lines of all files, in checking order. */
   readonly nth: number;
-  /** The line itself. Of a long one, the beginning and the end. */
+  /** The line's text. Long lines are shortened in the middle. */
   readonly text: string;
 }
 
-/** A step that Raft would not take. Indexes count from 1, and servers are their places in `names`, from 1. */
+/** A traced step that Raft would not take. Log indexes are 1-based, and servers are 1-based positions in `names`. */
 export interface RaftDeviation {
   readonly kind: RaftDeviationKind;
   readonly place: TraceLineLocation;
@@ -116,7 +116,7 @@ export interface RaftDeviation {
   readonly raft: Server;
 }
 
-/** A place in somebody's code at which the logger is called. */
+/** A point in the user's Raft code at which the trace logger must be called. */
 export type TraceLoggerCall =
   | `${'RequestVote' | 'PreVote' | 'AppendEntries' | 'InstallSnapshot'}${'Request' | 'Response'}`
   | 'Cluster'
@@ -125,7 +125,7 @@ export type TraceLoggerCall =
   | 'CommandReceived'
   | 'WriteCompleted';
 
-/** Something is wrong with the trace, so that it says nothing about the Raft that wrote it. */
+/** A defect in the trace itself, which says nothing about the correctness of the traced Raft implementation. */
 export type TraceDefect =
   | { readonly kind: 'missing' | 'unheard' | 'early' | 'otherAnswer' | 'noRequest'; readonly call: TraceLoggerCall }
   | { readonly kind: 'badMember' | 'unexplained' | 'silentServer' | 'stranger'; readonly name: string }
@@ -139,15 +139,15 @@ export interface ClusterTraceResult {
   readonly names: readonly string[];
   readonly place: TraceLineLocation;
   readonly lines: number;
-  /** Lines of servers that had been stopped. */
+  /** The number of lines written by servers after they were stopped. */
   readonly outlived: number;
-  /** What was added to the indexes of the trace, so that they count from 1. */
+  /** The offset added to the trace's log indexes to make them 1-based. */
   readonly shift: number;
-  /** Each kind once, at its first line. */
+  /** One deviation per kind, located at its first occurrence. */
   readonly dangers: readonly DeviationWithCount[];
   readonly harmless: readonly DeviationWithCount[];
   readonly mistakes: readonly LocatedTraceDefect[];
-  /** False if a mistake, here or in another cluster of the file, leaves open whether its Raft is right. */
+  /** False if a trace defect, in this or another cluster of the file, prevents judging the implementation. */
   readonly isJudged: boolean;
 }
 
@@ -158,7 +158,7 @@ export function compareByTraceLocation(
   return one.place.nth - other.place.nth;
 }
 
-/** Each kind once, at its first line, with the count of all. */
+/** Adds a deviation to the counts by kind, keeping the earliest occurrence as the example. */
 export function countDeviation(
   counted: Map<RaftDeviationKind, DeviationWithCount>,
   difference: RaftDeviation,
@@ -169,7 +169,7 @@ export function countDeviation(
   counted.set(difference.kind, { ...first, count: count + (known?.count ?? 0) });
 }
 
-/** Clusters with a dangerous step come first, then those with a mistake in the trace. */
+/** Orders clusters with a dangerous deviation first, then those with trace defects. */
 export function compareResultsBySeverity(one: ClusterTraceResult, other: ClusterTraceResult): number {
   return Math.sign(other.dangers.length) - Math.sign(one.dangers.length) || other.mistakes.length - one.mistakes.length;
 }

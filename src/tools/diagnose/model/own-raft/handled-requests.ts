@@ -12,14 +12,17 @@ import {
 export interface HandledRequest {
   readonly line: ParsedTraceLine;
   readonly key: string;
-  /** Null if the server had been stopped. */
+  /** The step that handled the request, or null if the server had been stopped. */
   readonly step: TraceStepComparison | null;
   isResponseSeen: boolean;
 }
 
 const RETAINED_REQUESTS = 4_000;
 
-/** Messages have no numbers, so equal ones stand for each other. */
+/**
+ * Returns a key that identifies a request by its content. Traces have no message IDs, so equal messages are
+ * interchangeable.
+ */
 export function getRpcMatchKey(message: RaftRpcMessage): string {
   const { type, term } = message;
   if (type === 'AppendEntriesRequest')
@@ -27,10 +30,13 @@ export function getRpcMatchKey(message: RaftRpcMessage): string {
   return `${type} ${term} ${'lastIndex' in message ? message.lastIndex : 'candidateId' in message && message.candidateId}`;
 }
 
-/** Both ends of a call tell of it. Where they disagree, the trace is wrong and not the server. */
+/**
+ * Recently handled requests, used to cross-check both ends of an RPC. If the two disagree, the trace is at fault, not
+ * the server.
+ */
 export class HandledRequestLog {
   private readonly handled: HandledRequest[] = [];
-  /** Up to this term, requests may have been forgotten here. */
+  /** Requests up to this term may have been evicted. */
   forgottenTerm = -1;
 
   add(line: ParsedTraceLine, step: TraceStepComparison | null): void {
@@ -41,7 +47,7 @@ export class HandledRequestLog {
       this.forgottenTerm = Math.max(this.forgottenTerm, old.line.message?.term ?? 0);
   }
 
-  /** The latest time that the peer of this line has handled the request which it answers. */
+  /** Finds the most recent handling, by the line's peer, of the request that the line is a response to. */
   find(
     { server, peer, request }: Pick<ParsedTraceLine, 'server' | 'peer' | 'request'>,
     predicate: (handled: HandledRequest) => boolean,
@@ -53,8 +59,8 @@ export class HandledRequestLog {
   }
 
   /**
-   * A server has acted without the answers that it needs. Those that were on their way excuse it if no line ever tells of
-   * their arrival, which is known only in the end. Gives the call that is missing then.
+   * Handles a server that acted without the responses it needs. Responses in flight explain that if their arrival is
+   * never logged, which is only known at the end. The returned function yields the missing logger call, or null.
    */
   createMissingCallCheck(
     { kind }: RaftDeviation,

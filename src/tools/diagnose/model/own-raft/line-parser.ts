@@ -27,10 +27,10 @@ export const TRACE_LINE_TYPES = [
 ] as const;
 const LINE_TYPES_WITH_STATE: readonly string[] = [...STEP_LINE_TYPES, 'WriteCompleted'];
 const ROLES: readonly Role[] = ['pre-candidate', 'candidate', 'leader', 'follower'];
-/** Higher addresses are those of clients. */
+/** Higher addresses are reserved for clients. */
 const MAX_SERVERS = 99;
 const MAX_CACHED_ENTRIES = 100_000;
-/** A trace does not tell what is in a snapshot. */
+/** Traces do not include snapshot contents. */
 export const EMPTY_SNAPSHOT_DATA = createSnapshotData(new Map());
 
 export type RaftRpcMessage = Extract<Message, { readonly type: TraceLoggerCall }>;
@@ -42,22 +42,22 @@ export interface TracedServerState {
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly log: Log;
-  /** Below this index, the log is as in the server's last step. */
+  /** Below this index, the log is unchanged since the server's previous step. */
   readonly changedFrom: number;
   readonly snapshotConfiguration: Configuration | null;
-  /** By the server's own clock: when it set its election timer, and how long ago that is. */
+  /** When the election timer was last set and how long ago that was, on the server's own clock. */
   readonly timer: { readonly setUs: number; readonly ageUs: number } | null;
   readonly matchIndex: readonly (readonly [server: number, index: number])[];
 }
 
-/** A line of a trace in the engine's terms. */
+/** A trace line converted to the engine's types. */
 export interface ParsedTraceLine {
   readonly type: (typeof TRACE_LINE_TYPES)[number];
   readonly place: TraceLineLocation;
   readonly atUs: number;
   readonly server: number;
   readonly run: number;
-  /** The sender or the receiver of the message. 0 without one. */
+  /** The sender or receiver of the message, or 0 if there is no message. */
   readonly peer: number;
   readonly message: RaftRpcMessage | null;
   readonly request: RaftRpcMessage | null;
@@ -66,7 +66,7 @@ export interface ParsedTraceLine {
   readonly applied: { readonly index: number; readonly command: string } | null;
 }
 
-/** The list in which an implementation holds its log. `first` is the index of its first item. */
+/** The array in which the traced implementation stores its log. `first` is the log index of its first item. */
 interface TracedLog {
   readonly items: Entry[];
   firstTold: number | null;
@@ -82,7 +82,7 @@ export function isPositiveResponse(answer: Message | null): boolean {
   );
 }
 
-/** `said` is the matchIndex in the answer, if it has one. */
+/** `reportedMatchIndex` is the matchIndex in the traced response, or null if it has none. */
 function createAppendResponse(
   term: number,
   success: unknown,
@@ -98,7 +98,7 @@ function createAppendResponse(
   return { type: 'AppendEntriesResponse', term, success, matchIndex, prevLogIndex, conflict: null };
 }
 
-/** The index of the list's first item, and where the snapshot ends. */
+/** Returns the log index of the array's first item, and the index and term at which the snapshot ends. */
 function parseLogStart(
   json: UnknownJsonObject,
   { items, firstTold }: TracedLog,
@@ -117,7 +117,7 @@ function parseLogStart(
   return { first, base, baseTerm };
 }
 
-/** Reads the lines of one cluster. */
+/** Parses the trace lines of one cluster. */
 export class TraceLineParser {
   readonly names: string[] = [];
   readonly size: number;
@@ -125,7 +125,7 @@ export class TraceLineParser {
   readonly counting: TraceIndexConventions;
   hasConfigurations = false;
   private readonly logs = new Map<string, TracedLog>();
-  /** Requests repeat their entries again and again. */
+  /** Interns log entries, because requests repeat the same ones many times. */
   private readonly entries = new Map<string, Entry>();
 
   constructor(cluster: UnknownJsonObject, counting: TraceIndexConventions) {
@@ -136,7 +136,7 @@ export class TraceLineParser {
     const all = Array.from({ length: this.size }, (_, index) => index + 1);
     const first = [0, 1].find((number) => counting.servers.includes(number));
     const areNumbered = first !== undefined && named.length === 0;
-    // Server 0 comes last, so that the others have the same number here and in conditions such as `leader(S1)`.
+    // Server 0 goes last, so that the others keep their numbers, here and in conditions such as `leader(S1)`.
     for (const name of areNumbered ? all.map((id) => id % (this.size + first)) : named)
       this.getServerId(name, 'servers');
     this.configuration = this.parseConfiguration(cluster) ?? configurationOfVoters(all);

@@ -2,39 +2,42 @@ import type { RaftDeviationKind } from './findings.ts';
 import { isPositiveResponse } from './line-parser.ts';
 import type { TraceStepComparison } from './steps.ts';
 
-/** So many timeouts in a row that differ by less than this share are not drawn at random. */
+/** This many consecutive timeouts within the relative tolerance below indicate that timeouts are not randomised. */
 const EQUAL_TIMEOUTS = 8;
 const EQUAL_TOLERANCE = 0.01;
-/** The shortest timeout of a trace is a little longer than the shortest that its Raft can draw. */
+/** Safety factor: the shortest observed timeout is slightly longer than the implementation's minimum timeout. */
 const MIN_TIMEOUT_FACTOR = 0.9;
-/** Requests that were on their way may be refused, too. After so long, and so many, the leader has had its chance. */
+/**
+ * Requests already in flight may be rejected too. A leader is expected to back up only after this time and this many
+ * rejections.
+ */
 const MAX_REPAIR_US = 1_000_000;
 const MAX_REJECTIONS = 5;
 
 interface Timer {
-  /** When the server last had a reason to restart it. */
+  /** When the server last had a reason to restart the timer. */
   readonly setUs: number;
   readonly isByLeader: boolean;
 }
 
 interface AppendRejection {
-  /** The leader hears of it in this step. */
+  /** The step in which the leader receives the rejection. */
   readonly step: TraceStepComparison;
   readonly prevLogIndex: number;
   again: number;
 }
 
-/** Finds what keeps a cluster from getting on and shows only over several lines. None of it loses an entry. */
+/** Detects liveness problems that only show across several lines. None of them loses an entry. */
 export class TraceLivenessChecker {
   private readonly report: (kind: RaftDeviationKind, step: TraceStepComparison) => void;
   private readonly timers = new Map<number, Timer>();
-  /** Of each server: the first of its last timeouts that were equal, and how many they are. */
+  /** For each server, the first timeout of its current run of equal timeouts, and the length of that run. */
   private readonly equal = new Map<
     number,
     { readonly lengthUs: number; readonly step: TraceStepComparison; count: number }
   >();
   private shortestUs: number | null = null;
-  /** By the follower that gave it. */
+  /** The pending rejection of each follower. */
   private readonly refusals = new Map<number, AppendRejection>();
   private answersRequests = false;
 
@@ -76,7 +79,7 @@ export class TraceLivenessChecker {
     if (line.answer === null || !isPositiveResponse(raftAnswer)) return;
     const timer = this.timers.get(own.id);
     if (!isPositiveResponse(line.answer)) {
-      // Its own timer has run out, so it has no leader to stand by.
+      // Its own election timer has expired, so it has no leader to protect.
       if (before.role === 'pre-candidate' || before.role === 'candidate') this.report('refusesVote', step);
     } else if (timer?.isByLeader && line.atUs - timer.setUs < MIN_TIMEOUT_FACTOR * (this.shortestUs ?? 0))
       this.report('preVotesDespiteLeader', step);

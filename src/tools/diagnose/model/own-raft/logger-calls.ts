@@ -6,12 +6,12 @@ import type { TraceLineParser } from './line-parser.ts';
 import { findFirstLogDifference, type TraceStepComparison } from './steps.ts';
 import { hasSameTermVoteAndLastEntry, type TracedServerTracker } from './traced-server.ts';
 
-/** Finds calls of the logger that are missing, or come before the work. */
+/** Detects trace logger calls that are missing, or placed before the state change they should record. */
 export class LoggerCallChecker {
-  /** Those that have written a line, and where others should have. */
+  /** `seen` holds the logger calls that wrote a line; `needed` holds where a call was first expected. */
   readonly seen = new Set<string>();
   private readonly needed = new Map<TraceLoggerCall, TraceLineLocation>();
-  /** Those that are known to come after the work, and the first answer whose newer term did not show. */
+  /** The calls known to follow their state change and, below, the first response whose newer term was not adopted. */
   private readonly correctlyOrdered = new Set<TraceLoggerCall>();
   private firstIgnoredTerm: (LocatedTraceDefect & { readonly call: TraceLoggerCall }) | null = null;
   private readonly mistakes = new Map<string, LocatedTraceDefect>();
@@ -21,7 +21,10 @@ export class LoggerCallChecker {
     if (!this.mistakes.has(key)) this.mistakes.set(key, { ...flaw, place });
   }
 
-  /** What an early call should show stands in the next line. `from` takes this step from another state. */
+  /**
+   * Detects that the previous call came too early, so its change shows up in this line. `replayFrom` repeats this step
+   * from another state.
+   */
   checkLast(
     { undone }: TracedServerTracker,
     { before, own, raft }: TraceStepComparison,
@@ -41,7 +44,7 @@ export class LoggerCallChecker {
       this.report({ kind: 'early', call: undone.call }, undone.line.place);
   }
 
-  /** Notes whether a line shows its own work. */
+  /** Records whether a line already reflects the state change of its own event. */
   checkOrder(
     server: TracedServerTracker,
     { line, before, own, raft, had, rights }: TraceStepComparison,
@@ -60,7 +63,7 @@ export class LoggerCallChecker {
       this.firstIgnoredTerm ??= { kind: 'early', call, place: line.place };
   }
 
-  /** What has happened shows which calls there have to be. */
+  /** Derives from this step which logger calls must exist. */
   checkNeeded(step: TraceStepComparison, { size, names, hasConfigurations }: TraceLineParser): void {
     const { line, message, before, own } = step;
     if (message !== null && 'candidateId' in message) this.requireCall('TimerFired', step);

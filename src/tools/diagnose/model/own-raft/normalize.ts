@@ -1,7 +1,10 @@
 import { isRecord, type UnknownJsonObject } from '../read/server-line.ts';
 import type { TraceDefect } from './findings.ts';
 
-/** Other names that implementations use for those of figure 2, in small letters and without underscores. */
+/**
+ * Alternative names that implementations use for the fields of the Raft paper's figure 2, lowercased and without
+ * underscores.
+ */
 const ALIASES = new Map(
   Object.entries({
     command: 'cmd op operation data value',
@@ -30,7 +33,7 @@ function normalizeKey(key: string): string {
   return ALIASES.get(plain) ?? plain;
 }
 
-/** The members of a struct, whichever way its language spells them: `PrevLogIndex` and `prev_log_index` are `prevlogindex`. */
+/** Returns the object with normalised keys: `PrevLogIndex` and `prev_log_index` both become `prevlogindex`. */
 export function normalizeTraceFieldNames(json: unknown): UnknownJsonObject {
   const members: { [name: string]: unknown } = {};
   if (!isRecord(json)) return members;
@@ -41,7 +44,7 @@ export function normalizeTraceFieldNames(json: unknown): UnknownJsonObject {
   return members;
 }
 
-/** Ends the reading of a line. */
+/** Thrown to abort parsing a trace line. */
 export class UnreadableTraceLineError extends Error {
   readonly flaw: TraceDefect;
 
@@ -55,7 +58,7 @@ export function throwInvalidField(name: string): never {
   throw new UnreadableTraceLineError({ kind: 'badMember', name });
 }
 
-/** A term or an index. What stands for "none", such as -1, is 0. */
+/** Reads a term or index. Negative values, such as -1 for "none", become 0. */
 export function readIntegerField(members: UnknownJsonObject, name: string, shift = 0): number {
   const value = members[normalizeKey(name)];
   return typeof value === 'number' && Number.isSafeInteger(value)
@@ -69,10 +72,10 @@ export function toArrayOrEmpty(value: unknown): readonly unknown[] {
 
 const MAX_COMMAND_LENGTH = 40;
 
-/** A command as a short text that is equal for equal commands. Empty for an entry without one. */
+/** Returns a short text that is the same for equal commands. Empty for an entry without a command. */
 export function formatTracedCommand(command: unknown): string {
   if (typeof command === 'number') return String(command);
-  // Go's encoding on the wire makes nil of what is empty.
+  // Go's wire encoding turns empty values into nil, so both are stripped.
   const text = typeof command === 'string' ? command : JSON.stringify(command ?? null).replace(/null|\[]|{}|"/g, '');
   if (text.length <= MAX_COMMAND_LENGTH) return /^no[-_]?op$/i.test(text) ? '' : text;
   let hash = 0;
@@ -80,7 +83,7 @@ export function formatTracedCommand(command: unknown): string {
   return `${text.slice(0, MAX_COMMAND_LENGTH)}…${(hash >>> 0).toString(36)}`;
 }
 
-/** How an implementation counts, as its first lines show. A shift is added to an index so that the first entry has 1. */
+/** Detects an implementation's index conventions from its first lines. Adding a shift to an index makes it 1-based. */
 export function detectIndexConventions(lines: readonly UnknownJsonObject[]) {
   const messages = lines.map((line) => normalizeTraceFieldNames(line['message']));
   const entries = lines.flatMap((line) => toArrayOrEmpty(line['log']).slice(0, 1).map(normalizeTraceFieldNames));
@@ -90,13 +93,13 @@ export function detectIndexConventions(lines: readonly UnknownJsonObject[]) {
   const lastOfEmpty = ofEmptyLog('lastlogindex', 'lastlogterm');
   const isFromZero = (ofEmptyLog('prevlogindex', 'prevlogterm') ?? lastOfEmpty) === -1;
   const shift = commitsFromZero || (isFromZero && !hasPlaceholder) ? 1 : 0;
-  // The tests of courses want the first command at index 1, however the log counts.
+  // Course tests expect the first command at index 1, regardless of how the log is indexed.
   const applied = lines.find((line) => line['type'] === 'Applied');
   const appliesFromOne =
     applied?.['index'] === 1 &&
     formatTracedCommand(applied['command']) === formatTracedCommand(entries[0]?.['command']);
   return {
-    /** The log begins with an entry that stands for index 0, and later for the end of the snapshot. */
+    /** True if the log begins with a dummy entry for index 0, which later stands for the end of the snapshot. */
     hasPlaceholder,
     shift,
     commitShift: commitsFromZero ? 1 : 0,

@@ -11,28 +11,30 @@ import {
   UnreadableTraceLineError,
 } from './normalize.ts';
 
-/** Tests print other things around the lines of a trace. Traces of Raftlight's own runs have these types, too, and steps. */
+/**
+ * Matches a trace line among other test output. Raftlight's own traces use these types too, but also have step numbers.
+ */
 const TRACE_LINE = new RegExp(`"type"\\s*:\\s*"(${TRACE_LINE_TYPES.join('|')})"`);
 const BEGINS_LINE = /^\{\s*"(atUs|type)"/;
-/** So much of a file tells what it is, and how it counts. */
+/** This many bytes are read to detect a file's format and index conventions. */
 const SAMPLE_BYTES = 500_000;
-/** Between two pauses so many lines are worked on. */
+/** The number of lines processed between two pauses. */
 export const TRACE_LINES_PER_SLICE = 100;
 const QUOTED_LENGTH = 600;
 
 interface RawLine {
   readonly line: number;
   readonly text: string;
-  /** Null if it is damaged. */
+  /** Null if the line is not valid JSON. */
   readonly json: UnknownJsonObject | null;
 }
 
-/** A file that may be a trace. It is read only as far as its lines are needed. */
+/** Lazily reads a file that may be a trace. */
 export class TraceFileReader {
   readonly name: string;
   private readonly beginning: Uint8Array[] = [];
   sample: readonly UnknownJsonObject[] = [];
-  /** Why the file could not be read to its end. */
+  /** The error that prevented reading the file to its end, if any. */
   error: Error | null = null;
   private readonly parts: AsyncIterator<Uint8Array, unknown>;
   private readonly reader = new LineSplitter((text, isOpen) => this.add(text, isOpen));
@@ -42,14 +44,16 @@ export class TraceFileReader {
   private isOver = false;
   readonly pause: (() => Promise<unknown>) | undefined;
 
-  /** `pause` is awaited after every few lines: the first megabyte is read ahead, and to check it takes a tenth of a second. */
+  /**
+   * `pause` is awaited every few lines, because checking the first megabyte, which is read ahead, takes about 100 ms.
+   */
   constructor(name: string, parts: AsyncIterable<Uint8Array>, pause?: () => Promise<unknown>) {
     this.name = name;
     this.pause = pause;
     this.parts = parts[Symbol.asyncIterator]();
   }
 
-  /** Whether it is a trace. */
+  /** Reads the start of the file and returns whether it is a trace. */
   async begin(): Promise<boolean> {
     for (let size = 0; size < SAMPLE_BYTES && !this.isOver; ) {
       const bytes = await this.readPart();
@@ -60,7 +64,7 @@ export class TraceFileReader {
     return this.sample.some((json) => !('i' in json) && (json['type'] === 'Cluster' || 'currentterm' in json));
   }
 
-  /** The whole file after `begin`, for whoever reads it as something else. */
+  /** Yields the whole file again after `begin`, so that it can be read as another format. */
   async *allParts(): AsyncIterable<Uint8Array> {
     yield* this.beginning;
     if (this.error !== null) throw this.error;
@@ -71,13 +75,13 @@ export class TraceFileReader {
     return this.lines[this.next];
   }
 
-  /** The server, if this is the file of one process. */
+  /** Returns the server's name if the file was written by a single server, otherwise null. */
   getSingleServer(): string | null {
     const servers = new Set(this.sample.filter((json) => 'server' in json).map((json) => String(json['server'])));
     return servers.size === 1 ? String([...servers][0]) : null;
   }
 
-  /** False if `readOn` has to come first. */
+  /** Moves to the next line. Returns false if `readMore` must be awaited first. */
   advance(): boolean {
     return ++this.next < this.lines.length && this.next % TRACE_LINES_PER_SLICE !== 0;
   }
@@ -106,20 +110,20 @@ export class TraceFileReader {
     const short =
       text.length > 2 * QUOTED_LENGTH ? `${text.slice(0, QUOTED_LENGTH)} … ${text.slice(-QUOTED_LENGTH)}` : text;
     try {
-      // An object with a member of this name could not be turned into a text or a number.
+      // An object with its own `toString` property could not be converted to a string or number.
       const json = text.slice(text.indexOf('{')).replaceAll('"toString"', '"tostring"');
       this.lines.push({ line, text: short, json: normalizeTraceFieldNames(JSON.parse(json)) });
     } catch {
-      // A program that is stopped may not finish its last line.
+      // A stopped program may leave its last line incomplete.
       if (!isOpen) this.lines.push({ line, text: short, json: null });
     }
   }
 }
 
-/** Sees each line that counts, with its server after it. False ends the reading. */
+/** Called for each checked line, with the server's state after it. Returning false stops reading. */
 export type TraceLineVisitor = (line: ParsedTraceLine, server: Server) => boolean;
 
-/** Checks traces. Files of one server each belong together; every other file has clusters of its own. */
+/** Checks traces against Raft. Single-server files are merged; every other file contains its own clusters. */
 export async function checkTraces(
   sources: readonly TraceFileReader[],
   visit?: TraceLineVisitor,
@@ -130,7 +134,7 @@ export async function checkTraces(
   for (const source of sources) if (!singleServerFiles.includes(source)) await reading.read([source]);
   await reading.read(singleServerFiles);
   const { clusters } = reading;
-  // The same code wrote all clusters of a file.
+  // All clusters in a file were logged by the same code, so a systematic defect invalidates them all.
   const spoilt = new Set(
     clusters.filter(({ mistakes }) => mistakes.some(invalidatesWholeTrace)).map(({ place }) => place.file),
   );
@@ -148,7 +152,7 @@ function getHeadTimeUs({ head }: TraceFileReader): number {
   return Number.isSafeInteger(atUs) ? atUs : 0;
 }
 
-/** The files of a server one after the other, and what is added to its clock. */
+/** One server's files in order, and the offset added to its clock. */
 interface Stream {
   readonly owner: string | null;
   readonly files: TraceFileReader[];
@@ -159,7 +163,7 @@ interface OpenCluster {
   readonly check: ClusterTraceChecker;
   readonly name: string;
   readonly place: TraceLineLocation;
-  /** Without a `Cluster` line nobody knows what a majority is. */
+  /** False without a valid `Cluster` line, in which case the quorum size is unknown. */
   readonly isKnown: boolean;
   steps: number;
   outlived: number;
@@ -169,7 +173,7 @@ class TraceCheckSession {
   readonly clusters: ClusterTraceResult[] = [];
   private readonly visit: TraceLineVisitor | undefined;
   private open: OpenCluster | null = null;
-  /** The cluster in which each run of a server started: its threads may go on into the next test. */
+  /** The cluster in which each server run started. Its threads may keep logging into the next test. */
   private readonly runs = new Map<string, number>();
   private nth = 0;
   private nowUs = 0;
@@ -202,19 +206,24 @@ class TraceCheckSession {
     this.runs.clear();
   }
 
-  /** Each process names the cluster when it starts. */
+  /**
+   * Whether the line starts a new cluster. Every process logs the cluster's name at startup, so repeats do not count.
+   */
   private beginsCluster(json: UnknownJsonObject | null | undefined): boolean {
     return json?.['type'] === 'Cluster' && this.open?.name !== (typeof json['name'] === 'string' ? json['name'] : '');
   }
 
-  /** The earliest line is next, unless it tells of a message that has not been sent. Then the sender's clock is ahead. */
+  /**
+   * Picks the stream with the earliest line, unless that line receives a message not yet sent. Then the sender's clock
+   * is ahead and is corrected.
+   */
   private pickNextStream(streams: readonly Stream[]): Stream | undefined {
     const dueUs = ({ files: [source], offsetUs }: Stream): number => (source ? getHeadTimeUs(source) + offsetUs : 0);
     const ready = streams.filter(({ files }) => this.beginsCluster(files[0]?.head?.json) === (this.open === null));
     const [first = streams[0]] = ready.sort((one, other) => dueUs(one) - dueUs(other));
     const chain: Stream[] = [];
     for (let next = first; next !== undefined; next = this.findLaggingSender(next, ready)) {
-      // They wait for each other, so a line is missing. A request can be handled without the line of its sender.
+      // A cycle means that a line is missing. Prefer a request, which can be checked without its sender's line.
       if (chain.includes(next)) return chain.find(({ files }) => !files[0]?.head?.json?.['request']) ?? next;
       chain.push(next);
     }
@@ -257,7 +266,7 @@ class TraceCheckSession {
     try {
       return read();
     } catch (error) {
-      // A command that is nested too deeply for JSON.stringify is a RangeError.
+      // JSON.stringify throws a RangeError for a command that is nested too deeply.
       if (!(error instanceof UnreadableTraceLineError || error instanceof RangeError)) throw error;
       report?.(error instanceof UnreadableTraceLineError ? error.flaw : { kind: 'notJson' });
       return null;

@@ -12,10 +12,10 @@ import {
   TraceReplaySimulation,
 } from './replay.ts';
 
-/** Of a long cluster, the picture has so many lines before the wanted one, and so many after it. */
+/** For a long trace, only this many lines before and after the requested one are replayed. */
 const CONTEXT_LINES = 10_000;
 
-/** Reads the trace again for the lines around the `nth`, and makes a run of them. */
+/** Rereads the trace and builds a replayable run from the lines around line `nth`. */
 export async function buildRunFromTrace(
   sources: readonly TraceFileReader[],
   cluster: ClusterTraceResult,
@@ -52,12 +52,15 @@ export async function buildRunFromTrace(
   return { spec, played, part: isPart ? { from, to } : null };
 }
 
-/** The step in which the `nth` line is played. 0 if there is none. */
+/** Returns the step that replays trace line `nth`, or 0 if there is none. */
 export function findStepOfTraceLine(played: readonly TraceReplayEvent[], nth: number): number {
   return played.findLastIndex(({ line, ends }) => line.place.nth === nth && ends?.doomed !== true) + 1;
 }
 
-/** What lets Raft take this step instead. Where no action causes the step, one that changes nothing. */
+/**
+ * Returns the action that makes the built-in Raft take this step instead. If no action causes the step, returns a
+ * no-op.
+ */
 export function getRaftTakeoverAction(event: TraceReplayEvent | undefined): ClusterAction {
   if (event?.line.type === 'TimerFired' && !event.ends)
     return { do: 'fireTimer', server: event.server.id, timer: ELECTION_TIMER };

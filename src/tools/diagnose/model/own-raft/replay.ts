@@ -18,7 +18,7 @@ import { isPositiveResponse, type ParsedTraceLine, type RaftRpcMessage } from '.
 import { TRACE_LINES_PER_SLICE, type TraceFileReader } from './read-trace.ts';
 import { normalizeResponseTerm } from './steps.ts';
 
-/** A line, and its server after it. */
+/** A trace line and the state of its server after it. */
 export interface TraceLineWithState {
   readonly line: ParsedTraceLine;
   readonly server: Server;
@@ -29,17 +29,20 @@ type MessageInFlight = Record<'from' | 'to' | 'ordinal' | 'sentAtUs' | 'dueAtUs'
   doomed: boolean;
 };
 
-/** An event of the run. If the message that `ends` in it is doomed, the event is its loss. */
+/** An event of the replayed run. If the message in `ends` is doomed, the event is the loss of that message. */
 export interface TraceReplayEvent extends TraceLineWithState {
   readonly atUs: number;
   readonly sends: MessageInFlight[];
   readonly ends?: MessageInFlight | undefined;
 }
 
-/** Requests that leave so soon after an event belong to it, and a message that never arrives is drawn for so long. */
+/**
+ * Requests sent within this time of an event belong to it. A message that never arrives is also displayed for this
+ * long.
+ */
 const SEND_WINDOW_US = 3_000;
 
-/** The events of the lines. Those with a `marked` place get one even if they change nothing. */
+/** Converts trace lines to replay events. Lines listed in `marked` get an event even if they change nothing. */
 export async function buildTraceReplayEvents(
   frames: readonly TraceLineWithState[],
   first: TraceReplaySimulation['first'],
@@ -73,7 +76,7 @@ export async function buildTraceReplayEvents(
     request: RaftRpcMessage | null,
   ): void => {
     const atUs = line.atUs - startUs;
-    // An answer may stand in the line of its request, and again in its own.
+    // A response may be logged twice: in its request's line and in its own.
     if (line.type === 'MessageSent' && request !== null && findMatchingFlights(from, to, message, request).length > 0)
       return;
     const last = latest.get(from);
@@ -107,7 +110,7 @@ export async function buildTraceReplayEvents(
   return [...played, ...losses].sort((one, other) => one.atUs - other.atUs);
 }
 
-/** What Raft says about its own step explains the traced one, as far as both did the same. */
+/** Whether an explanation from the built-in Raft's step also holds for the traced step. */
 function isConsistentWithTrace(note: ClusterNote, { line, server }: TraceLineWithState): boolean {
   if (note.type === 'RoleChanged') return note.to === server.role;
   if (note.type === 'TermChanged') return note.to === server.currentTerm;
@@ -120,16 +123,16 @@ function isConsistentWithTrace(note: ClusterNote, { line, server }: TraceLineWit
   const agrees =
     'matched' in note ? note.matched : 'granted' in note ? note.granted : note.type === 'LeaderHeard' ? null : false;
   if (line.answer !== null && agrees !== null) return agrees === isPositiveResponse(line.answer);
-  // A trace does not tell what a leader plans to send.
+  // A trace does not show what a leader plans to send.
   return !['BatchSent', 'NextIndexLowered', 'StaleRejectionIgnored', 'SnapshotSendingStarted'].includes(note.type);
 }
 
-/** A run that takes its steps from a trace. With the first action of a person, Raft takes over. */
+/** A simulation that takes its steps from a trace. The built-in Raft takes over at the first user action. */
 export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireMessage, ClusterNote, ClusterOrder> {
   played: readonly TraceReplayEvent[] = [];
   first: readonly { readonly server: Server; readonly up: boolean }[] = [];
   timing: Pick<ClusterSpec, 'electionTimeout' | 'heartbeatUs'> | null = null;
-  /** No timer is set as long as the trace plays. */
+  /** No timer is set while the trace is replaying, so any timer sample means that Raft has taken over. */
   private hasRaftTakenOver = this.timers.toTables().timerDraws.some((draws) => draws > 0);
 
   override start(): void {
@@ -202,7 +205,7 @@ export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireM
     }
   }
 
-  /** Lets Raft take the step on trial, for its events. */
+  /** Dry-runs the step in the built-in Raft and emits the explanation events that also hold for the trace. */
   private emitExplanations(event: TraceReplayEvent): ClusterMember {
     const { line, server, ends } = event;
     const { state: before } = this.host(server.id);

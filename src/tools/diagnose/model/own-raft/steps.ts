@@ -23,18 +23,18 @@ import {
 } from './line-parser.ts';
 
 /**
- * What the messages so far allow a server to do. Raft does it at once. An implementation may leave it to another thread,
- * and then it shows in some later line.
+ * What the messages received so far allow a server to do. The built-in Raft does it immediately; an implementation may
+ * leave it to another thread, so that it shows in a later line.
  */
 export interface ServerEntitlements {
-  /** The term of the votes and acknowledgements. */
+  /** The term to which the votes and acknowledgements belong. */
   readonly term: number;
   readonly votes: readonly number[];
   readonly preVotes: readonly number[];
   readonly confirmed: readonly number[];
   readonly mayLead: boolean;
   readonly mayCommit: number;
-  /** The last snapshots that leaders have sent. */
+  /** The most recent snapshots sent by leaders. */
   readonly offered: readonly { readonly lastIndex: number; readonly lastTerm: number }[];
 }
 
@@ -42,7 +42,10 @@ const NEW_TERM = { votes: [], preVotes: [], confirmed: [], mayLead: false };
 export const NO_ENTITLEMENTS: ServerEntitlements = { term: 0, ...NEW_TERM, mayCommit: 0, offered: [] };
 const MAX_SNAPSHOT_OFFERS = 64;
 
-/** A line with the server before it, after it, and as Raft leaves it. */
+/**
+ * A trace line with the server's state before it (`before`), after it (`own`), and as the built-in Raft would leave it
+ * (`raft`).
+ */
 export interface TraceStepComparison {
   readonly line: ParsedTraceLine;
   readonly message: RaftRpcMessage | null;
@@ -50,16 +53,20 @@ export interface TraceStepComparison {
   readonly own: Server;
   readonly raft: Server;
   readonly raftAnswer: Message | null;
-  /** The rights before the line, and after it. */
+  /** The entitlements before (`had`) and after (`rights`) the line. */
   readonly had: ServerEntitlements;
   readonly rights: ServerEntitlements;
 }
 
-/** Without an election timeout, Raft grants every pre-vote that the logs allow: a trace does not tell the timeout. */
+/**
+ * Traces do not include the election timeout. With a timeout of zero, Raft grants every pre-vote that the logs allow.
+ */
 const BASE_CONFIG = { ...DEFAULT_SWITCHES, electionTimeoutUs: 0, explain: false };
 const PRE_VOTE_CONFIG = { ...BASE_CONFIG, preVote: true };
 
-/** The server as a line tells it. `snapshots` has the configuration at the end of each snapshot of the cluster. */
+/**
+ * Builds the server state that a trace line reports. `snapshots` maps each snapshot's last index to its configuration.
+ */
 export function buildServerFromTrace(
   before: Server,
   traced: TracedServerState,
@@ -112,14 +119,14 @@ export function withServerRole(
   return leader;
 }
 
-/** A yes holds for the term in which it was asked for, whichever term the answer names. */
+/** Gives a positive response the term of its request, since it is only valid for that term. */
 export function normalizeResponseTerm(answer: RaftRpcMessage, request: RaftRpcMessage | null): RaftRpcMessage {
   return request !== null && isPositiveResponse(answer) && answer.term !== request.term
     ? { ...answer, term: request.term }
     : answer;
 }
 
-/** The highest index that a majority stores, as far as the server has been told. */
+/** Returns the highest log index that the server knows to be stored on a majority. */
 export function getConfirmedMajorityIndex(
   server: Server,
   { confirmed }: ServerEntitlements,
@@ -143,9 +150,9 @@ export function addResponseToEntitlements(
   return { ...rights, confirmed };
 }
 
-/** What follows from the votes and acknowledgements, for a server with this log and this configuration. */
+/** Derives from the votes and acknowledgements whether this server may lead, and how far it may commit. */
 export function deriveEntitlements(rights: ServerEntitlements, server: Server): ServerEntitlements {
-  // The only voter needs no election.
+  // A sole voter needs no election.
   const mayLead =
     rights.mayLead || isQuorum(server.configuration, rights.votes.length > 0 ? rights.votes : [server.id]);
   const index = mayLead ? getConfirmedMajorityIndex(server, rights) : 0;
@@ -153,7 +160,10 @@ export function deriveEntitlements(rights: ServerEntitlements, server: Server): 
   return mayLead === rights.mayLead && mayCommit === rights.mayCommit ? rights : { ...rights, mayLead, mayCommit };
 }
 
-/** What a server has done without a line before it handles a request: a snapshot installed, or own entries appended. */
+/**
+ * Applies changes that a server made without a trace line before handling a request: an installed snapshot, or its own
+ * appended entries.
+ */
 function applyUnloggedChanges(before: Server, { log }: Server, { offered, mayLead, term }: ServerEntitlements): Server {
   const server = cloneServer(before);
   if (offered.some(({ lastIndex, lastTerm }) => lastIndex === log.baseIndex && lastTerm === log.baseTerm))
@@ -192,7 +202,7 @@ function entitlementsAfter(
   return deriveEntitlements(rights, traced);
 }
 
-/** Gives the engine's `step` what the line tells. */
+/** Runs the built-in Raft's `step` on the line's input, for comparison with the traced result. */
 export function replayTraceLine(
   line: ParsedTraceLine,
   last: Server,
@@ -203,7 +213,7 @@ export function replayTraceLine(
   const message = line.message && normalizeResponseTerm(line.message, line.request);
   const before = message?.type === 'AppendEntriesRequest' ? applyUnloggedChanges(last, traced, had) : last;
   const isSameTerm = traced.currentTerm === before.currentTerm;
-  // Some call themselves candidates as soon as they have the pre-votes.
+  // Some implementations call themselves candidates as soon as they have enough pre-votes.
   const role = before.role === 'pre-candidate' && tracedRole === 'candidate' && isSameTerm ? before.role : tracedRole;
   const timesOut = line.type === 'TimerFired' && !(role === 'leader' && isSameTerm);
   const input: Input =
@@ -227,7 +237,10 @@ export function areLogEntriesEqual(one: Entry | undefined, other: Entry | undefi
   );
 }
 
-/** The first index from `from` on at which two logs differ, outside of their snapshots. Infinity if there is none. */
+/**
+ * Returns the first index at or after `from` where two logs differ, ignoring their snapshots. Infinity if there is
+ * none.
+ */
 export function findFirstLogDifference(one: Log, other: Log, from = 1): number {
   const last = one === other ? 0 : Math.max(one.lastIndex, other.lastIndex);
   for (let index = Math.max(from, one.baseIndex + 1, other.baseIndex + 1); index <= last; index++) {
@@ -236,7 +249,7 @@ export function findFirstLogDifference(one: Log, other: Log, from = 1): number {
   return Infinity;
 }
 
-/** All values that a rule may have compared in this step. */
+/** Collects all values that a rule may have compared in this step. */
 export function collectDeviationValues({ line, message, before, own, rights }: TraceStepComparison): DeviationValues {
   const append = message?.type === 'AppendEntriesRequest' ? message : null;
   const candidate = message !== null && 'candidateId' in message ? message : null;

@@ -7,7 +7,7 @@ import { findFirstLogDifference, NO_ENTITLEMENTS, type ServerEntitlements, type 
 
 export type PersistedRaftState = Pick<Durable, 'currentTerm' | 'votedFor' | 'log'>;
 
-/** A test may take the disk of a server away a moment before it stops the server. */
+/** A test may detach a server's disk up to this long before it stops the server. */
 const STOPPING_US = 20_000;
 const MAX_RECENT_WRITES = 64;
 
@@ -16,31 +16,36 @@ export function hasSameTermVoteAndLastEntry(one: PersistedRaftState, other: Pers
   return isSameEnd && one.currentTerm === other.currentTerm && one.votedFor === other.votedFor;
 }
 
-/** What `step` does not see of a server: its starts, its disk and its state machine. */
+/**
+ * Tracks the parts of a traced server that Raft's `step` does not see: its restarts, its disk and its state machine.
+ */
 export class TracedServerTracker {
   now: Server;
   rights: ServerEntitlements = NO_ENTITLEMENTS;
   run = 0;
-  /** Null while it runs. */
+  /** When the server was stopped, or null while it is running. */
   stoppedUs: number | null = null;
   wasStopped = false;
   timerSetUs: number | undefined;
-  /** What Raft made of the last line, if the line showed none of it. The next line tells whether the call came too early. */
+  /**
+   * Raft's result for the last line, if that line showed no change. The next line reveals whether the logger was called
+   * too early.
+   */
   undone: { readonly call: TraceLoggerCall; readonly line: ParsedTraceLine; readonly raft: Server } | null = null;
-  /** Requests and applied entries. The line that explains them may be the next one. */
+  /** Sent requests and applied entries whose check is deferred, because the next line may explain them. */
   waiting: ParsedTraceLine[] = [];
-  /** How often in a row it has restarted its timer for candidates that it refused. */
+  /** How many times in a row the server restarted its timer for a candidate that it rejected. */
   postponedElections = 0;
-  /** The last term that it saved before it restarted its timer. */
+  /** The last term that the server persisted before it restarted its timer. */
   termBeforeTimer = 0;
-  /** Requests to which it has said yes, and whose outcome it has not saved since. */
+  /** Requests that the server has accepted but whose effect it has not persisted yet. */
   readonly unsavedRequests = new Set<RaftRpcMessage>();
   election: TraceStepComparison | null = null;
   readonly ledTerms = new Set<number>();
   disk: PersistedRaftState;
-  /** When it gave the last answer that arrived. */
+  /** When the server sent its latest positive response that was received. */
   heardUs = 0;
-  /** Its last writes or, where the trace tells none, its last promises. */
+  /** The latest persisted states or, if the trace logs no writes, the states that the server has promised. */
   private recentWrites: { readonly saved: PersistedRaftState; readonly atUs: number }[] = [];
   private applied = 0;
   private logsMatchingCommands = false;
@@ -54,7 +59,7 @@ export class TracedServerTracker {
     this.recentWrites = [...this.recentWrites.slice(-MAX_RECENT_WRITES), { saved, atUs }];
   }
 
-  /** Whether the disk has what a yes to this request promises. A newer term on it ends the promise. */
+  /** Whether the state promised by accepting this request is on disk. A newer term on disk ends the obligation. */
   hasSaved(request: RaftRpcMessage): boolean {
     const { currentTerm, votedFor, log } = this.disk;
     if (currentTerm > request.term) return true;
@@ -71,13 +76,13 @@ export class TracedServerTracker {
     return { savedTerm: currentTerm, savedVote: votedFor, savedIndex: log.lastIndex };
   }
 
-  /** What the server should have come back with, if it has less. */
+  /** Returns the state that the server should have restarted with, or null if it lost nothing. */
   findLostState({ currentTerm, votedFor, log }: PersistedRaftState, atUs: number): PersistedRaftState | null {
     const sureUs = Math.max(this.heardUs, (this.stoppedUs ?? atUs) - STOPPING_US);
     const sure = this.recentWrites.findLastIndex((write) => write.atUs <= sureUs);
     const isRestored = ({ saved }: { readonly saved: PersistedRaftState }): boolean => {
       const index = findFirstLogDifference(saved.log, log);
-      // A leader may have replaced entries since.
+      // A leader may have overwritten entries since then.
       const hasLog =
         index > saved.log.lastIndex || (index <= log.lastIndex && findFirstLogDifference(this.now.log, log) > index);
       const hasVote = currentTerm === saved.currentTerm && (saved.votedFor ?? votedFor) === votedFor;
@@ -91,7 +96,7 @@ export class TracedServerTracker {
       : (this.recentWrites.at(-1)?.saved ?? null);
   }
 
-  /** A server that starts again may name another term for the end of its snapshot than the committed entry there has. */
+  /** Detects a restarted server whose snapshot term differs from the term of the committed entry at that index. */
   checkSnapshotTerm({ log: { baseIndex, baseTerm } }: PersistedRaftState): StepCheckFinding | null {
     const entryTerm = this.now.log.termAt(baseIndex) ?? baseTerm;
     return baseIndex > this.now.commitIndex || entryTerm === baseTerm ? null : ['snapshotsOtherTerm', { entryTerm }];
@@ -99,7 +104,7 @@ export class TracedServerTracker {
 
   start(server: Server, { run, atUs, state }: ParsedTraceLine): void {
     const lastApplied = state?.lastApplied ?? 0;
-    // A server that starts with more applied than its snapshot covers has kept its state machine.
+    // A server that starts with more applied than its snapshot covers has a persistent state machine.
     this.applied = lastApplied > server.log.baseIndex ? Math.max(this.applied, lastApplied) : server.log.baseIndex;
     this.now = server;
     this.disk = server;
@@ -116,7 +121,7 @@ export class TracedServerTracker {
     const { log, commitIndex } = this.now;
     const values = { index, lastApplied: this.applied, commitIndex };
     let next = Math.max(this.applied, log.baseIndex) + 1;
-    // Entries without a command need not reach the state machine.
+    // Entries without a client command need not reach the state machine.
     while (next < index && (log.entryAt(next)?.command.kind ?? 'client') !== 'client') next++;
     this.applied = index;
     if (index <= values.lastApplied) return ['appliesAgain', values];
@@ -124,7 +129,8 @@ export class TracedServerTracker {
     if (index > next) return ['skipsEntry', values];
     const held = log.entryAt(index)?.command;
     if (held?.kind !== 'client' || command === '') return null;
-    // Some state machines get their commands in another form than the log has.
+    // Some state machines receive commands in a different form than the log stores, so compare only after one has
+    // matched.
     this.logsMatchingCommands ||= formatCommandLabel(held) === command;
     return this.logsMatchingCommands && formatCommandLabel(held) !== command ? ['appliesOther', values] : null;
   }

@@ -1,17 +1,17 @@
 import { Gunzip } from 'fflate';
 
-/** A file that is being read, part by part, so that a large one needs no memory. */
+/** Receives a file chunk by chunk, so that a large file need not be held in memory. */
 export interface ByteSink {
   push(bytes: Uint8Array): void;
   end(): void;
 }
 
-/** An archive of tar consists of blocks of this size: one that describes a file, then its content. */
+/** A tar archive consists of blocks of this size: a header block for each file, followed by its content. */
 const TAR_BLOCK_SIZE = 512;
 const TAR_MAGIC = 'ustar';
 const TAR_MAGIC_OFFSET = 257;
 const [SIZE_OFFSET, SIZE_END, TYPE_OFFSET] = [124, 136, 156];
-/** macOS puts beside each file another one about it, whose name begins so. */
+/** Prefix of the metadata files that macOS adds next to each file in an archive. */
 const APPLE_DOUBLE_PREFIX = '._';
 
 /** Archives nested deeper than this are read as text, because a gzip file can contain itself. */
@@ -82,10 +82,10 @@ function gunzipInto(target: ByteSink, onDamaged: () => void): ByteSink {
 
 class TarExtractor implements ByteSink {
   private readonly open: (name: string) => ByteSink;
-  /** The beginning of a description whose end has not come yet. */
+  /** The bytes of an incomplete header block. */
   private header: Uint8Array = new Uint8Array(0);
   private file: ByteSink | null = null;
-  /** How much is still to come of the content, and of what fills up its last block. */
+  /** The bytes remaining of the current file's content, and of the padding in its last block. */
   private remainingContent = 0;
   private remainingPadding = 0;
 
@@ -102,7 +102,7 @@ class TarExtractor implements ByteSink {
     this.file = null;
   }
 
-  /** Takes what belongs together from the beginning of the bytes, and returns how much that was. */
+  /** Consumes the leading bytes that belong to one header, content or padding, and returns their number. */
   private consume(bytes: Uint8Array): number {
     if (this.remainingContent > 0) {
       const part = bytes.subarray(0, this.remainingContent);
@@ -127,7 +127,7 @@ class TarExtractor implements ByteSink {
     this.remainingContent = Number.parseInt(readCString(header, SIZE_OFFSET, SIZE_END), 8) || 0;
     this.remainingPadding = (TAR_BLOCK_SIZE - (this.remainingContent % TAR_BLOCK_SIZE)) % TAR_BLOCK_SIZE;
     const name = getShortLogFileName(readCString(header, 0, 100));
-    // Folders, links and long names have other types.
+    // Directories, links and long names have other type flags.
     const isFile =
       ['0', ''].includes(readCString(header, TYPE_OFFSET, TYPE_OFFSET + 1)) && !name.startsWith(APPLE_DOUBLE_PREFIX);
     if (isFile && this.remainingContent > 0) this.file = this.open(name);
@@ -137,7 +137,10 @@ class TarExtractor implements ByteSink {
 /** These could drive a terminal, or reorder the text around a file name. */
 const CONTROL_CHARACTERS = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 
-/** A path without its folders. Kubernetes only numbers its files, so there the pod and the container stay. */
+/**
+ * Strips the directories from a path. Kubernetes log files are only numbered, so their pod and container directories
+ * are kept.
+ */
 export function getShortLogFileName(path: string): string {
   return path
     .split(/[\\/]/)
@@ -146,7 +149,7 @@ export function getShortLogFileName(path: string): string {
     .replace(CONTROL_CHARACTERS, '\ufffd');
 }
 
-/** Text ends with a zero. */
+/** Reads a NUL-terminated string. */
 function readCString(bytes: Uint8Array, from: number, to: number): string {
   const [text = ''] = new TextDecoder().decode(bytes.subarray(from, to)).split('\0');
   return text.trim();
@@ -159,20 +162,20 @@ function concatBytes(one: Uint8Array, other: Uint8Array): Uint8Array {
   return all;
 }
 
-/** The longest line that is kept. Whatever follows in the same line is dropped; no server writes lines like that. */
+/** The rest of a line beyond this length is dropped. No server writes lines that long. */
 const MAX_LINE_LENGTH = 4_000_000;
 
-/** Cuts the bytes of a file into lines, in whatever encoding and with whatever line ends it was saved. */
+/** Splits a byte stream into lines, detecting its encoding and accepting any line ending. */
 export class LineSplitter {
   private readonly onLine: (line: string, isUnterminated: boolean) => void;
   private decoder: TextDecoder | null = null;
-  /** The first bytes, as long as they are too few to tell the encoding. */
+  /** The first bytes, buffered until there are enough to detect the encoding. */
   private first: Uint8Array = new Uint8Array(0);
-  /** The parts of a line whose end has not come yet. They are joined once, so a long line costs no more than a short. */
+  /** The chunks of the current incomplete line. They are joined once, so long lines take linear time. */
   private parts: string[] = [];
   private partsLength = 0;
 
-  /** `isOpen`: the last line has no end, so perhaps it was cut off. */
+  /** `isUnterminated` is true for a last line without a line ending, which may be truncated. */
   constructor(onLine: (line: string, isUnterminated: boolean) => void) {
     this.onLine = onLine;
   }
@@ -216,7 +219,7 @@ export class LineSplitter {
   }
 }
 
-/** Windows saves the output of commands as UTF-16. The first character of a log is a Latin one. */
+/** Detects UTF-16, in which Windows saves command output. Assumes that a log starts with a Latin character. */
 function detectEncoding([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';

@@ -10,9 +10,9 @@ import { LogObservationCollector } from './observation-collector.ts';
 import { CsvLogParser, type UnwrappedLogLine, unwrapLogLines } from './server-line.ts';
 import type { LogTimestamp } from './time.ts';
 
-/** The folder of a pod. kubeadm calls the pod of etcd after the member. */
+/** Matches a pod's log directory. kubeadm names each etcd pod after its member. */
 const POD_DIRECTORY = /^(?:kube-system_etcd-|[^_/]+_)([^_/]+)_[\w-]+\//;
-/** What systemd and the kernel write when a process ends, with its service or its program. */
+/** Matches what systemd and the kernel log when a process exits, capturing the service or program name. */
 const PROCESS_EXIT =
   /^(\S+)\.service:? (?:main process exited|.{0,50}OOM killer|Failed with result 'oom)|^Stopping "?(?:HashiCorp )?([\w@-]+)|Killed process \d+ \((\S+)\)/i;
 const SERVICE = /^(etcd|consul|nomad|vault|rqlite|kafka)(?:d|\d|-server|-member|@.*)?$/;
@@ -25,7 +25,7 @@ interface ReadListeners {
   readonly onDamaged?: (name: string) => void;
 }
 
-/** Reads the logs of a cluster: any number of files, one after the other, in any order. */
+/** Reads the log files of a cluster, one at a time and in any order. */
 export class ClusterLogReader {
   private readonly notes = new LogObservationCollector();
   private readonly etcdTrace = new EtcdRaftTraceParser(this.notes);
@@ -34,12 +34,12 @@ export class ClusterLogReader {
   private readonly customFormat: CustomLogFormat | null;
   private hasTrace = false;
 
-  /** `described`: how lines look that no reader here knows. It comes first where both know a line. */
+  /** `customFormat` describes lines that the built-in parsers do not know. It takes priority if both match a line. */
   constructor(customFormat: CustomLogFormat | null = null) {
     this.customFormat = customFormat;
   }
 
-  /** `name` is the name of the file without its folder. It must be at its end before the next one is opened. */
+  /** Opens a file, given its name without directories. Each file must be ended before the next one is opened. */
   open(name: string, { onProgress, onDamaged }: ReadListeners = {}): ByteSink {
     return openFileOrTarArchive(name, (inner) => this.openLog(inner, onProgress), onDamaged);
   }
@@ -58,7 +58,7 @@ export class ClusterLogReader {
     const customParser =
       this.customFormat === null ? null : new CustomLogParser(this.customFormat, this.notes, file, label);
     const countRaftLine = (time: LogTimestamp | null, line = lines): void => {
-      // An export may hold many lines of a server in one of its own.
+      // One line of an export may contain many server lines, but counts only once.
       if (lastRaftLine !== line) telling++;
       lastRaftLine = line;
       if (time === null) return;
@@ -109,7 +109,7 @@ export class ClusterLogReader {
     return { files, ...mergeTraceRuns(main, this.traces) };
   }
 
-  /** Which format the line belongs to; null if it says nothing about Raft. */
+  /** Records the facts in a line and returns its log format. Null if the line is not about Raft. */
   private recordLine(serverLine: UnwrappedLogLine, location: LogLineLocation, label: string): LogFileFormat {
     const { notes } = this;
     const { text, fields, source, time } = serverLine;
@@ -117,7 +117,7 @@ export class ClusterLogReader {
       const service = PROCESS_EXIT.exec(text)?.slice(1).join('').toLowerCase() ?? '';
       const [, known] = SERVICE.exec(service) ?? [];
       notes.beginLine({ time, source: source.replace(/\w+$/, known ?? service) }, location, label);
-      // A machine has many other services.
+      // Ignore the machine's unrelated services.
       if (known === undefined && notes.writer === null) return null;
       notes.record(parseProcessExit(source.endsWith('kernel') ? 'out of memory' : text));
       return 'systemd';
@@ -129,17 +129,17 @@ export class ClusterLogReader {
   }
 }
 
-/** A line begins with a time, or is JSON. */
+/** Matches the start of a log line: a timestamp or JSON. */
 const LINE_START = /^.{0,200}?\d\d:\d\d:\d\d|^[^"]{0,200}\{"|^-- /;
-/** No terminal or mail is narrower, and no line has more parts. */
+/** No terminal or mail program wraps at a smaller width, or into more fragments. */
 const [MIN_WRAP_WIDTH, MAX_FRAGMENTS] = [50, 40];
 
-/** Puts lines together again that a terminal, a mail program or Kubernetes has broken. */
+/** Rejoins lines that a terminal, a mail program or Kubernetes has wrapped. */
 class LineUnwrapper {
   private readonly onLine: (text: string, line: number, isLast: boolean) => void;
   private parts: string[] = [];
   private line = 0;
-  /** Where the last broken line was broken. */
+  /** The column at which the previous wrapped line was broken. */
   private width = 0;
 
   constructor(onLine: LineUnwrapper['onLine']) {
@@ -168,7 +168,7 @@ class LineUnwrapper {
       this.onLine(parts.join(parts.length > 1 && this.isWrappedAtSpaces(parts) ? ' ' : ''), this.line, isLast);
   }
 
-  /** A terminal breaks every line at the same place, a mail program at a blank. */
+  /** Whether the line was wrapped at spaces, as mail programs do, rather than at a fixed column, as terminals do. */
   private isWrappedAtSpaces(parts: readonly string[]): boolean {
     const [tight = 0, loose = 0] = ['', ' '].map(
       (gap) => findKnownLogMessage(parts.join(gap))?.[0].replaceAll(' ', '').length,

@@ -3,56 +3,56 @@ import { getOrCreate, type LogFact, type LogLineLocation, type SelfReportedState
 import type { ServerNameResolver } from './names.ts';
 import { type LogTimestamp, timestampLacksYear } from './time.ts';
 
-/** A process as far as a log follows it. Its first lines may not say yet which server it is. */
+/** One process run within a log. Its first lines may not identify the server yet. */
 export interface LoggedProcess {
   server: string | null;
-  /** Whether the line that tells its start has been seen, and the one that tells its state. */
+  /** Whether the process's start line has been seen and, in `hasState`, the line with its initial state. */
   readonly isWhole: boolean;
   hasState: boolean;
-  /** The name that its owner gave it, as long as no line has told the id. */
+  /** The server's configured name, held until a line reveals its ID. */
   name: string | null;
   readonly before: LoggedProcess | null;
 }
 
-/** The lines of one origin in one file: a whole plain log, or what one machine or pod wrote into a shared one. */
+/** The lines from one origin in one file: a whole plain log, or one machine's or pod's part of a shared log. */
 export interface LogStream {
   readonly fallback: string;
   process: LoggedProcess;
-  /** From when to when it goes, also with lines that say nothing about Raft. */
+  /** The time range of the stream, including lines unrelated to Raft. */
   fromUs: number;
   toUs: number;
   lastUs: number;
-  /** The line before the longest pause since the last line about Raft. If a start follows, the process before wrote it. */
+  /** The line before the longest pause since the last Raft line. If a start follows, the previous process wrote it. */
   pause: { readonly place: LogLineLocation; readonly atUs: number; readonly lengthUs: number } | null;
   place: LogLineLocation;
-  /** What times without a year lack; null until a line has told the year. */
+  /** The offset to add to timestamps without a year. Null until a line reveals the year. */
   shiftUs: number | null;
-  /** Its candidates first ask whether they could win, and write the same line as if they did not. */
+  /** True if the server uses PreVote, in which case its "candidate" lines really mean pre-candidate. */
   hasPreVote: boolean;
-  /** The last fact of each kind of slowness, and what tells its lines apart. */
+  /** For each kind of slowness, the latest fact and the keys of the lines merged into it. */
   readonly slow: Map<string, { readonly draft: PendingObservation; readonly lines: Set<string> }>;
-  /** What stands before the first line that tells the fraction of a second. */
+  /** The observations before the first line with sub-second precision. Null once there is such a line. */
   early: PendingObservation[] | null;
   rising: number;
   falling: number;
   /**
-   * The servers that have said in a line that they wrote it, and when the last line did. Each has one string for all of
-   * its lines: a string that was cut out of a line keeps this whole line in memory.
+   * The servers that lines name as their author and, in `signedUs`, the time of the last such line. Names are interned,
+   * because a substring keeps its whole line in memory.
    */
   readonly writers: Map<string, string>;
   signedUs: number;
-  /** How often a server went on after lines of another one. */
+  /** How often an earlier server's lines resumed after those of another server. */
   returns: number;
-  /** How often time rose, less how often it fell, where another server went on or joined in. */
+  /** Across all changes of the logging server, how often time rose minus how often it fell. */
   steps: number;
 }
 
-/** A line, and the server that it names as its writer. */
+/** The server that a line names as its author, shared by all observations from that line. */
 export interface LogLineAuthor {
   server: string | null;
 }
 
-/** An observation as it is noted; later lines may tell which server wrote it. */
+/** An observation during reading. Later lines may still reveal which server logged it. */
 export interface PendingObservation {
   readonly file: number;
   readonly line: number;
@@ -62,7 +62,7 @@ export interface PendingObservation {
   process: LoggedProcess;
   readonly stream: LogStream;
   readonly signature: LogLineAuthor;
-  /** A start that no line tells, but the lines after it. */
+  /** True for a process start that is not logged but inferred from the following lines. */
   readonly isImplied: boolean;
 }
 
@@ -92,23 +92,23 @@ export function createLogStream(fallback: string): LogStream {
   };
 }
 
-/** Another server writes from here on, without having started. */
+/** Records that another server logs from here on, without a start line. */
 export function recordWriterChange(stream: LogStream, server: string, atUs: number): void {
   if (stream.writers.has(server)) stream.returns++;
   stream.steps += Math.sign(atUs - stream.signedUs);
 }
 
 /**
- * Whether lines of several servers are mixed, as in an export that has them by time and without the names of machines.
- * Then only those lines count that name their writer. Where logs were joined one after the other, time jumps back.
+ * Whether several servers' lines are interleaved, as in a time-sorted export without host names. Then only lines with a
+ * known author are used. Concatenated logs differ in that time jumps back between them.
  */
 export function hasInterleavedServers({ returns, steps, rising, falling }: LogStream): boolean {
   return returns > 0 && (falling > rising ? steps < -1 : steps > 1);
 }
 
 /**
- * The time of a line, which etcd writes in two ways into the same log. A line with whole seconds only was written after
- * the one before it, and that one may tell the fraction.
+ * Returns a line's time and updates the stream's time statistics. etcd mixes two timestamp precisions in one log, so a
+ * whole-second timestamp inherits the fraction of the previous line in that second.
  */
 export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
   const [us, { isCoarse }] = [withYear(stream, time), time];
@@ -130,7 +130,7 @@ export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
   return preciseUs;
 }
 
-/** journald tells no year. Where other lines of the log do, it is the one of these. */
+/** Adds the year, which journald omits, from other lines of the log if they have one. */
 function withYear(stream: LogStream, { us, shiftUs = 0 }: LogTimestamp): number {
   if (timestampLacksYear(us)) return stream.shiftUs === 0 ? stream.lastUs : us + (stream.shiftUs ?? 0);
   if (stream.shiftUs !== null) return us;
@@ -144,7 +144,7 @@ export function getProcessServer(process: LoggedProcess): string | null {
   return null;
 }
 
-/** By time, and by place where times are equal or missing. Log services export the newest line first. */
+/** Sorts by time, and by line order where times are equal or missing. Streams exported newest first are reversed. */
 export function sortObservationsByTime(drafts: readonly PendingObservation[]): PendingObservation[] {
   const upright = drafts.some(({ stream }) => stream.falling > stream.rising)
     ? reverseNewestFirstStreams(drafts)
@@ -156,29 +156,32 @@ export function sortObservationsByTime(drafts: readonly PendingObservation[]): P
     else times.set(draft, last.get(draft.stream) ?? -Infinity);
   }
   const getTime = (draft: PendingObservation): number => draft.atUs ?? times.get(draft) ?? -Infinity;
-  // The sort keeps the order of equals.
+  // The sort is stable.
   return upright.toSorted((a, b) => (getTime(a) === getTime(b) ? 0 : getTime(a) - getTime(b)));
 }
 
-/** Turns the lines around, but not the things that one line says. */
+/** Reverses the lines of newest-first streams, keeping the order of the facts within each line. */
 function reverseNewestFirstStreams(drafts: readonly PendingObservation[]): PendingObservation[] {
   const isNewestFirst = ({ stream }: PendingObservation): boolean => stream.falling > stream.rising;
   const backwards = drafts.filter(isNewestFirst).sort((a, b) => a.file - b.file || b.line - a.line);
   return [...drafts.filter((draft) => !isNewestFirst(draft)), ...backwards];
 }
 
-/** A server writes the lines about one step within this time. */
+/** A server logs all lines about one step within this time. */
 const ONE_STEP_US = 20_000;
 const MAY_BE_ITSELF = ['voteCounted', 'hasLed', 'memberChanged'];
 
-/** Finds the writers of lines in a mixed log: nobody writes about itself as a peer, and the lines of a step stand together. */
+/**
+ * Infers the authors of lines in an interleaved log: a server is never its own peer, and the lines of one step are
+ * adjacent.
+ */
 export function attributeInterleavedLines(
   drafts: readonly PendingObservation[],
   writers: readonly string[],
   names: ServerNameResolver,
 ): void {
   const signers = drafts.map(({ signature }) => signature.server);
-  // When each server writes its last line before it starts again. Whoever fails writes no more.
+  // The time of each server's last line before its next start. A server that has failed logs nothing further.
   const lastUs = new Map<string | null, number | null>();
   for (const [nth, { fact, atUs, signature, process }] of [...drafts.entries()].reverse()) {
     const other = 'peer' in fact && fact.peer && !MAY_BE_ITSELF.includes(fact.type) && names.resolveKey(fact.peer);
@@ -196,7 +199,10 @@ export function attributeInterleavedLines(
   }
 }
 
-/** Servers stop and become slow at the same time as others, so only what a leader does next tells who did. */
+/**
+ * Returns the indexes of neighbouring lines from the same step. Stops and slowness hit several servers at once, so only
+ * a leader's next action identifies their author.
+ */
 function findSameStepIndexes(drafts: readonly PendingObservation[], nth: number): number[] {
   const [draft, next] = [drafts[nth], drafts[nth + 1]];
   const isAnswered = next?.fact.type === 'transferStarted' || next?.own?.role === 'follower';

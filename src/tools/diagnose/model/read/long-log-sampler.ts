@@ -3,14 +3,14 @@ import { type ElectionLineCounts, getOrCreate, type LogFact, sumElectionLineCoun
 import { getProcessServer, type LogStream, type PendingObservation } from './log-stream.ts';
 
 /**
- * Keeps what very long logs say within a fixed amount of memory. Time is cut into pieces, the same for all servers. The
- * pieces that tell most stay whole: the first and the last, those in which a server says something for the first time, and
- * those in which its longest searches for a leader begin and end. Of the others only a count stays.
+ * Bounds the memory used for very long logs. Time is divided into buckets shared by all servers. The most informative
+ * buckets are kept in full: the first and last, those where a server logs a new kind of fact, and those where its
+ * longest leader searches begin and end. The others are reduced to counts.
  */
 
-/** Logs that say no more things about Raft are kept whole. */
+/** Logs with up to this many Raft facts are kept in full. */
 export const MAX_UNSAMPLED_LOG_FACTS = 400_000;
-/** Of longer ones so many stay, and of one server no more than a tenth of that in a piece. */
+/** The number of facts kept from longer logs. One server may have at most a tenth of them in one bucket. */
 const MAX_RETAINED_FACTS = 100_000;
 const BUCKET_US = 300 * US_PER_SECOND;
 
@@ -18,7 +18,9 @@ interface Bucket {
   readonly nth: number;
   drafts: PendingObservation[];
   readonly sizes: Map<LogStream, number>;
-  /** The longest search that begins or ends in it; Infinity if it tells something for the first time. */
+  /**
+   * The length of the longest leader search that begins or ends in the bucket. Infinity if it has a new kind of fact.
+   */
   weightUs: number;
   isGivenUp: boolean;
   counted: BucketSummary | null;
@@ -28,11 +30,11 @@ interface BucketSummary {
   first: PendingObservation;
   toUs: number;
   count: ElectionLineCounts;
-  /** Who the voters are holds on after the piece. */
+  /** The last configuration of each stream, which stays valid after the bucket. */
   readonly voters: Map<LogStream, PendingObservation>;
 }
 
-/** What is known of one log so far. */
+/** The state tracked for one log stream. */
 interface StreamState {
   readonly said: Set<string>;
   lastUs: number;
@@ -44,7 +46,7 @@ export class LongLogSampler {
   private retained: Bucket[] = [];
   private size = 0;
   private readonly streamStates = new Map<LogStream, StreamState>();
-  /** What has no time, or was said for the first time in a piece that is only counted. */
+  /** Facts without a time, and first occurrences in buckets that are only counted. */
   private readonly single: PendingObservation[] = [];
   private readonly searchesUs = new WeakMap<PendingObservation, number>();
 
@@ -85,7 +87,10 @@ export class LongLogSampler {
     });
   }
 
-  /** In a log with the newest line first, this measures nothing, and only what is new has weight. */
+  /**
+   * Weights buckets by leader search length. This has no effect on newest-first logs, where only new kinds of fact add
+   * weight.
+   */
   private trackLeaderSearch(streamState: StreamState, draft: PendingObservation, us: number): void {
     const { fact } = draft;
     if (fact.type === 'started') streamState.searchesSinceUs ??= streamState.lastUs;
@@ -127,7 +132,7 @@ export class LongLogSampler {
       ...sorted.slice(-3),
       ...[...this.streamStates.values()].map(({ lastUs }) => this.getBucket(lastUs)),
     ];
-    // A failure is understood only with what comes before and after it.
+    // A bucket takes its neighbours' weight, because a failure needs the context before and after it.
     const ranked = sorted.map((bucket) => {
       const weights = [-1, 0, 1].map((by) => this.buckets.get(bucket.nth + by)?.weightUs ?? 0);
       return {
@@ -144,7 +149,7 @@ export class LongLogSampler {
     this.retained = sorted.filter(({ isGivenUp }) => !isGivenUp);
   }
 
-  /** What has stayed, in the order of the files, with one fact for each row of pieces that were counted. */
+  /** Returns the retained facts in file order, plus one summary fact for each run of counted buckets. */
   finish(): PendingObservation[] {
     const rows: BucketSummary[][] = [[]];
     const buckets = [...this.buckets.values()].sort((a, b) => a.nth - b.nth);
@@ -169,13 +174,16 @@ function summarizeBuckets(row: readonly BucketSummary[]): PendingObservation[] {
 
 const SEARCH_START_TYPES: readonly LogFact['type'][] = ['electionTimeout', 'leaderLost', 'quorumLost', 'stopped'];
 
-/** A server of hashicorp/raft that finds a leader only writes that it follows, without a term. */
+/**
+ * Whether the fact shows that a leader was found. A hashicorp/raft server only logs becoming a follower, without a
+ * term.
+ */
 function endsSearch(fact: LogFact): boolean {
   if (fact.type !== 'role') return fact.type === 'leaderKnown';
   return fact.role === 'leader' || (fact.role === 'follower' && fact.term === null);
 }
 
-/** What a fact says, without its numbers and, unless members change, without the other server. */
+/** Returns a key for the kind of fact, ignoring numbers and, except for membership changes, the peer. */
 function getFactKind(fact: LogFact): string {
   if (fact.type === 'memberChanged') return `${fact.change} ${fact.peer}`;
   if (fact.type === 'role') return fact.role;

@@ -7,19 +7,22 @@ interface KnownServer {
   logSpanUs: readonly [fromUs: number, toUs: number] | null;
 }
 
-/** An id that says nothing to people: a UUID, or the hexadecimal hash of etcd. */
+/** Matches IDs that are meaningless to people: a UUID or etcd's hexadecimal hash. */
 const OPAQUE_ID = /^[0-9a-f]{12,16}$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-/** Who is who: logs name a server by its id in one line, by its address in the next, and by its name in a third. */
+/**
+ * Resolves server identities. Logs refer to a server by its ID in one line, its address in another and its name in a
+ * third.
+ */
 export class ServerNameResolver {
   private readonly known = new Map<ServerKey, KnownServer>();
   private readonly idByAddress = new Map<string, string>();
   private readonly nameByAddress = new Map<string, string>();
   private readonly addressByName = new Map<string, string>();
-  /** Null where several servers have an origin of this name. */
+  /** The server of each origin (machine, pod or file). Null if several servers share an origin name. */
   private readonly origins = new Map<string, string | null>();
 
-  /** A line tells that this id has this name or address. A new member may take over the address of a removed one. */
+  /** Records the name or address of a server ID. A new member may take over the address of a removed one. */
   registerId(id: string, details: { readonly name?: string; readonly address?: string }): void {
     const server = this.entry(id);
     if (details.name !== undefined && details.name !== '') server.name = details.name;
@@ -29,20 +32,23 @@ export class ServerNameResolver {
     if (address !== id) this.idByAddress.set(address, id);
   }
 
-  /** A line tells the name of the server at this address, but not its id. */
+  /** Records the name of the server at an address, when its ID is unknown. */
   registerAddress(address: string, name: string): void {
     this.nameByAddress.set(stripUrl(address), name);
     this.addressByName.set(name, stripUrl(address));
   }
 
-  /** The log of this server comes from this machine, pod or file. `logs`: a single file may be called anything. */
+  /**
+   * Records the machine, pod or file that a server's log comes from. If `logs` is 1, the origin counts only if it looks
+   * like a server name.
+   */
   registerOrigin(server: string, origin: string, logs: number): void {
     const isName = logs > 1 || /^[a-z][\w.-]*\d$/i.test(origin);
     if (isName)
       this.origins.set(origin, this.origins.has(origin) && this.origins.get(origin) !== server ? null : server);
   }
 
-  /** The server whose log does not say who wrote it: its machine, pod or file is usually called after it. */
+  /** Guesses the server of a log that does not name its author. The machine, pod or file is usually named after it. */
   guessServerFromOrigin(origin: string): string {
     const toWords = (text: string): string => ` ${text.replace(/[\W_]+/g, ' ')} `;
     const isIn = (name: string): boolean => !origin.includes(' ') && toWords(origin).includes(toWords(name));
@@ -51,7 +57,7 @@ export class ServerNameResolver {
     return server ?? origin;
   }
 
-  /** The key of the server that a line calls by its id, its address or its name. */
+  /** Returns the key of the server with this ID, address or name, registering it if it is new. */
   resolveKey(written: string): ServerKey {
     const isKnown = this.idByAddress.has(written) || this.known.has(written);
     const idOrAddress = isKnown ? written : (this.addressByName.get(written) ?? this.origins.get(written) ?? written);
@@ -60,7 +66,7 @@ export class ServerNameResolver {
     return key;
   }
 
-  /** A log of the server goes from this time to that one; null if it tells no times. */
+  /** Records that the server has a log covering this time span. `span` is null if the log has no timestamps. */
   registerLog(key: ServerKey, span: { readonly fromUs: number; readonly toUs: number } | null): void {
     const server = this.entry(key);
     server.hasLog = true;
@@ -69,7 +75,7 @@ export class ServerNameResolver {
     server.logSpanUs = [Math.min(fromUs, span.fromUs), Math.max(toUs, span.toUs)];
   }
 
-  /** By label. */
+  /** Returns all servers, sorted by label. */
   list(): LoggedServerIdentity[] {
     const servers = [...this.known].filter(([key]) => !this.idByAddress.has(key));
     const named = servers.map(([key, server]) => ({ key, ...server, label: this.getLabel(key, server) }));
@@ -100,7 +106,7 @@ export class ServerNameResolver {
   }
 }
 
-/** `n2` comes before `n10`. */
+/** Returns a key for natural sorting, so that `n2` comes before `n10`. */
 function sortKey(label: string): string {
   return label.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
 }

@@ -26,14 +26,14 @@ import { LongLogSampler, MAX_UNSAMPLED_LOG_FACTS } from './long-log-sampler.ts';
 import { ServerNameResolver } from './names.ts';
 import type { UnwrappedLogLine } from './server-line.ts';
 
-/** Later lines may still change so many of the last drafts. */
+/** Later lines may still modify this many of the most recent observations. */
 const MUTABLE_TAIL_LENGTH = 1000;
 
-/** Collects what the lines of all files say. The readers of the formats write into it. */
+/** Collects the facts from the lines of all files. The format parsers write into it. */
 export class LogObservationCollector {
   readonly names = new ServerNameResolver();
   private drafts: PendingObservation[] = [];
-  /** Takes the older drafts of logs that are too long. */
+  /** Receives the older observations once the logs grow too long. Null until then. */
   private sampler: LongLogSampler | null = null;
   private readonly streams = new Map<string, LogStream>();
   private location = { file: 0, line: 0 };
@@ -41,24 +41,24 @@ export class LogObservationCollector {
   private streamKey = '';
   private source: string | null = null;
   private signature: LogLineAuthor = { server: null };
-  /** How owners call their servers. `isSigned`: one line tells both the name and the server. */
+  /** The configured names of the servers. `isSigned` is true if one line gives both the name and the server. */
   private readonly serverNames = new Map<
     string,
     { stream: LogStream; server: string; name: string; isSigned: boolean }
   >();
-  /** The files in which lines of several servers are mixed, and some do not say which server wrote them. */
+  /** The files that interleave the lines of several servers. */
   readonly mixedFiles = new Set<number>();
   private atUs: number | null = null;
   private isCoarse = false;
 
-  /** From here on, everything noted is from this line. `origin` names its server if no line does. */
+  /** Attributes everything recorded from now on to this line. `origin` names its server if no line does. */
   beginLine(
     { time, source }: Pick<UnwrappedLogLine, 'time' | 'source'>,
     location: LogLineLocation,
     origin: string,
   ): void {
     if (source !== this.source || location.file !== this.location.file) {
-      // The program `dockerd` is the service `docker`.
+      // Treat the program `dockerd` and the service `docker` as one source.
       this.streamKey = `${location.file} ${source.replace(/( \S+?)(?:d|-server\S*)$/, '$1')}`;
       this.stream = getOrCreate(this.streams, this.streamKey, () => createLogStream(origin));
       this.source = source;
@@ -71,7 +71,7 @@ export class LogObservationCollector {
     this.isCoarse = time?.isCoarse ?? true;
   }
 
-  /** The line says this about the server that wrote it. */
+  /** Records a fact about the server that logged the current line. */
   record(fact: LogFact, own?: SelfReportedState): void {
     const draft = this.createDraft(fact, own);
     this.drafts.push(draft);
@@ -79,7 +79,7 @@ export class LogObservationCollector {
     this.stream.pause = null;
   }
 
-  /** To be called between the lines of logs, but not of traces, whose checks need every event. */
+  /** Limits memory use. Call it between log lines, but not for traces, whose checks need every event. */
   compactIfNeeded(): void {
     if (this.drafts.length < (this.sampler === null ? MAX_UNSAMPLED_LOG_FACTS : 2 * MUTABLE_TAIL_LENGTH)) return;
     this.sampler ??= new LongLogSampler();
@@ -93,20 +93,25 @@ export class LogObservationCollector {
     return { file, line, atUs, fact, own, process: stream.process, stream, signature, isImplied: false };
   }
 
-  /** journald tells between two lines that their machine has started again. */
+  /** Records a reboot of the machine, which journald marks between two lines. */
   recordReboot(location: LogLineLocation): void {
     const last = this.drafts.at(-1);
     if (last?.file === location.file)
       this.drafts.push({ ...last, ...location, fact: { type: 'booted' }, own: undefined });
   }
 
-  /** A server of hashicorp/raft has asked whether it could win. If so, it becomes a candidate in this term. */
+  /**
+   * Records the end of a hashicorp/raft PreVote. `term` is the candidate's new term if it succeeded, otherwise null.
+   */
   endPreVote(term: number | null): void {
     this.stream.hasPreVote = true;
     if (term !== null) this.record({ type: 'role', role: 'candidate', term }, { role: 'candidate', term });
   }
 
-  /** Takes back what the last line of a file says if it ends with the beginning of a name or term of earlier lines. */
+  /**
+   * Discards the facts of a file's last line if it ends with a prefix of an earlier name or term, which indicates
+   * truncation.
+   */
   dropIfTruncated({ file, line }: LogLineLocation, text: string): void {
     const [end] = /[\w.:-]+$/.exec(text.slice(-100)) ?? [];
     const first = this.drafts.findLastIndex((draft) => draft.file !== file || draft.line < line) + 1;
@@ -125,7 +130,7 @@ export class LogObservationCollector {
     if (isBehind || (!known.includes(end) && known.some((word) => word.startsWith(end)))) this.drafts.length = first;
   }
 
-  /** The server was slow. All lines of a second that say so become one fact, at the first of them. */
+  /** Records a slow operation. All such lines within one second are merged into the first one's fact. */
   recordSlowness(what: SlownessFact['what'], worstUs: number | null): void {
     const { stream, atUs } = this;
     const last = stream.slow.get(what);
@@ -136,7 +141,7 @@ export class LogObservationCollector {
       if (draft !== undefined) stream.slow.set(what, { draft, lines: new Set([line]) });
       return;
     }
-    // The line may be there twice. Without a fraction of the second, and without how long it took, nothing shows that.
+    // Skip duplicate lines. They can only be recognised by a sub-second timestamp or a duration.
     const isIdentifiable = worstUs !== null || !this.isCoarse;
     if (isIdentifiable && last.lines.has(line)) return;
     last.lines.add(line);
@@ -147,17 +152,17 @@ export class LogObservationCollector {
     return process === this.stream.process && Math.abs((this.atUs ?? Infinity) - (atUs ?? 0)) < US_PER_SECOND;
   }
 
-  /** A new process writes from here on. It may be another server, if somebody joined several logs. */
+  /** Records that a new process logs from here on. In concatenated logs, it may be another server. */
   startProcess(): void {
     const { pause, process } = this.stream;
-    // Any line shows that the process before still ran, whatever it is about.
+    // Any line, whatever its content, proves that the previous process was still running.
     if (pause !== null && this.drafts.findLast(({ stream }) => stream === this.stream))
       this.drafts.push({ ...this.createDraft({ type: 'ran' }), ...pause.place, atUs: pause.atUs });
     this.stream.process = { ...createLoggedProcess(process), isWhole: true };
     this.record({ type: 'started' });
   }
 
-  /** A process that has just started tells its state. Some programs do not write the line that tells their start. */
+  /** Records the state that a process logs at startup. It implies a start, which some programs do not log. */
   recordInitialState(own: SelfReportedState): void {
     if (!this.stream.process.isWhole || this.stream.process.hasState) {
       this.stream.process = { ...createLoggedProcess(this.stream.process), isWhole: true };
@@ -167,7 +172,7 @@ export class LogObservationCollector {
     this.record({ type: 'stateRead' }, own);
   }
 
-  /** The line says which server writes. */
+  /** Records which server logged the current line. */
   setWriter(name: string): void {
     const { stream } = this;
     const { process } = stream;
@@ -183,7 +188,7 @@ export class LogObservationCollector {
     if (process.name !== null) this.recordName(server, process.name, false);
   }
 
-  /** The line says how the owner of the server that writes calls it. */
+  /** Records the configured name of the logging server. */
   setWriterName(name: string): void {
     const { stream, signature } = this;
     const { process } = stream;
@@ -193,22 +198,22 @@ export class LogObservationCollector {
 
   private recordName(server: string, name: string, isSigned: boolean): void {
     const key = `${this.streamKey} ${server} ${name} ${isSigned}`;
-    // The last line that tells a name counts.
+    // Reinsert the key, so that the most recent name wins.
     this.serverNames.delete(key);
     this.serverNames.set(key, { stream: this.stream, server, name, isSigned });
   }
 
-  /** The line says at which address others reach the server that writes. */
+  /** Records the address at which peers reach the logging server. */
   setWriterAddress(address: string, name = this.stream.process.name): void {
     if (name !== null) this.names.registerAddress(address, name);
   }
 
-  /** The server that writes, if a line has said it. */
+  /** The logging server, or null if no line has identified it. */
   get writer(): string | null {
     return this.stream.process.server;
   }
 
-  /** All observations, each with the key of its server, in the order in which each server wrote them. */
+  /** Returns all observations with resolved server keys, in the order in which each server logged them. */
   finish(): LogObservation[] {
     this.sampler?.add(this.drafts);
     this.drafts = this.sampler?.finish() ?? this.drafts;
@@ -235,7 +240,9 @@ export class LogObservationCollector {
     return observations;
   }
 
-  /** Who wrote a line; null if lines of several servers are mixed, and this one does not tell. */
+  /**
+   * Returns a function that gives the author of a line. It yields null for an unattributed line in an interleaved log.
+   */
   private createWriterLookup(): (draft: PendingObservation) => string | null {
     const first = new Map<LogStream, string>();
     for (const { stream, process } of this.drafts) {
@@ -274,23 +281,23 @@ function withPreVote({ fact, own, stream }: PendingObservation): Statement {
   return { fact: { ...fact, role: 'pre-candidate', term: fact.term && fact.term - 1 }, own: { role: 'pre-candidate' } };
 }
 
-/** Tells what is there twice: a file may be given twice, or a log service may deliver a line again. */
+/** Detects duplicates: a file may be given twice, or a log service may deliver a line again. */
 class DuplicateFilter {
   private readonly moments = new Map<ServerKey, { atUs: number | null; statements: Statement[] }>();
   private readonly awaitState = new Set<ServerKey>();
   private readonly startedUs = new Map<ServerKey, number>();
 
-  /** Takes the observations in time. `isImplied`: no line tells this start, but the lines after it. */
+  /** Must be called in time order. `isImplied` marks a start that is inferred rather than logged. */
   isDuplicate({ server, atUs, fact, own }: LogObservation, isImplied: boolean): boolean {
     let moment = this.moments.get(server);
     if (moment === undefined || moment.atUs !== atUs) {
       moment = { atUs, statements: [] };
       this.moments.set(server, moment);
     }
-    // Without times, all that a server wrote would be one moment, and a trace has many events that look the same.
+    // Without timestamps, all of a server's lines would share one moment, and a trace has many identical events.
     const same = atUs === null ? [] : moment.statements.filter((other) => other.fact.type === fact.type);
     if (same.length > 0 && same.some((other) => JSON.stringify(other) === JSON.stringify({ fact, own }))) return true;
-    // The line that implies a start may be there twice, or in another file than the line that tells the start.
+    // The line that implies a start may be duplicated, or be in another file than the start line.
     const { statements } = moment;
     const hasStarted = (): boolean =>
       this.awaitState.has(server) ||

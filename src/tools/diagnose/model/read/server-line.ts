@@ -8,30 +8,32 @@ import {
   SYSLOG_TIME_PATTERN,
 } from './time.ts';
 
-/** An object of JSON whose members are not known yet. */
+/** A JSON object whose properties have not been validated. */
 export type UnknownJsonObject = Readonly<Record<string, unknown>>;
 
 export function isRecord(value: unknown): value is UnknownJsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** What a server wrote, without what journald, Docker, Kubernetes or a log service put around it. */
+/** A server's log line without the wrapping added by journald, Docker, Kubernetes or a log service. */
 export interface UnwrappedLogLine {
-  /** What happened, in the words of the program: `entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"`. */
+  /** The message text, for example `entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"`. */
   readonly text: string;
-  /** Its level says that the process ends after it. */
+  /** True if the log level means that the process exits after this line. */
   readonly isFatal: boolean;
-  /** The values beside the text, in logs of JSON. */
+  /** The structured fields of a JSON log line. */
   readonly fields: UnknownJsonObject | null;
   readonly time: LogTimestamp | null;
-  /** The machine, pod or container that the surroundings name, then perhaps the program; empty if they name none. */
+  /**
+   * The machine, pod or container named by the wrapping, optionally followed by the program. Empty if there is none.
+   */
   readonly source: string;
 }
 
-/** Members that hold the message or a whole line. Where an object has none of them, any member may. */
+/** The keys that hold the message or a whole line. If an object has none of them, all its values are searched. */
 const MESSAGE_KEYS = ['msg', '@message', 'log', 'line', 'message', 'MESSAGE'];
 const TIME_KEYS = ['ts', '@timestamp', 'time', 'timestamp', '__REALTIME_TIMESTAMP', 'timeUnixNano', 'timeMillis'];
-/** Several pods may run on one machine, so the name of the pod comes first. */
+/** These take priority over the machine name, because several pods may run on one machine. */
 const SOURCE_KEYS = ['@logstream', 'logStreamName', 'kubernetes.pod.name', 'pod', 'pod_name', 'instance'];
 const MACHINE_KEYS = ['_HOSTNAME', 'hostname', 'host', 'container'];
 const ORIGIN_KEYS = new Set([...SOURCE_KEYS, ...MACHINE_KEYS, 'labels', 'stream', 'kubernetes', 'fields']);
@@ -40,22 +42,22 @@ const ESCAPE = String.fromCharCode(27);
 const ANSI_ESCAPES = new RegExp(`(?:${ESCAPE}|#033)\\[[0-9;?]*[A-Za-z]`, 'g');
 const ENTITIES: UnknownJsonObject = { quot: '"', '#34': '"', '#39': "'", lt: '<', gt: '>', amp: '&', nbsp: ' ' };
 const ANY_TIME = new RegExp(DATE_TIME_PATTERN.source);
-/** No export packs its lines deeper than this. */
+/** No export format nests its lines deeper than this. */
 const MAX_NESTING_DEPTH = 16;
 
-/** What surrounds a line, as far as it has been taken off. */
+/** The context collected from the wrapper layers removed so far. */
 interface Wrapping {
-  /** The outermost first. */
+  /** The timestamps of the layers, outermost first. */
   readonly times: readonly LogTimestamp[];
   readonly source: string;
-  /** The innermost object. */
+  /** The innermost JSON object. */
   readonly fields: UnknownJsonObject | null;
   readonly depth: number;
 }
 
 type LineCallback = (serverLine: UnwrappedLogLine) => void;
 
-/** Calls `tell` with each thing that servers wrote in a line, or in a row of a table. */
+/** Calls `onLine` for each server log line contained in a raw line or a table row. */
 export function unwrapLogLines(line: string | UnknownJsonObject, onLine: LineCallback): void {
   readValue(line, { times: [], source: '', fields: null, depth: 0 }, onLine);
 }
@@ -70,7 +72,7 @@ function readValue(value: unknown, outer: Wrapping, onLine: LineCallback): void 
   if (typeof value === 'string') return readText(stripAnsiEscapes(value).trimEnd(), wrapping, onLine);
   if (isRecord(value)) return readObject(value, wrapping, onLine);
   if (!Array.isArray(value)) return;
-  // journald writes a line with colours as a list of bytes, and Loki answers with pairs of a time and a line.
+  // journald stores a coloured line as an array of bytes, and Loki returns pairs of a time and a line.
   if (typeof value[0] === 'number')
     return readValue(new TextDecoder().decode(Uint8Array.from(value)), wrapping, onLine);
   const time = value.length < 4 ? parseLogTimestamp(value[0]) : null;
@@ -85,7 +87,7 @@ function readObject(fields: UnknownJsonObject, outer: Wrapping, onLine: LineCall
   const times = time === null ? outer.times : [...outer.times, time];
   const source = (findSource(fields) || outer.source) + (typeof program === 'string' ? ` ${program}` : '');
   const member = MESSAGE_KEYS.find((name) => typeof fields[name] === 'string' || Array.isArray(fields[name]));
-  // What zap or hclog wrote is the message itself. Traces of etcd's Raft library may have only a tag.
+  // A zap or hclog object holds the message itself. Traces of etcd's Raft library may have only a tag.
   const text = '@level' in fields ? fields['@message'] : 'level' in fields && fields[member ? 'msg' : 'tag'];
   const isFatal = fields['level'] === 'fatal' || fields['level'] === 'panic';
   if (typeof text === 'string') return onLine({ text, isFatal, fields, time: pickBestTimestamp(times), source });
@@ -110,7 +112,7 @@ function findSource(value: UnknownJsonObject, isInner = false): string {
 function readText(raw: string, outer: Wrapping, onLine: LineCallback): void {
   const whole = /^\[?\{"/.test(raw) ? parseJsonOrUndefined(raw) : undefined;
   if (whole !== undefined) return readValue(whole, outer, onLine);
-  // What was copied from a web page has its signs, and may have lost its line breaks.
+  // Text copied from a web page contains HTML entities and may have lost its line breaks.
   const line = raw.replace(/&(quot|#34|#39|lt|gt|amp|nbsp);/g, (_, name: string) => String(ENTITIES[name]));
   const parts = line.split(/<br ?\/?>|[\r\n]|(?<=\}),? ?(?=\{")/);
   if (parts.length > 1) return readValue(parts, outer, onLine);
@@ -126,7 +128,7 @@ function readText(raw: string, outer: Wrapping, onLine: LineCallback): void {
   onLine({ text, isFatal, fields: fields ?? outer.fields, time: anywhere ?? pickBestTimestamp(times), source });
 }
 
-/** An object of JSON. Of one that was cut off, or has something after it, the texts that are whole. */
+/** Parses a JSON object. If it is truncated or followed by other text, recovers its complete string properties. */
 function parseObjectLeniently(text: string): UnknownJsonObject {
   const whole = parseJsonOrUndefined(text);
   if (isRecord(whole)) return whole;
@@ -134,7 +136,7 @@ function parseObjectLeniently(text: string): UnknownJsonObject {
   return Object.fromEntries([...members].map(([, name = '', value = '']) => [name, parseJsonOrUndefined(value)]));
 }
 
-/** Undefined if the text is no JSON. */
+/** Parses JSON. Returns undefined if the text is not valid JSON. */
 export function parseJsonOrUndefined(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -143,14 +145,14 @@ export function parseJsonOrUndefined(text: string): unknown {
   }
 }
 
-/** Columns that hold the lines of a log. CloudWatch, Grafana, Kibana and Datadog have different names for them. */
+/** The names that CloudWatch, Grafana, Kibana and Datadog give to the column with the log line. */
 const LINE_COLUMNS = ['message', '@message', 'line', 'log', 'content', 'body'];
 
-/** A log that was exported as a table with commas (CSV). Its first line may name the columns. */
+/** Parses a log that was exported as CSV, with or without a header row. */
 export class CsvLogParser {
   private columns: readonly string[] = [];
 
-  /** The row as a record with the names of the columns; null if it is no row. Lines count from 1. */
+  /** Returns the row keyed by column name, or null if the line is not a CSV row. `nth` is the 1-based line number. */
   read(line: string, nth: number): UnknownJsonObject | null {
     if (nth === 1) this.columns = parseHeader(line);
     const { columns } = this;
@@ -170,7 +172,7 @@ function parseHeader(line: string): string[] {
   return names.length < 2 || at < 0 ? [] : names.with(at, 'message');
 }
 
-/** Cells with commas stand in quotation marks, and quotation marks in them are doubled. */
+/** Splits a CSV row. Cells that contain commas are quoted, and quotes inside them are doubled. */
 function parseCells(row: string): string[] {
   const cells = `,${row}`.matchAll(/,(?:"([^"]*(?:""[^"]*){0,4000})"?|([^,]*))/g);
   return [...cells].map(([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain);
@@ -179,53 +181,53 @@ function parseCells(row: string): string[] {
 type PrefixPart = 'nothing' | 'source' | 'component';
 
 /**
- * What can stand there besides times, each at the place where reading has come to; the first that fits counts. None of
- * these expressions can try the same text in more ways than its length.
+ * Sticky patterns for the parts of a line's prefix other than timestamps; the first match is used. None of them
+ * backtracks more than linearly.
  */
 const PREFIX_PATTERNS: readonly (readonly [part: PrefixPart, expression: RegExp])[] = [
-  // [INFO], [ERR] and, after etcd's time, `I | `; `INFO: ` and `INFO ` of Go and of log4j
+  // Log levels: [INFO], [ERR], etcd's `I | ` after the time, and `INFO: ` or `INFO ` of Go and log4j.
   ['nothing', /\[(?:TRACE|DEBUG|INFO|WARN|WARNING|ERR|ERROR|FATAL|[a-z-]{1,20}|\d{1,10})\]|time=(?=.\d{4})/y],
   ['nothing', /[CDEFINTWP] \| /y],
   ['nothing', /(?:TRACE|DEBUG|INFO|WARN|WARNING|ERROR|FATAL|PANIC):? /y],
-  // the console format of zap: the level, then perhaps who writes, then the place in the source code
+  // zap's console format: the level, an optional logger name, and the source location.
   ['nothing', /(?:debug|info|warn|error|dpanic|panic|fatal)\t(?:[\w.-]{1,40}\t)?(?:[\w./-]{1,200}\.go:\d{1,6}\t)?/y],
-  // kubectl logs --prefix
+  // The prefix added by `kubectl logs --prefix`.
   ['source', /\[pod\/([^\]\s]{1,300})\] ?/y],
-  // journald after its time: machine, process[id]:
+  // journald, after its timestamp: `machine process[id]:`.
   ['source', /([\w.-]{1,255} [\w./@-]{1,100})\[\d{1,10}\]: /y],
   ['source', /([\w./@-]{1,100})\[\d{1,10}\]: /y],
   ['source', /([\w.-]{1,255} (?:kernel|systemd|etcd|consul|nomad|vault)[\w-]{0,40}): /y],
-  // docker compose, which numbers the containers of a service, and goreman
+  // docker compose, which numbers the containers of a service, and goreman.
   ['source', /([\w.-]{1,100}\d)[-_]1 *\| /y],
   ['source', /([\w.-]{1,100}) *\| /y],
-  // grep: the file, then perhaps the number of the line
+  // grep output: the file name and an optional line number.
   ['source', /([\w./-]{1,300}\.(?:log|txt)(?:\.\d{1,5})?)[:-](?:\d{1,9}[:-])?/y],
-  // Kubernetes' own files
+  // Kubernetes container log files.
   ['nothing', /std(?:out|err) [FP] /y],
-  // seconds since the machine started
+  // Seconds since boot.
   ['nothing', /\[ {0,12}\d{1,10}\.\d{1,9}\] /y],
   ['component', /([\w./-]{1,80}): /y],
-  // logcli: the labels of Loki, as far as they differ between lines
+  // logcli output: the Loki labels that differ between lines.
   [
     'source',
     /\{(?:\}|(?=[\w.]{1,100}=")(?:[^}]{0,500}?\b(?:pod|instance|host|hostname|node|container)="([^"]{1,300})")?[^}]{0,2000}\})(?= )/y,
   ],
-  // whatever a log service or `stern` puts before a line that has a time or is JSON
+  // Any prefix that a log service or `stern` puts before a timestamped or JSON line.
   ['source', /((?:[^\s{"]{1,200} +){1,3})(?=\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|\{")/y],
 ];
 
-/** The number of the line, as editors and `cat -n` show it. */
+/** Matches a leading line number, as editors and `cat -n` show it. */
 const LINE_NUMBER = /[ \t]*\d{1,9}(?:[:|]? +|[:|]?\t|:)(?=\S)/y;
 
 /**
- * What syslog sends: `<14>`, which tells how important the line is. By RFC 5424, a version, the time, the machine, the
- * program, its process, the kind of the message and structured data follow, each of them `-` if it is missing. By RFC 3164,
- * the rest looks as journald writes it.
+ * Matches a syslog header, starting with the priority such as `<14>`. In RFC 5424 it is followed by the version, time,
+ * host, program, process ID, message ID and structured data, each `-` if absent. In RFC 3164 the rest looks like
+ * journald output.
  */
 const SYSLOG =
   /<\d{1,3}>(?:1 (\S{1,40}) (\S{1,255} \S{1,48}) \S{1,128} \S{1,32} (?:-|(?:\[(?:[^\]"]|"(?:[^"\\]|\\.)*")*\])+)(?: \uFEFF?|$))?/y;
 
-/** Reads everything before the message: times, levels, and who writes. It ends after the component. */
+/** Parses everything before the message: timestamps, levels and the source. Stops after the component name. */
 function parseLinePrefix(line: string): { times: LogTimestamp[]; source: string; end: number } {
   const times: LogTimestamp[] = [];
   let source = '';
@@ -255,10 +257,13 @@ function parseLinePrefix(line: string): { times: LogTimestamp[]; source: string;
   }
 }
 
-/** Seconds or less since 1970, as Grafana and `journalctl -o short-unix` write them. */
+/** Matches a Unix timestamp in seconds or a finer unit, as written by Grafana and `journalctl -o short-unix`. */
 const UNIX_TIMESTAMP = /\d{10}(?:\d{3}|\d{6}|\d{9}|\.\d{1,9})?(?=[ \t])/y;
 
-/** Go's own logger writes `raft2026/12/18 04:47:24`, log4j `[2025-05-17 12:05:58,071]`. */
+/**
+ * Reads a timestamp at `from` and returns its end offset. Also accepts Go's `raft2026/12/18 04:47:24` and log4j's
+ * `[2025-05-17 12:05:58,071]`.
+ */
 function readTimeAt(line: string, from: number, times: LogTimestamp[]): number {
   const at = line.startsWith('raft2', from) ? from + 4 : line[from] === '[' || line[from] === '"' ? from + 1 : from;
   DATE_TIME_PATTERN.lastIndex = at;

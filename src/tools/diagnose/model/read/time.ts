@@ -1,45 +1,47 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 
-/** A time as a log writes it. */
+/** A timestamp parsed from a log line. */
 export interface LogTimestamp {
-  /** Microseconds since 1970. Without a zone it is read as UTC. */
+  /** Microseconds since the Unix epoch. A timestamp without a time zone is read as UTC. */
   readonly us: number;
-  /** Whether it tells the zone. */
+  /** Whether the timestamp includes a time zone. */
   readonly hasZone: boolean;
-  /** Whether it tells whole seconds only. */
+  /** Whether the timestamp has a resolution of whole seconds only. */
   readonly isCoarse: boolean;
-  /** What has to be added to the time that journald put before the line, which has neither year nor zone. */
+  /** The offset to add to journald's timestamp prefix, which has neither year nor time zone. */
   readonly shiftUs?: number;
 }
 
-/** Time zones differ by multiples of this. */
+/** Time zone offsets are multiples of 15 minutes. */
 const QUARTER_HOUR_US = 900 * US_PER_SECOND;
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** `2026-12-18T03:45:09.893Z`, `2026-12-18 03:45:09,893`, `2026/12/18 03:45:09`, with a zone or without. */
+/**
+ * Matches `2026-12-18T03:45:09.893Z`, `2026-12-18 03:45:09,893` or `2026/12/18 03:45:09`, with an optional time zone.
+ */
 export const DATE_TIME_PATTERN =
   /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,](\d{1,9}))?(?: ?(Z|UTC\b|[+-]\d\d:?\d\d\b))?/y;
 
-/** `Dec 18 03:45:09`, as journald and syslog write it: without a year. */
+/** Matches the yearless timestamps of journald and syslog, such as `Dec 18 03:45:09`. */
 export const SYSLOG_TIME_PATTERN = /([A-Z][a-z]{2}) {1,2}(\d{1,2}) (\d\d):(\d\d):(\d\d)(?:\.(\d{1,6}))?(?= )/y;
 
-/** The year of times without one: a leap year, so that February 29 exists. */
+/** The year assigned to timestamps that have none. It is a leap year, so that February 29 is valid. */
 const PLACEHOLDER_YEAR = 2000;
 
 const [PLACEHOLDER_YEAR_FROM_US = 0, PLACEHOLDER_YEAR_TO_US = 0] = [PLACEHOLDER_YEAR, PLACEHOLDER_YEAR + 1].map(
   (year) => toUnixSeconds(year, 1, 1, 0, 0, 0) * US_PER_SECOND,
 );
 
-/** Whether the line that has this time does not tell the year. */
+/** Whether the time comes from a timestamp without a year. */
 export function timestampLacksYear(us: number): boolean {
   return us >= PLACEHOLDER_YEAR_FROM_US && us < PLACEHOLDER_YEAR_TO_US;
 }
 
-/** The time that a match of `TIME` found. */
+/** Converts a match of `DATE_TIME_PATTERN` to a timestamp. */
 export function parseDateTimeMatch(match: RegExpExecArray): LogTimestamp {
   const [text, fraction, zone] = match;
-  // Every line has a time, so its digits are read in place.
+  // This runs for every line, so the digits are read without creating substrings.
   const pair = (at: number): number => 10 * text.charCodeAt(at) + text.charCodeAt(at + 1) - 11 * 48;
   const seconds = toUnixSeconds(100 * pair(0) + pair(2), pair(5), pair(8), pair(11), pair(14), pair(17));
   return {
@@ -49,7 +51,7 @@ export function parseDateTimeMatch(match: RegExpExecArray): LogTimestamp {
   };
 }
 
-/** The time that a match of `SYSLOG_TIME` found; null if there is no such month. */
+/** Converts a match of `SYSLOG_TIME_PATTERN` to a timestamp. Null if the month name is invalid. */
 export function parseSyslogTimeMatch(match: RegExpExecArray): LogTimestamp | null {
   const [, name = '', day, hour, minute, second, fraction] = match;
   const month = MONTHS.indexOf(name) + 1;
@@ -58,7 +60,7 @@ export function parseSyslogTimeMatch(match: RegExpExecArray): LogTimestamp | nul
   return { us: seconds * US_PER_SECOND + parseFractionUs(fraction), hasZone: false, isCoarse: fraction === undefined };
 }
 
-/** Reads a whole text as a time; null if it is none. A number counts seconds, milliseconds or less since 1970. */
+/** Parses a date string or a Unix timestamp in seconds or a finer unit. Null if the value is neither. */
 export function parseLogTimestamp(value: unknown): LogTimestamp | null {
   if (typeof value === 'number') return parseUnixTimestamp(value);
   if (typeof value !== 'string') return null;
@@ -68,7 +70,7 @@ export function parseLogTimestamp(value: unknown): LogTimestamp | null {
   return /^\d{10,19}(\.\d{1,9})?$/.test(value) ? parseUnixTimestamp(Number(value)) : null;
 }
 
-/** Whoever writes a time since 1970 as a number counts in a unit that its size tells, for any time from 2001 to 2286. */
+/** Infers the unit of a Unix timestamp from its magnitude, which works for the years 2001 to 2286. */
 function parseUnixTimestamp(value: number): LogTimestamp | null {
   const unit = [1e9, 1e12, 1e15, 1e18].findLastIndex((threshold) => value >= threshold);
   if (unit < 0 || !Number.isFinite(value)) return null;
@@ -77,8 +79,8 @@ function parseUnixTimestamp(value: number): LogTimestamp | null {
 }
 
 /**
- * The time of a line that has several, the outermost first: `docker logs --timestamps` and journald put theirs before
- * the one that the server wrote. The server's own is best, but it may lack the zone or the fraction of the second.
+ * Picks the best of a line's timestamps, given outermost first: `docker logs --timestamps` and journald put theirs
+ * before the server's. The server's own is preferred, but may lack the time zone or sub-second precision.
  */
 export function pickBestTimestamp(times: readonly LogTimestamp[]): LogTimestamp | null {
   const own = times.at(-1);
@@ -93,7 +95,7 @@ export function pickBestTimestamp(times: readonly LogTimestamp[]): LogTimestamp 
   return { us: own.us + shift, hasZone: true, isCoarse: own.isCoarse };
 }
 
-/** `502.060161ms`, `1.439403271s`, `1m0.5s`, as Go writes durations; null if it is none. */
+/** Parses a Go duration such as `502.060161ms` or `1m0.5s` into microseconds. Null if it is invalid. */
 export function parseGoDurationUs(text: string): number | null {
   let us = 0;
   let end = 0;
@@ -116,7 +118,7 @@ const US_PER_DURATION_UNIT: Readonly<Record<string, number>> = {
   ns: 1e-3,
 };
 
-/** Seconds since 1970. Days are counted from March on, so that the leap day is the last of its year. */
+/** Returns seconds since the Unix epoch. Years are counted from March, so that the leap day comes last. */
 function toUnixSeconds(year: number, month: number, day: number, hour: number, minute: number, second: number): number {
   const y = month > 2 ? year : year - 1;
   const daysBefore = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5);
@@ -138,18 +140,18 @@ function parseFractionUs(fraction = ''): number {
   return us;
 }
 
-/** What a plain number counts, since the start of the program or since 1970. */
+/** The units that a numeric timestamp can have, whether it counts from the program's start or from 1970. */
 export const US_PER_LOG_TIME_UNIT = { s: 1_000_000, ms: 1_000, '0.1 ms': 100, us: 1 } as const;
 export type LogTimeUnit = keyof typeof US_PER_LOG_TIME_UNIT;
 
-/** `03:45:09.893`, without a day */
+/** Matches a time of day without a date, such as `03:45:09.893`. */
 const CLOCK = /(\d{1,2}):(\d\d):(\d\d)(?:[.,](\d{1,9}))?/y;
-/** `1.203s`, `1m2.5s`, as Go prints durations */
+/** Matches a Go duration, such as `1.203s` or `1m2.5s`. */
 const DURATION = /(?:\d{1,12}(?:\.\d{1,12})?(?:h|ms|m|s|µs|μs|us|ns)){1,4}/y;
 const NUMBER = /\d{1,19}(?:\.\d{1,9})?/y;
 const DAY_US = 86_400_000_000;
 
-/** Where a time that begins here can end; the form that says most comes first. */
+/** Returns the possible end offsets of a timestamp that starts at `at`, the most specific format first. */
 export function findTimestampEndOffsets(line: string, at: number): number[] {
   const first = line.charCodeAt(at);
   if (!(first >= 48 && first <= 57) && !(first >= 65 && first <= 90)) return [];
@@ -159,7 +161,7 @@ export function findTimestampEndOffsets(line: string, at: number): number[] {
   });
 }
 
-/** Reads the times of one file. */
+/** Parses the timestamps of one file in a user-defined log format. */
 export class CustomLogTimeParser {
   private readonly unitUs: number;
   private day = 0;
@@ -169,7 +171,7 @@ export class CustomLogTimeParser {
     this.unitUs = US_PER_LOG_TIME_UNIT[unit];
   }
 
-  /** The text is one that `timeEnds` has found. */
+  /** Parses a timestamp that `findTimestampEndOffsets` has delimited. */
   read(text: string): LogTimestamp | null {
     const isNumber = /^\d+(?:\.\d+)?$/.test(text);
     if (isNumber) {
@@ -186,7 +188,7 @@ export class CustomLogTimeParser {
     return syslog === null ? parseLogTimestamp(text) : parseSyslogTimeMatch(syslog);
   }
 
-  /** A clock without a day starts again at midnight. */
+  /** Parses a time of day, and advances the day when it wraps around at midnight. */
   private clockTime([, hour, minute, second, fraction = '']: RegExpExecArray): LogTimestamp {
     const seconds = (Number(hour) * 60 + Number(minute)) * 60 + Number(second);
     const us = seconds * US_PER_SECOND + parseFractionUs(fraction);

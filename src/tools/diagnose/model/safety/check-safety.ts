@@ -28,8 +28,8 @@ const LOG_RULES = [
 ];
 
 /**
- * Finds what no correct Raft could have done. Lines may be missing, doubled or cut off, so a violation needs two lines
- * that contradict each other whatever happened between them. What an implementation may decide for itself is allowed.
+ * Finds behaviour that no correct Raft could show. Lines may be missing, duplicated or truncated, so a violation
+ * requires lines that contradict each other whatever happened between them. Implementation choices are allowed.
  */
 export function checkLogsForViolations(recording: ParsedClusterLogs): LogSafetyReport {
   const clusters = new ServerClusterIndex(recording);
@@ -39,7 +39,7 @@ export function checkLogsForViolations(recording: ParsedClusterLogs): LogSafetyR
   return { violations: deduplicateViolations([...contradictions, ...broken, ...violations]), mismatches };
 }
 
-/** Messages that arrived although no line shows that they were sent, and those that a server cannot know. */
+/** Finds received messages that no line shows as sent, and messages logged by a server that is not involved in them. */
 function findStrayMessages({ observations, servers, files }: ParsedClusterLogs): TraceInconsistency[] {
   const sendings = matchReceivesToSends(observations);
   const logged = new Set(servers.flatMap(({ key, hasLog }) => (hasLog ? [key] : [])));
@@ -48,19 +48,19 @@ function findStrayMessages({ observations, servers, files }: ParsedClusterLogs):
     if (fact.type !== 'sent' && fact.type !== 'received') return [];
     if (server !== (fact.type === 'sent' ? fact.message.from : fact.message.to))
       return [{ type: 'foreign', server, evidence: [toLineLocation(observation)] }];
-    // A run may begin with messages that are under way.
+    // A Raftlight run may begin with messages already in flight.
     if (files[observation.file]?.format === 'raftlight') return [];
     if (fact.type === 'sent' || sendings.has(observation) || !logged.has(fact.message.from)) return [];
     return [{ type: 'unsent', server, evidence: [toLineLocation(observation)] }];
   });
 }
 
-/** A wrong state shows in every line that follows. */
+/** Keeps the first of identical violations, because an invalid state shows up in every later line. */
 function deduplicateViolations(violations: readonly LoggedViolation[]): readonly LoggedViolation[] {
   const first = new Map<string, LoggedViolation>();
   for (const violation of violations.toSorted(compareByLocation)) {
     const { atUs: _, evidence: __, ...breach } = violation;
-    // Who of two leaders is named first does not matter.
+    // Sort list values, because the order of the two leaders does not matter.
     const values = Object.values(breach).map((value) => [value].flat().map(String).toSorted().join('+'));
     const key = values.join();
     if (!first.has(key)) first.set(key, violation);

@@ -1,12 +1,12 @@
 import type { LogFact, ParsedClusterLogs, ServerKey } from '../recording.ts';
 
 /**
- * Which servers belong together, as somebody may open the logs of several clusters at once. A server that nobody names may
- * be one that is there already, under the name of another file.
+ * Groups servers into clusters, because a user may open the logs of several clusters at once. A server that no line
+ * mentions may be a known one under another file's name.
  */
 export class ServerClusterIndex {
   private readonly numbers: ReadonlyMap<ServerKey, number>;
-  /** For each server another one of its cluster, and in the end always the same. */
+  /** The parent pointers of a union-find structure over the servers. */
   private readonly parents: number[];
   private readonly named = new Set<ServerKey>();
   private readonly reused = new Map<number, number>();
@@ -24,21 +24,24 @@ export class ServerClusterIndex {
     this.findReused(observations);
   }
 
-  /** The number of the cluster to which the server belongs; null if no other line names the server. */
+  /** Returns the number of the server's cluster, or null if no line mentions the server. */
   getCluster(server: ServerKey): number | null {
     const number = this.numbers.get(server);
     return number === undefined || !this.named.has(server) ? null : this.findRoot(number);
   }
 
   /**
-   * The highest term from which a server of the cluster fell back to a lower one; 0 if none did. Perhaps the disk was
-   * emptied, or the cluster was set up again. Then the terms up to this one may have been used twice.
+   * Returns the highest term from which a server of the cluster fell back to a lower one, or 0. That happens when a
+   * disk is wiped or the cluster is recreated, so terms up to this one may have been used twice.
    */
   getMaxReusedTerm(cluster: number): number {
     return this.reused.get(cluster) ?? 0;
   }
 
-  /** A name for this term of the server's cluster. Null if nothing can be said about it, as it may have been used twice. */
+  /**
+   * Returns a key for this term in the server's cluster. Null if the cluster is unknown or the term may have been used
+   * twice.
+   */
   getTermKey(server: ServerKey, term: number): string | null {
     const cluster = this.getCluster(server);
     return cluster === null || term <= this.getMaxReusedTerm(cluster) ? null : `${cluster} ${term}`;

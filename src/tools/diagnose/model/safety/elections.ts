@@ -9,10 +9,10 @@ import {
 import type { ServerClusterIndex } from './clusters.ts';
 import { createLoggedViolation, type LoggedViolation, wasLoggedAfter } from './violations.ts';
 
-/** `isCounted`: the line is the one in which the candidate counts it. */
+/** `isCounted` is set if the vote is known from the candidate's line that counts it. */
 type Vote = readonly [voter: ServerKey, term: number, candidate: ServerKey, isCounted?: true];
 
-/** The votes that a line tells of. */
+/** Yields the votes that a line reveals. */
 function* extractVotes({ server, fact, own }: LogObservation): Generator<Vote> {
   if ('isPre' in fact && !fact.isPre && fact.term !== null && fact.peer !== null) {
     if (fact.type === 'voteGranted') yield [server, fact.term, fact.peer];
@@ -29,13 +29,13 @@ function* extractLeaders({ server, fact, own }: LogObservation): Generator<reado
   if (own?.role === 'leader' && own.term !== undefined) yield [server, own.term];
 }
 
-/** Logs of different days may be from a cluster that was set up again in between. */
+/** Whether two servers' logs overlap in time. If not, the cluster may have been recreated between them. */
 function doLogsOverlap({ servers }: ParsedClusterLogs, ...lines: LogObservation[]): boolean {
   const [a, b] = lines.map(({ server }) => servers.find(({ key }) => key === server)?.logSpanUs);
   return !a || !b || (a[0] <= b[1] && b[0] <= a[1]);
 }
 
-/** Election Safety: a term has one leader at most. */
+/** Checks Election Safety: each term has at most one leader. */
 export function* checkOneLeaderPerTerm(
   recording: ParsedClusterLogs,
   clusters: ServerClusterIndex,
@@ -51,7 +51,10 @@ export function* checkOneLeaderPerTerm(
   }
 }
 
-/** A server has one vote in a term. A vote that did not reach the disk before its server started again does not count. */
+/**
+ * Checks that a server votes at most once per term. A vote that was lost in a restart before being persisted does not
+ * count.
+ */
 export function* checkOneVotePerTerm(
   recording: ParsedClusterLogs,
   clusters: ServerClusterIndex,
@@ -79,23 +82,26 @@ export function* checkOneVotePerTerm(
   }
 }
 
-/** A leader has voted for itself. A candidate counts its own vote before it is on its disk. */
+/**
+ * Returns the binding votes in a line. A leader has voted for itself; a candidate's count of its own vote may precede
+ * persisting it.
+ */
 function extractBindingVotes(by: LogObservation): Vote[] {
   const votes = [...extractVotes(by)].filter(([voter, , candidate, isCounted]) => !isCounted || voter !== candidate);
   return by.own?.role === 'leader' ? [[by.server, by.own.term ?? 0, by.server], ...votes] : votes;
 }
 
-/** Whether only the leader of its term sends such a message. */
+/** Whether only the leader of a term sends this kind of message. */
 export function isLeaderOnlyMessage({ kind }: TracedMessage): boolean {
   return kind === 'appendRequest' || kind === 'heartbeatRequest' || kind === 'snapshot' || kind === 'timeoutNow';
 }
 
 type Configuration = Extract<LogFact, { readonly type: 'configuration' }>;
 
-/** The first line that tells for whom a server voted in a term, or that it never voted, and all for whom it voted. */
+/** The candidates that a server voted for in a term, with the first line that shows its vote or that it never voted. */
 type Choices = ReadonlyMap<string, { readonly by: LogObservation; readonly candidates: Set<ServerKey> }>;
 
-/** By term and voter. A server may vote again if a vote did not reach its disk before it crashed. */
+/** Collects votes by term and voter. A server may vote again if it crashed before persisting its vote. */
 function collectChoices(observations: readonly LogObservation[], clusters: ServerClusterIndex): Choices {
   const choices = new Map<string, { readonly by: LogObservation; readonly candidates: Set<ServerKey> }>();
   for (const by of observations) {
@@ -106,7 +112,7 @@ function collectChoices(observations: readonly LogObservation[], clusters: Serve
         candidates: new Set<ServerKey>(),
       }));
     for (const [voter, term, candidate] of extractVotes(by)) getChoice(voter, term).candidates.add(candidate);
-    // Whoever has not voted when it hears from the leader of a term does not vote in it any more.
+    // A server that has not voted by the time it hears from a term's leader will not vote in that term.
     const heard = fact.type === 'received' && isLeaderOnlyMessage(fact.message) ? fact.message.term : null;
     if (heard !== null && ((own?.term ?? heard) < heard || (own?.term === heard && own.votedFor === null)))
       getChoice(server, heard);
@@ -114,17 +120,20 @@ function collectChoices(observations: readonly LogObservation[], clusters: Serve
   return choices;
 }
 
-/** Each leader with the configurations that it may have used: all of its cluster but those that it had left behind. */
+/**
+ * Returns each leader with the configurations it may have used: all of its cluster's, except those it had already
+ * replaced.
+ */
 function collectLeaders(observations: readonly LogObservation[], clusters: ServerClusterIndex) {
   const all = new Map<number | null, Map<string, Configuration>>();
-  // The names of those that a server has used, the latest at the end.
+  // The keys of the configurations that each server has used, the latest last.
   const used = new Map<ServerKey, Set<string>>();
   const leaders = new Map<string, { readonly by: LogObservation; readonly term: number; readonly names: string[] }>();
   for (const by of observations) {
     const { server, fact, own } = by;
     const names = getOrCreate(used, server, () => new Set());
     if (fact.type === 'configuration' && fact.voters.length > 0) {
-      // The line about the configuration to which a joint one leads may be missing.
+      // The line for the configuration that follows a joint one may be missing.
       for (const one of [fact, { ...fact, outgoing: [] }])
         getOrCreate(all, clusters.getCluster(server), () => new Map()).set(getConfigurationKey(one), one);
       names.delete(getConfigurationKey(fact));
@@ -135,15 +144,15 @@ function collectLeaders(observations: readonly LogObservation[], clusters: Serve
     if (termKey !== null) getOrCreate(leaders, `${termKey} ${server}`, () => ({ by, term, names: [...names] }));
   }
   return [...leaders.values()].map(({ by, term, names }) => {
-    // If no line tells the configuration that it had, the lines begin later.
+    // If the leader never logged a configuration, its log starts too late to judge.
     const known = names.length === 0 ? [] : [...(all.get(clusters.getCluster(by.server))?.values() ?? [])];
     return { by, term, possible: known.filter((one) => !names.slice(0, -1).includes(getConfigurationKey(one))) };
   });
 }
 
 /**
- * A leader has the votes of a majority. Lines about votes may be missing, so this counts who has surely not voted for the
- * leader. Which configuration counted may not be known either, so a leader is right if one of them allows it.
+ * Checks that each leader had a majority of votes. Vote lines may be missing, so this counts the servers that certainly
+ * did not vote for it. The active configuration may be unknown, so any possible one is accepted.
  */
 export function* checkLeadersHadMajority(
   { observations }: ParsedClusterLogs,
@@ -152,7 +161,7 @@ export function* checkLeadersHadMajority(
   const choices = collectChoices(observations, clusters);
   for (const { by, term, possible } of collectLeaders(observations, clusters)) {
     const { server } = by;
-    // The last line that shows that the leader had no majority of these voters.
+    // Returns the last line proving that the leader lacked a majority of these voters.
     const proofAgainst = (voters: readonly ServerKey[]): LogObservation | undefined => {
       const others = voters
         .flatMap((voter) => choices.get(`${clusters.getTermKey(server, term)} ${voter}`) ?? [])
@@ -161,7 +170,7 @@ export function* checkLeadersHadMajority(
     };
     const proofs = possible.map(({ voters, outgoing }) => proofAgainst(voters) ?? proofAgainst(outgoing));
     const [first] = proofs;
-    // Only a voter is elected. If no configuration names the leader, the line about the one that counted is missing.
+    // Only voters are elected. If no configuration includes the leader, the relevant configuration line is missing.
     if (!first || proofs.includes(undefined) || !possible.some(({ voters }) => voters.includes(server))) continue;
     const breach = { type: 'noMajority', server, term } as const;
     yield wasLoggedAfter(by, first)

@@ -7,13 +7,13 @@ import {
   wasLoggedAfterOrInSameLine,
 } from './violations.ts';
 
-/** A line, and the index that it tells. */
+/** A log index and the line that reports it. */
 interface IndexLine {
   readonly index: number;
   readonly by: LogObservation;
 }
 
-/** Log Matching: entries with the same index and term are equal, and so are all entries before them. */
+/** Checks Log Matching: entries with the same index and term are equal, and so are all entries before them. */
 export function* checkLogMatchingInLogs(
   { observations }: ParsedClusterLogs,
   clusters: ServerClusterIndex,
@@ -37,7 +37,10 @@ export function* checkLogMatchingInLogs(
   }
 }
 
-/** A follower removes entries that differ from its leader's. All leaders have what is committed. */
+/**
+ * Checks that no server truncates a committed entry. Followers only remove conflicting entries, and every leader has
+ * the committed ones.
+ */
 export function* checkCommittedEntriesKept(
   { observations }: ParsedClusterLogs,
   clusters: ServerClusterIndex,
@@ -59,7 +62,10 @@ function differ<T>(one: T | undefined, other: T | undefined): boolean {
   return one !== undefined && other !== undefined && one !== other;
 }
 
-/** The lines of each cluster. One with an emptied disk is left out: it may have lost committed entries with it. */
+/**
+ * Groups the lines by cluster. Clusters with a wiped disk are skipped, because they may have lost committed entries
+ * that way.
+ */
 function groupByCluster({ observations }: ParsedClusterLogs, clusters: ServerClusterIndex): LogObservation[][] {
   const lines = new Map<number, LogObservation[]>();
   for (const by of observations) {
@@ -69,7 +75,7 @@ function groupByCluster({ observations }: ParsedClusterLogs, clusters: ServerClu
   return [...lines.values()];
 }
 
-/** State Machine Safety: one entry is committed at an index, and no client is told of another one. */
+/** Checks State Machine Safety: only one entry is committed at each index, and no client is told of a different one. */
 export function* checkOneCommitPerIndex(
   recording: ParsedClusterLogs,
   clusters: ServerClusterIndex,
@@ -93,12 +99,12 @@ export function* checkOneCommitPerIndex(
   }
 }
 
-/** The log with which a server asked for votes in a term. */
+/** The end of the log with which a server requested votes in a term. */
 type CandidateLog = NonNullable<ReturnType<typeof extractCandidateLog>>;
 
 /**
- * Leader Completeness: whoever leads a later term has every committed entry. And the rule that makes it true: a leader
- * commits entries of older terms only together with one of its own.
+ * Checks Leader Completeness: the leader of a later term has every committed entry. Also checks the rule behind it: a
+ * leader commits entries of older terms only together with one of its own.
  */
 export function* checkLeaderCompletenessInLogs(
   recording: ParsedClusterLogs,
@@ -116,12 +122,12 @@ export function* checkLeaderCompletenessInLogs(
   }
 }
 
-/** What the lines of a cluster tell about each term. */
+/** Collects the commit indexes, candidates and leaders of each term from a cluster's lines. */
 function summarizeTerms(lines: readonly LogObservation[]) {
-  // By term: the highest commit index that a server told in it.
+  // For each term, the highest commit index that a server reported in it.
   const highest = new Map<number, IndexLine>();
   const candidates = new Map<string, CandidateLog>();
-  // By term and leader: its first commit index, and where that first rose.
+  // For each term and leader, its first commit index and the line where that first rose.
   const leaders = new Map<string, { first?: IndexLine; rise?: IndexLine }>();
   for (const by of lines) {
     const [log, { term, role, commitIndex: index } = {}] = [extractCandidateLog(by), by.own];
@@ -135,7 +141,7 @@ function summarizeTerms(lines: readonly LogObservation[]) {
   return { highest, candidates, leaders };
 }
 
-/** Compares the log of each leader with what was committed in earlier terms. */
+/** Compares each leader's log with the entries committed in earlier terms. */
 function* findMissingCommits(
   elected: CandidateLog[],
   byTerm: ReadonlyMap<number, IndexLine>,
@@ -143,7 +149,7 @@ function* findMissingCommits(
   const lastIndexes = new Map(elected.map(({ term, lastIndex }) => [term, lastIndex]));
   const commits = [...byTerm].sort(([a], [b]) => a - b);
   let highest: IndexLine | null = null;
-  /** The last term in which a leader committed an entry of its own. */
+  /** The last term in which a leader committed an entry of its own term. */
   let own: { readonly term: number; readonly commit: IndexLine } | null = null;
   let next = 0;
   for (const { server, term, lastIndex, lastTerm, by } of elected.toSorted((a, b) => a.term - b.term)) {
@@ -152,7 +158,7 @@ function* findMissingCommits(
       if (highest === null || commit.index > highest.index) highest = commit;
       if (commit.index > (lastIndexes.get(earlier) ?? Infinity)) own = { term: earlier, commit };
     }
-    // Terms only rise along a log, so whoever has the entry of that term ends with one at least as new.
+    // Terms never decrease along a log, so a log with that entry must end with at least that term.
     const isBehind = own !== null && lastTerm !== null && lastTerm < own.term;
     const missing = highest !== null && highest.index > lastIndex ? highest : isBehind ? own?.commit : null;
     if (missing)
@@ -160,7 +166,7 @@ function* findMissingCommits(
   }
 }
 
-/** Null if the server asks for no votes here, or does not tell its log. */
+/** Returns the candidate's log end from a vote request. Null if the line is no vote request or omits the log. */
 function extractCandidateLog(by: LogObservation) {
   const { server, fact, own } = by;
   if (fact.type === 'voteAsked' && !fact.isPre && fact.term !== null && own?.lastIndex !== undefined)
@@ -170,9 +176,9 @@ function extractCandidateLog(by: LogObservation) {
   return term === null || lastIndex === undefined ? null : { server: from, term, lastIndex, lastTerm, by };
 }
 
-/** A leader appends a configuration only when the one before it is committed. */
+/** Checks that a leader appends a configuration only after the previous one is committed. */
 export function* checkOneConfigChangeAtATime({ observations }: ParsedClusterLogs): Generator<LoggedViolation> {
-  // By term and leader: the configurations that it appended, the last one first.
+  // For each term and leader, the configurations it appended, the latest first.
   const appended = new Map<string, IndexLine[]>();
   for (const by of observations) {
     const { server, own } = by;
@@ -183,7 +189,7 @@ export function* checkOneConfigChangeAtATime({ observations }: ParsedClusterLogs
     ];
     if (index !== null && index !== known[0]?.index) known.unshift({ index, by });
     const [last, before] = known;
-    // The commit index only rises, so what is not committed here was not committed then.
+    // The commit index never decreases, so an entry that is uncommitted here was uncommitted earlier too.
     if (last && before && (own.commitIndex ?? Infinity) < before.index && before.index < last.index)
       yield createLoggedViolation(
         { type: 'twoChanges', server, index: before.index, next: last.index },
@@ -193,7 +199,7 @@ export function* checkOneConfigChangeAtATime({ observations }: ParsedClusterLogs
   }
 }
 
-/** Where a leader appended a configuration; null if it appended none here. */
+/** Returns the index of the configuration entry appended in this line, or null if there is none. */
 function getAppendedConfigurationIndex({ fact }: LogObservation): number | null {
   if (fact.type === 'configuration') return fact.index ?? null;
   if (fact.type !== 'appended') return null;

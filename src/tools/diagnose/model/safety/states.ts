@@ -20,7 +20,7 @@ import {
   wasLoggedAfterOrInSameLine,
 } from './violations.ts';
 
-/** What one line alone shows to be wrong: a server contradicts itself, or tells a decision that the rules forbid. */
+/** Finds violations visible in a single line: a server contradicts itself or reports a decision that Raft forbids. */
 export function findSingleLineViolations(observation: LogObservation): LoggedViolation[] {
   const { server, fact, own } = observation;
   const isMessage = fact.type === 'sent' || fact.type === 'received';
@@ -40,14 +40,14 @@ function checkOwnState(
   { role, term = 0, votedFor, commitIndex, lastIndex }: SelfReportedState,
 ): LoggedViolationDetail[] {
   const found: LoggedViolationDetail[] = [];
-  // Whoever starts an election votes for itself.
+  // A server that starts an election votes for itself.
   if ((role === 'leader' || role === 'candidate') && votedFor === null) found.push({ type: 'wrongRole', server, term });
   if (commitIndex !== undefined && lastIndex !== undefined && commitIndex > lastIndex)
     found.push({ type: 'commitBeyondLog', server, index: commitIndex, lastIndex });
   return found;
 }
 
-/** A vote for a candidate whose log is behind the voter's, as far as both are known. */
+/** Detects a vote for a candidate whose log is behind the voter's, if both logs are known. */
 function checkGrantedVote(
   server: string,
   fact: LogFact,
@@ -68,7 +68,7 @@ function checkSenderRole(
   return role === needed ? [] : [{ type: 'wrongRole', server, term }];
 }
 
-/** A message carries values of its sender, and some traces tell these beside it. */
+/** Compares the values in a message with its sender's state, which some traces log alongside. */
 function checkSentValues(server: string, message: TracedMessage, own: SelfReportedState): LoggedViolationDetail[] {
   const isExact = message.kind === 'voteRequest';
   const compared: readonly (readonly [what: SentStateField, said: number | null, isExact: boolean])[] = [
@@ -83,27 +83,27 @@ function checkSentValues(server: string, message: TracedMessage, own: SelfReport
   });
 }
 
-/** PreVote asks about the next term, and its answer repeats the term of the question. */
+/** Returns the sender's term according to the message. Null for PreVote messages, which carry the next term. */
 function getClaimedTerm({ kind, term }: TracedMessage): number | null {
   return kind === 'preVoteRequest' || kind === 'preVoteResponse' || kind === 'other' ? null : term;
 }
 
-/** Up to where the sender must have a log. */
+/** Returns the index up to which the sender must have a log, according to the message. */
 function getClaimedLastIndex({ kind, index = 0, entryCount = 0, isRejected }: TracedMessage): number | null {
   if (kind === 'appendResponse') return isRejected === false ? index : null;
   return kind === 'voteRequest' || kind === 'appendRequest' ? index + entryCount : null;
 }
 
-/** The last state that a server told, and what has happened to its log since then. */
+/** The last state that a server reported, and whether its log has changed since. */
 interface LastState {
   readonly by: LogObservation;
   readonly own: SelfReportedState;
   hasNewLog: boolean;
 }
 
-/** After a restart a server may only have lost the term if it has lost its log, too. */
+/** Checks that a persisted term never decreases. A restarted server may lose its term only if it lost its log too. */
 export function* checkTermsNeverDecrease({ observations }: ParsedClusterLogs): Generator<LoggedViolation> {
-  // The last term in which another server answered this one. Before it asked, the term was on its disk.
+  // The last term in which each server's vote request was answered. That term was persisted before the request.
   const saved = new Map<ServerKey, { readonly term: number; readonly by: LogObservation }>();
   for (const by of observations) {
     const { server, fact, own: { term = Infinity, lastIndex = 0 } = {} } = by;
@@ -112,13 +112,13 @@ export function* checkTermsNeverDecrease({ observations }: ParsedClusterLogs): G
     const before = saved.get(server);
     if (before === undefined || term >= before.term || lastIndex === 0) continue;
     saved.delete(server);
-    // Lines of the same moment may be out of order.
+    // Lines with the same timestamp may be out of order.
     if ((by.atUs === null || by.atUs !== before.by.atUs) && wasLoggedAfter(by, before.by))
       yield createLoggedViolation({ type: 'termFell', from: before.term, to: term, server }, before.by, by);
   }
 }
 
-/** Whoever leads in one term has not started again, so its log and its commit index only grow. */
+/** Checks that a leader's log and commit index only grow. Within one term, a leader cannot have restarted. */
 export function* checkLeaderAppendOnlyInLogs({ observations }: ParsedClusterLogs): Generator<LoggedViolation> {
   const highest = new Map<string, { readonly value: number; readonly by: LogObservation }>();
   for (const by of observations) {
@@ -146,8 +146,8 @@ export function* checkLeaderAppendOnlyInLogs({ observations }: ParsedClusterLogs
 }
 
 /**
- * Term and commit index of a server only rise, and in a full trace every change has its reason. `strays` are the places that
- * are already known not to fit.
+ * Checks that a server's term and commit index never decrease, and that every change in a full trace has a cause.
+ * `strays` are the mismatches already found.
  */
 export function checkStateTransitions(
   { observations, files }: ParsedClusterLogs,
@@ -176,7 +176,7 @@ export function checkStateTransitions(
         mismatches.push({ type: 'unexplained', what, server, evidence: toUniqueLineLocations(previous.by, by) });
     }
   }
-  // Falls in a trace that has no other gap are wrong: the lines of a new start would be there.
+  // A decrease counts only if no mismatch touches its lines, because a restart would otherwise have been logged.
   const isSure = ({ evidence }: LoggedViolation): boolean =>
     mismatches.every(
       (gap) => toUniqueLineLocations(...gap.evidence, ...evidence).length < gap.evidence.length + evidence.length,
@@ -199,12 +199,12 @@ function findRegressions(
   return falls;
 }
 
-/** Whether a server also writes such a line when it starts. The lines before it may be missing. */
+/** Whether a server also logs such a line at startup, in which case the start lines before it may be missing. */
 function mayBeStartupLine({ fact }: LogObservation): boolean {
   return fact.type === 'configuration' || (fact.type === 'role' && fact.role === 'follower');
 }
 
-/** What changed between two lines of a full trace although neither of them changes it. */
+/** Returns the values that changed between two lines of a full trace although neither line explains it. */
 function findUnexplainedChanges(
   previous: LastState,
   { fact }: LogObservation,
@@ -223,7 +223,10 @@ function findUnexplainedChanges(
   return changes.flatMap(([what, isExplained]) => (before[what] === own[what] || isExplained ? [] : [what]));
 }
 
-/** A follower commits no more than its leader says. A leader counts answers, and again when the configuration changes. */
+/**
+ * Whether the commit index may have changed. A follower commits up to its leader's index; a leader commits on responses
+ * and on configuration changes.
+ */
 function mayCommit({ by, own: before, hasNewLog }: LastState, { role, commitIndex = 0 }: SelfReportedState): boolean {
   if (commitIndex < (before.commitIndex ?? 0)) return false;
   if (by.fact.type === 'received') return hasNewLog || commitIndex <= (by.fact.message.commitIndex ?? Infinity);

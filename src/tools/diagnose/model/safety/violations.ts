@@ -1,26 +1,26 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 import { type LogLineLocation, type LogObservation, type ServerKey, toLineLocation } from '../recording.ts';
 
-/** What the logs and traces of a cluster show about its safety. */
+/** The result of checking a cluster's logs and traces against Raft's invariants. */
 export interface LogSafetyReport {
-  /** What no correct Raft could have done, whichever lines are missing. By file and line. */
+  /** Behaviour that no correct Raft could show, whichever lines are missing. Sorted by file and line. */
   readonly violations: readonly LoggedViolation[];
-  /** Places of a trace that do not fit together. Lines are missing there, or were changed. */
+  /** Inconsistencies in a trace, which indicate missing or modified lines. */
   readonly mismatches: readonly TraceInconsistency[];
 }
 
 export type LoggedViolation = LoggedViolationDetail & {
-  /** When the second of two lines was written that contradict each other. */
+  /** The time of the second of the two contradicting lines. */
   readonly atUs: number | null;
   readonly evidence: readonly LogLineLocation[];
 };
 
-/** Something that one server did, with the numbers that tell it. */
+/** A violation by one server, with the numbers that describe it. */
 type ServerViolation<Type, Numbers extends string> = { readonly type: Type; readonly server: ServerKey } & Readonly<
   Record<Numbers, number>
 >;
 
-/** The sentences in `texts/en/cluster-logs.ts` say what each type means. */
+/** The type and details of a violation. The messages in `texts/en/cluster-logs.ts` explain each type. */
 export type LoggedViolationDetail =
   | { readonly type: 'twoLeaders'; readonly term: number; readonly servers: readonly [ServerKey, ServerKey] }
   | { readonly type: 'entriesDiffer'; readonly index: number; readonly term: number }
@@ -40,15 +40,15 @@ export type SentStateField = 'term' | 'lastIndex' | 'commitIndex';
 export type TraceInconsistency = {
   readonly server: ServerKey;
   readonly evidence: readonly LogLineLocation[];
-} /** `unsent`: a message arrived, and no line shows that it was sent. `foreign`: it went between other servers. */ & (
+} /** `unsent`: a message arrived that no line shows as sent. `foreign`: the message was between other servers. */ & (
   | { readonly type: 'unsent' | 'foreign' }
-  /** Between two lines of a server its state changes, and nothing in them changes it. */
+  /** A server's state changes between two of its lines, and neither line explains it. */
   | { readonly type: 'unexplained'; readonly what: ServerStateField }
 );
 
 export type ServerStateField = 'term' | 'role' | 'votedFor' | 'commitIndex' | 'lastIndex';
 
-/** A violation that two observations show, or one alone. */
+/** Creates a violation with one or two observations as evidence. */
 export function createLoggedViolation(
   detail: LoggedViolationDetail,
   first: LogObservation,
@@ -58,13 +58,13 @@ export function createLoggedViolation(
   return { ...detail, atUs: second.atUs, evidence: lines.map(toLineLocation) };
 }
 
-/** Whether the server surely wrote one thing after the other. Its clock may have been set back in between. */
+/** Whether a server certainly logged one observation after the other, allowing for its clock having been set back. */
 export function wasLoggedAfter(later: LogObservation, earlier: LogObservation): boolean {
   const us = (later.atUs ?? 0) - (earlier.atUs ?? 0);
   return later.file === earlier.file ? later.line > earlier.line && us >= 0 : us > US_PER_SECOND;
 }
 
-/** One line of a trace may tell a value before and after. */
+/** Also accepts the same line, because one trace line may report a value both before and after a change. */
 export function wasLoggedAfterOrInSameLine(later: LogObservation, earlier: LogObservation): boolean {
   return wasLoggedAfter(later, earlier) || (later.file === earlier.file && later.line === earlier.line);
 }

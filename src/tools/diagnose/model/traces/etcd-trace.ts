@@ -11,21 +11,21 @@ import {
 import { createMessageFromEtcdType, matchReceivesToSends, ROLE_BY_ETCD_STATE, recordVoteResponse } from './messages.ts';
 
 /**
- * The trace that etcd's Raft library writes when it is built with the tag `with_tla`: one event a line, each with the
- * state of its server. It has no payloads, no terms of entries, and no events for what a follower appends;
- * `withFollowersLogs` finds that out. Ids are decimal there and hexadecimal in the library's logs.
+ * Parses the trace that etcd's Raft library writes when built with the `with_tla` tag: one event per line, each with
+ * its server's state. It has no payloads, entry terms or follower append events; `inferFollowerLogChanges` reconstructs
+ * the last. IDs are decimal in the trace but hexadecimal in the library's logs.
  */
 
-/** The state that an event tells, all of it. */
+/** The complete server state that every event reports. */
 type TracedState = Required<Omit<SelfReportedState, 'lastTerm'>>;
 
-/** What the earlier events of a server told, as far as the next one is understood by it. */
+/** The context from a server's earlier events that is needed to interpret the next one. */
 interface PreviousEvent {
   readonly own: TracedState;
-  /** Entries that the leader is about to append. Several events may come before the log grows. */
+  /** The number of entries that the leader is about to append. Several events may precede the log's growth. */
   readonly announced: number;
   readonly voters: string;
-  /** The line of the last entry that was announced. Somebody may have the line twice. */
+  /** The line of the last announced entry, used to skip duplicates. */
   readonly line: string;
 }
 
@@ -37,7 +37,7 @@ export class EtcdRaftTraceParser {
     this.notes = notes;
   }
 
-  /** Notes an event of the trace; false if it is none. `fields` is all that the line says. */
+  /** Records a trace event from a line's JSON fields. Returns false if the line is not such an event. */
   parseEvent(fields: UnknownJsonObject): boolean {
     const { event } = fields;
     if (!isRecord(event) || typeof event['name'] !== 'string' || typeof event['nid'] !== 'string') return false;
@@ -85,7 +85,9 @@ export class EtcdRaftTraceParser {
     this.rememberState(server, own);
   }
 
-  /** The event comes before the entry is in the log, and before those announced by the events just before it. */
+  /**
+   * The event is logged before its entry is appended, and before the entries announced by the events just before it.
+   */
   private recordAppend(own: TracedState, server: string, line: string, isConfiguration: boolean): void {
     const before = this.before.get(server);
     if (before?.line === line) return;
@@ -96,7 +98,7 @@ export class EtcdRaftTraceParser {
     this.before.set(server, { own, announced, line, voters: before?.voters ?? '' });
   }
 
-  /** A new cluster starts with a log that has one entry of term 1 for each server, and nobody appends them. */
+  /** A new cluster starts with one term-1 entry per server, for which no append event is logged. */
   private recordBootstrap({ term, lastIndex }: TracedState, before: PreviousEvent | undefined): void {
     if (before?.own.lastIndex !== 0 || lastIndex === 0 || term !== 1) return;
     const entries = Array.from({ length: lastIndex }, (_, nth) => ({ index: nth + 1, term: 1 }));
@@ -117,7 +119,7 @@ export class EtcdRaftTraceParser {
   }
 }
 
-/** Null if the event does not tell its state as the library writes it. */
+/** Returns null if the event's state is not in the library's format. */
 function parseState(event: UnknownJsonObject): TracedState | null {
   const { state, role: name, log: lastIndex } = event;
   const role = typeof name === 'string' ? ROLE_BY_ETCD_STATE[name] : undefined;
@@ -134,7 +136,7 @@ function parseMessage(message: UnknownJsonObject): TracedMessage | null {
     from: toHexId(from),
     to: toHexId(to),
     term: typeof term === 'number' ? term : null,
-    // For a snapshot, the library writes the last index in the place of the count.
+    // For a snapshot, the library puts the last index in the entry count field.
     index: numberOrZero(type === 'MsgSnap' ? entries : index),
     logTerm: numberOrZero(logTerm),
     entryCount: numberOrZero(entries),
@@ -151,26 +153,26 @@ function parseIds(list: unknown): string[] {
   return Array.isArray(list) ? list.flatMap((id) => (typeof id === 'string' ? [toHexId(id)] : [])) : [];
 }
 
-/** The id as the logs of the library write it. */
+/** Converts a decimal ID to the hexadecimal form used in the library's logs. */
 function toHexId(decimal: string): string {
   return /^\d{1,20}$/.test(decimal) ? BigInt(decimal).toString(16) : decimal;
 }
 
-/** The terms of the entries of a request, as its sender had them when it sent it. Null: not known. */
+/** The terms of a request's entries in the sender's log at the time of sending. Null where unknown. */
 type Terms = readonly (number | null)[];
 
-/** No request has more entries than this. Where a trace says so, the count is wrong. */
+/** A larger entry count in a request is treated as corrupt. */
 const MAX_ENTRIES = 100_000;
 
-/** A request that a follower has received and not answered yet. */
+/** A request that a follower has received but not answered yet. */
 interface PendingRequest {
   readonly message: TracedMessage;
   readonly terms: Terms;
 }
 
 /**
- * Adds what followers did with their logs, in traces that tell it only by their messages. A follower that confirms a
- * request has the entries of the request, and those are the ones that the leader had when it sent it.
+ * Adds the followers' log changes to traces that show them only through messages. A follower that acknowledges a
+ * request has its entries, which are those the leader had when sending it.
  */
 export function inferFollowerLogChanges(
   observations: readonly LogObservation[],
@@ -197,7 +199,7 @@ class FollowerLogTracker {
     this.sendings = matchReceivesToSends(observations);
   }
 
-  /** What happened to the server's log just before this observation, and was not told. */
+  /** Returns the unlogged changes to the server's log just before this observation. */
   inferChangesBefore(observation: LogObservation): LogObservation[] {
     const { fact, server } = observation;
     const log = this.getLog(server);
@@ -217,7 +219,7 @@ class FollowerLogTracker {
       : [];
   }
 
-  /** A vote, with the ends of both logs that the server compared: the candidate's and its own. */
+  /** Adds to a vote decision the ends of the two logs that were compared: the candidate's and the voter's. */
   addLogEndsToVote(observation: LogObservation): LogObservation {
     const { server, fact, own } = observation;
     if ((fact.type !== 'voteGranted' && fact.type !== 'voteRefused') || own?.lastIndex === undefined)
@@ -244,7 +246,7 @@ class FollowerLogTracker {
     this.requests.delete(server);
     if (request === undefined || answer.isRejected === true || request.message.from !== answer.to) return [];
     const { kind, from, index = 0, entryCount = 0 } = request.message;
-    // A follower ignores entries that it knows to be committed, and confirms its commit index instead.
+    // A follower ignores entries that it knows to be committed, and acknowledges its commit index instead.
     if (answer.index !== index + entryCount || entryCount > MAX_ENTRIES) return [];
     const { file, line, atUs } = observation;
     const add = (fact: LogObservation['fact']): LogObservation => ({ file, line, atUs, server, fact });
@@ -278,24 +280,24 @@ function differs(known: number | null, term: number | null): boolean {
   return known !== null && term !== null && known !== term;
 }
 
-/** A server's log as far as a trace tells it: where it ends, and the terms of some of its entries. */
+/** A server's log as far as a trace reveals it: its last index and the terms of some entries. */
 class KnownLog {
   private readonly terms = new Map<number, number>();
   lastIndex = 0;
 
-  /** Null: not known. Before the first entry the term is 0, as Raft has it. */
+  /** Returns the entry's term, or null if unknown. Index 0 has term 0, as in Raft. */
   termAt(index: number): number | null {
     return index === 0 ? 0 : (this.terms.get(index) ?? null);
   }
 
-  /** The entry becomes the last one. */
+  /** Stores an entry and makes it the last one. */
   put(index: number, term: number | null): void {
     this.truncateTo(index - 1);
     this.lastIndex = index;
     if (term !== null) this.terms.set(index, term);
   }
 
-  /** What comes after this index is gone. */
+  /** Sets the last index and forgets all later entries. */
   truncateTo(lastIndex: number): void {
     if (lastIndex < this.lastIndex)
       for (const index of this.terms.keys()) if (index > lastIndex) this.terms.delete(index);

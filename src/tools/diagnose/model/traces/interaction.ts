@@ -4,16 +4,16 @@ import type { LoggedRaftRole, TracedLogEntry, TracedMessage } from '../recording
 import { createMessageFromEtcdType, ROLE_BY_ETCD_STATE, recordVoteResponse } from './messages.ts';
 
 /**
- * The scripts of the interaction tests of etcd's Raft library, with all that the servers did: what they sent, received
- * and stored, and between these the lines of the library's log. They have no times; their order is the order of events.
+ * Parses the interaction test scripts of etcd's Raft library, which list what the servers sent, received and stored,
+ * interleaved with the library's log lines. They have no timestamps; line order is event order.
  */
 
-/** The commands of such a script, and the heads of its paragraphs, as no other file has them. */
+/** Matches commands and paragraph headings that only occur in such a script. */
 export const ETCD_INTERACTION_TEST_PATTERN =
   /^(?:add-nodes \d+\b|log-level (?:none|debug|info|warn|error)$|> [0-9a-f]+ (?:handling Ready|receiving messages)$)/;
 
 const PARAGRAPH = /^> ([0-9a-f]+) (handling|receiving|processing)\b/;
-/** Where a command is about one server, the output has no head that names it. */
+/** Matches a script command. The output of a command for a single server has no heading that names it. */
 const COMMAND = /^([a-z]+(?:-[a-z]+)+|stabilize|campaign|propose|status)\b ?([0-9a-f]*)/;
 const MESSAGE =
   /^([0-9a-f]+)->([0-9a-f]+) (Msg\w+) Term:(\d+) Log:(\d+)\/(\d+)( Rejected \(Hint: \d+\))?(?: Commit:(\d+))?(?: Vote:\d+)?(?: Entries:\[(.*))?/;
@@ -26,19 +26,19 @@ type Section = 'sent' | 'received' | 'entries' | 'committed' | null;
 export class EtcdInteractionTestParser {
   private readonly notes: LogObservationCollector;
   private readonly beginLine: (line: number) => void;
-  /** Where the thing begins that is being read. */
+  /** The line on which the item being read begins. */
   private startLine = 0;
   private server: string | null = null;
   private section: Section = null;
-  /** The server that is carrying out a request of its leader. */
+  /** The server that is currently handling a request from its leader. */
   private follower: string | null = null;
   private role: LoggedRaftRole | null = null;
   private entries: TracedLogEntry[] = [];
-  /** A message whose entries or snapshot stand in the lines below it. */
+  /** A message whose entries or snapshot follow in the next lines. */
   private message: TracedMessage | null = null;
-  /** How far the server's list of things to do has been told, by `ORDER`. */
+  /** The position in `READY_SECTION_ORDER` that the current server's output has reached. */
   private readyPosition = -1;
-  /** How many lists are open around the line, of those that tell what a message to the own disk will bring. */
+  /** The bracket nesting depth inside a message to the server's own storage thread. */
   private depth = 0;
 
   constructor(notes: LogObservationCollector, beginLine: (line: number) => void) {
@@ -46,7 +46,7 @@ export class EtcdInteractionTestParser {
     this.beginLine = beginLine;
   }
 
-  /** Every line of a script belongs to it. */
+  /** Reads one line. Always returns true, because every line belongs to the script. */
   read(line: string, number: number): true {
     const text = line.trim();
     if (this.skipStorageMessage(text) || this.readContinuation(text)) return true;
@@ -56,7 +56,7 @@ export class EtcdInteractionTestParser {
     if (this.readHeading(line)) return true;
     const log = /^(?:DEBUG|INFO|WARN|ERROR|FATAL) (.*)/.exec(text);
     if (log !== null) {
-      // The lines about conflicts do not name the server that writes them.
+      // Lines about log conflicts do not name the logging server.
       const isNamed = /^(?:newRaft )?[0-9a-f]+ /.test(log[1] ?? '');
       if (this.follower !== null) this.notes.setWriter(this.follower);
       if (isNamed || this.follower !== null) recordEtcdRaftMessage(log[1] ?? '', this.notes);
@@ -64,7 +64,7 @@ export class EtcdInteractionTestParser {
     return true;
   }
 
-  /** Notes what is complete with the line before. */
+  /** Records the item that ended with the previous line. */
   finish(): void {
     const { notes, server, role, entries, message } = this;
     this.beginLine(this.startLine);
@@ -96,7 +96,7 @@ export class EtcdInteractionTestParser {
     recordVoteResponse(notes, section, message);
   }
 
-  /** What a server tells its own disk is told again when the disk has done it. */
+  /** Skips a message to the server's storage thread. Its content is repeated when that thread has processed it. */
   private skipStorageMessage(text: string): boolean {
     if (this.depth === 0 && !/^[0-9a-f]+->A(?:ppend|pply)Thread /.test(text)) return false;
     if (text.startsWith(']')) this.depth--;
@@ -118,7 +118,10 @@ export class EtcdInteractionTestParser {
     return true;
   }
 
-  /** If the head of a paragraph is missing, its lines must not count for the server of the one before. */
+  /**
+   * Forgets the server when the section order restarts, so that a paragraph with a missing heading is not attributed to
+   * it.
+   */
   private trackReadyOrder(text: string): void {
     const position = READY_SECTION_ORDER.indexOf(/^(\w+)[: ]/.exec(text)?.[1] ?? '');
     if (position < 0) return;
@@ -126,7 +129,7 @@ export class EtcdInteractionTestParser {
     this.readyPosition = position;
   }
 
-  /** Whether the line only says what the next ones are about. */
+  /** Handles a line that only sets the context for the following ones. Returns whether it was such a line. */
   private readHeading(line: string): boolean {
     this.trackReadyOrder(line.trim());
     const [, server, what] = PARAGRAPH.exec(line) ?? [];
@@ -179,7 +182,7 @@ export class EtcdInteractionTestParser {
   }
 }
 
-/** What a server has to do, in the order in which it is always told. */
+/** The sections of etcd's Ready output, in the order in which they are always printed. */
 const READY_SECTION_ORDER = ['Ready', 'Lead', 'HardState', 'Entries', 'CommittedEntries', 'Messages'];
 
 const SECTIONS: { readonly [line: string]: Section } = {

@@ -8,7 +8,7 @@ import {
   type TracedMessageKind,
 } from '../recording.ts';
 
-/** How etcd's Raft library calls roles, both in its traces and in the logs of its tests. */
+/** Maps the role names in the traces and test logs of etcd's Raft library. */
 export const ROLE_BY_ETCD_STATE: { readonly [state: string]: LoggedRaftRole } = {
   StateFollower: 'follower',
   StatePreCandidate: 'pre-candidate',
@@ -16,7 +16,7 @@ export const ROLE_BY_ETCD_STATE: { readonly [state: string]: LoggedRaftRole } = 
   StateLeader: 'leader',
 };
 
-/** The same for messages. */
+/** Maps the message type names of etcd's Raft library. */
 const KIND_BY_ETCD_TYPE: { readonly [name: string]: TracedMessageKind } = {
   MsgApp: 'appendRequest',
   MsgAppResp: 'appendResponse',
@@ -30,7 +30,7 @@ const KIND_BY_ETCD_TYPE: { readonly [name: string]: TracedMessageKind } = {
   MsgTimeoutNow: 'timeoutNow',
 };
 
-/** The message of this name, with the values that its kind uses. The library leaves the others at 0, which says nothing. */
+/** Creates a message with only the fields that its type uses. The library leaves the others at a meaningless 0. */
 export function createMessageFromEtcdType(
   name: string,
   values: Required<Omit<TracedMessage, 'kind' | 'id'>>,
@@ -52,7 +52,7 @@ export function createMessageFromEtcdType(
   };
 }
 
-/** The answer to a vote request says the same as the line of a log that tells a vote, so it becomes the same fact. */
+/** Records a traced vote response as the same fact that a log line about a vote produces. */
 export function recordVoteResponse(
   notes: LogObservationCollector,
   type: 'sent' | 'received',
@@ -72,8 +72,8 @@ export function recordVoteResponse(
 }
 
 /**
- * For each observation of a message that arrived, the one of its sending. Most traces do not name their messages. Then it is the oldest one
- * with the same content that has not arrived yet; as the content is the same, it does not matter if that one was lost.
+ * Maps each received message to the observation of its sending. Without message IDs, it takes the oldest unmatched send
+ * with equal content; as the content is equal, it does not matter if that one was lost.
  */
 export function matchReceivesToSends(
   observations: readonly LogObservation[],

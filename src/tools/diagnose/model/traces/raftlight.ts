@@ -11,9 +11,9 @@ import type {
 } from '../recording.ts';
 import { getOrCreate } from '../recording.ts';
 
-/** The traces that Raftlight itself writes (docs/traces.md). */
+/** Parses the traces that Raftlight itself writes (docs/traces.md). */
 
-/** How each line of such a trace begins. */
+/** Every line of a Raftlight trace starts with this text. */
 export const RAFTLIGHT_TRACE_LINE_PREFIX = '{"step":';
 
 const ROLES: readonly LoggedRaftRole[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
@@ -29,11 +29,11 @@ const KIND_BY_MESSAGE_TYPE: { readonly [type: string]: TracedMessageKind } = {
   TimeoutNowRequest: 'timeoutNow',
 };
 
-/** What the lines before this one told about a server. Nothing, if a line is missing between. */
+/** What earlier lines revealed about a server. Cleared when a line is missing. */
 interface ServerContext {
   term?: number;
   role?: LoggedRaftRole;
-  /** The entries of the request that the server is carrying out. */
+  /** The entries of the request that the server is currently handling. */
   entries?: readonly TracedLogEntry[];
 }
 
@@ -47,7 +47,7 @@ export class RaftlightTraceParser {
     this.notes = notes;
   }
 
-  /** Events of clients and of the network say nothing about a server. */
+  /** Records one trace event. Events of clients and of the network are ignored. */
   read(event: UnknownJsonObject): void {
     const { step, i, server, type } = event;
     if (typeof step !== 'number' || typeof i !== 'number') return;
@@ -69,7 +69,7 @@ export class RaftlightTraceParser {
     this.trackDiskWipe(type, server);
   }
 
-  /** An emptied disk shows when the server starts from it. */
+  /** Reports a wiped disk when the server next starts from it. */
   private trackDiskWipe(type: string, server: string): void {
     if (type === 'DiskWiped') this.wiped.add(server);
     if (type !== 'Restarted' || !this.wiped.delete(server)) return;
@@ -153,7 +153,7 @@ const EVENT_HANDLERS: {
   },
 };
 
-/** Answers to reads have no term, as they belong to no entry. */
+/** Records a successful client write. Responses to reads have no term, as they belong to no entry. */
 function recordClientResponse({ type, status, index, term }: UnknownJsonObject, record: RecordFact): void {
   const isDone = type === 'ClientResponse' && status === 'ok';
   if (isDone && typeof index === 'number' && typeof term === 'number' && term > 0)
@@ -164,7 +164,7 @@ function toOwnState({ term, role }: ServerContext): SelfReportedState {
   return { ...(term !== undefined && { term }), ...(role !== undefined && { role }) };
 }
 
-/** The values that the vote rule compared tell both logs. */
+/** Records a vote decision. The values that the vote rule compared describe both logs. */
 function recordVote(event: UnknownJsonObject, isPre: boolean, record: RecordFact): void {
   const values = isRecord(event['decision']) ? event['decision']['values'] : null;
   const value = (name: string): number | null => (isRecord(values) ? asNumber(values[name]) : null);
@@ -191,7 +191,7 @@ function recordVote(event: UnknownJsonObject, isPre: boolean, record: RecordFact
   else record({ type: 'voteRefused', reason: null, ...decision }, own);
 }
 
-/** `configuration S1,S2>S2,S3 learners S4`: during a joint change the old voters come first. */
+/** Parses text such as `configuration S1,S2>S2,S3 learners S4`. During a joint change, the old voters come first. */
 function recordConfiguration(event: UnknownJsonObject, before: ServerContext, record: RecordFact): void {
   const [, old = '', voters = '', learners = ''] =
     /^configuration (?:([\w,]+)>)?([\w,]+)(?: learners ([\w,]+))?$/.exec(String(event['configuration'])) ?? [];
@@ -208,7 +208,7 @@ function parseMessage(message: unknown): TracedMessage | null {
   const [from, to] = [String(message['from']), String(message['to'])];
   if (typeof name !== 'string' || !from.startsWith('S') || !to.startsWith('S')) return null;
   const kind = KIND_BY_MESSAGE_TYPE[String(type)] ?? 'other';
-  // The copies of a duplicated message have the name of the message, and a number behind it.
+  // Copies of a duplicated message have its name with a numeric suffix.
   const common = { kind, from, to, term: asNumber(message['term']), id: name.replace(/\.\d+$/, '') };
   const isGranted = message['success'] ?? message['voteGranted'];
   const commitIndex = asNumber(message['leaderCommit']);
@@ -221,7 +221,7 @@ function parseMessage(message: unknown): TracedMessage | null {
   };
 }
 
-/** The paper has a name of its own for it in each type of message. */
+/** Reads a message's log index and term, which the Raft paper names differently for each message type. */
 function parseLogPosition(message: UnknownJsonObject): Pick<TracedMessage, 'index' | 'logTerm'> {
   const findFirstNumber = (names: readonly string[]): number | null =>
     names.map((name) => asNumber(message[name])).find((value) => value !== null) ?? null;
@@ -230,7 +230,7 @@ function parseLogPosition(message: UnknownJsonObject): Pick<TracedMessage, 'inde
   return { ...(index !== null && { index }), ...(logTerm !== null && { logTerm }) };
 }
 
-/** An entry is written as its term, or as its term and its command. */
+/** Parses a request's entries. Each is written as its term, or as a pair of term and command. */
 function parseEntries({ entries, prevLogIndex }: UnknownJsonObject): readonly TracedLogEntry[] {
   const before = asNumber(prevLogIndex);
   if (!Array.isArray(entries) || before === null) return [];

@@ -4,21 +4,21 @@ import { type LogTimestamp, parseLogTimestamp } from '../read/time.ts';
 import type { LoggedRaftRole, SelfReportedState } from '../recording.ts';
 
 /**
- * Logs for ShiViz. Each event has a text, its host and a vector clock: how many events of each host came before it. The
- * first line of the file may be a regular expression that tells how events are written, and the second one that separates
- * runs. What the servers did is only known if the expression has groups such as `term` and `role`.
+ * Parses ShiViz logs, in which each event has a text, a host and a vector clock. The first line may be a regular
+ * expression for events, and the second one a separator between runs. Server state is only known if the expression has
+ * groups such as `term` and `role`.
  */
 
-/** The first line of a file that says how its events are written. */
+/** Matches a header line that defines the event format. */
 const HEADER = /^(?=.*\(\?<event>)(?=.*\(\?<host>)(?=.*\(\?<clock>).*$/;
-/** The second line of an event that is written in the usual way. */
+/** Matches the second line of an event in the default format. */
 const DEFAULT_CLOCK_LINE = /^(\S+) (\{(?:"(?:[^"\\]|\\.)*": ?\d+,? ?)+\})\s*$/;
 const DEFAULT_EVENT_PATTERN = '(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})';
 
-/** Without a first line of this kind, the first event tells the format. */
+/** Detects a ShiViz log by its header or, if there is none, by its first event. */
 export function isShivizLogStart(text: string, line: number): boolean {
   if (line === 1) return HEADER.test(text);
-  // Both of the lines that ShiViz reads first may be empty.
+  // Both header lines may be empty, so the first event can end as late as line 4.
   const [, host = '', clock = ''] = (line <= 4 ? DEFAULT_CLOCK_LINE.exec(text) : null) ?? [];
   return clock.includes(`"${host}":`);
 }
@@ -35,16 +35,16 @@ const ROLES: readonly LoggedRaftRole[] = ['follower', 'pre-candidate', 'candidat
 
 export class ShivizLogParser {
   private readonly expression: RegExp | null;
-  /** How many lines an event has. */
+  /** The number of lines that make up one event. */
   private readonly linesPerEvent: number;
   private separator: RegExp | null = null;
   private lines: { readonly text: string; readonly line: number }[] = [];
   private events: ShivizEvent[] = [];
   private readonly hasHeader: boolean;
-  /** The runs that are complete. */
+  /** The completed runs. */
   private readonly runs: ShivizEvent[][] = [];
 
-  /** `first` is the line by which the log was recognised, and `before` the one above it. */
+  /** `first` is the line by which the log was recognised, and `before` is the line above it. */
   constructor(first: string, before: string, line: number) {
     this.hasHeader = HEADER.test(first);
     const source = this.hasHeader ? first.trim() : DEFAULT_EVENT_PATTERN;
@@ -55,7 +55,7 @@ export class ShivizLogParser {
     this.read(first, line);
   }
 
-  /** Returns whether an event ends with this line. */
+  /** Reads one line and returns whether it completes an event. */
   read(text: string, line: number): boolean {
     if (this.hasHeader && line === 2) {
       this.separator = text.trim() === '' ? null : tryCompileRegExp(text.trim());
@@ -70,7 +70,7 @@ export class ShivizLogParser {
     this.lines.push({ text, line });
     if (this.lines.length > this.linesPerEvent) this.lines.shift();
     const found = this.expression?.exec(this.lines.map((part) => part.text).join('\n'))?.groups;
-    // Raftlight writes the events of clients, too. They say nothing about Raft.
+    // Raftlight also exports client events, which are irrelevant to Raft.
     if (found?.['role'] === 'client') {
       this.lines = [];
       return false;
@@ -82,7 +82,7 @@ export class ShivizLogParser {
     return true;
   }
 
-  /** Notes everything, each run into notes of its own. */
+  /** Records all events, using a separate collector for each run. */
   finish(
     createCollector: () => LogObservationCollector,
     beginLine: (notes: LogObservationCollector, line: number, time: LogTimestamp | null) => void,
@@ -123,7 +123,10 @@ interface InferredMessage {
   readonly id: string;
 }
 
-/** The messages of each event: an event that knows of more events of another host than before has heard from it. */
+/**
+ * Infers each event's messages from the vector clocks: if another host's entry has grown, a message from it has
+ * arrived.
+ */
 function inferMessages(events: readonly ShivizEvent[]): ReadonlyMap<ShivizEvent, readonly InferredMessage[]> {
   const byHostAndCount = new Map(events.map((event) => [`${event.host} ${event.clock.get(event.host)}`, event]));
   const known = new Map<string, ReadonlyMap<string, number>>();
@@ -140,7 +143,7 @@ function inferMessages(events: readonly ShivizEvent[]): ReadonlyMap<ShivizEvent,
       ([other, count]) => other !== host && hosts.has(other) && count > (before?.get(other) ?? 0),
     );
     for (const [from, count] of heard) {
-      // It may have heard of this host through another one.
+      // The entry may have grown indirectly, through a message from a third host.
       const isIndirect = heard.some(
         ([other, otherCount]) =>
           other !== from && (byHostAndCount.get(`${other} ${otherCount}`)?.clock.get(from) ?? 0) >= count,
@@ -154,10 +157,10 @@ function inferMessages(events: readonly ShivizEvent[]): ReadonlyMap<ShivizEvent,
   return messages;
 }
 
-/** Null if the clock cannot be read, or lacks the host itself. */
+/** Returns null if the vector clock is invalid or lacks the event's own host. */
 function parseEvent(found: Readonly<Record<string, string | undefined>>, line: number): ShivizEvent | null {
   const { host = '', clock = '' } = found;
-  // TLC writes the clock as a text within a text.
+  // TLC writes the clock as a string with escaped quotes.
   const counts = parseJsonOrUndefined(clock.replaceAll('\\"', '"'));
   if (!isRecord(counts) || typeof counts[host] !== 'number') return null;
   const entries = Object.entries(counts).flatMap(([name, count]) =>
@@ -178,7 +181,7 @@ function parseOwnState(found: Readonly<Record<string, string | undefined>>): Sel
   };
 }
 
-/** `atUs` is the virtual time of a simulation. */
+/** Reads the event's time. An `atUs` group holds the virtual time of a simulation. */
 function parseTime(found: Readonly<Record<string, string | undefined>>): LogTimestamp | null {
   const virtualUs = parseNumber(found['atUs']);
   if (virtualUs !== null) return { us: virtualUs, hasZone: true, isCoarse: false };
@@ -189,7 +192,7 @@ function parseNumber(text: string | undefined): number | null {
   return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : null;
 }
 
-/** Null if it is none that JavaScript can read. */
+/** Returns null if the source is not a valid JavaScript regular expression. */
 function tryCompileRegExp(source: string): RegExp | null {
   try {
     return new RegExp(source, 'm');

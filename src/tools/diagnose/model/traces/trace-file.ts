@@ -8,14 +8,14 @@ import { isShivizLogStart, ShivizLogParser } from './shiviz.ts';
 
 interface Reader {
   readonly format: LogFileFormat;
-  /** Returns whether the line says something about the cluster. */
+  /** Reads one line and returns whether it is about the cluster. */
   readonly read: (text: string, line: number) => boolean;
   readonly end?: () => void;
 }
 
 /**
- * A file that may be a trace of a whole cluster. Its servers have names such as `1` or `S1`, which say nothing outside of
- * the file, so each run has notes of its own.
+ * Parses a file that may be a trace of a whole cluster. Server names such as `1` or `S1` are local to the file, so each
+ * run gets its own collector.
  */
 export class ClusterTraceFileParser {
   readonly runs: LogObservationCollector[] = [];
@@ -29,12 +29,12 @@ export class ClusterTraceFileParser {
     this.label = label;
   }
 
-  /** Null as long as the file is none. */
+  /** The trace format, or null until the file is recognised as a trace. */
   get format(): LogFileFormat {
     return this.reader?.format ?? null;
   }
 
-  /** Reads a line if the file is a trace. Returns whether it says something about the cluster. */
+  /** Reads a line if the file is a trace. Returns whether the line is about the cluster. */
   read(text: string, line: number): boolean {
     if (this.reader === null) {
       this.reader = this.open(text, line);
@@ -87,7 +87,7 @@ function virtualTime(us: unknown): LogTimestamp | null {
   return typeof us === 'number' ? { us, hasZone: true, isCoarse: false } : null;
 }
 
-/** The event of a line that Raftlight has written; null if it is another one. */
+/** Parses a line of a Raftlight trace. Null for any other line. */
 function parseRaftlightEvent(text: string): UnknownJsonObject | null {
   const event = text.startsWith(RAFTLIGHT_TRACE_LINE_PREFIX) ? parseJsonOrUndefined(text) : null;
   return isRecord(event) && 'i' in event && 'atUs' in event ? event : null;
@@ -95,7 +95,7 @@ function parseRaftlightEvent(text: string): UnknownJsonObject | null {
 
 type Cluster = Pick<ParsedClusterLogs, 'servers' | 'observations'>;
 
-/** Puts the runs of traces beside what the other files tell. Servers of different runs may have the same name. */
+/** Adds the runs from trace files to the data from the other files, renaming servers whose names collide. */
 export function mergeTraceRuns(main: Cluster, traces: readonly ClusterTraceFileParser[]): Cluster {
   const clusters = [main];
   const taken = new Set(main.servers.map(({ key }) => key));
@@ -117,7 +117,7 @@ export function mergeTraceRuns(main: Cluster, traces: readonly ClusterTraceFileP
   };
 }
 
-/** `S1`, and in the second file `S1 (outage)`. */
+/** Appends the file name if the key is taken: `S1` becomes `S1 (outage)`. */
 function makeUniqueKey(key: ServerKey, file: string, taken: ReadonlySet<ServerKey>): ServerKey {
   let free = key;
   for (let run = 1; taken.has(free); run++) free = `${key} (${file}${run === 1 ? '' : ` ${run}`})`;
