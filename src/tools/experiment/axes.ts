@@ -1,8 +1,8 @@
 import { scaleLinear, scaleLog } from 'd3';
 
-/** Numbers along an edge of a plot. */
+/** The scale and ticks of one axis of a plot. */
 export interface PlotAxis {
-  /** Where a value lies, in pixels. */
+  /** Converts a value to its pixel position. */
   readonly toPixel: (value: number) => number;
   readonly ticks: readonly Tick[];
 }
@@ -12,10 +12,10 @@ interface Tick {
   readonly text: string;
 }
 
-/** From this ratio of the largest to the smallest value on, an axis counts powers of ten. */
+/** An axis is logarithmic if the largest value is at least this many times the smallest. */
 const LOG_SCALE_RATIO = 30;
 
-/** An axis for these values between two edges. `most` ticks fit beside each other. */
+/** Creates a linear or logarithmic axis for these values between two pixel positions, with about `maxTicks` ticks. */
 export function createNumericAxis(
   values: readonly number[],
   [from, to]: readonly [number, number],
@@ -38,7 +38,7 @@ export function createNumericAxis(
   return { toPixel: scale, ticks: scale.ticks(maxTicks).map((value) => ({ at: scale(value), text: format(value) })) };
 }
 
-/** An axis that names just these values: those that somebody has chosen. */
+/** Creates an axis with a tick at exactly each of these values. */
 export function createAxisWithTicksAt(
   values: readonly number[],
   edges: readonly [number, number],
@@ -50,7 +50,7 @@ export function createAxisWithTicksAt(
   return { toPixel: scale, ticks: values.map((value) => ({ at: scale(value), text: String(value) })) };
 }
 
-/** An axis for values that are no numbers: each has a place of its own, by its place in the list. */
+/** Creates an axis for non-numeric values, which are positioned by their index. */
 export function createCategoryAxis(names: readonly string[], [from, to]: readonly [number, number]): PlotAxis {
   const scale = scaleLinear([-0.5, names.length - 0.5], [from, to]);
   return { toPixel: scale, ticks: names.map((text, index) => ({ at: scale(index), text })) };

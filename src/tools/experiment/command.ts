@@ -42,19 +42,19 @@ import { buildExperimentPlot, layOutLinePlot } from './plot.ts';
 import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './say.ts';
 
 const messages = en.experiments;
-/** So many runs are played between two looks at the clock. */
+/** The number of runs simulated between two checks of the clock. */
 const RUNS_PER_BATCH = 50;
 const PLOT_SIZE = { width: 900, height: 520 };
 const DEFAULT_RUNS = 1000;
 
-/** What is absent is as in the figure, or as for the question of the timeout. */
+/** Null options default to those of the figure, or of the election timeout experiment. */
 interface ExperimentArguments {
   readonly measure: ExperimentMeasureName | null;
   readonly vary: readonly VariedSetting[] | null;
   readonly runs: number | null;
-  /** The figure of the dissertation that FILE names. */
+  /** The figure of Ongaro's dissertation that FILE names, if any. */
   readonly figure: DissertationFigureName | null;
-  /** Where the numbers of all runs go, and where the plot goes. */
+  /** The output paths for the per-run results (`csv`) and for the plot (`out`). */
   readonly csv: string | null;
   readonly out: string | null;
   readonly json: boolean;
@@ -115,7 +115,7 @@ function parseMeasure(name: string): ExperimentMeasureName {
   throw new UsageError(`--measure: expected one of ${EXPERIMENT_MEASURE_NAMES.join(', ')}, found "${name}"${meant}`);
 }
 
-/** Two settings make a picture; a third one would need more of them. */
+/** One plot can show two varied settings; a third would need several plots. */
 const MAX_VARIED_SETTINGS = 2;
 
 function parseVariedSettings(written: readonly string[]): readonly VariedSetting[] {
@@ -135,7 +135,7 @@ function parseRunCount(written: string): number {
   throw new UsageError(`--runs: expected a whole number from 1 to ${MAX_EXPERIMENT_RUNS}, found "${written}"`);
 }
 
-/** `experiment`: plays thousands of runs and tells what they measure. */
+/** Runs `raftlight experiment`, which simulates thousands of runs and prints the measurements. */
 function runExperimentCommand(scenario: Scenario, args: ExperimentArguments, io: CliIo): ExitCode {
   const figure: DissertationFigure | null = args.figure === null ? null : DISSERTATION_FIGURES[args.figure];
   const asksTimeout = figure === null && args.measure === null && args.vary === null;
@@ -230,7 +230,7 @@ function formatTable(
   return [head, ...rows].map((row) => row.map((cell, index) => cell.padStart(widths[index] ?? 0)).join('  '));
 }
 
-/** Four digits say more than any experiment knows. */
+/** Rounds to four significant digits, which exceeds the precision of any experiment. */
 function formatNumber(value: number): string {
   return Number.isFinite(value) ? String(Number(value.toPrecision(4))) : '-';
 }

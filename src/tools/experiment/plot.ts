@@ -12,42 +12,44 @@ import { formatSettingValue, type SettingValue } from './model/settings.ts';
 import type { ElectionTimeoutAdvice } from './model/timeout-advice.ts';
 import { formatCurveLabel, formatLegendCaption, formatLongDuration, getSettingLabel } from './say.ts';
 
-/** Numbers as curves. */
+/** The data and labels of a line plot. */
 export interface LinePlot {
   readonly title: string;
-  /** What the names of the curves are about. */
+  /** The caption in front of the curve names in the legend. */
   readonly legend?: string | undefined;
   readonly x: string;
   readonly y: string;
-  /** The values that somebody has chosen for the bottom. */
+  /** The values at which the x axis has its ticks. */
   readonly values?: readonly number[] | undefined;
-  /** What stands at 0, 1 and so on, if they are no numbers. */
+  /** The labels for x = 0, 1 and so on, if the x values are not numeric. */
   readonly names?: readonly string[] | undefined;
   readonly curves: readonly Curve[];
-  /** What else there is to know about the curves. */
+  /** An additional remark in the legend. */
   readonly note?: string | undefined;
-  /** A value of `x` that is to be seen, what the legend says of it, and what stands there beside each curve. */
+  /** A highlighted x value, with its legend label and the text next to each curve. */
   readonly marked?: { readonly value: number; readonly label: string; readonly beside: readonly string[] } | undefined;
-  /** The plot ends at this height. A curve that is higher comes down from the top. */
+  /** The top of the y axis. Curves are clipped above it. */
   readonly maxY?: number | undefined;
-  /** Stretches of `x`, one after the other from the left edge on. Each ends between two values. `x` then counts powers of ten. */
+  /**
+   * Consecutive shaded x ranges from the left edge, each ending between two values. They make the x axis logarithmic.
+   */
   readonly zones?: readonly Zone[] | undefined;
 }
 
 interface Zone {
   readonly between: readonly [number, number];
-  /** What it is called, in several ways from the fullest to the shortest. */
+  /** Alternative labels, from the longest to the shortest. */
   readonly labels: readonly string[];
 }
 
 interface Curve {
   readonly label: string;
   readonly points: readonly Point[];
-  /** What others have found, drawn as circles. */
+  /** Published reference data, drawn as circles. */
   readonly published: readonly Point[];
 }
 
-/** Each curve has an ink and a dash of its own, so that it can be told from the others in grey, too. */
+/** Each curve has its own colour and dash pattern, so that curves are distinguishable in greyscale too. */
 const CURVE_STYLES: readonly { readonly stroke: ColourToken; readonly dash?: readonly number[] }[] = [
   { stroke: 'term-2' },
   { stroke: 'term-6', dash: [10, 4] },
@@ -99,7 +101,7 @@ export function layOutLinePlot(plot: LinePlot, { width, height }: Size): Figure 
   return { title: plot.title, width, height, marks };
 }
 
-/** The same plot with larger letters and lines, for a room or a slide. */
+/** Lays out the plot with larger text and lines, for presentation mode or slides. */
 export function layOutEnlargedLinePlot(plot: LinePlot, { width, height }: Size, factor: number): Figure {
   const { title, marks } = layOutLinePlot(plot, { width: width / factor, height: height / factor });
   return { title, width, height, marks: [{ kind: 'group', x: 0, y: 0, scale: factor, marks }] };
@@ -145,7 +147,7 @@ function gridMarks(
 
 type Span = readonly [top: number, bottom: number];
 
-/** A shaded ground for each zone, and the fullest of its labels that fits on it. */
+/** Returns a shaded background for each zone, and the longest of its labels that fits. */
 function zoneMarks({ zones = [] }: LinePlot, x: PlotAxis, left: number, [top, bottom]: Span) {
   const ends = zones.map(({ between: [from, to] }) => (x.toPixel(from) + x.toPixel(to)) / 2);
   const grounds = ends.map((end, nth): FigureMark => {
@@ -177,7 +179,7 @@ function wrapText(content: string, width: number): readonly string[] {
   return lines;
 }
 
-/** A line at the marked value, with a dot and a label on each curve. Labels move down where they would cover each other. */
+/** Returns a line at the marked value, with a dot and label on each curve. Overlapping labels are moved down. */
 function markerMarks(
   { marked, curves }: LinePlot,
   x: PlotAxis,
@@ -209,7 +211,7 @@ function markerMarks(
   return [line([at, top], [at, bottom], MARKER_STYLE), ...marks];
 }
 
-/** Where a value is marked, a click chooses another one. */
+/** If the plot has a marked value, returns invisible click targets for selecting another one. */
 function clickTargetMarks({ marked, values = [] }: LinePlot, x: PlotAxis, [top, bottom]: Span): FigureMark[] {
   return (marked === undefined ? [] : values).map((value, nth): FigureMark => {
     const halfwayTo = (other = value): number => (x.toPixel(value) + x.toPixel(other)) / 2;
@@ -219,7 +221,9 @@ function clickTargetMarks({ marked, values = [] }: LinePlot, x: PlotAxis, [top, 
   });
 }
 
-/** The parts of a line below the top. Where it is too high to be seen, it meets the top halfway to the next point. */
+/**
+ * Splits a line into its visible parts. A segment that leaves the plot meets the top edge halfway between its points.
+ */
 function clipToTop(points: readonly Point[], top: number): readonly (readonly Point[])[] {
   const parts: Point[][] = [[]];
   for (const [nth, point] of points.entries()) {
@@ -252,7 +256,7 @@ function curveMarks({ points, published }: Curve, nth: number, x: PlotAxis, y: P
   return [...lines, ...circles];
 }
 
-/** A sample of each curve with its name, as many in a line as fit. */
+/** Lays out a line sample and name for each curve, wrapping at the plot's width. */
 function layOutLegend(
   { legend, curves, marked, note }: LinePlot,
   width: number,
@@ -281,18 +285,18 @@ function layOutLegend(
   return { height: y + 8, marks };
 }
 
-/** The numbers of all runs, by point, and what others have published about the same question. */
+/** The measurements of an experiment by combination, with any published data for comparison. */
 export interface ExperimentPlotData {
   readonly experiment: Experiment;
   readonly numbers: readonly Float64Array[];
   readonly published?: readonly (readonly PublishedDataPoint[])[] | undefined;
-  /** Which timeout is recommended, and another one that somebody wants to see. */
+  /** The timeout recommendation and, in `chosenMs`, another timeout that the user selected. */
   readonly advice?: ElectionTimeoutAdvice | null;
   readonly chosenMs?: number | undefined;
 }
 
 const CDF_STEPS = 200;
-/** The few slowest runs would press the others against the edge. */
+/** The slowest runs are left out, because they would squeeze the rest against the edge. */
 const MAX_PLOTTED_QUANTILE = 0.995;
 
 export function buildExperimentPlot(measured: ExperimentPlotData, text: Messages): LinePlot {
@@ -331,7 +335,10 @@ export function buildExperimentPlot(measured: ExperimentPlotData, text: Messages
   };
 }
 
-/** Beyond a cliff a timeout costs a million times as much. On a scale that reaches so far, all that work would look alike. */
+/**
+ * Adds the timeout marker and cliff zones, and caps the y axis: failing timeouts are a million times worse and would
+ * flatten the rest.
+ */
 function buildAdviceAnnotations({ advice = null, chosenMs }: ExperimentPlotData, text: Messages): Partial<LinePlot> {
   if (advice === null) return {};
   const { recommended, tried, cliffs } = advice;
@@ -356,7 +363,7 @@ function buildAdviceAnnotations({ advice = null, chosenMs }: ExperimentPlotData,
   };
 }
 
-/** By when which share of the runs was over. */
+/** Returns the cumulative distribution of the measurements. */
 function computeCdf(numbers: Float64Array): readonly Point[] {
   const sorted = numbers.slice().sort();
   return Array.from({ length: CDF_STEPS + 1 }, (_, step) => {

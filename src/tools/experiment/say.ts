@@ -9,7 +9,7 @@ import {
   SEVERE_SLOWDOWN_FACTOR,
 } from './model/timeout-advice.ts';
 
-/** Why an experiment cannot be played, and what to do about it. */
+/** Describes why an experiment cannot be run, and how to fix it. */
 export function describeExperimentError(
   problem: ExperimentError,
   { experiments: { problems } }: TextTemplates,
@@ -20,17 +20,17 @@ export function describeExperimentError(
   return `${text} ${fillTemplate(problems.meant, { meant: problem.meant })}`;
 }
 
-/** Whoever is without a leader for longer in a year would not say that the cluster works. */
+/** A cluster with more leaderless seconds per year than this counts as not working. */
 const MAX_ACCEPTABLE_LEADERLESS_SECONDS = 3600;
 
-/** Which timeouts to choose, and why. */
+/** Describes the recommended timeouts and the reasons for them. */
 export function describeTimeoutAdvice(
   { recommended, cliffs }: ElectionTimeoutAdvice,
   texts: TextTemplates,
 ): readonly string[] {
   const { experiments: messages } = texts;
   const { timeoutMs: low, longestMs: high, heartbeatMs, secondsIfSlowest } = recommended;
-  // Nobody sets a thousandth of a millisecond.
+  // Round the heartbeat interval to a value that people would configure.
   const heartbeat = heartbeatMs < 10 ? heartbeatMs : Math.floor(heartbeatMs);
   const cliff = cliffs.at(-1);
   const why =
@@ -50,7 +50,7 @@ export function describeTimeoutAdvice(
   ];
 }
 
-/** For how long nobody leads with this timeout. */
+/** Describes how long the cluster has no leader with this timeout. */
 export function describeTimeoutCost(timeout: ElectionTimeoutCost, texts: TextTemplates): string {
   return fillTemplate(texts.experiments.costs, {
     low: timeout.timeoutMs,
@@ -65,7 +65,7 @@ export function describeTimeoutCost(timeout: ElectionTimeoutCost, texts: TextTem
 
 const SECONDS_PER_UNIT = { days: 86_400, hours: 3600, minutes: 60 } as const;
 
-/** `25 s`, `6.2 days`. */
+/** Formats a duration in a suitable unit, such as `25 s` or `6.2 days`. */
 export function formatLongDuration(seconds: number, { experiments: { durations } }: TextTemplates): string {
   const unit = (['days', 'hours', 'minutes'] as const).find((name) => seconds >= 2 * SECONDS_PER_UNIT[name]);
   const count = unit === undefined ? seconds : seconds / SECONDS_PER_UNIT[unit];
@@ -74,7 +74,7 @@ export function formatLongDuration(seconds: number, { experiments: { durations }
   });
 }
 
-/** The answer to the question what PreVote is good for. */
+/** Describes how many leader losses PreVote prevents. */
 export function describePreVoteComparison(
   { runs, without, with: withIt }: PreVoteComparison,
   { experiments: messages }: TextTemplates,
@@ -91,14 +91,14 @@ export function describePreVoteComparison(
   ];
 }
 
-/** What people call a setting; a switch of Raft is called as in scenario files. */
+/** Returns a setting's display name. Raft switches keep their name from scenario files. */
 export function getSettingLabel(name: string, { experiments: { settings, connection } }: TextTemplates): string {
   const [from, to] = name.split('-');
   if (from !== undefined && to !== undefined) return fillTemplate(connection, { from, to });
   return Object.hasOwn(settings, name) ? settings[name as keyof typeof settings] : name;
 }
 
-/** A value beside its curve. */
+/** Formats a setting's value as the label of its curve. */
 export function formatCurveLabel(setting: string, value: SettingValue, texts: TextTemplates): string {
   const { planned, slower } = texts.experiments;
   if (setting === 'slowdown')
@@ -106,7 +106,7 @@ export function formatCurveLabel(setting: string, value: SettingValue, texts: Te
   return formatSettingValue(value).replace('..', '–');
 }
 
-/** What stands before the values of all curves. Nothing where the values say it themselves. */
+/** Returns the caption in front of the curve labels, or undefined if the labels explain themselves. */
 export function formatLegendCaption(setting: string, texts: TextTemplates): string | undefined {
   return setting === 'slowdown' ? undefined : `${getSettingLabel(setting, texts)}:`;
 }

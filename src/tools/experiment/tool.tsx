@@ -5,9 +5,9 @@ import type { ToolPlugin } from '../../page/state/tool.ts';
 
 const ExperimentPage = lazyComponent(() => import('./view/experiment-page.tsx'));
 
-/** Plays a cluster thousands of times and measures it. */
+/** The experiment tool, which simulates a cluster thousands of times and measures it. */
 export const experimentTool: ToolPlugin = {
-  // The other pages of this place belong to other tools, which need the processors there.
+  // Render only on the main route: its subroutes belong to other tools, which need the CPU there.
   parts: { experiment: ({ part }) => part === '' && <ExperimentPage /> },
   commands: ({ kind }, { text }) => (kind === 'cluster' ? [createRouteCommand('experiment', text)] : []),
   openLink: ({ experiment: question }) => {

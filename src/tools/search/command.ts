@@ -32,21 +32,21 @@ import type { FoundScenario, SearchProgressReport, SearchTask } from './state/ta
 
 const messages = en.findRun;
 
-/** For so long a way to search works before it looks whether it is to go on. */
+/** How long a search method runs before it yields. */
 const SLICE_MS = 50;
 
 const DEFAULT_SECONDS = '30';
 
-/** What `search` is to find, from where on, and for how long it may look. */
+/** What `raftlight search` looks for, where it starts, and how long it may take. */
 interface SearchArguments {
-  /** The rule to break on purpose. */
+  /** The Raft rule to break on purpose. */
   readonly breaking: BrokenRuleName | null;
   readonly goal: SearchGoal;
   readonly seconds: number;
   readonly seed: number;
-  /** Null: from the start. */
+  /** The time in the scenario at which the search begins, or null for its start. */
   readonly atUs: number | null;
-  /** Where the run goes that is found. */
+  /** The path to which the found run is saved. */
   readonly out: string | null;
   readonly json: boolean;
 }
@@ -137,7 +137,7 @@ function parseProperty(source: string): SearchGoal {
   return goal;
 }
 
-/** `search`: looks for a run that breaks a rule or a property, and tells how it goes. */
+/** Runs `raftlight search`, which looks for a run that violates an invariant or property and prints its events. */
 async function runSearchCommand(scenario: Scenario, args: SearchArguments, io: CliIo): Promise<ExitCode> {
   const { goal, json, out } = args;
   const task = buildTask(scenario, args, io);
@@ -171,9 +171,10 @@ function runText({ head, events, settings }: PrintedRun): string {
   return [head, ...events, ...settings].join('\n');
 }
 
-/** Null if there is nothing to look for, as what is to be found is there already. */
+/** Builds the search task. Returns null if the goal already holds at the starting point. */
 function buildTask(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: CliIo): SearchTask | null {
-  // Whoever says what to find, or from where on, means this run. Else the search may choose the settings that a rule needs.
+  // A specific goal or start time refers to the given run. Otherwise the search may choose the settings that a rule
+  // needs.
   const mayChoose =
     atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !affectsLivenessOnly(breaking)));
   if (breaking !== null && mayChoose) return { ...createBrokenRuleSearchTask(breaking, aim), seed };
@@ -238,7 +239,7 @@ function describeNothingFound({ breaking }: SearchTask, goal: SearchGoal, report
   ];
 }
 
-/** A run that was found, with a line for each of its events. Its scenario has stops that tell it. */
+/** A found run with one output line per event. Its scenario has stops that narrate it. */
 interface PrintedRun extends FoundScenario {
   readonly head: string;
   readonly events: readonly string[];
@@ -268,7 +269,7 @@ function formatFoundRun({ scenario: base, breaking }: SearchTask, found: FoundSc
   };
 }
 
-/** The settings that the search has chosen, as a scenario file calls them. */
+/** Lists the settings that the search changed, by their names in scenario files. */
 function listChangedSettings(found: Scenario, ordinary: Scenario): readonly string[] {
   const getSettings = (scenario: Scenario): { readonly [name: string]: unknown } => {
     const { servers, configuration, network, raft } = scenario;

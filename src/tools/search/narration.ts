@@ -12,15 +12,15 @@ import type { TextTemplates } from '../../texts/texts.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { describeDecisiveEvent, type FoundRunOutcome, getLostValuePlaceholders, type SearchTexts } from './say.ts';
 
-/** A run that was found, told event by event. */
+/** One step of a found run, with what its narration needs. */
 
 export interface NarratedStep {
   readonly step: number;
-  /** What the step is told by; null if it says nothing. */
+  /** The step's main event, or null if there is nothing to narrate. */
   readonly event: TraceEvent | null;
-  /** What else has happened to its server, without which nobody would understand the run. */
+  /** Side effects on the step's server that are needed to understand the run. */
   readonly remarks: readonly Remark[];
-  /** The safety rules that fall for the first time, if that is before the last event. */
+  /** The invariants first violated in this step, unless it is the last step. */
   readonly falls: readonly InvariantName[];
 }
 
@@ -30,7 +30,7 @@ interface Remark {
   readonly others: readonly ServerId[];
 }
 
-/** What happens in the last `length` steps up to this one: the part of the run that the search has chosen. */
+/** Narrates the last `length` steps up to `step`, which are the part of the run that the search chose. */
 export function narrateSteps(timeline: Timeline, step: number, length: number): readonly NarratedStep[] {
   const { violations } = timeline;
   const firstViolations = violations.filter(
@@ -63,9 +63,9 @@ function collectRemarks({ fact, server: id }: TraceEvent, before: World, after: 
   return [{ kind: 'noMajority', server: was.id, others: [] }, ...explainMissingResponses(was, after)];
 }
 
-/** Who comes and who goes. A joint configuration is told by what it leads to. */
+/** Returns remarks on added and removed servers. A joint configuration is described by its target. */
 function describeMembershipChanges({ id: server, configuration: old }: Server, next: Configuration): readonly Remark[] {
-  // A server that joins knows nobody before, and to it all would be new.
+  // A joining server has no previous configuration, so all members would appear new.
   if (old.voters.length === 0) return [];
   const [members, voters] = [membersOf({ ...next, old: null }), next.voters];
   const remarks: readonly Remark[] = [
@@ -81,7 +81,7 @@ function describeMembershipChanges({ id: server, configuration: old }: Server, n
   return remarks.filter(({ others }) => others.length > 0);
 }
 
-/** Why the other voters have not answered a leader. In a run that a search has found, a message is mostly just late. */
+/** Explains why the other voters did not answer a leader. In a found run, their messages are usually just delayed. */
 function explainMissingResponses(
   { id: server, configuration }: Server,
   { hosts, links, queue }: World,
@@ -100,7 +100,7 @@ function explainMissingResponses(
     .filter(({ others }) => others.length > 0);
 }
 
-/** A step as a line of a list: its title alone, or whole sentences if there is more to say. */
+/** Formats a step as a list item: just its title, or full sentences if it has remarks. */
 export function describeNarratedStep(narrated: NarratedStep, name: HostNamer, texts: NarrationTexts): string {
   if (narrated.event === null) return '';
   const more = describeRemarks(narrated, name, texts);
@@ -122,7 +122,7 @@ function describeRemarks({ remarks, falls }: NarratedStep, name: HostNamer, text
     : [...sentences, messages.fallsHere(falls.map((rule) => invariants[rule].title))];
 }
 
-/** A run that a search has found, from the start of the search to the step that decides. */
+/** A found run from the start of the search to the decisive step. */
 export interface NarratedFoundRun extends FoundRunOutcome {
   readonly goal: SearchGoal;
   readonly steps: readonly NarratedStep[];
@@ -133,25 +133,25 @@ type NarrationTexts = SearchTexts &
   Pick<TextTemplates, 'fullStop'> &
   Pick<ReturnType<typeof createTextFormatters>, 'describe'>;
 
-/** The languages that the stops are written in. */
+/** The texts of each language in which the stops are written. */
 export type NarrationTextsByLanguage = { readonly en: NarrationTexts } & {
   readonly [language: string]: NarrationTexts;
 };
 
-/** A stop of a scenario: right after this step, with its text in each language. */
+/** A scenario stop right after this step, with its text in each language. */
 interface NarrationStop {
   readonly afterStep: number;
   readonly text: { readonly en: string } & { readonly [language: string]: string };
 }
 
-/** A stop tells of at most so many events, so that its card stays small. */
+/** A stop narrates at most this many events, so that its card stays small. */
 const MAX_EVENTS_PER_STOP = 5;
-/** Of a long run only the end is told, so that its link can be sent. */
+/** Only the end of a long run is narrated, so that its link stays short enough to share. */
 const MAX_STOPS = 8;
 
 /**
- * Stops that tell the run to whoever opens it. Each tells what has happened since the one before it, and the last one, right
- * before the event that decides, also what this event will do.
+ * Builds stops that narrate a found run. Each describes the events since the previous stop. The last one comes just
+ * before the decisive event and announces it.
  */
 export function buildNarrationStops(
   found: NarratedFoundRun,
@@ -189,7 +189,10 @@ interface StepWithEvent extends NarratedStep {
   readonly event: TraceEvent;
 }
 
-/** An election or a crash begins another part. There is one even if nothing happens before the event that decides. */
+/**
+ * Groups steps into chapters, starting a new one at each election or crash. Always returns at least one, possibly
+ * empty.
+ */
 function splitIntoChapters(steps: readonly NarratedStep[]): readonly (readonly StepWithEvent[])[] {
   let chapter: StepWithEvent[] = [];
   const chapters = [chapter];
@@ -207,11 +210,11 @@ function splitIntoChapters(steps: readonly NarratedStep[]): readonly (readonly S
 
 function startsChapter({ fact }: TraceEvent): boolean {
   if (fact.type !== 'RoleChanged') return fact.type === 'Crashed';
-  // With PreVote, an election begins when the server asks whether it could win.
+  // With PreVote, an election begins when the server becomes a pre-candidate.
   return fact.to === 'pre-candidate' || (fact.to === 'candidate' && fact.from !== 'pre-candidate');
 }
 
-/** Which rule the next event breaks, and what happens in it. */
+/** Describes which invariant the next event violates, and what happens in it. */
 function describeDecisiveStep(
   found: NarratedFoundRun,
   { event }: NarratedStep,

@@ -9,10 +9,10 @@ import type { ClientVisibleHarm } from './model/moves.ts';
 import { type findDecisiveStep, getRolloutHitRate } from './model/outcome-probability.ts';
 import type { ExhaustiveSearchCoverage, StepRolloutCounts } from './model/search.ts';
 
-/** The page offers this property, and tells it in words. */
+/** A predefined property that the page offers and describes in plain words. */
 export const TWO_LEADERS_PROPERTY = 'sometimes count(up && role == "leader") >= 2';
 
-/** How a run ends that was found: the safety rules that its last event breaks, and what the users of the cluster notice. */
+/** The outcome of a found run: the invariants that its last event violates, and the harm that clients observe. */
 export interface FoundRunOutcome {
   readonly broken: readonly InvariantName[];
   readonly harm?: ClientVisibleHarm | undefined;
@@ -23,7 +23,7 @@ export type SearchTexts = Pick<
   'findRun' | 'invariants' | 'results' | 'and' | 'betweenNames' | 'betweenSentences'
 >;
 
-/** What the event does for which a run was found: the last one of that run or, with `isNext`, the next one of the run on show. */
+/** Describes the event that reaches the goal, as the run's last event or, if `isNext` is true, as the upcoming one. */
 export function describeDecisiveEvent(
   goal: SearchGoal,
   { broken, harm }: FoundRunOutcome,
@@ -55,7 +55,7 @@ export function getLostValuePlaceholders(
   return { client: name(harm.client), key: harm.key, value, instead };
 }
 
-/** The name of the branch with the run that was found. */
+/** Returns the name of the branch that holds a found run. */
 export function getFoundRunBranchName(
   goal: SearchGoal | { readonly kind: MinimizationTarget },
   broken: readonly InvariantName[],
@@ -67,7 +67,7 @@ export function getFoundRunBranchName(
   return findRun.branch(goal.kind === 'always' ? goal.source : broken.map((name) => invariants[name].title).join(', '));
 }
 
-/** What was tried where every run was tried, and what was not. */
+/** Describes what an exhaustive search has covered, and what it left out. */
 export function describeExhaustiveCoverage(
   { lateMessages, states, servers, ...limits }: ExhaustiveSearchCoverage,
   { findRun, ...texts }: Pick<TextTemplates, 'findRun' | 'and' | 'betweenNames'>,
@@ -82,7 +82,7 @@ export function describeExhaustiveCoverage(
   return lateMessages ? tried : `${tried} ${findRun.lateLeftOut}`;
 }
 
-/** How much more likely an event has made it that a safety rule falls. */
+/** Describes how much an event raised the probability of an invariant violation. */
 export function describeProbabilityJump(
   { before, after }: NonNullable<ReturnType<typeof findDecisiveStep>>,
   rule: InvariantName,

@@ -15,7 +15,7 @@ const renderNothing = () => null;
 const requestSearch = (request: SearchPageRequest): void =>
   void import('./state/search-store.ts').then(({ openSearchPage }) => openSearchPage(request));
 
-/** Finds runs in which something goes wrong, and makes them short. */
+/** The search tool, which finds counterexample runs and minimises them. */
 export const searchTool: ToolPlugin = {
   parts: {
     experiment: lazyComponent(() => import('./view/search-page.tsx')),
@@ -49,7 +49,7 @@ export const searchTool: ToolPlugin = {
       : null,
 };
 
-/** Whether the run can go wrong after the moment on show, and what of it was needed to get there. */
+/** Returns the commands that search for a violation after the current position, or minimise the run up to it. */
 function searchCommands(target: MenuTarget, { text, store, why }: CommandContext): readonly MenuCommand[] {
   if (store.scenario.lesson !== undefined || (target.kind !== 'cluster' && target.kind !== 'event')) return [];
   const item = (kind: 'anyRule' | 'event' | 'state', reason: string | null = null): MenuCommand =>
@@ -69,7 +69,7 @@ function searchCommands(target: MenuTarget, { text, store, why }: CommandContext
   return [item('anyRule'), item('event', atStart), item('state', atStart)];
 }
 
-/** What servers do when a rule is broken. Taking one looks for a run in which that goes wrong. */
+/** Returns one command per broken rule, which searches for a run in which that rule causes a violation. */
 function brokenRuleCommands({ text }: CommandContext): readonly MenuCommand[] {
   return Object.entries(text.brokenRules).map(([breaking, label]) =>
     createMenuCommand(`broken.${breaking}`, label, () =>

@@ -5,7 +5,7 @@ import { CLIENT_ADDRESS_BASE } from '../../../engine/simulation/types.ts';
 import { advanceUntilNewLeader, crashLeaderAtRandomTime, openExperimentRun } from './elections.ts';
 import type { ExperimentWorkload } from './settings.ts';
 
-/** The clients are all asked alike, one after the other. */
+/** Submits a command, using the clients in round-robin order. */
 function submitCommand(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: number, knowsLeader: boolean): void {
   const address = CLIENT_ADDRESS_BASE + 1 + (nth % spec.clients);
   const operation = { kind: 'set', key: 'x', value: nth } as const;
@@ -13,26 +13,26 @@ function submitCommand(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: nu
   runActionStep(run, { do: 'tell', address, order: { operation, server } }, atUs);
 }
 
-/** The commands of a client that came to an end in the last step. */
+/** Returns the client operations that finished in the last step. */
 function getJustFinishedOperations({ record: { before, after } }: ClusterRun): readonly FinishedOperation[] {
   if (before?.state.kind !== 'client' || after?.state.kind !== 'client') return [];
   const [was, is] = [before.state.finished.length, after.state.finished];
   return Array.from({ length: is.length - was }, (_, nth) => is.get(was + nth) as FinishedOperation);
 }
 
-/** How long commands take, and how many a cluster answers in a second. */
+/** The latency of commands and the number answered per second. */
 export interface LatencyAndThroughput {
-  /** Of one of the commands. */
+  /** The latency of one sampled command. */
   readonly latencyUs: number;
   readonly perSecond: number;
 }
 
 const UNAVAILABLE: LatencyAndThroughput = { latencyUs: Infinity, perSecond: 0 };
-/** So many times all commands that are under way at once are answered before it counts, and while it does. */
+/** The lengths of the warm-up and of the measurement, in multiples of the number of concurrent commands. */
 const WARM_UP_ROUNDS = 3;
 const MEASURED_ROUNDS = 10;
 
-/** Clients that know the leader always wait for so many commands at once: as soon as one is answered, the next is sent. */
+/** Runs a closed-loop benchmark: clients that know the leader keep `commandsAtOnce` commands in flight. */
 export function measureLatencyAndThroughput(
   spec: ClusterSpec,
   { commandsAtOnce }: ExperimentWorkload,
@@ -46,7 +46,7 @@ export function measureLatencyAndThroughput(
   let answered = 0;
   let beganUs = run.nowUs;
   while (submitted < commandsAtOnce) submitCommand(run, spec, submitted++, run.nowUs, true);
-  // Clients that are refused again and again get no further.
+  // Limit the attempts, because clients that are always rejected make no progress.
   while (submitted < 10 * wanted && run.advance(limitUs)) {
     for (const { outcome, startedAtUs, finishedAtUs } of getJustFinishedOperations(run)) {
       submitCommand(run, spec, submitted++, run.nowUs, true);
@@ -62,8 +62,8 @@ export function measureLatencyAndThroughput(
 }
 
 /**
- * The leader crashes while commands arrive at a steady pace, until another server leads. Returns how many clients were never
- * told that their command was carried out.
+ * Crashes the leader and submits commands at a steady rate until another server leads. Returns how many were never
+ * acknowledged.
  */
 export function countCommandsLostInFailover(
   spec: ClusterSpec,

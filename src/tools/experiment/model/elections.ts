@@ -5,14 +5,14 @@ import type { ClusterRun, ClusterSpec } from '../../../engine/cluster/types.ts';
 import { runActionStep } from '../../../engine/simulation/actions.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
 
-/** After so many of the longest election timeouts without a leader, nobody waits any longer. */
+/** A run gives up after this many maximum election timeouts without a leader. */
 const MAX_WAIT_TIMEOUTS = 100;
 
 function getMaxWaitUs({ electionTimeout }: ClusterSpec): number {
   return MAX_WAIT_TIMEOUTS * electionTimeout.highUs;
 }
 
-/** A run of an experiment. All that is random in it follows from the seed of the scenario and the number of the run. */
+/** Opens the nth run of an experiment. Its randomness depends only on the scenario's seed and on `nth`. */
 export function openExperimentRun(spec: ClusterSpec, nth: number): ClusterRun {
   return createEngine({ ...spec, seed: deriveExperimentRunSeed(spec, nth) }).open(null, false);
 }
@@ -26,7 +26,7 @@ interface Leadership {
   readonly term: number;
 }
 
-/** Plays on until a server leads in a later term than this. Null if that takes too long. */
+/** Advances the run until a server is leader in a term after `term`. Null if that takes too long. */
 export function advanceUntilNewLeader(run: ClusterRun, term: number, spec: ClusterSpec): Leadership | null {
   const limitUs = run.nowUs + getMaxWaitUs(spec);
   const leader = findCurrentLeader(run);
@@ -44,14 +44,14 @@ function toLeadership({ id, currentTerm }: { readonly id: ServerId; readonly cur
   return { server: id, term: currentTerm };
 }
 
-/** A crash of the leader, and the term in which it led. */
+/** When a leader crashed, and in which term it was leader. */
 export interface LeaderCrash extends Leadership {
   readonly atUs: number;
 }
 
 /**
- * The leader crashes at a random time between two of its heartbeats, after the first of them has reset all election timers.
- * If another server leads by then, that one crashes. Null if the cluster finds no leader at all.
+ * Crashes the leader at a random time between two heartbeats, after the first has reset all election timers. If another
+ * server is leader by then, that one crashes. Null if the cluster never elects a leader.
  */
 export function crashLeaderAtRandomTime(run: ClusterRun, spec: ClusterSpec): LeaderCrash | null {
   if (advanceUntilNewLeader(run, 0, spec) === null) return null;
@@ -65,41 +65,41 @@ export function crashLeaderAtRandomTime(run: ClusterRun, spec: ClusterSpec): Lea
   return { atUs: crashedAtUs, ...lead };
 }
 
-/** A random part of this time, which depends on the run alone. */
+/** Returns a random time below `limitUs` that depends only on the run's seed. */
 export function sampleTimeBelow({ settings }: ClusterRun, limitUs: number): number {
   return bitsToRange(randomBits(settings.seed, RandomPurpose.experiment, 0, 0, 0), 0, limitUs - 1);
 }
 
-/** A cluster that needs a leader, and since when. */
+/** A run whose cluster has had no leader since `atUs`. */
 export interface LeaderlessRun {
   readonly run: ClusterRun;
   readonly atUs: number;
-  /** A new leader leads in a later term. */
+  /** A new leader must have a term higher than this one. */
   readonly term: number;
-  /** The crash that made an election necessary; null if the cluster has just started. */
+  /** The crash that made an election necessary, or null if the cluster has just started. */
   readonly crash: LeaderCrash | null;
 }
 
-/** The leader crashes. Null if the cluster does not even find its first one. */
+/** Opens a run and crashes its leader. Null if the cluster never elects a first leader. */
 export function openRunAfterLeaderCrash(spec: ClusterSpec, nth: number): LeaderlessRun | null {
   const run = openExperimentRun(spec, nth);
   const crash = crashLeaderAtRandomTime(run, spec);
   return crash === null ? null : { run, atUs: crash.atUs, term: crash.term, crash };
 }
 
-/** All servers start at the same time. */
+/** Opens a run in which all servers have just started together. */
 export function openRunAtClusterStart(spec: ClusterSpec, nth: number): LeaderlessRun {
   const run = openExperimentRun(spec, nth);
   return { run, atUs: 0, term: highestTerm(run), crash: null };
 }
 
-/** How long it takes until a server leads. Infinity if that does not happen for very long. */
+/** Returns the time until a leader is elected, or Infinity if the run gives up first. */
 export function measureTimeToLeader(leaderless: LeaderlessRun | null, spec: ClusterSpec): number {
   if (leaderless === null || advanceUntilNewLeader(leaderless.run, leaderless.term, spec) === null) return Infinity;
   return leaderless.run.nowUs - leaderless.atUs;
 }
 
-/** How long it takes until a server leads and all others that run have heard from it. */
+/** Returns the time until a leader is elected and all running servers have heard from it. */
 export function measureTimeUntilAllFollow(leaderless: LeaderlessRun | null, spec: ClusterSpec): number {
   if (leaderless === null || advanceUntilNewLeader(leaderless.run, leaderless.term, spec) === null) return Infinity;
   const { run, atUs } = leaderless;
@@ -108,7 +108,7 @@ export function measureTimeUntilAllFollow(leaderless: LeaderlessRun | null, spec
   return run.nowUs - atUs;
 }
 
-/** Whether all servers that run know the leader of the newest term. */
+/** Whether all running servers know the leader of the latest term. */
 function allFollow(run: ClusterRun): boolean {
   const leader = findCurrentLeader(run)?.raft;
   return run.hosts.every(({ up, state }) => {
@@ -118,7 +118,7 @@ function allFollow(run: ClusterRun): boolean {
   });
 }
 
-/** Whether the first term ends without a leader. Nothing is played after that. */
+/** Whether the first election term ends without a leader. The run is not advanced beyond that. */
 export function endsInSplitVote(leaderless: LeaderlessRun | null): boolean {
   if (leaderless === null) return true;
   const { run, term } = leaderless;
@@ -132,16 +132,16 @@ export function endsInSplitVote(leaderless: LeaderlessRun | null): boolean {
 }
 
 const SECONDS_PER_YEAR = 365 * 24 * 3600;
-/** How often the leader crashes in a year: once a month. */
+/** The leader is assumed to crash once a month. */
 const CRASHES_PER_YEAR = 12;
-/** After so many of the longest election timeouts, what a crash has set going is over. */
+/** The cluster has recovered from a crash after this many maximum election timeouts. */
 const RECOVERY_TIMEOUTS = 10;
-/** For so many heartbeats each run watches whether the cluster keeps its leader though nothing crashes. */
+/** Each run observes the fault-free cluster for this many heartbeats, to see whether it keeps its leader. */
 const WATCHED_HEARTBEATS = 200;
 
 /**
- * For how many seconds of a year nobody leads. One run stands for a crash and what follows from it, and for a stretch of quiet
- * time, in which elections start only if heartbeats are late or lost.
+ * Estimates the seconds per year without a leader. It extrapolates from one crash with its recovery, and from a
+ * fault-free period in which only late or lost heartbeats cause elections.
  */
 export function estimateLeaderlessSecondsPerYear(spec: ClusterSpec, nth: number): number {
   const run = openExperimentRun(spec, nth);
@@ -158,7 +158,7 @@ export function estimateLeaderlessSecondsPerYear(spec: ClusterSpec, nth: number)
   return Math.min(SECONDS_PER_YEAR, CRASHES_PER_YEAR * secondsPerCrash + SECONDS_PER_YEAR * quietShare);
 }
 
-/** Plays on until `endUs`. Returns for how long no server led since `beginUs`, the moment by now. */
+/** Advances the run from its current time `beginUs` to `endUs`, and returns for how long there was no leader. */
 function measureLeaderlessUs(run: ClusterRun, beginUs: number, endUs: number): number {
   let missingUs = 0;
   let sinceUs = beginUs;

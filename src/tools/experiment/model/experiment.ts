@@ -19,29 +19,32 @@ import {
   type VariedSetting,
 } from './settings.ts';
 
-/** A question to thousands of runs of a cluster. Plain data, so that it can go to a worker, into a file and into a link. */
+/**
+ * A measurement over thousands of runs of a cluster. It is plain data, so it can be sent to a worker or stored in a
+ * file or link.
+ */
 export interface Experiment {
-  /** The cluster with its settings. Its actions and stops are left out. */
+  /** The cluster and its settings. The scenario's actions and stops are ignored. */
   readonly scenario: Scenario;
   readonly measure: ExperimentMeasureName;
-  /** Every combination of these values is played. */
+  /** The settings to vary. Every combination of their values is simulated. */
   readonly vary: readonly VariedSetting[];
-  /** How many runs there are of each combination. */
+  /** The number of runs per combination. */
   readonly runs: number;
 }
 
-/** One combination of values. */
+/** One combination of the varied settings' values. */
 export interface SettingCombination {
-  /** In the order of `vary`. */
+  /** The values, in the order of `vary`. */
   readonly values: readonly SettingValue[];
   readonly cluster: PreparedExperimentCluster;
 }
 
 const MAX_COMBINATIONS = 500;
-/** So many numbers fit well into the memory of a phone. */
+/** This many results fit easily into a phone's memory. */
 export const MAX_EXPERIMENT_RUNS = 5_000_000;
 
-/** All combinations, the values of the last setting next to each other. */
+/** Returns all combinations of values, with the last setting varying fastest. */
 export function listSettingCombinations({
   scenario,
   measure,
@@ -56,7 +59,7 @@ export function listSettingCombinations({
     return fail({ kind: 'tooMany', runs: count * runs, most: Math.min(MAX_EXPERIMENT_RUNS, MAX_COMBINATIONS * runs) });
   }
   const combinations: SettingCombination[] = [];
-  // Without what somebody does in it: the run is not to be the same each time.
+  // Drop everything scripted, so that the runs differ from each other.
   const settings = omit(scenario, 'actions', 'messages', 'beats', 'timers', 'holdMessages', 'view');
   for (const values of cartesianProduct(vary)) {
     const prepared = prepareCluster({ scenario: settings, load: DEFAULT_EXPERIMENT_WORKLOAD }, vary, values);
@@ -82,21 +85,21 @@ function prepareCluster(
 ): Result<PreparedExperimentCluster, ExperimentError> {
   let changed = setup;
   const chosen = vary.map(({ setting }, index) => ({ setting, value: values[index] ?? 0 }));
-  // What changes other settings comes after them, in whichever order somebody names them.
+  // Apply the settings that modify other settings last, whatever order they were given in.
   chosen.sort((a, b) => Number(isDerivedSetting(a.setting)) - Number(isDerivedSetting(b.setting)));
   for (const { setting, value } of chosen) {
     const next = applyExperimentSetting(changed, setting, value);
     if (!next.ok) return next;
     changed = next.value;
   }
-  // Commands need somebody who sends them.
+  // Measurements of commands need at least one client.
   const { clients = 1 } = changed.scenario;
   const parsed = parseScenario({ ...changed.scenario, clients: Math.max(1, clients) });
   if (!parsed.ok) return fail({ kind: 'scenario', message: parsed.error.map(formatScenarioProblem).join('; ') });
   return ok({ scenario: parsed.value, spec: scenarioToSpec(parsed.value), load: changed.load });
 }
 
-/** A cluster without a majority never finds a leader, and every run would take as long as it may. */
+/** Rejects a cluster without a running majority: it never elects a leader, so every run would take the maximum time. */
 function checkMajority(spec: ClusterSpec, crashes: boolean): ExperimentError | null {
   const { configuration, initial } = spec;
   const running = configuration.filter((id) => initial[id - 1]?.up !== false).length - (crashes ? 1 : 0);
@@ -104,7 +107,7 @@ function checkMajority(spec: ClusterSpec, crashes: boolean): ExperimentError | n
   return running >= needed ? null : { kind: 'noMajority', running, servers: configuration.length, needed };
 }
 
-/** The numbers that these runs of a combination give, from the first one on. */
+/** Simulates `count` runs of a combination, starting with run `first`, and returns their measurements. */
 export function measureRuns(
   { cluster }: SettingCombination,
   measure: ExperimentMeasureName,
@@ -116,7 +119,7 @@ export function measureRuns(
   );
 }
 
-/** One of the runs as a scenario, to be looked at, and the moment from which on it is measured. */
+/** Returns one run as a scenario for viewing, with the time at which its measurement starts. */
 export function getExperimentRunScenario(
   { cluster }: SettingCombination,
   measure: ExperimentMeasureName,

@@ -11,13 +11,13 @@ import {
 } from './published.ts';
 
 export interface PublishedDataPoint {
-  /** A time or the value of a setting; for a value that is no number, its place in the list. */
+  /** A time or a setting's value. For a non-numeric value, its index in the list. */
   readonly x: number;
-  /** A share, or what was measured. */
+  /** A fraction of the runs, or the measured value. */
   readonly y: number;
 }
 
-/** A figure of Ongaro's dissertation as an experiment, with what was published for each of its curves. */
+/** A figure of Ongaro's dissertation as an experiment, with the published data for each curve. */
 export interface DissertationFigure {
   readonly experiment: Experiment;
   readonly published: readonly (readonly PublishedDataPoint[])[];
@@ -27,7 +27,7 @@ const RUNS = 10_000;
 const SERVERS = 5;
 const RANGE_FRACTIONS = Array.from({ length: 21 }, (_, index) => index / 20);
 
-/** Section 9.4: a network across a continent. All servers start with fresh timers and need no time for their disks. */
+/** Section 9.4: a cross-continent network. All servers start with fresh timers, and disk writes take no time. */
 const WAN: Scenario = {
   raftlight: 1,
   servers: SERVERS,
@@ -36,9 +36,9 @@ const WAN: Scenario = {
 };
 
 /**
- * Section 9.4: servers beside each other. Two of the four followers have a log that is too short to win. The leader does not
- * shorten the longer ones, as it sends no entries. LogCabin, which was measured, chose timeouts in whole milliseconds, and asked
- * for votes when its own was on disk. Latency and disk are chosen to fit all curves.
+ * Section 9.4: a local network. Two of the four followers have logs too short to win. The leader does not truncate the
+ * longer logs, as it sends no entries. LogCabin, which was measured, chose timeouts in whole milliseconds and requested
+ * votes only after persisting its own. Latency and disk times are fitted to all curves.
  */
 const LAN: Scenario = {
   raftlight: 1,
@@ -54,7 +54,7 @@ const LAN: Scenario = {
   disks: { writeMs: [0.4, 4.8] },
 };
 
-/** Timeouts from a range of one second. They are so long that an election is decided before the next one begins. */
+/** Timeouts with a range of one second, long enough that each election is decided before the next begins. */
 const ONE_SECOND_RANGE: Scenario = {
   raftlight: 1,
   servers: SERVERS,
@@ -64,9 +64,9 @@ const ONE_SECOND_RANGE: Scenario = {
 const LATENCIES = [0, 20, 50, 100, 150, 200, 300, 400, 500, 700, 1000];
 const TIMEOUTS = [20, 30, 40, 50, 70, 100, 150, 200];
 /**
- * Section 10.4: S1 leads, and has up to four requests under way to each of the others. It writes all entries that wait for its
- * disk in one go; the others write those of each request on their own. That is how the program worked that was measured
- * (logcabin/logcabin, tag nasty-thesis-wip). Latency, disk and work are chosen to fit all curves.
+ * Section 10.4: S1 is leader, with up to four requests in flight to each follower. It batches all pending entries into
+ * one disk write; followers write each request separately. That is how the measured program worked (logcabin/logcabin,
+ * tag nasty-thesis-wip). Latency, disk and processing times are fitted to all curves.
  */
 const BENCHMARK_CLUSTER: Scenario = {
   raftlight: 1,
@@ -76,7 +76,7 @@ const BENCHMARK_CLUSTER: Scenario = {
     state: { currentTerm: 1, ...(id === 1 && { role: 'leader', votes: ['S1', 'S2', 'S3'] }) },
   })),
   raft: { commandWorkMs: 0.034, entryWorkMs: 0.008, parallelLeaderWrite: true, pipelining: true, maxInFlight: 4 },
-  // Messages of one connection hardly ever overtake each other.
+  // The narrow latency range means that messages on one link are rarely reordered.
   network: { latencyMs: [0.145, 0.155] },
   disks: { writeMs: 0.33 },
 };
@@ -169,7 +169,7 @@ export const DISSERTATION_FIGURES = {
 export type DissertationFigureName = keyof typeof DISSERTATION_FIGURES;
 export const DISSERTATION_FIGURE_NAMES = Object.keys(DISSERTATION_FIGURES) as DissertationFigureName[];
 
-/** Five servers, of which 1 or 2 have crashed. */
+/** Creates figure 9.6 for five servers, of which `count` have crashed. */
 function createVariableLatencyFigure(count: 1 | 2): DissertationFigure {
   const { spreads, latencies } = PUBLISHED_SPLIT_VOTE_RATES;
   const shares = PUBLISHED_SPLIT_VOTE_RATES.shares[count === 1 ? 0 : 1];
@@ -194,12 +194,12 @@ function createElectionTimeFigure(
   const published = PUBLISHED_ELECTION_TIMES_MS[name].map((row) =>
     row.map((x, index) => ({ x, y: PUBLISHED_QUANTILES[index] ?? 0 })),
   );
-  // The first two figures were measured, 1000 times for each curve; the others were simulated.
+  // Figures 9.8a and 9.8b were measured with 1000 runs per curve; the others were simulated.
   const runs = measure === 'newLeaderHeard' ? 1000 : RUNS;
   return { experiment: { scenario, measure, vary: [varied], runs }, published };
 }
 
-/** Five servers, of which only the first ones run. */
+/** Returns five servers, of which only the first `running` are up. */
 function createServersWithRunning(running: number): Scenario['servers'] {
   return SIZES.map((id) => ({ id: `S${id}`, ...(id > running && { state: { down: true } }) }));
 }

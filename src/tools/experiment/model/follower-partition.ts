@@ -5,15 +5,15 @@ import { votersOf } from '../../../raft/configuration.ts';
 import { advanceUntilNewLeader, openExperimentRun, sampleTimeBelow } from './elections.ts';
 import type { ExperimentWorkload } from './settings.ts';
 
-/** From whom a follower is cut off: from all other servers, or only from the leader. */
+/** Whether a follower is partitioned from all other servers or only from the leader. */
 export type FollowerPartitionScope = 'all' | 'leader';
 
-/** After so many of the longest election timeouts, a follower that is back has been heard. */
+/** A reconnected follower has had its effect after this many maximum election timeouts. */
 const SETTLE_TIMEOUTS = 2;
 
 /**
- * A follower is cut off for a while, and then its connections are restored. The leader runs all the time, and in a cluster of
- * three or more it keeps a majority. Returns 1 if it loses its leadership all the same, else 0. Infinity if nobody leads at all.
+ * Partitions a follower for a while and then reconnects it. The leader keeps running and, with three or more servers,
+ * keeps a majority. Returns 1 if it still loses leadership, 0 if not, and Infinity if there is no leader at all.
  */
 export function measureLeaderDisruption(
   spec: ClusterSpec,

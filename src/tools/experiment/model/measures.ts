@@ -12,7 +12,7 @@ import {
 import { measureLeaderDisruption } from './follower-partition.ts';
 import type { ExperimentWorkload, VariedSetting } from './settings.ts';
 
-/** A cluster that is ready to run, and what is asked of it. */
+/** A cluster that is ready to simulate, with its workload. */
 export interface PreparedExperimentCluster {
   readonly scenario: Scenario;
   readonly spec: ClusterSpec;
@@ -20,23 +20,23 @@ export interface PreparedExperimentCluster {
 }
 
 interface Measure {
-  /** What the numbers are: a `share` and `leaderLost` are 0 or 1 for each run. */
+  /** The unit of the results. For `share` and `leaderLost`, each run yields 0 or 1. */
   readonly unit: 'ms' | 'share' | 'leaderLost' | 'perSecond' | 'secondsPerYear' | 'commands';
   /** Whether the leader crashes in each run. */
   readonly crashes: boolean;
-  /** The number that this run gives. Infinity if what is measured did not happen for very long. */
+  /** Simulates the nth run and returns its measurement. Infinity if the measured event did not happen in time. */
   simulate(cluster: PreparedExperimentCluster, nth: number): number;
 }
 
-/** What an experiment can measure. */
+/** The quantities that an experiment can measure. */
 export const EXPERIMENT_MEASURES = {
-  /** From the crash of the leader until another server leads. */
+  /** The time from the leader's crash until another server is leader. */
   newLeader: {
     unit: 'ms',
     crashes: true,
     simulate: ({ spec }, nth) => measureTimeToLeader(openRunAfterLeaderCrash(spec, nth), spec) / 1000,
   },
-  /** From the crash of the leader until a message of the new leader has reached every other running server. */
+  /** The time from the leader's crash until every running server has heard from the new leader. */
   newLeaderHeard: {
     unit: 'ms',
     crashes: true,
@@ -48,7 +48,7 @@ export const EXPERIMENT_MEASURES = {
     crashes: true,
     simulate: ({ spec }, nth) => Number(endsInSplitVote(openRunAfterLeaderCrash(spec, nth))),
   },
-  /** From the start of all servers until one leads. */
+  /** The time from the cluster's start until the first leader is elected. */
   firstLeader: {
     unit: 'ms',
     crashes: false,
@@ -60,13 +60,13 @@ export const EXPERIMENT_MEASURES = {
     crashes: false,
     simulate: ({ spec }, nth) => Number(endsInSplitVote(openRunAtClusterStart(spec, nth))),
   },
-  /** In a year in which the leader crashes once a month. */
+  /** The seconds per year without a leader, if the leader crashes once a month. */
   withoutLeader: {
     unit: 'secondsPerYear',
     crashes: true,
     simulate: ({ spec }, nth) => estimateLeaderlessSecondsPerYear(spec, nth),
   },
-  /** From the moment a client sends a command until it gets the answer. */
+  /** The time from a client sending a command until it receives the response. */
   latency: {
     unit: 'ms',
     crashes: false,
@@ -77,19 +77,19 @@ export const EXPERIMENT_MEASURES = {
     crashes: false,
     simulate: ({ spec, load }, nth) => measureLatencyAndThroughput(spec, load, nth).perSecond,
   },
-  /** Commands of which clients never heard that they were carried out, for each crash of the leader. */
+  /** The number of commands per leader crash that are never acknowledged to their client. */
   lostCommands: {
     unit: 'commands',
     crashes: true,
     simulate: ({ spec, load }, nth) => countCommandsLostInFailover(spec, load, nth),
   },
-  /** Whether the leader loses its leadership to a follower that returns after it was cut off from all. */
+  /** Whether the leader is deposed when a fully isolated follower reconnects. */
   returningServer: {
     unit: 'leaderLost',
     crashes: false,
     simulate: ({ spec, load }, nth) => measureLeaderDisruption(spec, 'all', load, nth),
   },
-  /** The same if the follower was cut off only from the leader. */
+  /** Whether the leader is deposed when a follower is partitioned from the leader only. */
   cutConnection: {
     unit: 'leaderLost',
     crashes: false,
@@ -99,7 +99,7 @@ export const EXPERIMENT_MEASURES = {
 
 export type ExperimentMeasureName = keyof typeof EXPERIMENT_MEASURES;
 
-/** What is varied for this measure unless somebody says otherwise. */
+/** Returns the settings that are varied by default for this measure. */
 export function getDefaultVariedSettings(measure: ExperimentMeasureName): readonly VariedSetting[] {
   if (EXPERIMENT_MEASURES[measure].unit !== 'leaderLost') return [];
   return [
@@ -108,7 +108,7 @@ export function getDefaultVariedSettings(measure: ExperimentMeasureName): readon
   ];
 }
 
-/** Whether it matters how the numbers of the runs are spread, and not only their mean. */
+/** Whether the distribution of the results matters, and not just their mean. */
 export function isDistributionMeasure(measure: ExperimentMeasureName): boolean {
   const { unit } = EXPERIMENT_MEASURES[measure];
   return unit === 'ms' || unit === 'commands';

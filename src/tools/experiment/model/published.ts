@@ -1,6 +1,6 @@
 /**
- * Curves of Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014, CC BY 4.0), read from its figures. Each row
- * is one curve: by when so many elections were over, in ms, for the shares in `SHARES`.
+ * Curves read from the figures of Ongaro's dissertation, "Consensus: Bridging Theory and Practice" (2014, CC BY 4.0).
+ * Each row is one curve: the election time in ms at each quantile in `PUBLISHED_QUANTILES`.
  */
 export const PUBLISHED_QUANTILES = [
   0.01, 0.05, 0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.55, 0.6, 0.65, 0.7, 0.75, 0.8, 0.85, 0.9, 0.95, 0.99,
@@ -57,7 +57,7 @@ export const PUBLISHED_ELECTION_TIMES_MS = {
       216.8, 228.7, 244.4, 265.3, 414.7,
     ],
   ],
-  /** None, one and two of five servers have crashed. */
+  /** With zero, one and two of five servers crashed. */
   '9.9': [
     [
       367.9, 371.9, 375.2, 378.6, 382.4, 386.3, 390.4, 394.6, 399.2, 404.2, 409.4, 415.4, 421.4, 428.6, 436.1, 445.5,
@@ -89,8 +89,8 @@ export const PUBLISHED_ELECTION_TIMES_MS = {
 } as const;
 
 /**
- * Figure 9.6, read from its contour lines: the share of split votes with 1 and 2 of five servers crashed. There is a row for
- * each spread of the latency and a column for each shortest latency, as parts of the timeout range.
+ * Figure 9.6, read from its contour lines: the split vote rate with 1 and 2 of five servers crashed. Rows are latency
+ * spreads and columns are minimum latencies, both as fractions of the timeout range.
  */
 export const PUBLISHED_SPLIT_VOTE_RATES = {
   spreads: [0, 0.1, 0.2],
@@ -109,7 +109,10 @@ export const PUBLISHED_SPLIT_VOTE_RATES = {
   ],
 } as const;
 
-/** Thousands of commands a second with 1, 10 and 100 threads, and the latency in ms with one, for 1 to 5 servers. */
+/**
+ * For 1 to 5 servers: the throughput in thousands of commands per second with 1, 10 and 100 threads, and the latency in
+ * ms with one thread.
+ */
 export const PUBLISHED_THROUGHPUT_AND_LATENCY = {
   throughput: [
     [1.5, 1.03, 1.06, 1.01, 1.02],
@@ -119,15 +122,15 @@ export const PUBLISHED_THROUGHPUT_AND_LATENCY = {
   latency: [[0.668, 0.975, 0.941, 0.988, 0.984]],
 } as const;
 
-/** What Ongaro's dissertation derives for elections, in units of the election timeout range. */
+/** The formulas for elections in Ongaro's dissertation. Times are in units of the election timeout range. */
 
-/** Section 9.1: the chance that the first of so many servers has timed out by this part of the range. */
+/** Section 9.1: the probability that the first of the running servers has timed out by this fraction of the range. */
 export function firstTimeoutProbability(fraction: number, running: number): number {
   return 1 - power(1 - fraction, running);
 }
 
 /**
- * Section 9.2: the chance of a split vote if messages always take this part of the range. Too many servers start an election
+ * Section 9.2: the probability of a split vote at a fixed latency, which occurs when too many servers start an election
  * before the first request reaches them.
  */
 export function splitVoteProbability(latency: number, servers: number, running: number): number {
@@ -140,8 +143,8 @@ export function splitVoteProbability(latency: number, servers: number, running: 
 }
 
 /**
- * Section 9.3: how long it takes on average to replace a leader that crashes at a random time between two heartbeats, which
- * come twice as often as the shortest timeout asks for. That timeout is as long as the range.
+ * Section 9.3: the mean time to replace a leader that crashes at a random time between two heartbeats. It assumes a
+ * minimum timeout equal to the range, and two heartbeats per minimum timeout.
  */
 export function expectedTimeToNewLeader(latency: number, servers: number, running: number): number {
   const untilTimeout = 1 + 1 / (running + 1) + latency;

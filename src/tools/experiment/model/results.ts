@@ -2,12 +2,12 @@ import type { Experiment, SettingCombination } from './experiment.ts';
 import { EXPERIMENT_MEASURES, type ExperimentMeasureName, isDistributionMeasure } from './measures.ts';
 import { formatSettingValue } from './settings.ts';
 
-/** What the numbers of many runs say together. */
+/** Summary statistics of the measurements from many runs. */
 export interface MeasurementStatistics {
   readonly runs: number;
-  /** In so many of them, what was measured did not happen for very long. They count for the median and the other shares. */
+  /** The number of runs in which the measured event did not happen in time. They count as Infinity in the quantiles. */
   readonly missing: number;
-  /** Of the others. NaN if there are none. */
+  /** The mean of the runs that have a result. NaN if there are none. */
   readonly mean: number;
   /** The standard error of the mean. */
   readonly error: number;
@@ -35,7 +35,7 @@ export function computeMeasurementStatistics(numbers: Float64Array): Measurement
   };
 }
 
-/** What a table says of such numbers. A share has no median that says anything. */
+/** Returns the statistics to show for a measure. Quantiles are omitted where only the mean is meaningful. */
 export function getStatisticsColumns(
   measure: ExperimentMeasureName,
 ): readonly Exclude<keyof MeasurementStatistics, 'runs'>[] {
@@ -50,14 +50,14 @@ function total(numbers: Float64Array): number {
   return sum;
 }
 
-/** The smallest number that is reached by this share of the sorted ones. */
+/** Returns the nearest-rank quantile of sorted numbers. */
 export function quantile(sorted: Float64Array, share: number): number {
   return sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)] ?? 0;
 }
 
 /**
- * A row for each run (RFC 4180): the values of the settings, the number of the run, and what it gave. The last cell is empty if
- * what is measured did not happen for very long. Names come from the program, so no cell begins like a formula.
+ * Formats one CSV row per run (RFC 4180): the setting values, the run number and the measurement, which is empty if the
+ * event did not happen in time. All names come from the program, so no cell can start a spreadsheet formula.
  */
 export function formatResultsAsCsv(
   { measure, vary }: Experiment,
@@ -69,23 +69,23 @@ export function formatResultsAsCsv(
   for (const [index, { values }] of combinations.entries()) {
     const settings = values.map((value) => `${formatSettingValue(value)},`).join('');
     numbers[index]?.forEach((number, run) => {
-      // Runs that were not played when somebody stopped have no number.
+      // Runs that were not simulated before the user stopped the experiment are NaN.
       if (!Number.isNaN(number)) rows.push(`${settings}${run + 1},${Number.isFinite(number) ? number : ''}`);
     });
   }
   const table = `${rows.join('\r\n')}\r\n`;
-  // Semicolons stand between the cells where the comma is the decimal sign.
+  // Locales that use a decimal comma separate cells with semicolons.
   return separator === ',' ? table : table.replaceAll(',', ';').replace(/(?<=\d)\.(?=\d)/g, ',');
 }
 
-/** In how many runs the leader lost its leadership without PreVote, and in how many of as many runs with it. */
+/** In how many of `runs` runs the leader was deposed, without and with PreVote. */
 export interface PreVoteComparison {
   readonly runs: number;
   readonly without: number;
   readonly with: number;
 }
 
-/** Null unless the experiment counts lost leaders with PreVote off and on. */
+/** Compares leader losses without and with PreVote. Null unless the experiment measures both. */
 export function comparePreVoteResults(
   { measure, vary }: Experiment,
   combinations: readonly SettingCombination[],
@@ -93,7 +93,7 @@ export function comparePreVoteResults(
 ): PreVoteComparison | null {
   const nth = vary.findIndex(({ setting }) => setting === 'preVote');
   if (nth < 0 || EXPERIMENT_MEASURES[measure].unit !== 'leaderLost') return null;
-  // While runs are being played, each combination counts with as many as all have.
+  // While the experiment is running, use only as many runs as every combination has.
   const each = Math.min(...numbers.map(({ length }) => length));
   const [off = [], on = []] = [false, true].map((value) =>
     numbers.filter((_, index) => combinations[index]?.values[nth] === value),

@@ -13,26 +13,26 @@ import {
   type WriteLatencyJson,
 } from '../../../run/scenario/types.ts';
 
-/** A value as a scenario file has it: a number, a range, a flag or a name. */
+/** A setting's value as in a scenario file: a number, a range, a flag or a name. */
 export type SettingValue = number | readonly [low: number, high: number] | boolean | string;
 
-/** A setting with the values that it takes in turn. */
+/** A setting and the values to try for it. */
 export interface VariedSetting {
   readonly setting: string;
   readonly values: readonly SettingValue[];
 }
 
-/** What the clients and the network do, for the measures that need it. */
+/** The client load and partition length, for the measures that use them. */
 export interface ExperimentWorkload {
-  /** How many commands are always under way. */
+  /** The number of commands kept in flight at all times. */
   readonly commandsAtOnce: number;
-  /** How many are sent while the cluster has no leader. */
+  /** The rate at which commands are sent while the cluster has no leader. */
   readonly commandsPerSecond: number;
-  /** For how many of the shortest election timeouts a follower is cut off. */
+  /** How long a follower is partitioned, in minimum election timeouts. */
   readonly cutTimeouts: number;
 }
 
-/** A cluster, and what is asked of it. */
+/** A cluster and its workload. */
 export interface ExperimentSetup {
   readonly scenario: Scenario;
   readonly load: ExperimentWorkload;
@@ -44,7 +44,7 @@ export const DEFAULT_EXPERIMENT_WORKLOAD: ExperimentWorkload = {
   cutTimeouts: 5,
 };
 
-/** Where the settings stand in a scenario file. */
+/** The section of a scenario file to which each setting belongs. */
 const SETTINGS_BY_SECTION: { readonly [section in 'raft' | 'network' | 'disks' | 'top']: readonly string[] } = {
   top: ['servers', 'clients'],
   raft: [
@@ -62,9 +62,11 @@ const SETTINGS_BY_SECTION: { readonly [section in 'raft' | 'network' | 'disks' |
 
 type ApplySetting = (setup: ExperimentSetup, value: number) => ExperimentSetup;
 
-/** Settings that a scenario file does not have, because they change several things together or belong to the experiment. */
+/**
+ * Settings that do not exist in scenario files, because they change several others at once or belong to the workload.
+ */
 const DERIVED_SETTINGS = {
-  /** The shortest election timeout. The longest one and the heartbeats change in proportion. */
+  /** The minimum election timeout. The maximum and the heartbeat interval scale in proportion. */
   timeoutMs: onScenario((scenario, value) => {
     const { electionTimeoutMs = SCENARIO_DEFAULTS.electionTimeoutMs, heartbeatMs = SCENARIO_DEFAULTS.heartbeatMs } =
       scenario.raft ?? {};
@@ -76,7 +78,7 @@ const DERIVED_SETTINGS = {
     };
     return { ...scenario, raft };
   }),
-  /** Messages and disk writes take so many times as long. */
+  /** The factor by which message latencies and disk writes are slowed down. */
   slowdown: onScenario((scenario, factor) => {
     const { network = {}, disks = {} } = scenario;
     const { latencyMs = SCENARIO_DEFAULTS.latencyMs, links = [] } = network;
@@ -91,7 +93,7 @@ const DERIVED_SETTINGS = {
       disks: { ...disks, writeMs: scaleWriteTime(writeMs, factor), servers: Object.fromEntries(writes) },
     };
   }),
-  /** Each message takes up to so much longer than the shortest latency. */
+  /** The maximum random delay added to the minimum latency of each message. */
   jitterMs: onScenario((scenario, value) => {
     const { network = {} } = scenario;
     const { latencyMs = SCENARIO_DEFAULTS.latencyMs, links = [] } = network;
@@ -104,7 +106,7 @@ const DERIVED_SETTINGS = {
     );
     return { ...scenario, network: { ...network, latencyMs: varying(latencyMs), links: others } };
   }),
-  /** So many servers, the last ones, have crashed before anything else happens. */
+  /** The number of servers, counted from the last, that are down from the start. */
   crashed: onScenario((scenario, count) => {
     const first = serverCount(scenario) - count;
     const servers = listServers(scenario).map((server, index) =>
@@ -112,7 +114,7 @@ const DERIVED_SETTINGS = {
     );
     return { ...scenario, servers };
   }),
-  /** So many servers vote, the first ones. The others wait to be added. */
+  /** The number of voters, counted from the first server. The others are not yet members. */
   voters: onScenario((scenario, count) => ({
     ...scenario,
     configuration: Array.from({ length: count }, (_, index) => formatAddress(index + 1)),
@@ -125,7 +127,7 @@ const DERIVED_SETTINGS = {
 type DerivedSetting = keyof typeof DERIVED_SETTINGS;
 const DERIVED_SETTING_NAMES = Object.keys(DERIVED_SETTINGS) as DerivedSetting[];
 
-/** What each of them can be. */
+/** The allowed range of each derived setting. */
 const DERIVED_SETTING_LIMITS: {
   readonly [name in DerivedSetting]: readonly [least: number, most: number, isWhole: boolean];
 } = {
@@ -144,12 +146,12 @@ export const EXPERIMENT_SETTING_NAMES: readonly string[] = [
   ...Object.values(SETTINGS_BY_SECTION).flat(),
 ];
 
-/** Whether this setting changes others, such as all latencies. */
+/** Whether the setting is not a scenario field itself but changes others, such as all latencies. */
 export function isDerivedSetting(name: string): boolean {
   return DERIVED_SETTING_NAMES.some((derived) => derived === name);
 }
 
-/** The latency between two servers, in both directions. */
+/** Matches a setting such as `S1-S2`, the latency between two servers in both directions. */
 const LINK_SETTING_NAME = /^(S[1-9])-(S[1-9])$/;
 
 export function listLinkSettingNames(servers: number): readonly string[] {
@@ -157,7 +159,10 @@ export function listLinkSettingNames(servers: number): readonly string[] {
   return ids.flatMap((from, index) => ids.slice(index + 1).map((to) => `${from}-${to}`));
 }
 
-/** The setup with this setting. Whether a scenario file may have the value is checked when the scenario is read. */
+/**
+ * Returns the setup with this setting applied. Values of scenario fields are validated later, when the scenario is
+ * parsed.
+ */
 export function applyExperimentSetting(
   setup: ExperimentSetup,
   name: string,
@@ -183,7 +188,7 @@ export function applyExperimentSetting(
   return fail({ kind: 'unknownSetting', name, meant: findClosestName(name, EXPERIMENT_SETTING_NAMES) });
 }
 
-/** A switch with several ways calls one of them `off`. */
+/** Whether the switch has several named values, one of which is `off`. */
 function isChoiceSwitch(name: string): boolean {
   return SWITCH_NAMES.some((other) => other === name && SWITCHES[other].kind === 'choice');
 }
@@ -217,7 +222,7 @@ function toBounds(range: RangeJson): readonly [number, number] {
   return typeof range === 'number' ? [range, range] : range;
 }
 
-/** Scenario files have microseconds. */
+/** Scenario files have microsecond precision. */
 function roundToMicroseconds(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
@@ -236,8 +241,8 @@ const NUMBER = /^-?(?:\d+\.?\d*|\.\d+)$/;
 const RANGE = /^(\d+\.?\d*|\.\d+)(?:\.\.|-|–|~)(\d+\.?\d*|\.\d+)$/;
 
 /**
- * Values as somebody types them: numbers, ranges such as `150..300`, `on` and `off`, or names, with commas between them. With
- * semicolons in between, a comma is a decimal point.
+ * Parses a comma-separated list of numbers, ranges such as `150..300`, `on`, `off` or names. If the list uses
+ * semicolons, a comma is a decimal separator.
  */
 export function parseSettingValues(text: string): readonly SettingValue[] {
   const plain = text.normalize('NFKC').replaceAll('、', ',');
@@ -256,24 +261,24 @@ function parseSettingValue(text: string): SettingValue {
   return ['off', 'false', 'no'].includes(lower) ? false : text;
 }
 
-/** The same text that `readValues` reads. */
+/** Formats a value so that `parseSettingValues` can read it back. */
 export function formatSettingValue(value: SettingValue): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   return typeof value === 'object' ? `${value[0]}..${value[1]}` : String(value);
 }
 
-/** Why an experiment cannot be played. src/tools/experiment/say.ts puts it into words. */
+/** Why an experiment cannot be run. src/tools/experiment/say.ts formats it for the user. */
 export type ExperimentError =
   | { readonly kind: 'unknownSetting'; readonly name: string; readonly meant: string | null }
   | { readonly kind: 'badNumber'; readonly name: string; readonly least: number; readonly most: number }
-  /** What a scenario file must not have, in the words of its reader. */
+  /** The resulting scenario is invalid. `message` comes from the scenario parser. */
   | { readonly kind: 'scenario'; readonly message: string }
   | { readonly kind: 'noRaft' }
   | { readonly kind: 'noMajority'; readonly running: number; readonly servers: number; readonly needed: number }
   | { readonly kind: 'noValues'; readonly name: string }
   | { readonly kind: 'tooMany'; readonly runs: number; readonly most: number };
 
-/** Round trips between AWS regions in ms, as CloudPing measured them (90th percentile). */
+/** Round-trip times between AWS regions in ms, as measured by CloudPing (90th percentile). */
 const ROUND_TRIP_MS: readonly (readonly [from: string, to: string, ms: number])[] = [
   ['Virginia', 'Oregon', 67],
   ['Virginia', 'Ireland', 73],
@@ -287,7 +292,7 @@ const ROUND_TRIP_MS: readonly (readonly [from: string, to: string, ms: number])[
   ['Tokyo', 'São Paulo', 264],
 ];
 
-/** The defaults of etcd, and a disk that is fast enough for it. */
+/** etcd's default timings, and a disk that is fast enough for them. */
 const SERVER_DEFAULTS = {
   raft: { electionTimeoutMs: [1000, 2000], heartbeatMs: 100 },
   disks: { writeMs: [1, 10] },
@@ -295,7 +300,7 @@ const SERVER_DEFAULTS = {
 
 const DATA_CENTRE_LATENCY_MS: RangeJson = [0.1, 0.25];
 
-/** Clusters as people run them. docs/experiments.md says where the latencies come from. */
+/** Typical real-world deployments. docs/experiments.md gives the sources of the latencies. */
 export const NETWORK_PRESETS = {
   oneDataCentre: { raftlight: 1, servers: 3, ...SERVER_DEFAULTS, network: { latencyMs: DATA_CENTRE_LATENCY_MS } },
   threeZones: { raftlight: 1, servers: 3, ...SERVER_DEFAULTS, network: { latencyMs: [0.5, 1.7] } },
@@ -306,7 +311,7 @@ export const NETWORK_PRESETS = {
 export type NetworkPresetName = keyof typeof NETWORK_PRESETS;
 export const NETWORK_PRESET_NAMES = Object.keys(NETWORK_PRESETS) as NetworkPresetName[];
 
-/** A server in each region. A message takes half of a round trip, or up to a tenth longer. */
+/** Creates a scenario with one server per region. Each message takes half a round trip, plus up to 10 %. */
 function createMultiRegionScenario(...regions: readonly string[]): Scenario {
   const servers = regions.map((label, index) => ({ id: `S${index + 1}`, label }));
   const links = servers.flatMap((from) =>

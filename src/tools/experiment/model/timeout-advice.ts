@@ -6,17 +6,23 @@ import type { Experiment } from './experiment.ts';
 import type { MeasurementStatistics } from './results.ts';
 import { applyExperimentSetting, DEFAULT_EXPERIMENT_WORKLOAD } from './settings.ts';
 
-/** The dissertation advises a timeout that does well also when everything takes five times as long as planned (section 9.3). */
+/**
+ * The dissertation recommends a timeout that also works when everything takes five times as long as planned (section
+ * 9.3).
+ */
 export const MODERATE_SLOWDOWN_FACTOR = 5;
-/** The best timeout for that can fail altogether at six times. So the recommended one has to work at this slowdown. */
+/**
+ * The best timeout for a fivefold slowdown can fail completely at sixfold, so the recommendation must work at this
+ * factor.
+ */
 export const SEVERE_SLOWDOWN_FACTOR = 10;
 const SLOWDOWNS = [1, MODERATE_SLOWDOWN_FACTOR, SEVERE_SLOWDOWN_FACTOR];
 
 const RUNS = 200;
-/** Round numbers up to ten. Each is at least a fifth more than the one before it. */
+/** Round numbers within one decade, each at least 20 % larger than the previous one. */
 const ROUND_MULTIPLIERS = [1, 1.5, 2, 2.5, 3, 4, 5, 7];
 
-/** "For this network, which election timeout?" as an experiment. */
+/** Creates the experiment that finds a suitable election timeout for the scenario's network. */
 export function createElectionTimeoutExperiment(scenario: Scenario): Experiment {
   const slowest = getMaxRequestDelayMs(scenario);
   const values: number[] = [];
@@ -33,7 +39,9 @@ export function createElectionTimeoutExperiment(scenario: Scenario): Experiment 
   return { scenario, measure: 'withoutLeader', vary, runs: RUNS };
 }
 
-/** How long it can take until a server has asked another one: its own vote goes to the disk, then the message is on its way. */
+/**
+ * Returns the longest time for a vote request to arrive: persisting the candidate's own vote plus the message latency.
+ */
 function getMaxRequestDelayMs(scenario: Scenario): number {
   const { links, servers, clients, writeLatency } = scenarioToSpec(scenario);
   const hosts = servers + clients;
@@ -43,24 +51,24 @@ function getMaxRequestDelayMs(scenario: Scenario): number {
   });
   const max = (times: readonly number[]): number => Math.max(0, ...times);
   const writes = writeLatency.map(({ highUs, slow }) => Math.max(highUs, slow?.highUs ?? 0));
-  // Real timers are no finer than that.
+  // Real timers have a resolution of 1 ms at best.
   return Math.max(1, (max(latencies.map(({ highUs }) => highUs)) + max(writes)) / 1000);
 }
 
-/** A timeout that was tried, and what it costs. */
+/** A tested election timeout and the leaderless time it causes. */
 export interface ElectionTimeoutCost {
-  /** The shortest election timeout, the longest one, and the time between heartbeats. */
+  /** The minimum and maximum election timeout, and the heartbeat interval. */
   readonly timeoutMs: number;
   readonly longestMs: number;
   readonly heartbeatMs: number;
-  /** For how long the cluster has no leader in a year. */
+  /** The seconds per year without a leader. */
   readonly seconds: number;
-  /** The same if everything takes five times and ten times as long as planned. */
+  /** The seconds per year without a leader if everything takes five or ten times as long as planned. */
   readonly secondsIfSlower: number;
   readonly secondsIfSlowest: number;
 }
 
-/** At this slowdown, timeouts up to `tooShortMs` fail, and those from `worksMs` on do not. */
+/** At this slowdown, timeouts up to `tooShortMs` fail, and those from `worksMs` on work. */
 interface Cliff {
   readonly slowdown: number;
   readonly tooShortMs: number;
@@ -70,22 +78,22 @@ interface Cliff {
 export interface ElectionTimeoutAdvice {
   readonly recommended: ElectionTimeoutCost;
   readonly tried: readonly ElectionTimeoutCost[];
-  /** From the shortest timeouts to the longest. Of cliffs at the same place, only that of the least slowdown. */
+  /** Sorted by timeout. Of cliffs at the same timeout, only the one with the smallest slowdown is kept. */
   readonly cliffs: readonly Cliff[];
 }
 
-/** Beyond a cliff, a timeout costs more than so many times as much as the best one. */
+/** A timeout fails if it causes more than this many times the leaderless time of the best one. */
 const CLIFF_FACTOR = 5;
 
-/** Costs count as equal if they are less than a tenth apart, or less than two standard errors. */
+/** Results count as equal if they differ by at most 10 % or two standard errors. */
 function isAsGood(one: MeasurementStatistics, best: MeasurementStatistics): boolean {
   const noise = 2 * Math.sqrt(one.error * one.error + best.error * best.error);
   return one.mean <= CLIFF_FACTOR * best.mean && one.mean - best.mean <= Math.max(noise, best.mean / 10);
 }
 
 /**
- * Recommends a timeout that stands at least one step away from the last cliff, where it costs least at the greatest slowdown.
- * Of equal ones it takes the shortest: all are safe, and that one costs least while the network is as planned.
+ * Recommends the timeout that does best at the greatest slowdown, among those at least one step beyond the last cliff.
+ * Ties go to the shortest, which does best while the network is healthy.
  */
 export function recommendElectionTimeout(
   { scenario, vary }: Experiment,
@@ -120,13 +128,13 @@ function findLowestMean(curve: readonly MeasurementStatistics[]): MeasurementSta
   return curve.reduce((a, b) => (b.mean < a.mean ? b : a));
 }
 
-/** The place of the shortest timeout from which the costs go down to their least without a cliff in between. */
+/** Returns the index of the shortest timeout from which the results reach their minimum without a cliff. */
 function findFirstWorkingIndex(curve: readonly MeasurementStatistics[]): number {
   const best = findLowestMean(curve);
   return curve.slice(0, curve.indexOf(best)).findLastIndex(({ mean }) => mean > CLIFF_FACTOR * best.mean) + 1;
 }
 
-/** The timeouts and heartbeats of a scenario whose shortest election timeout is this one. */
+/** Returns the scenario's timeout range and heartbeat interval when scaled to this minimum election timeout. */
 function deriveTimings(
   scenario: Scenario,
   timeoutMs: number,

@@ -5,10 +5,10 @@ import { type Experiment, listSettingCombinations } from '../model/experiment.ts
 import type { ExperimentError } from '../model/settings.ts';
 import type { PackedMeasurements } from './run-in-slices.ts';
 
-/** An experiment of the page, from its first run to its last. */
+/** The progress and results of the experiment that runs in the page. */
 export interface ExperimentProgress {
   readonly experiment: Experiment;
-  /** What each run gave, by combination; NaN for those to come. */
+  /** The measurement of each run, by combination. NaN for runs that are still pending. */
   readonly numbers: readonly Float64Array[];
   readonly done: number;
   readonly isOver: boolean;
@@ -25,12 +25,12 @@ export function useExperimentState(): State {
   return useStore(experimentStore);
 }
 
-/** The page needs a part of the machine, too. */
+/** Caps the number of workers, to leave CPU time for the page. */
 const MAX_WORKERS = 8;
 
 let workers: readonly BackgroundJobHandle[] = [];
 
-/** Plays an experiment beside the page. One that was under way ends. */
+/** Starts an experiment in background workers, stopping any previous one. */
 export function startExperiment(experiment: Experiment): void {
   stopWorkers();
   const combinations = listSettingCombinations(experiment);
@@ -60,7 +60,7 @@ function storeResults(results: PackedMeasurements): void {
   if (done >= now.numbers.length * now.experiment.runs) stopExperiment();
 }
 
-/** What was found stays to be seen. */
+/** Stops the experiment and keeps its results so far. */
 export function stopExperiment(): void {
   stopWorkers();
   experimentStore.setState(({ now }) => ({ now: now && { ...now, isOver: true } }));

@@ -1,19 +1,22 @@
 import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { type Experiment, listSettingCombinations, measureRuns } from '../model/experiment.ts';
 
-/** Which of the runs to play: every so many, from one on. So several workers share them without asking each other. */
+/**
+ * A worker's part of an experiment: runs `first`, `first + every` and so on. This lets workers split the runs without
+ * coordination.
+ */
 export interface ExperimentWorkerTask {
   readonly experiment: Experiment;
   readonly first: number;
   readonly every: number;
 }
 
-/** What some runs gave: the place of the combination, the number of the run, and the number that was measured, again and again. */
+/** Results as flat triples of combination index, run number and measurement. */
 export type PackedMeasurements = Float64Array;
 
 const REPORT_INTERVAL_MS = 200;
 
-/** Plays the runs of a share, all combinations in turn, so that the whole picture is there early. */
+/** Simulates a task's runs in time slices, cycling through all combinations so that the whole plot appears early. */
 export function runExperimentInSlices(
   task: ExperimentWorkerTask,
   sliceMs: number,
@@ -40,7 +43,7 @@ export function runExperimentInSlices(
       combinationIndex++;
     }
     const isOver = run >= experiment.runs;
-    // Before anything is told: who hears it may stop the work.
+    // Schedule the next slice before reporting, because the callback may stop the work.
     if (!isOver) timer = setTimeout(slice) as unknown as number;
     if (isOver || performance.now() - lastReportMs >= REPORT_INTERVAL_MS) {
       onResults(Float64Array.from(results));

@@ -34,7 +34,10 @@ import {
 } from './form-state.ts';
 import { ExperimentResults } from './results.tsx';
 
-/** Asks thousands of runs a question, as soon as the place opens: which election timeout suits the cluster on show? */
+/**
+ * The experiment page. It starts an experiment on opening; the default one finds an election timeout for the current
+ * cluster.
+ */
 export default function ExperimentPage() {
   const text = useText();
   const { experiments: messages } = text;
@@ -42,9 +45,9 @@ export default function ExperimentPage() {
   const [written, setWritten] = useState<ExperimentFormState>(() =>
     parseExperimentForm(appStore.getState().view.experiment),
   );
-  /** A new object begins anew, also if it says the same. */
+  /** Setting a new object restarts the experiment, even if its content is equal. */
   const [submitted, setSubmitted] = useState(written);
-  // A small protocol has no settings to measure.
+  // The small teaching protocols have no settings to measure, so they fall back to the default scenario.
   const own = useAppState(({ scenario }) => (scenario.lesson === undefined ? scenario : defaultScenario));
   const hasRuns = hasValidRunCount(written);
   const begin = (next: ExperimentFormState): void => {
@@ -101,7 +104,7 @@ function listQuestions({ experiments: messages }: Messages) {
   ];
 }
 
-/** The page calls settings by other names than files do. */
+/** Replaces the setting's name in an error with the label that the page uses for it. */
 function withSettingLabel(problem: ExperimentError, text: Messages): ExperimentError {
   return 'name' in problem ? { ...problem, name: getSettingLabel(problem.name, text) } : problem;
 }
@@ -113,14 +116,14 @@ function hasValidRunCount(written: ExperimentFormState): boolean {
 
 interface Props {
   readonly written: ExperimentFormState;
-  /** The cluster on show. */
+  /** The scenario that is currently open. */
   readonly own: Scenario;
   readonly onChange: (written: ExperimentFormState) => void;
-  /** What was chosen needs no more words, and can begin. */
+  /** Called when the input is complete and the experiment should start. */
   readonly onChoice: (written: ExperimentFormState) => void;
 }
 
-/** Which cluster is measured, and how. */
+/** The form for choosing the cluster and the experiment's options. */
 function QuestionForm({ written, own, onChange, onChoice }: Props) {
   const { experiments: messages } = useText();
   const clusters = [
@@ -148,7 +151,7 @@ function QuestionForm({ written, own, onChange, onChoice }: Props) {
   );
 }
 
-/** The settings to vary, and how often to play. */
+/** The fields for the settings to vary and the number of runs. */
 function ExperimentOptions({ written, onChange, own }: Pick<Props, 'written' | 'onChange' | 'own'>) {
   const text = useText();
   const { experiments: messages } = text;

@@ -18,11 +18,11 @@ import {
 } from '../model/settings.ts';
 import { createElectionTimeoutExperiment } from '../model/timeout-advice.ts';
 
-/** What stands in the form of an experiment. */
+/** The values of the experiment form's fields. */
 export interface ExperimentFormState {
   readonly question: 'timeout' | ExperimentMeasureName | `figure ${DissertationFigureName}`;
   readonly cluster: 'own' | NetworkPresetName;
-  /** The setting along the bottom, and the one with a curve for each value. Empty: none. */
+  /** The setting on the x axis (`along`) and the one with a curve per value (`curves`). Empty for none. */
   readonly along: string;
   readonly alongValues: string;
   readonly curves: string;
@@ -40,7 +40,7 @@ const DEFAULT_FORM: ExperimentFormState = {
   runs: '1000',
 };
 
-/** The link that opens Experiment with this question, over this cluster. */
+/** Builds the URL fragment that opens the experiment page with this form and cluster. */
 export async function buildExperimentLinkHash(form: ExperimentFormState, scenario: Scenario): Promise<string> {
   const cluster = omit(scenario, 'actions', 'beats');
   const view = { experiment: JSON.stringify(form) };
@@ -49,13 +49,13 @@ export async function buildExperimentLinkHash(form: ExperimentFormState, scenari
   return encodeRunLink({ scenario: cluster, position, fingerprint, branch: null, view }, deflateCompression);
 }
 
-/** The question that a link asks. What it does not say, or says in another way than this page, is as at first. */
+/** Parses the form state from a link. Missing or invalid fields get their default values. */
 export function parseExperimentForm(text: string | undefined): ExperimentFormState {
   let found: unknown = null;
   try {
     found = JSON.parse(text ?? 'null');
   } catch {
-    // The link was made by hand, or by another version of the page.
+    // The link was edited by hand or comes from another version of the page.
   }
   const given = (typeof found === 'object' && found !== null ? found : {}) as { readonly [name: string]: unknown };
   const questions = [
@@ -74,7 +74,7 @@ export function parseExperimentForm(text: string | undefined): ExperimentFormSta
   return { ...DEFAULT_FORM, ...Object.fromEntries(known) };
 }
 
-/** Values that are worth a try, for whoever chooses a setting. */
+/** The values that are filled in when the user picks a setting. */
 const SUGGESTED_VALUES: { readonly [setting: string]: string } = {
   slowdown: '1, 2, 5',
   jitterMs: '0, 10, 50',
@@ -102,7 +102,7 @@ export function getSuggestedSettingValues(setting: string, scenario: Scenario): 
   const usual = SUGGESTED_VALUES[setting];
   if (usual !== undefined) return usual;
   const name = SWITCH_NAMES.find((other) => other === setting);
-  if (name === undefined) return '10, 50, 100'; // the latency between two servers
+  if (name === undefined) return '10, 50, 100'; // The setting is the latency of one link.
   const choice: Switch = SWITCHES[name];
   if (choice.kind === 'flag') return 'off, on';
   if (choice.kind === 'choice') return choice.options.join(', ');
@@ -110,25 +110,24 @@ export function getSuggestedSettingValues(setting: string, scenario: Scenario): 
   return `${least}, ${absent > least ? absent : Math.min(most, 100)}`;
 }
 
-/** Some of those that are tried for the recommendation, from short to long. */
+/** Returns a sample of the timeouts that the recommendation tests, in ascending order. */
 function getSuggestedTimeouts(scenario: Scenario): string {
   const values = createElectionTimeoutExperiment(scenario).vary[1]?.values ?? [];
   return values.filter((_, index) => index >= 3 && index % 3 === 0).join(', ');
 }
 
-/** The cluster that was chosen. */
 export function getSelectedClusterScenario({ cluster }: ExperimentFormState, currentScenario: Scenario): Scenario {
   return cluster === 'own' ? currentScenario : NETWORK_PRESETS[cluster];
 }
 
-/** Another network needs other timeouts. */
+/** Refills the timeout values to suit the selected network, if the timeout is the varied setting. */
 export function withSuggestedTimeouts(form: ExperimentFormState, currentScenario: Scenario): ExperimentFormState {
   return form.along === 'timeoutMs'
     ? { ...form, alongValues: getSuggestedTimeouts(getSelectedClusterScenario(form, currentScenario)) }
     : form;
 }
 
-/** The form for another question. Whoever has written values keeps them, unless the questions are about different things. */
+/** Returns the form for another question. Entered values are kept unless the new question varies different settings. */
 export function switchExperimentQuestion(
   form: ExperimentFormState,
   question: ExperimentFormState['question'],
@@ -155,7 +154,7 @@ function getDefaultVaried(question: ExperimentFormState['question']) {
   return EXPERIMENT_MEASURE_NAMES.filter((name) => name === question).flatMap(getDefaultVariedSettings);
 }
 
-/** Whether the form asks which settings to vary. */
+/** Whether the form lets the user choose which settings to vary. */
 export function hasVariableSettings(form: ExperimentFormState): boolean {
   return form.question !== 'timeout' && getSelectedFigureName(form) === null;
 }
@@ -164,7 +163,7 @@ export function getSelectedFigureName({ question }: ExperimentFormState): Disser
   return question.startsWith('figure ') ? (question.slice('figure '.length) as DissertationFigureName) : null;
 }
 
-/** What was written, as an experiment. `own` is the cluster on show. */
+/** Converts the form's values to an experiment. */
 export function buildExperimentFromForm(form: ExperimentFormState, currentScenario: Scenario): Experiment {
   const figure = getSelectedFigureName(form);
   if (figure !== null) return DISSERTATION_FIGURES[figure].experiment;
@@ -177,7 +176,7 @@ export function buildExperimentFromForm(form: ExperimentFormState, currentScenar
   return { scenario, measure: form.question as ExperimentMeasureName, vary, runs: parseFormRunCount(form) };
 }
 
-/** NaN for what is no number of runs. */
+/** Parses the number of runs. Returns NaN if it is invalid. */
 export function parseFormRunCount({ runs }: ExperimentFormState): number {
   const text = runs.normalize('NFKC').replace(/[\s.,]/g, '');
   return /^\d+$/.test(text) ? Number(text) : Number.NaN;

@@ -45,14 +45,14 @@ interface Props {
   readonly own: Scenario;
 }
 
-/** The size of a saved plot: it fills a slide. */
+/** The size of an exported plot, which fills a slide. */
 const EXPORT_SIZE = { width: 960, height: 540 };
-/** Of the others, a single run shows nothing that is measured. */
+/** The measures that can be observed in a single run. */
 const REPLAYABLE_MEASURES: readonly ExperimentMeasureName[] = ['newLeader', 'newLeaderHeard', 'firstLeader'];
-/** Less says nothing yet, and the picture would jump. */
+/** With fewer runs per combination, the results are meaningless and the plot would jump. */
 const MIN_RUNS_TO_SHOW = 3;
 
-/** What the runs have shown so far. */
+/** Shows the progress and the results so far. */
 export function ExperimentResults({ playing, written, own }: Props) {
   const text = useText();
   const { experiments: messages } = text;
@@ -104,7 +104,7 @@ export function ExperimentResults({ playing, written, own }: Props) {
   );
 }
 
-/** The answer in two sentences, for the questions that have one. */
+/** Summarises the result in two sentences, for the questions that have such an answer. */
 function Answer(props: {
   readonly advice: ElectionTimeoutAdvice | null;
   readonly saved: PreVoteComparison | null;
@@ -130,7 +130,7 @@ interface TimeoutCostsProps {
   readonly onChoice: (ms: number) => void;
 }
 
-/** What the recommended timeout costs, or another one that somebody has chosen here or in the plot. */
+/** Shows the leaderless time for the recommended timeout, or for one selected here or in the plot. */
 function TimeoutCosts({ advice: { tried, recommended }, chosenMs, onChoice }: TimeoutCostsProps) {
   const text = useText();
   const { experiments: messages } = text;
@@ -151,7 +151,7 @@ function TimeoutCosts({ advice: { tried, recommended }, chosenMs, onChoice }: Ti
   );
 }
 
-/** Ways to take the results along. */
+/** Buttons for exporting and sharing the results. */
 function ResultActions(
   props: Props & { readonly found: ExperimentPlotData; readonly combinations: readonly SettingCombination[] },
 ) {
@@ -199,7 +199,7 @@ function ResultActions(
   );
 }
 
-/** Opens the run that gave the largest number, right before it is measured. */
+/** Opens the run with the largest measurement, just before the measured interval. */
 function openSlowestRun(
   { experiment, numbers }: ExperimentProgress,
   combinations: readonly SettingCombination[],
@@ -217,7 +217,7 @@ function openSlowestRun(
   appStore.getState().seekTime(atUs);
 }
 
-/** The numbers of the plot, to be read out and copied. */
+/** The plot's data as a table, for screen readers and for copying. */
 function ResultsTable({
   experiment,
   numbers,
@@ -270,11 +270,11 @@ function ResultsTable({
   );
 }
 
-/** From this width on a plot is drawn larger, so that it can be read from the back row. */
+/** From this width on, the plot is enlarged so that it is readable from the back of a lecture hall. */
 const ENLARGE_FROM_WIDTH = 1000;
 const ENLARGE_FACTOR = 1.4;
 
-/** A plot as wide as its place, in the colours of the page. */
+/** Draws a plot at its container's width, in the page's theme. */
 function PlotView({ plot, onChoice }: { readonly plot: LinePlot; readonly onChoice: (value: number) => void }) {
   const [container, { width }] = useElementSize<HTMLDivElement>();
   const height = Math.max(300, Math.min(innerHeight * 0.5, Math.round(width * 0.6)));

@@ -11,24 +11,24 @@ import { RandomSearch, type RunGeneratorConfig } from './random.ts';
 import type { IncrementalSearch, SearchProgress } from './search.ts';
 import type { FoundRunWithStart } from './shorten.ts';
 
-/** The safety rules that are about what clients are told. */
+/** The invariants about what clients observe. */
 const CLIENT_INVARIANTS: readonly InvariantName[] = ['linearizability', 'acknowledgedStays', 'exactlyOnce'];
 
-/** For each server of the cluster, it looks for harm for so many events before it gives up. */
+/** The search for client-visible harm gives up after this many events per server. */
 const MAX_EVENTS_PER_SERVER = 150_000;
 
-/** Such runs are long, and differ more in their length than short ones. */
+/** These runs are long and vary more in length than short ones, so more effort goes into finding a shorter one. */
 const EXTRA_EFFORT = { events: 200_000, runs: 12 };
 
 /**
- * The first safety rule that falls is mostly a warning: a leader has committed too early, and nothing is lost yet. This search
- * finds such a run, and then goes on for one in which a client is misled.
+ * Finds a run that violates an invariant, then searches on for one that misleads a client. The first violation is
+ * usually only a warning sign, such as a premature commit after which nothing is lost yet.
  */
 export class ClientHarmSearch implements IncrementalSearch {
   private readonly first: RandomSearch;
   private second: RandomSearch | null = null;
 
-  /** `first` looks for a run that breaks a safety rule. */
+  /** `first` searches for a run that violates any invariant. */
   constructor(first: RandomSearch) {
     this.first = first;
   }
@@ -91,14 +91,17 @@ function isWrongAnswer(broken: readonly Violation[]): boolean {
   return broken.some(({ invariant }) => invariant === 'linearizability');
 }
 
-/** A write that a server had committed, and has replaced by the entries of a leader. */
+/** A write that a server had committed and then replaced with a leader's entries. */
 interface LostWrite {
   readonly key: string;
   readonly server: number;
   readonly leader: number;
 }
 
-/** Null also if the leader has written to the same key since: then nobody would miss the value. */
+/**
+ * Returns the write lost in the last step. Null if there is none, or if the leader has since overwritten the key
+ * anyway.
+ */
 function findLostWrite(run: ClusterRun, broken: readonly Violation[]): LostWrite | null {
   const index = broken.find(({ invariant }) => invariant === 'committedStays')?.index;
   const { before, envelope } = run.record;
@@ -118,9 +121,9 @@ function getWrittenKey(entry: Entry | undefined): string | null {
 }
 
 /**
- * Lets a client see the loss: it reads the value right before the entry is overwritten, and asks the leader again afterwards.
- * The first read is a local one, because an entry for it would protect the entries before it. Raft may answer a local read
- * with an old value, but never with one that is lost later.
+ * Extends the run so that a client observes the loss: it reads the value just before the entry is overwritten, and from
+ * the leader afterwards. The first read is local, because a read entry would protect the entries before it. Raft may
+ * answer a local read with a stale value, but never with one that is lost later.
  */
 function demonstrateHarm({ start, foundRun }: FoundRunWithStart): FoundRun | null {
   if (isWrongAnswer(foundRun.broken)) return withWrongAnswer(foundRun);
@@ -157,7 +160,7 @@ function demonstrateHarm({ start, foundRun }: FoundRunWithStart): FoundRun | nul
   return { ...shown, spec: buildFoundRun(origin, script.actions).spec, harm, later: script.actions.length - length };
 }
 
-/** What the client was told for its last request. Undefined if it has no answer with a value. */
+/** Returns the result of the client's last request, or undefined if it has no successful response. */
 function getLastClientResult(run: ClusterRun): Value | null | undefined {
   const { state } = run.host(SCRIPTED_CLIENT_ADDRESS);
   if (state.kind !== 'client') return undefined;

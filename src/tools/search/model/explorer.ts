@@ -7,7 +7,7 @@ import type { SearchGoalPredicate, SearchStartCheckpoint } from './moves.ts';
 import { RandomEventWalk } from './random-walk.ts';
 import { computeCoarseStateKind, computeCoverageCell, OPTIONAL_STATE_FEATURES } from './state-kinds.ts';
 
-/** A moment from which the search can go on, and the events that led there, the last one first. */
+/** A state from which the search can continue, with the events that led there as a linked list, the latest first. */
 interface Checkpoint {
   readonly world: World;
   readonly monitor: InvariantMonitor;
@@ -22,22 +22,22 @@ interface ActionChain {
   readonly before: ActionChain | null;
 }
 
-/** Nothing is gained by runs that are much longer than those that do harm: their messages on the way are too many to choose from. */
+/** Much longer runs gain nothing, because they have too many messages in flight to choose from. */
 const MAX_DEPTH = 60;
 
 /**
- * Random runs from one start. A moment at which something is new is kept, and later runs go on from the moments that were
- * tried least. So the search gets further than runs that all begin at the start.
+ * Simulates random runs from one start. Every new kind of state becomes a checkpoint, and later runs continue from the
+ * least visited ones. This gets further than runs that all begin at the start.
  */
 export class CoverageGuidedExplorer {
   private readonly origin: SearchStartCheckpoint;
   private readonly wanted: SearchGoalPredicate;
   private readonly dice: RandomStream;
   private readonly first: Checkpoint;
-  /** The moments from which the search can go on, by the kind of their state. */
+  /** The checkpoints, by the kind of their state. */
   private readonly kinds = new Map<number, Checkpoint[]>();
   private readonly cells = new Set<number>();
-  /** Those that were seen since the search last began anew, and when it does so the next time. */
+  /** The cells seen since the last restart of the search. */
   private readonly recent = new Set<number>();
   private details: typeof OPTIONAL_STATE_FEATURES;
   private restartInterval = 10_000;
@@ -65,7 +65,7 @@ export class CoverageGuidedExplorer {
     return this.cells.size;
   }
 
-  /** Plays one run on from a moment that was seldom tried. Returns its events if the last one has what is wanted. */
+  /** Simulates one run from a rarely visited checkpoint. Returns its events if the last one satisfies the goal. */
   play(): readonly ClusterAction[] | null {
     if (this.events > this.restartAt) this.restart();
     const checkpoint = this.chooseCheckpoint();
@@ -85,7 +85,7 @@ export class CoverageGuidedExplorer {
       depth++;
       const broken = monitor.observe(run);
       if (this.wanted(run, broken, spec)) {
-        // Runs that go on from the same moments would mostly find the same again.
+        // Force a restart, because the same checkpoints would mostly find the same run again.
         this.restartAt = 0;
         return toActionList(past);
       }
@@ -93,7 +93,7 @@ export class CoverageGuidedExplorer {
       const cell = computeCoverageCell(run, kind);
       if (depth > this.first.depth + MAX_DEPTH || this.recent.has(cell)) continue;
       this.recent.add(cell);
-      // Without the kind, as that depends on what the search looks at.
+      // Subtract the kind, which depends on the details currently tracked.
       this.cells.add(cell - kind);
       const fork = monitor.fork(monitor.mark());
       this.addCheckpoint(kind, { world: run.world(), monitor: fork, mark: fork.mark(), past, depth, visits: 0 });
@@ -102,7 +102,10 @@ export class CoverageGuidedExplorer {
     return null;
   }
 
-  /** Some first moments lead nowhere, and the more moments are kept, the longer that takes to show. */
+  /**
+   * Discards the checkpoints. Some early ones are dead ends, and the more there are, the longer it takes to escape
+   * them.
+   */
   private restart(): void {
     this.kinds.clear();
     this.kinds.set(0, [this.first]);
@@ -125,7 +128,7 @@ export class CoverageGuidedExplorer {
   private chooseCheckpoint(): Checkpoint {
     const { dice } = this;
     const kinds = [...this.kinds.values()];
-    // Kinds that were found later are further from the start.
+    // Prefer kinds that were found later, as they are further from the start.
     const last = kinds.length - 1;
     const checkpoints = at(kinds, Math.max(dice.between(0, last), dice.between(0, last)));
     let chosen = dice.pick(checkpoints);

@@ -18,20 +18,22 @@ import type { ClientVisibleHarm } from './moves.ts';
 
 type LastingHarm = Extract<ClientVisibleHarm, { readonly kind: 'standstill' | 'leftOut' }>;
 
-/** How often a moment is played on, each time with other timeouts and commands, and for how many election timeouts. */
+/**
+ * How many trials to run from a state, each with different timeouts and commands, and for how many election timeouts.
+ */
 interface Effort {
   readonly tries: number;
   readonly timeouts: number;
 }
 
-/** Enough to make a run short, and what has to hold before a run is shown. */
+/** The quick check is enough while minimising a run; the thorough one must pass before a run is shown. */
 export const QUICK_STALL_CHECK: Effort = { tries: 3, timeouts: RECOVERY_LIMIT_IN_TIMEOUTS };
 export const THOROUGH_STALL_CHECK: Effort = { tries: 16, timeouts: 100 };
 
 /**
- * What a broken rule has cost for good after this step of the run of `spec`, although all servers run and reach each other and
- * a client sends commands. Null unless every try ends in the same way, and none does so with the rules kept: neither from
- * this moment on, nor with the same faults from the start. Else it would be bad luck that costs this, and not the rule.
+ * Detects that a broken rule has permanently stalled the cluster or excluded servers, although all servers are up and
+ * connected and a client sends commands. Null unless every trial ends the same way while correct Raft always recovers,
+ * both from this state and after the same faults. Otherwise the cause would be bad luck, not the rule.
  */
 export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, timeouts }: Effort): LastingHarm | null {
   if (world.hosts.some(({ up }) => !up) || world.links.some(({ cut }) => cut)) return null;
@@ -49,7 +51,7 @@ export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, t
   return recovers(world) && recovers(correctRun.world()) ? harm : null;
 }
 
-/** Commands after this moment, with which the harm shows when somebody plays the run on. */
+/** Returns client commands that make the stall visible when the run is continued from this state. */
 export function createCommandsThatShowStall(spec: ClusterSpec, world: World): readonly ClusterPlacedAction[] {
   return runTrial(spec, world, 0, RECOVERY_LIMIT_IN_TIMEOUTS).commands;
 }
@@ -59,19 +61,25 @@ function classifyTrial({ hasCommitted, behind }: TrialResult): LastingHarm | nul
   return behind === null || behind.length === 0 ? null : { kind: 'leftOut', servers: behind };
 }
 
-/** What became of a cluster whose client sent commands. */
+/** The outcome of one trial in which a client sends commands. */
 interface TrialResult {
-  /** Whether any server has committed more than any had before. */
+  /** Whether the highest commit index has increased. */
   readonly hasCommitted: boolean;
-  /** The members that lack the first command that was confirmed to the client. Null if none was confirmed. */
+  /** The members that lack the first acknowledged command. Null if no command was acknowledged. */
   readonly behind: readonly ServerId[] | null;
   readonly commands: readonly ClusterPlacedAction[];
 }
 
-/** Up to how many election timeouts lie between two commands. Some clusters get on only with many, others only with few. */
+/**
+ * The maximum gaps between commands, in election timeouts. Some clusters progress only with frequent commands, others
+ * only with rare ones.
+ */
 const COMMAND_GAPS = [4, 1, 12, 0.25];
 
-/** The client sends each command to the server that leads in the newest term, whatever the terms of the others are. */
+/**
+ * Runs one trial. The client sends each command to the leader of the latest term, regardless of the other servers'
+ * terms.
+ */
 function runTrial(spec: ClusterSpec, world: World, nth: number, timeouts: number): TrialResult {
   const run = openClusterRun({ ...spec, actions: [] }, nth === 0 ? world : perturbTimers(world, spec, nth));
   const { highUs } = spec.electionTimeout;
@@ -83,7 +91,7 @@ function runTrial(spec: ClusterSpec, world: World, nth: number, timeouts: number
   const requestsBefore = state.kind === 'client' ? state.requestCount : 0;
   const commands: ClusterPlacedAction[] = [];
   let confirmed: FinishedOperation | null = null;
-  // Whole milliseconds read well in a scenario.
+  // Round to whole milliseconds, which are readable in a scenario file.
   const after = (us: number): number => Math.ceil((us + dice.between(1, gapUs)) / 1000) * 1000;
   for (let atUs = after(run.nowUs); atUs < endUs; atUs = after(atUs)) {
     while (run.advance(atUs - 1));
@@ -103,7 +111,6 @@ function listServers({ hosts }: ClusterRun): readonly Server[] {
   return hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
 }
 
-/** The server that has committed most. */
 function findMostCommittedServer(run: ClusterRun): Server {
   return listServers(run).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
 }
@@ -121,7 +128,10 @@ function listServersMissingEntry(run: ClusterRun, { index, term }: FinishedOpera
     .map(({ id }) => id);
 }
 
-/** The same moment, after which other timeouts are drawn. Where all are equal, the running timers stand elsewhere instead. */
+/**
+ * Returns the state with different future random timeouts. If timeouts are not randomised, shifts the running timers
+ * instead.
+ */
 function perturbTimers(world: World, { electionTimeout }: ClusterSpec, seed: number): World {
   const dice = new RandomStream(seed);
   const { lowUs, highUs } = electionTimeout;

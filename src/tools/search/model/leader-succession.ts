@@ -16,13 +16,13 @@ import type { Operation, ReadMode } from '../../../raft/command.ts';
 import type { Server } from '../../../raft/server.ts';
 import { listDeliverableMessages, type SearchGoalPredicate, type SearchStartCheckpoint } from './moves.ts';
 
-/** The client that sends the commands of a script. */
+/** The address of the client that sends the commands in scripted runs. */
 export const SCRIPTED_CLIENT_ADDRESS = CLIENT_ADDRESS_BASE + 1;
 
-/** With a broken rule, two servers can answer each other for ever. */
+/** With a broken rule, two servers can answer each other forever. */
 const MAX_EXCHANGE_EVENTS = 30;
 
-/** Plays a run in strides of several events, and writes them down. It ends at the first event that has what is wanted. */
+/** Builds a run from high-level steps and records its actions. It stops at the first event that satisfies the goal. */
 export class ScriptedRunBuilder {
   readonly actions: ClusterAction[] = [];
   readonly run: ClusterRun;
@@ -48,7 +48,10 @@ export class ScriptedRunBuilder {
     this.perform({ do: 'takeMessage', message: toMessageRef(envelope) });
   }
 
-  /** What this server and the others have sent each other after step `since` arrives in its order, and so do the answers. */
+  /**
+   * Delivers, in order, the messages sent between this server and the others after step `since`, including the
+   * responses.
+   */
   exchangeMessages(server: number, others: readonly number[], since: number, isOver = (): boolean => false): void {
     const { run } = this;
     const isBetween = ({ from, to, sentStep }: ClusterEnvelope): boolean =>
@@ -65,7 +68,7 @@ export class ScriptedRunBuilder {
     }
   }
 
-  /** The client sends a command to this server. It arrives, and so does an answer that needs no other server. */
+  /** Sends a client command to this server and delivers it, along with any immediate response. */
   submitCommand(server: number, operation: Operation, read?: ReadMode): void {
     const since = this.run.step;
     this.perform({
@@ -82,14 +85,14 @@ export class ScriptedRunBuilder {
   }
 }
 
-/** Each write has a key of its own, so that a read shows whether it is still there. */
+/** Each write uses its own key, so that a read shows whether it survived. */
 const KEYS = ['x', 'y', 'z', 'u', 'v', 'w'];
 
 const MAX_LEADERS = 6;
 
 /**
- * Random runs in which one leader follows the other, and each gets its entries to only some of the servers. That is how
- * committed entries get lost, as in figure 8 of the paper. Runs that are drawn event by event seldom get through so many
+ * Generates random runs with a succession of leaders, each replicating to only some servers. That is how committed
+ * entries get lost, as in figure 8 of the Raft paper. Runs sampled event by event rarely get through that many
  * elections.
  */
 export class LeaderSuccessionGenerator {
@@ -97,7 +100,7 @@ export class LeaderSuccessionGenerator {
   private readonly wanted: SearchGoalPredicate;
   private readonly dice: RandomStream;
   private writes = 0;
-  /** In this run: how many of a hundred orders change the configuration. */
+  /** The percentage of requests in this run that change the configuration. */
   private changePercent = 0;
   readonly states = 0;
   events = 0;
@@ -109,7 +112,7 @@ export class LeaderSuccessionGenerator {
     this.dice = dice;
   }
 
-  /** Plays one run. Returns its events if the last one has what is wanted. */
+  /** Generates one run. Returns its events if the last one satisfies the goal. */
   play(): readonly ClusterAction[] | null {
     const script = new ScriptedRunBuilder(this.origin, this.wanted);
     this.writes = 0;
@@ -140,7 +143,7 @@ export class LeaderSuccessionGenerator {
     }
   }
 
-  /** The server asks one voter after the other, so that the last ones hear nothing of its term. */
+  /** Requests votes from one voter at a time, so that the last ones never hear of the new term. */
   private elect(script: ScriptedRunBuilder, server: number, voters: readonly number[]): void {
     const { run } = script;
     if (!run.host(server).up) script.perform({ do: 'restart', server });
@@ -153,13 +156,13 @@ export class LeaderSuccessionGenerator {
     for (let tries = 0; tries < 2 && !leads(); tries++) {
       const since = run.step;
       if (!this.fireTimer(script, server, ELECTION_TIMER)) return;
-      // With PreVote the first voters are asked once more, for their real votes.
+      // With PreVote, the first voters are asked again for their real votes.
       for (let count = 1; count <= voters.length; count++)
         script.exchangeMessages(server, voters.slice(0, count), since, leads);
     }
   }
 
-  /** A client or an administrator wants something of the leader. */
+  /** Sends the leader a client command or a configuration change. */
   private submitRequest(script: ScriptedRunBuilder, leader: number): void {
     const { dice } = this;
     const { spec } = this.origin;
@@ -175,7 +178,7 @@ export class LeaderSuccessionGenerator {
     }
   }
 
-  /** One server is removed or, if it does not vote yet, added. */
+  /** Returns an action that removes a random server or, if it is not a voter, adds it. */
   private createSingleServerChange(script: ScriptedRunBuilder, leader: number): ClusterAction {
     const server = this.dice.between(1, this.origin.spec.servers);
     const kind = script.serverAt(leader)?.configuration.voters.includes(server) === true ? 'removeServer' : 'addServer';
@@ -189,7 +192,7 @@ export class LeaderSuccessionGenerator {
       script.exchangeMessages(leader, [follower], since);
   }
 
-  /** False if the timer does not run. */
+  /** Fires a timer. Returns false if it is not armed. */
   private fireTimer(script: ScriptedRunBuilder, server: number, timer: number): boolean {
     const { run } = script;
     const isArmed = run.timers.dueUs[run.timerIndex(server, timer)] !== Infinity;

@@ -13,24 +13,24 @@ import { listStartPointsForBrokenRule } from './starts.ts';
 
 interface SearchRequest extends SearchStartPoint {
   readonly wanted: SearchGoalPredicate;
-  /** The rule to break for it in a cluster of this kind that starts empty; null to search the run as it is. */
+  /** The rule to break in a fresh cluster of this kind, or null to search the given run as it is. */
   readonly breaking: BrokenRuleName | null;
   readonly seed: number;
-  /** Whether the search goes on from the first broken safety rule to harm that a client can see. */
+  /** Whether the search continues from the first invariant violation to harm that a client can observe. */
   readonly goesOn: boolean;
 }
 
-/** Whether a rule is broken without which no safety rule falls: then a standstill of the cluster is looked for. */
+/** Whether breaking this rule violates no invariant. The search then looks for a stall instead. */
 export function affectsLivenessOnly(breaking: BrokenRuleName | null): boolean {
   return breaking !== null && getBrokenRule(breaking).falls === undefined;
 }
 
-/** Whoever searches again takes the next seed, which must not be one that was tried already. */
+/** A repeated search uses the next seed, so the second search's seeds must be far from the first one's. */
 const SECOND_SEARCH_SEED_OFFSET = 1_000_000;
 
 /**
- * The ways to search, which work best side by side: random runs soon find something, and whoever tries all runs finds the
- * shortest, but sees only what servers do among themselves.
+ * The search methods, which work best in parallel. Random search finds something quickly; exhaustive search finds the
+ * shortest run, but covers only interactions between servers.
  */
 export const SEARCH_METHODS = {
   random: ({ breaking, seed, wanted, goesOn, ...start }: SearchRequest): IncrementalSearch => {
@@ -41,14 +41,14 @@ export const SEARCH_METHODS = {
         : createBrokenRuleSearch(breaking, start.spec, seed, wanted);
     return goesOn ? new ClientHarmSearch(search) : search;
   },
-  /** Other random runs, for a second processor. */
+  /** A second random search with a different seed, for a second CPU core. */
   otherRandom: (request: SearchRequest): IncrementalSearch =>
     SEARCH_METHODS.random({ ...request, seed: request.seed + SECOND_SEARCH_SEED_OFFSET }),
   exhaustive: ({ breaking, wanted, ...start }: SearchRequest): IncrementalSearch => {
     const [plain = start] = breaking === null ? [] : listStartPointsForBrokenRule(breaking, start.spec);
     return new IterativeWideningSearch(plain, wanted);
   },
-  /** Finds no run. It tells at which event of this one its end was decided. */
+  /** Finds no run, but estimates at which event the given run's outcome was decided. */
   chances: ({ wanted, seed, ...run }: SearchRequest): IncrementalSearch =>
     new OutcomeProbabilitySampler(run, wanted, seed),
 } as const;
@@ -64,7 +64,7 @@ const BASE_BOUNDS: ExhaustiveSearchBounds = {
   lateMessages: true,
 };
 
-/** Each has so many more runs than the one before that it costs little to try those of the first ones again. */
+/** Each level has so many more runs than the previous one that repeating the earlier ones costs little. */
 const WIDENING_BOUNDS: readonly ExhaustiveSearchBounds[] = [
   { ...BASE_BOUNDS, lateMessages: false },
   BASE_BOUNDS,
@@ -75,13 +75,13 @@ const WIDENING_BOUNDS: readonly ExhaustiveSearchBounds[] = [
   { ...BASE_BOUNDS, elections: 3, commands: 3, restarts: 2, heartbeats: 2, lateMessages: false },
 ];
 
-/** With more servers, late messages lead to too many states. */
+/** With more servers, late messages cause too many states. */
 const MAX_SERVERS_WITH_LATE_MESSAGES = 3;
 
-/** Some hundred megabytes. */
+/** This many states take a few hundred megabytes. */
 const MAX_STATES = 4_000_000;
 
-/** Each server is removed or, if it does not vote yet, added. */
+/** Returns one change per server: its removal if it is a voter, otherwise its addition. */
 function listConfigurationChanges({ servers, configuration, raft }: ClusterSpec): readonly ConfigurationChange[] {
   if (raft.membership === 'off') return [];
   return Array.from({ length: servers }, (_, index) => ({
@@ -90,7 +90,7 @@ function listConfigurationChanges({ servers, configuration, raft }: ClusterSpec)
   }));
 }
 
-/** Tries all runs in which little may happen, then all in which more may. */
+/** Runs exhaustive searches with successively wider bounds. */
 export class IterativeWideningSearch implements IncrementalSearch {
   private readonly start: SearchStartPoint;
   private readonly wanted: SearchGoalPredicate;

@@ -16,10 +16,10 @@ import {
 import type { IncrementalSearch } from './search.ts';
 import { RunMinimizer } from './shorten.ts';
 
-/** What has to stay as it is when events are left out: the last event, or the state of all servers after it. */
+/** What must be preserved when events are removed: the last event, or the state of all servers after it. */
 export type MinimizationTarget = 'event' | 'state';
 
-/** Leaves out what this moment of a run does not need. */
+/** Starts a search that removes the events that this point of a run does not depend on. */
 export function minimizeRunPreserving(moment: SearchStartPoint, target: MinimizationTarget): IncrementalSearch {
   const run = openClusterRun(moment.spec);
   const monitor = createInvariantMonitor(moment.spec, run.world());
@@ -29,7 +29,7 @@ export function minimizeRunPreserving(moment: SearchStartPoint, target: Minimiza
 }
 
 /**
- * Leaves out everything before this moment of a run that is not needed for what is wanted. The settings stay. Finds nothing if
+ * Starts a search that removes all earlier events not needed for the goal, keeping the settings. It finds nothing if
  * the run depends on more than the order of its events.
  */
 export function minimizeRunForGoal(moment: SearchStartPoint, wanted: SearchGoalPredicate): IncrementalSearch {
@@ -53,7 +53,7 @@ function createSameEventGoal({ record }: ClusterRun, violations: readonly Violat
   const names = violations.map(({ invariant }) => invariant);
   return ({ record: current }, broken) =>
     current.address === address &&
-    // What a user brought about by hand comes in its own time here.
+    // An event that the user triggered by hand has its natural step kind in the minimised run.
     (kind === StepKind.action || current.kind === kind) &&
     current.envelope?.message.type === envelope?.message.type &&
     current.envelope?.from === envelope?.from &&
@@ -61,7 +61,7 @@ function createSameEventGoal({ record }: ClusterRun, violations: readonly Violat
     (after === null || areHostsEquivalent(after, current.after));
 }
 
-/** Whether two servers have the same role, term, vote and log, and have committed the same. */
+/** Whether two servers have the same role, term, vote, log and commit index. */
 function areHostsEquivalent(a: ClusterHost, b: ClusterHost | null | undefined): boolean {
   if (a.state.kind !== 'server') return a.state.kind === b?.state.kind;
   if (b?.state.kind !== 'server' || a.up !== b.up) return false;

@@ -19,8 +19,8 @@ import type { Value } from '../../../raft/command.ts';
 import type { EntryRange } from '../../../raft/log.ts';
 
 /**
- * One event of a run that a search has chosen. It says what happens, and not at which place of the run: so the same event is
- * found again after events before it were left out.
+ * One event of a run chosen by a search. It describes what happens rather than when, so that it can be matched again
+ * after earlier events have been removed.
  */
 export type SearchMove =
   | {
@@ -31,42 +31,45 @@ export type SearchMove =
     }
   | { readonly do: 'timer'; readonly host: Address; readonly timer: number }
   | { readonly do: 'write'; readonly server: Address }
-  /** A fault, or something that a client or a user asks for. */
+  /** A fault, or a request from a client or user. */
   | { readonly do: 'act'; readonly action: ClusterAction };
 
-/** The moment from which a search starts: this run, right after this step. */
+/** Where a search starts: in this run, right after this step. */
 export interface SearchStartPoint {
   readonly spec: ClusterSpec;
   readonly step: number;
-  /** Whether what is looked for has to see the events of each step. To tell them takes ten times as long as to take it. */
+  /** Whether the goal needs each step's explanation events. Producing them makes a step ten times slower. */
   readonly explains?: boolean;
-  /** Whether only the last event of a run is looked at, because that takes long. It is given the whole run as its spec. */
+  /**
+   * Whether the goal is expensive and therefore checked only after the last event. It then receives the whole run as
+   * its spec.
+   */
   readonly looksAtEnd?: boolean;
-  /** What goes wrong before anything else does. Faults that do not matter are left out of the run that is found. */
+  /** Faults injected before anything else. Those that turn out to be irrelevant are removed from the found run. */
   readonly faults?: readonly ClusterAction[];
 }
 
-/** What a search looks for. It is asked after every event, with the safety rules that the event broke. */
+/** The goal of a search. It is called after every event, with the invariants that the event violated. */
 export type SearchGoalPredicate = (run: ClusterRun, broken: readonly Violation[], spec: ClusterSpec) => boolean;
 
-/** A run that has what was looked for in its last event. */
+/** A run whose last event satisfies the search's goal. */
 export interface FoundRun {
-  /** The run with every event as an action, so that it plays the same everywhere. */
+  /** The run with every event as an explicit action, so that it replays identically everywhere. */
   readonly spec: ClusterSpec;
   readonly moves: readonly SearchMove[];
-  /** The step of the last event, and the safety rules that it broke. */
+  /** The step of the last event, and the invariants that it violated. */
   readonly step: number;
   readonly broken: readonly Violation[];
   readonly harm?: ClientVisibleHarm;
-  /** How many actions `spec` has after the last event. They show the harm. */
+  /** The number of actions in `spec` after the last event, which demonstrate the harm. */
   readonly later?: number;
 }
 
-/** What the users of a cluster notice after a run. */
+/** A failure that the users of a cluster can observe. */
 export type ClientVisibleHarm =
-  /** The last event breaks a safety rule that is about clients. */
+  /** The last event violates an invariant about client responses. */
   | { readonly kind: 'wrongAnswer' }
-  /** The client has read this value from an entry that the last event overwrites. At `step` it is told `instead`. */
+  /** The client read `value` from an entry that the last event overwrites. At `step` it reads `instead`. */
   | {
       readonly kind: 'lostValue';
       readonly client: Address;
@@ -75,12 +78,12 @@ export type ClientVisibleHarm =
       readonly instead: Value | null;
       readonly step: number;
     }
-  /** Nothing is committed any more. */
+  /** The cluster no longer commits anything. */
   | { readonly kind: 'standstill' }
-  /** The others go on committing, and these servers get none of it. */
+  /** The cluster keeps committing, but these servers never receive the entries. */
   | { readonly kind: 'leftOut'; readonly servers: readonly Address[] };
 
-/** The better of two runs: the one that shows harm, else the shorter one. */
+/** Returns the better of two runs: the one that shows harm, otherwise the shorter one. */
 export function pickBetterResult<Run extends { readonly harm?: ClientVisibleHarm | undefined }>(
   a: Run | null,
   b: Run | null,
@@ -95,9 +98,9 @@ export function pickBetterFoundRun(a: FoundRun | null, b: FoundRun | null): Foun
   return pickBetterResult(a, b, ({ moves }) => moves.length);
 }
 
-/** The start of a search, ready to be played from again and again. */
+/** A checkpoint of a search's starting state, from which runs can be opened repeatedly. */
 export class SearchStartCheckpoint {
-  /** Without the actions that the run had planned for later. */
+  /** The run's spec, without the actions scheduled after the starting point. */
   readonly spec: ClusterSpec;
   readonly looksAtEnd: boolean;
   readonly faults: readonly ClusterAction[];
@@ -121,19 +124,22 @@ export class SearchStartCheckpoint {
     this.engine = createEngine({ ...this.spec, actions: [] });
   }
 
-  /** The run at the start. Only the last one that was opened may go on: they share what is known of the past. */
+  /**
+   * Opens a run at the starting state. Only the most recently opened run may be advanced, because all share one
+   * monitor.
+   */
   open(): { run: ClusterRun; monitor: InvariantMonitor } {
     this.monitor.rewind(this.mark);
     return { run: this.resumeFrom(this.world), monitor: this.monitor };
   }
 
-  /** A run from a later moment of such a run. */
+  /** Opens a run at a later state that was reached from this checkpoint. */
   resumeFrom(world: World): ClusterRun {
     return this.engine.open(world, this.explains);
   }
 }
 
-/** Plays these events, without those that are not possible, until one has what is wanted. Null if none has. */
+/** Replays the moves, skipping impossible ones, until one satisfies the goal. Null if none does. */
 export function replayMovesUntilGoal(
   origin: SearchStartCheckpoint,
   moves: readonly SearchMove[],
@@ -162,7 +168,7 @@ export function replayMovesUntilGoal(
   return looksAtEnd && taken.length > 0 && wanted(run, broken, foundRun().spec) ? foundRun() : null;
 }
 
-/** These events as a run. */
+/** Replays the actions and returns them as a found run. */
 export function buildFoundRun(origin: SearchStartCheckpoint, actions: readonly ClusterAction[]): FoundRun {
   const { run, monitor } = origin.open();
   const moves: SearchMove[] = [];
@@ -177,7 +183,7 @@ export function buildFoundRun(origin: SearchStartCheckpoint, actions: readonly C
   return { spec: { ...origin.spec, actions: [...origin.spec.actions, ...placed] }, moves, step: run.step, broken };
 }
 
-/** The action that brings about the event in this run. Null if nothing of the kind can happen there. */
+/** Returns the action that performs the move in this run, or null if the move is impossible there. */
 export function resolveMoveToAction(run: ClusterRun, move: SearchMove): ClusterAction | null {
   switch (move.do) {
     case 'deliver':
@@ -200,7 +206,7 @@ export function resolveMoveToAction(run: ClusterRun, move: SearchMove): ClusterA
   }
 }
 
-/** What this action brings about, so that it can be found again in another run. */
+/** Converts an action to a move, which can be matched again in another run. */
 function toMove(run: ClusterRun, action: ClusterAction): SearchMove {
   switch (action.do) {
     case 'takeMessage':
@@ -219,7 +225,7 @@ function toMove(run: ClusterRun, action: ClusterAction): SearchMove {
   }
 }
 
-/** The messages that can arrive. The others are lost on their way. */
+/** Returns the in-flight and held messages that are not going to be lost. */
 export function listDeliverableMessages(run: ClusterRun): readonly ClusterEnvelope[] {
   const isDeliverable = (item: ReturnType<ClusterRun['queue']['items']>[number]): item is ClusterEnvelope =>
     item.kind === 'envelope' && !item.doomed;
@@ -231,8 +237,8 @@ export function listDeliverableMessages(run: ClusterRun): readonly ClusterEnvelo
 type Delivery = Extract<SearchMove, { readonly do: 'deliver' | 'duplicate' }>;
 
 /**
- * The message on its way that is most like the one that is meant: of the same type, if possible of the same term, and the
- * oldest of equal ones. Terms are lower where an election was left out.
+ * Finds the in-flight message most similar to the move's: of the same type, preferably of the same term, and the oldest
+ * on a tie. Terms can be lower because an election was removed.
  */
 function findSimilarMessage(run: ClusterRun, { from, to, message }: Delivery): ClusterEnvelope | null {
   const ofType = listDeliverableMessages(run).filter(
@@ -258,7 +264,7 @@ function countEqualFields(a: WireMessage, b: WireMessage): number {
   return Object.entries(a).filter(([name, value]) => isEquivalent(value, theirs[name])).length;
 }
 
-/** Requests hold ranges of logs, and these count as the same if they have as many entries. */
+/** Compares two field values. Entry ranges count as equal if they have the same length. */
 function isEquivalent(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   return isRange(a) && isRange(b) && a.count === b.count;
@@ -269,8 +275,8 @@ function isRange(value: unknown): value is EntryRange {
 }
 
 /**
- * What happened in a run up to this step, without what only decided when something came or that it never did: cut
- * connections, lost messages, frozen servers. To leave out these events has the same effect.
+ * Returns a run's events up to a step as moves. Faults that only delay or drop events (cut links, lost messages,
+ * pauses) are omitted, since omitting the affected events has the same effect.
  */
 export function extractMovesFromRun({ spec, step }: SearchStartPoint): readonly SearchMove[] {
   const run = createEngine(spec).open(null, false);
@@ -295,7 +301,7 @@ function stepToMove(
   action: ClusterAction | null,
 ): SearchMove | null {
   const { kind, envelope, address, after } = record;
-  // What a frozen server gets waits until it goes on, and comes again then.
+  // A paused server's input is deferred, and appears again when the server resumes.
   if (address === null || after?.paused === true) return null;
   switch (kind) {
     case StepKind.delivery:
@@ -316,7 +322,7 @@ function stepToMove(
   }
 }
 
-/** What a user does. */
+/** Converts a user's action to a move. Null for actions that only affect the timing or loss of events. */
 function userActionToMove(run: ClusterRun, action: ClusterAction): SearchMove | null {
   switch (action.do) {
     case 'deliver':
@@ -342,7 +348,7 @@ function userActionToMove(run: ClusterRun, action: ClusterAction): SearchMove | 
   }
 }
 
-/** The same cluster without actions, in a network that loses and repeats nothing. */
+/** Returns the same cluster without actions, on a network that neither loses nor duplicates messages. */
 export function withoutFaultsAndActions(spec: ClusterSpec): ClusterSpec {
   const links = spec.links.map((link) => ({ ...link, lossPpm: 0, duplicatePpm: 0, cut: false }));
   return { ...spec, links, actions: [], holdMessages: false, freezeTimers: false };

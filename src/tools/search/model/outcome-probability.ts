@@ -22,18 +22,18 @@ interface Origin {
   readonly mark: MonitorMark;
 }
 
-/** A future ends after so many events. Most harm is done within them, or takes a new accident. */
+/** A rollout ends after this many events. Most violations occur within them or need a new fault. */
 const ROLLOUT_LENGTH = 60;
-/** How many of a hundred events are timers. */
+/** The percentage of events that are timers. */
 const TIMER_PERCENT = 25;
-/** So many of each step tell shares to some percent. */
+/** This many rollouts per step estimate a probability to within a few percent. */
 const ROLLOUTS_PER_STEP = 400;
-/** A run that is longer is looked at near its end only: that is where things are decided. */
+/** Only this many final steps of a long run are examined, because the outcome is decided near the end. */
 const MAX_ORIGINS = 200;
 
 /**
- * When did it become inevitable? From each step of a run, random futures are played, and those are counted that end with what
- * the run ended with. Where their share jumps, the harm was done.
+ * Estimates when a run's outcome became inevitable. It simulates random rollouts from each step and counts those that
+ * reach the same outcome. The step at which that rate jumps is the decisive one.
  */
 export class OutcomeProbabilitySampler implements IncrementalSearch {
   private readonly engine: ClusterEngine;
@@ -43,7 +43,7 @@ export class OutcomeProbabilitySampler implements IncrementalSearch {
   private events = 0;
   private turn = 0;
 
-  /** `end` is the event of this run that has what is wanted. */
+  /** The start's `step` is the event of the run that satisfies the goal. */
   constructor({ spec, step: end }: SearchStartPoint, wanted: SearchGoalPredicate, seed: number) {
     this.wanted = wanted;
     this.dice = new RandomStream(seed);
@@ -72,7 +72,7 @@ export class OutcomeProbabilitySampler implements IncrementalSearch {
     return { events, states: 0, depth: ROLLOUT_LENGTH, foundRun: null, isComplete, chances };
   }
 
-  /** One future from each step after the other, so that all are known equally well at any time. */
+  /** Samples the steps in round-robin order, so that all estimates are equally precise at any time. */
   advance(events: number): void {
     const until = this.events + events;
     for (; this.events < until && !this.isComplete; this.turn++)
@@ -97,8 +97,8 @@ export class OutcomeProbabilitySampler implements IncrementalSearch {
 }
 
 /**
- * Anything that can happen without anybody's help: a message arrives, late or not, a disk has written, a timer runs out. So the
- * shares tell what is likely, and not what somebody could bring about who looks for harm.
+ * Samples an event that needs no injected fault: a delivery (possibly late), a disk write or a timer. The rates thus
+ * show what is likely, not what an adversary could cause.
  */
 function sampleNextAction(run: ClusterRun, dice: RandomStream): ClusterAction | null {
   const host = dice.pick(run.hosts);
@@ -115,7 +115,7 @@ function sampleNextAction(run: ClusterRun, dice: RandomStream): ClusterAction | 
   return { do: 'takeMessage', message: { from, to, ordinal, copy } };
 }
 
-/** The event that raised the share most. Null if no future has shown anything yet. */
+/** Returns the step that raised the hit rate most, with the step before it. Null if the rate never rises. */
 export function findDecisiveStep(
   chances: readonly StepRolloutCounts[],
 ): { readonly before: StepRolloutCounts; readonly after: StepRolloutCounts } | null {

@@ -16,8 +16,8 @@ import { listDeliverableMessages } from './moves.ts';
 import { SLOW_DISK_LATENCY } from './starts.ts';
 
 /**
- * What can happen next, and how often it does. A message that never arrives is nothing that happens: so it needs no event to
- * lose one, to cut a connection or to freeze a server.
+ * The relative frequency of each kind of event. Message loss, cut links and pauses need no event of their own: the
+ * affected messages are simply never delivered.
  */
 const EVENT_WEIGHTS = {
   message: 60,
@@ -38,34 +38,34 @@ type ServerEventKind = Exclude<EventKind, 'message' | 'duplicate' | 'timer' | 'c
 
 const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease'];
 
-/** Each run does without some of these, as a fault that happens often can keep another from doing harm. */
+/** Each run omits some of these kinds, because a frequent fault can mask the effect of another. */
 const OPTIONAL_KINDS: readonly EventKind[] = ['crash', 'duplicate', 'change', 'transfer', 'snapshot', 'clock', 'disk'];
 
-/** Something on its way: a message or a write. */
+/** A pending message or disk write. */
 type QueuedItem = ReturnType<ClusterRun['queue']['items']>[number];
 
 /**
- * Draws one event of a run after the other. For a while only some of the servers take part, as if the others were slow or
- * out of reach: otherwise a run hardly ever has two leaders.
+ * Samples a run's events one at a time. For a while only a subset of the servers takes part, as if the others were slow
+ * or unreachable; otherwise a run would hardly ever have two leaders.
  */
 export class RandomEventWalk {
   private readonly spec: ClusterSpec;
   private readonly dice: RandomStream;
   private readonly weights: readonly (readonly [weight: number, kind: EventKind])[];
-  /** How often clients read, compared with their other commands, and in which way. */
+  /** The weight of reads relative to other commands, and the read mode used. */
   private readonly readWeight: number;
   private readonly readMode: ReadMode;
-  /** How many of a hundred messages are chosen without regard to their age. */
+  /** The percentage of messages that are chosen regardless of their age. */
   private readonly anyAgePercent: number;
-  /** How many of a hundred messages are among the last that were sent, so that one thing leads to the next. */
+  /** The percentage of messages chosen from those sent last, so that causal chains get completed. */
   private readonly latestPercent: number;
-  /** Whether it prefers the messages that arrive soonest to the youngest ones. */
+  /** Whether to prefer the messages due soonest over the most recently sent ones. */
   private readonly prefersSoonest: boolean;
   private group: ReadonlySet<number> = new Set();
   private eventsLeft = 0;
-  /** Whether, for now, everything between these servers comes in its own order. */
+  /** Whether events among the active servers currently happen in their natural order. */
   private isInNaturalOrder = false;
-  /** Then messages from before this step come late: not while everything is in order. */
+  /** While events happen in their natural order, messages sent before this step are held back. */
   private sentFrom = 0;
 
   constructor(spec: ClusterSpec, dice: RandomStream) {
@@ -85,7 +85,7 @@ export class RandomEventWalk {
     this.prefersSoonest = dice.chance(40);
   }
 
-  /** Null if nothing of the kind that was drawn is possible. */
+  /** Samples the next action. Returns null if no event of the sampled kind is possible. */
   next(run: ClusterRun): ClusterAction | null {
     if (this.eventsLeft-- <= 0) this.regroup(run);
     const kind = this.dice.weighted(this.weights);
@@ -114,7 +114,7 @@ export class RandomEventWalk {
     this.sentFrom = dice.chance(50) ? run.step : 0;
     const servers = run.hosts.filter(({ address }) => address <= CLIENT_ADDRESS_BASE).map(({ address }) => address);
     const wanted = dice.between(Math.ceil(servers.length / 2), servers.length);
-    // The others elect another leader as soon as theirs is out of reach.
+    // Sometimes exclude the leader, so that the others elect a new one.
     const leader = dice.chance(40) ? servers.findIndex((address) => isLeader(run.host(address))) : -1;
     if (leader >= 0) servers.splice(leader, 1);
     while (servers.length > wanted) servers.splice(dice.between(0, servers.length - 1), 1);
@@ -144,7 +144,7 @@ export class RandomEventWalk {
     return { do: what, message: { from, to, ordinal, copy } };
   }
 
-  /** What comes first of everything that these servers and the clients wait for, but for what was due before `fromUs`. */
+  /** Returns the earliest pending event of the active servers and the clients, ignoring those due before `fromUs`. */
   private takeSoonest(run: ClusterRun, fromUs: number = 0): ClusterAction | null {
     const { timers, hosts } = run;
     let action: ClusterAction | null = null;
@@ -168,7 +168,10 @@ export class RandomEventWalk {
     return action;
   }
 
-  /** Null if it has to wait: a write for earlier ones of its disk, a message because its receiver does not take part. */
+  /**
+   * Returns the action for a queued item, or null if it must wait: a write for earlier writes, a message for an active
+   * receiver.
+   */
   private toAction(run: ClusterRun, item: QueuedItem): ClusterAction | null {
     if (item.kind === 'write') {
       const isNext = this.group.has(item.owner) && run.host(item.owner).writes[0] === item;
@@ -195,7 +198,7 @@ export class RandomEventWalk {
   private sampleCommand(run: ClusterRun): ClusterAction | null {
     const { dice, spec } = this;
     if (spec.clients === 0) return null;
-    // Only what a client asks later than it was answered has to agree with that answer.
+    // Advance time first: only a request made strictly after a response must be consistent with it.
     if (run.hosts.some((host) => wasJustAnswered(host, run.nowUs))) return this.takeSoonest(run, run.nowUs + 1);
     const key = 'x';
     const value = dice.between(1, 9);

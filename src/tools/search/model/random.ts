@@ -16,7 +16,7 @@ import type { IncrementalSearch, SearchProgress } from './search.ts';
 import { type FoundRunWithStart, RunMinimizer } from './shorten.ts';
 import { listStartPointsForBrokenRule } from './starts.ts';
 
-/** Looks for an event that has what is wanted in random runs from this moment on. */
+/** Creates a search that looks for the goal in random runs from this starting point. */
 export function createRandomSearch(start: SearchStartPoint, wanted: SearchGoalPredicate, seed: number): RandomSearch {
   const sources: readonly RunGeneratorConfig[] = [
     [CoverageGuidedExplorer, start],
@@ -25,7 +25,7 @@ export function createRandomSearch(start: SearchStartPoint, wanted: SearchGoalPr
   return new RandomSearch({ sources, wanted, seed, ordinary: null, more: { events: 40_000, runs: 30 } });
 }
 
-/** The same in new clusters that break this rule. `ordinary` is a small cluster that starts empty. */
+/** Creates a random search in fresh clusters that break this rule. `ordinary` is a small cluster that starts empty. */
 export function createBrokenRuleSearch(
   broken: BrokenRuleName,
   ordinary: ClusterSpec,
@@ -37,17 +37,20 @@ export function createBrokenRuleSearch(
     ...starts.map((start): RunGeneratorConfig => [CoverageGuidedExplorer, start]),
     [LeaderSuccessionGenerator, at(starts, 0)] as const,
   ];
-  // To find out which settings a run needs takes longer than to find it.
+  // Determining which settings a run needs takes longer than finding the run.
   return new RandomSearch({ sources, wanted, seed, ordinary, more: { events: 15_000, runs: 3 } });
 }
 
-/** How random runs are drawn, and where they begin. */
+/** A generator of random runs and its starting point. */
 export type RunGeneratorConfig = readonly [
   Player: typeof CoverageGuidedExplorer | typeof LeaderSuccessionGenerator,
   start: SearchStartPoint,
 ];
 
-/** After the first run, a search looks for a shorter one for at least so many events, or until so many in a row were no shorter. */
+/**
+ * After its first find, a search looks for a shorter run for at least `events` events, or until `runs` runs in a row
+ * were no shorter.
+ */
 interface ExtraEffort {
   readonly events: number;
   readonly runs: number;
@@ -57,23 +60,23 @@ interface RandomSearchPlan {
   readonly sources: readonly RunGeneratorConfig[];
   readonly wanted: SearchGoalPredicate;
   readonly seed: number;
-  /** The settings of a run that is found become like these where they do not matter. Null: they stay. */
+  /** The settings of a found run are reset to these wherever they do not matter. Null keeps them. */
   readonly ordinary: ClusterSpec | null;
   readonly more: ExtraEffort;
-  /** Completes a run that was made short. Null if it is of no use after all. */
+  /** Post-processes a minimised run. Returns null to reject it. */
   readonly finish?: (found: FoundRunWithStart) => FoundRun | null;
 }
 
-/** How many events a search spends on one source before it takes the next. */
+/** The number of events spent on one generator before switching to the next. */
 const EVENTS_PER_TURN = 2000;
 
 /**
- * Random runs from several sources, which take turns. Each run that is found is made short. No event can then be left out of
- * it, but other events may lead there sooner. So the search finds several runs, and keeps the shortest.
+ * Generates random runs from several sources in turn, and minimises each run that reaches the goal. Minimisation only
+ * finds a local minimum, so the search collects several runs and keeps the shortest.
  */
 export class RandomSearch implements IncrementalSearch {
   readonly plan: RandomSearchPlan;
-  /** The shortest run that was made short to the end. */
+  /** The shortest fully minimised run so far. */
   shortest: FoundRunWithStart | null = null;
   private readonly generators: readonly (CoverageGuidedExplorer | LeaderSuccessionGenerator)[];
   private turn = 0;
@@ -131,7 +134,7 @@ export class RandomSearch implements IncrementalSearch {
     if (found === null) return;
     const [, start] = at(plan.sources, nth);
     const foundRun = buildFoundRun(new SearchStartCheckpoint(start), found);
-    // In the end the run breaks a safety rule that it broke when it was found.
+    // The minimised run must still violate one of the invariants that the original violated.
     const names = foundRun.broken.map(({ invariant }) => invariant);
     const wanted: SearchGoalPredicate = (run, broken, spec) =>
       plan.wanted(run, broken, spec) &&

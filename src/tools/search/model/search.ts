@@ -1,51 +1,51 @@
 import type { FoundRun } from './moves.ts';
 
 /**
- * A search in progress. It does a little at a time, so that whoever runs it can show how far it is, pause it and stop it.
- * Pure: the same calls find the same run.
+ * A search that runs in small increments, so that its caller can show progress, pause and stop it. It is deterministic:
+ * the same calls find the same run.
  */
 export interface IncrementalSearch {
-  /** Tries about so many more events. */
+  /** Tries about this many more events. */
   advance(events: number): void;
   readonly progress: SearchProgress;
 }
 
 export interface SearchProgress {
-  /** How many events were tried, and how many different states they led to. */
+  /** The number of events tried, and of distinct states reached. */
   readonly events: number;
   readonly states: number;
-  /** How many events the longest run had, or those that every run shorter than this was tried with. */
+  /** The length of the longest run so far. In an exhaustive search, all shorter runs have been tried. */
   readonly depth: number;
   readonly foundRun: FoundRun | null;
-  /** Nothing is left to try within the bounds of the search. */
+  /** True if nothing is left to try within the search's bounds. */
   readonly isComplete: boolean;
-  /** The widest bounds within which every run was tried, for a search that tries all. */
+  /** For an exhaustive search, the widest bounds that it has explored completely. */
   readonly all?: ExhaustiveSearchCoverage | null;
-  /** By step of a run, for the question when its end was decided. */
+  /** For the outcome probability sampler, the rollout counts of each step. */
   readonly chances?: readonly StepRolloutCounts[];
 }
 
-/** How many of the random futures after a step had what was looked for. */
+/** How many of the random rollouts from a step reached the goal. */
 export interface StepRolloutCounts {
   readonly step: number;
   readonly futures: number;
   readonly hits: number;
 }
 
-/** What may happen in all the runs that were tried, and to how many different states they led. */
+/** The bounds within which all runs were explored, and the number of distinct states reached. */
 export interface ExhaustiveSearchCoverage {
   readonly servers: number;
   readonly elections: number;
   readonly commands: number;
   readonly restarts: number;
-  /** Of the configuration. */
+  /** The number of configuration changes. */
   readonly changes: number;
-  /** Whether messages may arrive when their receiver is in a later term. */
+  /** Whether messages were delivered to receivers in a later term. */
   readonly lateMessages: boolean;
   readonly states: number;
 }
 
-/** Whether a search will find nothing shorter than a run of so many events, which it or another one has found. */
+/** Whether a search cannot improve on an already known run of this length. */
 export function cannotFindShorterRun(
   { isComplete, all, depth }: Omit<SearchProgress, 'foundRun'>,
   length: number,

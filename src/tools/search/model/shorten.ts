@@ -11,8 +11,8 @@ import type { IncrementalSearch, SearchProgress } from './search.ts';
 import { withServerCount } from './starts.ts';
 
 /**
- * Makes a run shorter: leaves out events as long as the last one still has what is wanted. First many at once, then fewer,
- * and in the end no single event can be left out.
+ * Minimises a run by delta debugging: it removes events while the last one still satisfies the goal, in ever smaller
+ * chunks, until no single event can be removed.
  */
 export class RunMinimizer implements IncrementalSearch {
   private start: SearchStartPoint;
@@ -20,7 +20,10 @@ export class RunMinimizer implements IncrementalSearch {
   private readonly wanted: SearchGoalPredicate;
   private foundRun: FoundRun;
   private events = 0;
-  /** How many events are left out at once, and before which place. Those after it are needed, as far as was tried. */
+  /**
+   * The number of events removed at once, and the index before which the next chunk ends. The events after it were
+   * found necessary.
+   */
   private chunkSize: number;
   private end: number;
   private isComplete = false;
@@ -28,7 +31,7 @@ export class RunMinimizer implements IncrementalSearch {
 
   private readonly ordinary: ClusterSpec | null;
 
-  /** `ordinary`: settings become like these where they do not matter. Null: they stay. */
+  /** Settings are reset to those of `ordinary` wherever they do not matter. Null keeps them. */
   constructor(found: FoundRunWithStart, wanted: SearchGoalPredicate, ordinary: ClusterSpec | null) {
     const { start, foundRun } = ordinary === null ? found : simplifySettings(found, wanted, ordinary);
     this.ordinary = ordinary;
@@ -65,13 +68,16 @@ export class RunMinimizer implements IncrementalSearch {
     const foundRun = replayMovesUntilGoal(this.origin, others, this.wanted);
     this.end = first;
     if (foundRun === null) return;
-    // Events that were not possible without these are gone as well, so places may have shifted down.
+    // Events that depended on the removed ones are gone too, so indexes may have shifted down.
     this.foundRun = foundRun;
     this.hasProgressed = true;
     this.end = Math.min(first, this.foundRun.moves.length);
   }
 
-  /** All places were tried. What was needed before may have become superfluous, so the last round has to change nothing. */
+  /**
+   * Ends a pass over the run. Earlier removals can make other events unnecessary, so the final pass must change
+   * nothing.
+   */
   private finishPass(): void {
     if (this.chunkSize === 1 && !this.hasProgressed && !this.trySimplifyingSettings()) {
       this.isComplete = true;
@@ -82,7 +88,7 @@ export class RunMinimizer implements IncrementalSearch {
     this.hasProgressed = false;
   }
 
-  /** A setting may have mattered only to events that are gone. */
+  /** Returns whether the settings could be simplified. A setting may have mattered only to events that were removed. */
   private trySimplifyingSettings(): boolean {
     if (this.ordinary === null) return false;
     const { start, foundRun } = simplifySettings(this.started, this.wanted, this.ordinary);
@@ -94,15 +100,15 @@ export class RunMinimizer implements IncrementalSearch {
   }
 }
 
-/** A run, and the start that it goes on from. */
+/** A found run and the starting point that it continues from. */
 export interface FoundRunWithStart {
   readonly start: SearchStartPoint;
   readonly foundRun: FoundRun;
 }
 
 /**
- * Switches off whatever does not matter, and takes the voters and the times of `ordinary` where these do as well: the last
- * event still has what is wanted.
+ * Turns off irrelevant switches and adopts the voters and timings of `ordinary`, as long as the last event still
+ * satisfies the goal.
  */
 function simplifySettings(
   { start, foundRun }: FoundRunWithStart,

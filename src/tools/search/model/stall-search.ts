@@ -30,8 +30,9 @@ import { type FoundRunWithStart, RunMinimizer } from './shorten.ts';
 import { withServerCount } from './starts.ts';
 
 /**
- * Looks for a run in which this broken rule brings the cluster to a standstill, or leaves a server out for good. It plays random
- * clusters with random faults for some tens of election timeouts each, then mends all faults. What does not recover is made short.
+ * Searches for a run in which a broken rule stalls the cluster or permanently excludes a server. It simulates random
+ * clusters with random faults for tens of election timeouts, repairs all faults, and minimises the runs that do not
+ * recover.
  */
 export class ClusterStallSearch implements IncrementalSearch {
   private readonly broken: BrokenRuleName;
@@ -43,7 +44,7 @@ export class ClusterStallSearch implements IncrementalSearch {
   private shortening: RunMinimizer | null = null;
   private shortest: FoundRun | null = null;
   private found = 0;
-  /** After the first run it looks for shorter ones until then. */
+  /** After the first find, the search looks for shorter runs until this event count. */
   private eventLimit = Infinity;
 
   constructor(broken: BrokenRuleName, ordinary: ClusterSpec, seed: number) {
@@ -104,7 +105,7 @@ export class ClusterStallSearch implements IncrementalSearch {
     for (const suspect of suspects) this.examine(played.spec, suspect);
   }
 
-  /** Mends all faults at this moment of a run, and waits whether the cluster commits something. */
+  /** Repairs all faults at this point of a run, and checks whether the cluster commits anything afterwards. */
   private probeRecovery(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): Suspect | null {
     const { step } = run;
     const repaired = openClusterRun({ ...spec, actions: [] }, run.world());
@@ -115,7 +116,7 @@ export class ClusterStallSearch implements IncrementalSearch {
     return healing.ok ? null : { spec, step, repairs };
   }
 
-  /** Plays the same events again, one right after the other. If the cluster does not recover then either, the run is made short. */
+  /** Replays the events as explicit moves. If the cluster still does not recover, starts minimising the run. */
   private examine(played: ClusterSpec, { spec, step, repairs }: Suspect): void {
     const start: SearchStartPoint = { spec: withoutFaultsAndActions(spec), step: 0, looksAtEnd: true };
     const moves = [
@@ -127,28 +128,31 @@ export class ClusterStallSearch implements IncrementalSearch {
   }
 }
 
-/** A moment after which the cluster did not recover, although all faults were mended. */
+/** A point after which the cluster did not recover, although all faults were repaired. */
 interface Suspect {
   readonly spec: ClusterSpec;
   readonly step: number;
   readonly repairs: readonly ClusterAction[];
 }
 
-/** Of so many runs it takes the shortest. */
+/** The search keeps the shortest of this many found runs. */
 const MAX_FOUND_RUNS = 3;
 
-/** After the first run it goes on for so many events. */
+/** The search continues for this many events after its first find. */
 const EXTRA_EVENTS = 200_000;
 
 const RUNS_PER_SEED = 1_000_000;
 
-/** A stream of draws that the random runs do not use. */
+/** A random stream that the random runs themselves do not use. */
 const SETTINGS_RANDOM_STREAM = 20;
 
 const isPermanentlyStalled: SearchGoalPredicate = (run, _, spec) =>
   detectPermanentStall(spec, run.world(), QUICK_STALL_CHECK) !== null;
 
-/** A cluster can fail from its start, and a run has at least one event. Then that is the cluster's own, and no stray fault. */
+/**
+ * A cluster can stall from its start, but a run needs at least one event. In that case use the cluster's natural first
+ * event, not an irrelevant fault.
+ */
 function preferNaturalFirstEvent({ start, foundRun }: FoundRunWithStart): FoundRun {
   if (foundRun.moves.length > 1) return foundRun;
   return (
@@ -160,7 +164,10 @@ function preferNaturalFirstEvent({ start, foundRun }: FoundRunWithStart): FoundR
   );
 }
 
-/** The run with its harm, and with the commands that show it. Null if a long look finds that the cluster gets over it. */
+/**
+ * Returns the run with its harm and the commands that show it. Null if a thorough check finds that the cluster
+ * recovers.
+ */
 function confirmStall(foundRun: FoundRun): FoundRun | null {
   const { spec, step } = foundRun;
   const run = openClusterRun(spec);
@@ -172,12 +179,12 @@ function confirmStall(foundRun: FoundRun): FoundRun | null {
   return { ...foundRun, spec: { ...spec, actions: [...spec.actions, ...commands] }, harm, later: commands.length };
 }
 
-/** By how much the clock of a server may run fast. */
+/** The maximum amount by which a server's clock may run fast. */
 const MAX_CLOCK_DRIFT_PPM = 500_000;
 
 /**
- * Makes all servers run and reach each other. What was on its way is lost. An administrator may do something first: change the
- * configuration, take snapshots, restart all servers, switch PreVote on, and clocks may begin to run fast. Returns what was done.
+ * Restarts and reconnects all servers, dropping the messages in flight, and returns the actions taken. Beforehand it
+ * may randomly change the configuration, take snapshots, crash all servers, speed up clocks or enable PreVote.
  */
 function repairAllFaults(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): readonly ClusterAction[] {
   const done: ClusterAction[] = [];
@@ -204,7 +211,9 @@ function repairAllFaults(run: ClusterRun, spec: ClusterSpec, dice: RandomStream)
   return done;
 }
 
-/** A cluster of three to five servers with the switches and the first voters of `drawn`. */
+/**
+ * Returns a random cluster of three to five servers, based on the switches and initial voters of the first argument.
+ */
 function sampleCluster({ raft, configuration }: ClusterSpec, ordinary: ClusterSpec, dice: RandomStream): ClusterSpec {
   const spec = withServerCount(ordinary, dice.between(3, 5));
   const membership = dice.pick(['off', 'single', 'joint'] as const);
@@ -216,7 +225,7 @@ function sampleCluster({ raft, configuration }: ClusterSpec, ordinary: ClusterSp
   };
 }
 
-/** Often elections are hard, though possible: the network is slow, or all timeouts are nearly the same. */
+/** Picks timings that often make elections hard but possible: a slow network, or nearly equal timeouts. */
 function sampleTimings(spec: ClusterSpec, dice: RandomStream): ClusterSpec {
   const { lowUs, highUs } = spec.electionTimeout;
   const spreadUs = dice.pick([0, Math.floor(lowUs / 15), highUs - lowUs]);
@@ -231,7 +240,7 @@ function sampleTimings(spec: ClusterSpec, dice: RandomStream): ClusterSpec {
   };
 }
 
-/** What one of the servers sends arrives late, until all faults are mended: the others hear that it answers much later. */
+/** Delays everything that one server sends until the faults are repaired, so that its responses arrive much later. */
 function withSlowSender(spec: ClusterSpec, dice: RandomStream): ClusterSpec {
   const { links, servers, clients, electionTimeout } = spec;
   const sender = dice.between(1, servers) - 1;

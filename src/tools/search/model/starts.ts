@@ -9,9 +9,9 @@ import type { SearchStartPoint } from './moves.ts';
 const CLOCK_DRIFT_PERCENT = 100;
 
 /**
- * From where a search looks for a run in which this broken rule does harm: from basic Raft, and from Raft with everything that
- * can be switched on, as many rules exist only with their mechanism. What does not matter is switched off in the end.
- * `ordinary` is a small cluster that starts empty.
+ * Returns the starting points for a search with this broken rule: basic Raft, and Raft with all extensions enabled,
+ * since many rules belong to an extension. Irrelevant switches are turned off afterwards. `ordinary` is a small cluster
+ * that starts empty.
  */
 export function listStartPointsForBrokenRule(
   broken: BrokenRuleName,
@@ -28,7 +28,7 @@ export function listStartPointsForBrokenRule(
   );
 }
 
-/** Some rules matter only on slow disks, or where the clock of a leader is slow. These faults begin each run. */
+/** Returns the faults with which each run begins. Some rules matter only with slow disks or a slow leader clock. */
 function getRequiredFaults(broken: BrokenRuleName, { configuration }: ClusterSpec): readonly ClusterAction[] {
   if (broken in BROKEN_DISK_RULES)
     return configuration.map((server) => ({ do: 'setDisk', server, speed: SLOW_DISK_LATENCY }));
@@ -40,13 +40,13 @@ function isAboutLeases(broken: BrokenRuleName): boolean {
   return breaks === 'leaseRule' || 'leaseRule' in decides;
 }
 
-/** As slow as the limit allows. */
+/** The slowest clock rate that the drift limit allows. */
 const SLOW_CLOCK_PPM = Math.ceil((NOMINAL_CLOCK_RATE_PPM * 100) / (100 + CLOCK_DRIFT_PERCENT));
 
-/** Each write takes as long as a message. */
+/** Each disk write takes as long as a message. */
 export const SLOW_DISK_LATENCY = { lowUs: 10_000, highUs: 10_000 };
 
-/** Timeouts are so long that a lease outlasts an election and a command. */
+/** Makes the timeouts long enough for a lease to outlast an election and a command. */
 function withLongTimeouts(spec: ClusterSpec): ClusterSpec {
   const { lowUs, highUs } = spec.electionTimeout;
   return {
@@ -56,7 +56,7 @@ function withLongTimeouts(spec: ClusterSpec): ClusterSpec {
   };
 }
 
-/** Some rules matter only where a majority is more than two. */
+/** Some rules matter only if a majority is more than two servers. */
 const LARGE_CLUSTER_SIZE = 5;
 
 export function withServerCount(spec: ClusterSpec, servers: number): ClusterSpec {
@@ -74,7 +74,10 @@ export function withServerCount(spec: ClusterSpec, servers: number): ClusterSpec
   };
 }
 
-/** Limits are as tight as they can be, so that few events reach them. Snapshots and changes are ordered by hand. */
+/**
+ * Limits are as tight as possible, so that few events reach them. Snapshots and membership changes are triggered
+ * explicitly.
+ */
 const TIGHT_LIMITS: Partial<Switches> = {
   clockDriftPercent: CLOCK_DRIFT_PERCENT,
   sessionLimit: 1,
@@ -95,7 +98,7 @@ function fullyOn(name: SwitchName): readonly (readonly [SwitchName, boolean | st
   return [[name, one.kind === 'flag' ? true : (one.options.at(-1) ?? one.absent)]];
 }
 
-/** Elections and commands take as few events as without any mechanism, and reads rely on leases. */
+/** Keeps elections and commands as short as in basic Raft, and serves reads from leases. */
 const LEASE_SWITCHES: Switches = {
   ...ALL_SWITCHES_ON,
   preVote: false,

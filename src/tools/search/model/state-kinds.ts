@@ -4,25 +4,25 @@ import { mayBeReplacedByOrder } from '../../../raft/extensions/transfer.ts';
 import type { Server } from '../../../raft/server.ts';
 
 /**
- * What a search may look at besides. Each detail matters to a few rules only, and all together make so many kinds of states
- * that a search gets nowhere. So it looks at some of them for a while, then at others.
+ * Extra features by which a search can distinguish states. Each matters to only a few rules, and all together would
+ * create too many kinds of state, so the search uses a changing subset.
  */
 export const OPTIONAL_STATE_FEATURES: readonly ((host: ClusterHost, run: ClusterRun) => boolean)[] = [
-  // It has to answer a read.
+  // The server has a pending read.
   ({ state }) => state.kind === 'server' && state.raft.reads.length > 0,
-  // Its log starts with a snapshot.
+  // The server's log starts with a snapshot.
   ({ state }) => state.kind === 'server' && state.raft.log.baseIndex > 0,
   ({ writes }) => writes.length > 0,
   ({ clock }) => getClockRate(clock) !== NOMINAL_CLOCK_RATE_PPM,
 ];
 
-/** More than there are kinds of states. */
+/** An upper bound on the number of state kinds. */
 const KIND_COUNT_LIMIT = 1 << 16;
 
 /**
- * The rough kind of a state: how many servers lead, how many of these have committed something, how much was answered, what
- * somebody takes for true that is not, and which of the details there are. A search tries all kinds equally often, as what
- * does harm is mostly of a rare kind.
+ * Classifies a state by the number of leaders, how many of them have committed, how many requests were answered, which
+ * false beliefs exist, and the given features. A search tries all kinds equally often, because violations mostly come
+ * from rare kinds.
  */
 export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL_STATE_FEATURES): number {
   let leaders = 0;
@@ -51,8 +51,8 @@ export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL
 }
 
 /**
- * What a search tells apart when it looks for something new: the kind of state, how the servers compare with each other,
- * whichever of them it is, and how much was committed. Two states in one cell may differ in everything else.
+ * Returns the coverage cell that decides whether a state is new: its kind, how the servers compare (regardless of their
+ * names), and how much is committed. States in one cell may differ in everything else.
  */
 export function computeCoverageCell(run: ClusterRun, kind: number): number {
   let term = 0;
@@ -67,7 +67,7 @@ export function computeCoverageCell(run: ClusterRun, kind: number): number {
     lastIndex = Math.max(lastIndex, raft.log.lastIndex);
     commitIndex = Math.max(commitIndex, raft.commitIndex);
   }
-  // A sum does not depend on the order of the servers.
+  // A sum is independent of the order of the servers.
   let sum = 0;
   for (const { state, up } of run.hosts) {
     if (state.kind !== 'server') continue;
@@ -105,7 +105,10 @@ function newestTermOfLeaders({ hosts }: ClusterRun): number {
   return newest;
 }
 
-/** The last change that a client was told of by its last answer. Whoever has not applied it reads an old value. */
+/**
+ * Returns the highest index of a write acknowledged in a client's latest response. A server that has not applied it
+ * serves stale reads.
+ */
 function getAcknowledgedIndex({ hosts }: ClusterRun): number {
   let acknowledgedIndex = 0;
   for (const { state } of hosts) {
@@ -116,7 +119,7 @@ function getAcknowledgedIndex({ hosts }: ClusterRun): number {
   return acknowledgedIndex;
 }
 
-/** Whether a client reads from a server that has applied less than clients were told. */
+/** Whether a client is reading from a server that has not applied the latest acknowledged write. */
 function isStaleRead(run: ClusterRun, { pending, requestCount }: ClientMember, acknowledgedIndex: number): boolean {
   const read = pending.get(requestCount);
   if (read?.read === undefined) return false;
@@ -124,18 +127,21 @@ function isStaleRead(run: ClusterRun, { pending, requestCount }: ClientMember, a
   return state.kind === 'server' && state.raft.lastApplied < acknowledgedIndex;
 }
 
-/** What is taken for true and is not: an acknowledgement on its way, and what a server thinks of its disk. */
+/** Returns one bit for an outdated acknowledgement in flight, and one for a server that misjudges its disk. */
 function getFalseBeliefBits(run: ClusterRun): number {
   return (hasOutdatedAcknowledgement(run) ? 1 : 0) + (run.hosts.some(misjudgesDisk) ? 2 : 0);
 }
 
-/** Whether entries that its disk is writing were replaced since, or it takes more for written than there is. */
+/**
+ * Whether entries being written to disk have since been replaced, or the server considers more entries durable than
+ * are.
+ */
 function misjudgesDisk({ state, disk }: ClusterHost): boolean {
   if (state.kind !== 'server') return false;
   return state.raft.superseded !== null || state.raft.durableIndex > (disk?.log.lastIndex ?? 0);
 }
 
-/** Whether somebody has replaced entries since it sent an acknowledgement of them that has not arrived yet. */
+/** Whether an acknowledgement is in flight for entries that have been replaced since it was sent. */
 function hasOutdatedAcknowledgement(run: ClusterRun): boolean {
   return run.queue.items().some((item) => {
     if (item.kind !== 'envelope' || item.message.type !== 'AppendEntriesResponse' || !item.message.success)
@@ -152,7 +158,7 @@ function getRoleCode({ role }: Server): number {
   return role === 'leader' ? 0 : role === 'follower' ? 1 : role === 'candidate' ? 2 : 3;
 }
 
-/** 32 bits of a number, so that different numbers have different sums. */
+/** Hashes a number to 32 bits, so that different multisets of numbers have different sums. */
 function hash32(value: number): number {
   let bits = Math.imul(value + 1, 0x9e3779b1);
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);

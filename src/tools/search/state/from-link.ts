@@ -15,7 +15,7 @@ const GOAL_BY_NAME: { readonly [name: string]: SearchGoal } = {
   'lost-entry': { kind: 'rule', rule: 'committedStays' },
 };
 
-/** What `find=` asks for: one of the names above, a safety rule that is to fall, or a condition that is to come true. */
+/** Parses the `find=` parameter: a predefined name, an invariant to violate, or a condition to satisfy. */
 function parseGoal(find: string, servers: number): SearchGoal | null {
   const name = findWordIgnoringCase(find, Object.keys(GOAL_BY_NAME));
   if (name !== undefined) return GOAL_BY_NAME[name] ?? null;
@@ -26,8 +26,8 @@ function parseGoal(find: string, servers: number): SearchGoal | null {
 }
 
 /**
- * Begins the search that a link asks for, in the run that the link has opened. If the link names only a broken rule, the
- * search chooses a cluster in which that rule matters. The answer says what was not understood.
+ * Starts the search that a link requests, in the run that the link opened. If the link names only a broken rule, the
+ * search picks a suitable cluster. Returns a message if the goal was not understood.
  */
 export function openSearchLink(find: string, hasCluster: boolean): string | null {
   const { scenario, language } = appStore.getState();

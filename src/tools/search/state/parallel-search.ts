@@ -14,38 +14,38 @@ import {
   type SearchTask,
 } from './task.ts';
 
-/** The page and the command line search in the same ways, so that each finds what the other one finds. */
+/** The page and the CLI use the same strategies and seed, so that they find the same runs. */
 
 export const DEFAULT_SEARCH_SEED = 1;
 
-/** In a small cluster runs are short, and there are fewer of them. */
+/** In a small cluster, runs are shorter and fewer. */
 const SMALL_CLUSTER_SIZE = 3;
 
-/** A search in a new cluster that breaks this rule. */
+/** Creates the task for a search in a new cluster that breaks this rule. */
 export function createBrokenRuleSearchTask(breaking: BrokenRuleName, aim: SearchObjective): SearchTask {
   return { aim, breaking, seed: DEFAULT_SEARCH_SEED, scenario: emptyClusterScenario(SMALL_CLUSTER_SIZE), step: 0 };
 }
 
-/** How far each way to search is. */
+/** The latest progress report of each search strategy. */
 export type ReportsBySearchStrategy = { readonly [way in SearchStrategyName]?: SearchProgressReport };
 
-/** Starts one way to search beside the caller. */
+/** Starts one search strategy in the background. */
 export type SearchStrategyLauncher = (
   task: SearchTask & { readonly way: SearchStrategyName },
   onReport: (report: SearchProgressReport) => void,
 ) => BackgroundJobHandle;
 
-/** Two at once, as most devices have as many processors. */
+/** Chooses at most two strategies, since most devices have at least two cores. */
 function chooseStrategies({ aim, scenario, breaking }: SearchTask): readonly SearchStrategyName[] {
   if (isMinimizationObjective(aim)) return ['needed'];
-  // Whoever tries all runs stops each at the first broken safety rule, and another one may be meant.
+  // The exhaustive search ends each run at its first violation, which may not be the requested one.
   const isRaft = breaking === null && (scenario.broken ?? []).length === 0;
   const triesAll =
     !affectsLivenessOnly(breaking) && createGoalChecker(aim).isAmongServers && (isRaft || aim.kind === 'anyRule');
   return ['random', triesAll ? 'exhaustive' : 'otherRandom'];
 }
 
-/** Searches in all ways at the same time, until it is stopped. `isDone`: nothing better is to be expected. */
+/** Runs the applicable strategies in parallel until stopped. `isDone` signals that no better result is expected. */
 export function runSearchStrategiesInParallel(
   task: SearchTask,
   launch: SearchStrategyLauncher,
@@ -63,7 +63,7 @@ export function runSearchStrategiesInParallel(
     reports = { ...reports, [way]: { ...report, found: reuseIfEqual(reports[way]?.found ?? null, report.found) } };
     const length = findBestFoundScenario(reports)?.length ?? Infinity;
     const hasTriedAll = !strategies.includes('exhaustive') || isExhaustiveSearchPointless(reports, length);
-    // One random search that has come to its end is enough.
+    // One completed random search is enough.
     const isDone = hasTriedAll && [reports.random, reports.otherRandom, reports.needed].some((one) => one?.isComplete);
     if (!isDone && hasTriedAll && strategies.includes('exhaustive') && !running.has('otherRandom')) {
       running.get('exhaustive')?.stop();
@@ -83,13 +83,13 @@ export function runSearchStrategiesInParallel(
   };
 }
 
-/** When the random runs have come to their end, the search through all runs has so much longer to find a shorter one. */
+/** After the random search has finished, the exhaustive search gets this much extra time to find a shorter run. */
 const GRACE_MS = 1000;
 
-/** Whether it makes no sense to go on trying all runs. `length`: of the best run so far. */
+/** Whether continuing the exhaustive search is pointless. `length` is that of the best run so far. */
 function isExhaustiveSearchPointless(reports: ReportsBySearchStrategy, length: number): boolean {
   const { exhaustive, random } = reports;
-  // Where all runs are tried, no harm to clients is seen.
+  // The exhaustive search cannot observe harm to clients.
   if (findBestFoundScenario(reports)?.harm !== undefined) return true;
   if (exhaustive === undefined) return false;
   return (
@@ -98,7 +98,7 @@ function isExhaustiveSearchPointless(reports: ReportsBySearchStrategy, length: n
   );
 }
 
-/** Each report comes with a copy of what was found. A run that is as before stays the same object, so that views draw it once. */
+/** Keeps the previous object if a report's copy of the found run is equal, so that views do not re-render. */
 function reuseIfEqual(before: FoundScenario | null, latest: FoundScenario | null): FoundScenario | null {
   return JSON.stringify(before) === JSON.stringify(latest) ? before : latest;
 }
@@ -111,7 +111,7 @@ export function countRandomSearchEvents({ random, otherRandom }: ReportsBySearch
   return (random?.events ?? 0) + (otherRandom?.events ?? 0);
 }
 
-/** The best run that any way has found: one that shows harm, and among equals the shortest. */
+/** Returns the best run from any strategy: one that shows harm if possible, and then the shortest. */
 export function findBestFoundScenario(reports: ReportsBySearchStrategy): FoundScenario | null {
   return Object.values(reports).reduce<FoundScenario | null>(
     (best, { found }) => pickBetterResult(best, found, ({ length }) => length),

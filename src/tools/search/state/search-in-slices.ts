@@ -13,9 +13,8 @@ import {
   type SearchTask,
 } from './task.ts';
 
-/** So many events are tried between two looks at the clock. */
+/** The number of events tried between two checks of the clock. */
 const EVENTS_PER_CLOCK_CHECK = 100;
-/** Progress is told so often, in milliseconds. */
 const REPORT_INTERVAL_MS = 100;
 
 export function runSearchInSlices(
@@ -36,7 +35,7 @@ export function runSearchInSlices(
     }
     spentMs += nowMs - beginMs;
     const { isComplete } = search.progress;
-    if (!isComplete) scheduleSlice(); // before anything is told: who hears it may stop the search
+    if (!isComplete) scheduleSlice(); // Schedule before reporting, because the callback may stop the search.
     if (isComplete || spentMs - lastReportMs >= REPORT_INTERVAL_MS) {
       lastReportMs = spentMs;
       onReport(buildReport(search, task, spentMs));
@@ -94,7 +93,7 @@ function toFoundScenario(
   };
 }
 
-/** Only some browsers tell. */
+/** Returns null in browsers that do not expose the heap size. */
 function getUsedHeapBytes(): number | null {
   const { memory } = performance as { readonly memory?: { readonly usedJSHeapSize: number } };
   return memory?.usedJSHeapSize ?? null;

@@ -17,35 +17,37 @@ import {
 } from './parallel-search.ts';
 import type { SearchObjective, SearchTask } from './task.ts';
 
-/** For how many seconds a search can go on. */
+/** The selectable time limits of a search. */
 export const SEARCH_TIME_LIMITS_SECONDS = [5, 30, 120] as const;
 export type SearchTimeLimitSeconds = (typeof SEARCH_TIME_LIMITS_SECONDS)[number];
 
-/** What there is to do to find a run from the moment on show, or in a new cluster that breaks a rule. */
+/**
+ * Creates the task for a search from the current position or, with `breaking`, in a new cluster that breaks that rule.
+ */
 export function createSearchTask(state: AppState, aim: SearchObjective, breaking: BrokenRuleName | null): SearchTask {
   if (breaking !== null) return createBrokenRuleSearchTask(breaking, aim);
   const scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   return { aim, breaking, seed: DEFAULT_SEARCH_SEED, scenario, step: state.cursor.step };
 }
 
-/** A run is wanted from the moment on show or, with `breaking`, in a new cluster that breaks this rule. */
+/** A request to search from the current position or, with `breaking`, in a new cluster that breaks that rule. */
 export interface SearchPageRequest {
   readonly aim: SearchObjective;
   readonly breaking?: BrokenRuleName | undefined;
 }
 
-/** It is about the moment on show, so it ends when the person leaves the page on which it stands. */
+/** The current request. It refers to the current position, so it is cleared when the user navigates away. */
 export const searchRequestStore = createStore<SearchPageRequest | null>()(() => null);
 routeStore.subscribe(() => searchRequestStore.setState(null, true));
 
-/** Begins a search on a page of its own. */
+/** Opens the search page and starts a search. */
 export function openSearchPage(request: SearchPageRequest): void {
   closeDialog();
   openRoute('experiment', 'search');
   searchRequestStore.setState(request, true);
 }
 
-/** A search of the page, from the first event to what came of it. */
+/** The state of the search that runs in the page. */
 export interface SearchSession {
   readonly task: SearchTask;
   readonly seconds: SearchTimeLimitSeconds;
@@ -61,7 +63,7 @@ export function useSearchSession(): SearchSession | null {
 
 let runningSearch: Required<BackgroundJobHandle> | null = null;
 
-/** All ways to search at the same time, beside the page. */
+/** Starts all applicable search methods in parallel in the background. */
 export function beginSearch(task: SearchTask, seconds: SearchTimeLimitSeconds): void {
   runningSearch?.stop();
   searchSessionStore.setState({ now: { task, seconds, state: 'running', reports: {} } });
@@ -73,7 +75,7 @@ export function beginSearch(task: SearchTask, seconds: SearchTimeLimitSeconds): 
   });
 }
 
-/** Goes on for longer, or not for so long. */
+/** Changes the time limit of the running search. */
 export function setSearchTimeLimit(seconds: SearchTimeLimitSeconds): void {
   searchSessionStore.setState(({ now }) => ({ now: now && { ...now, seconds } }));
 }
@@ -85,7 +87,7 @@ export function setSearchPaused(isPaused: boolean): void {
   searchSessionStore.setState({ now: { ...now, state: isPaused ? 'resting' : 'running' } });
 }
 
-/** What was found stays to be seen. */
+/** Stops the search and keeps its results. */
 export function stopSearch(): void {
   runningSearch?.stop();
   searchSessionStore.setState(({ now }) => ({ now: now && { ...now, state: 'ended' } }));

@@ -7,46 +7,49 @@ import type { MinimizationTarget } from '../model/minimize-run.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';
 import type { SearchProgress } from '../model/search.ts';
 
-/** A run that goes wrong, or the run on show up to this moment without all that its last event or its state does not need. */
+/**
+ * What a search does: find a run that reaches a goal, or minimise the current run while preserving its last event or
+ * state.
+ */
 export type SearchObjective = SearchGoal | { readonly kind: MinimizationTarget };
 
 export function isMinimizationObjective(aim: SearchObjective): aim is { readonly kind: MinimizationTarget } {
   return aim.kind === 'event' || aim.kind === 'state';
 }
 
-/** The ways to reach an aim. */
+/** A search method, or `needed` for minimisation. */
 export type SearchStrategyName = SearchMethodName | 'needed';
 
-/** What to look for, and from where on. Plain data, because it goes to a worker. */
+/** What to search for and where to start. It is plain data, because it is sent to a worker. */
 export interface SearchTask {
   readonly aim: SearchObjective;
-  /** The run, with all that was done in it, and the event after which it is to go on in another way. */
+  /** The run with all its actions, and the step after which the search diverges from it. */
   readonly scenario: Scenario;
   readonly step: number;
-  /** The rule to break in a new cluster; null if the run is searched with the rules that it has. */
+  /** The rule to break in a new cluster, or null to search the run with its own rules. */
   readonly breaking: BrokenRuleName | null;
-  /** A cluster in which this broken rule has done other harm already. Most likely it does more there. */
+  /** A cluster in which this broken rule already caused another violation, and is therefore likely to cause more. */
   readonly known?: Scenario;
-  /** Another seed leads to other random runs. */
+  /** The seed of the random runs. */
   readonly seed: number;
 }
 
-/** A run that was found. */
+/** A found run, as a scenario. */
 export interface FoundScenario {
   readonly scenario: Scenario;
-  /** The event that decides, and how many there are from the start of the search up to it. */
+  /** The step of the decisive event, and the number of events from the search's start up to it. */
   readonly step: number;
   readonly length: number;
   readonly broken: readonly InvariantName[];
   readonly harm?: ClientVisibleHarm | undefined;
-  /** How many actions of the scenario come after the event that decides, and show the harm. */
+  /** The number of actions after the decisive event, which demonstrate the harm. */
   readonly later: number;
 }
 
-/** How far a search is. */
+/** A search's progress and best result so far. */
 export interface SearchProgressReport extends Omit<SearchProgress, 'foundRun'> {
   readonly spentMs: number;
-  /** Bytes, where the browser tells. */
+  /** The heap size in bytes, or null if the browser does not report it. */
   readonly memory: number | null;
   readonly found: FoundScenario | null;
 }

@@ -15,7 +15,7 @@ import { buildNarrationStops, describeNarratedStep, narrateSteps } from '../narr
 import { type FoundScenario, isMinimizationObjective, type SearchTask } from '../state/task.ts';
 import { setUpcomingFoundEvent } from './search-slots.tsx';
 
-/** A run that was found, told event by event. Its last event is the one that the search was for. */
+/** Lists the events of a found run. The last one is the event that the search was looking for. */
 export function FoundRunEventList({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
   const text = useText();
   const steps = useMemo(
@@ -47,8 +47,8 @@ export function FoundRunEventList({ task, found }: { readonly task: SearchTask; 
 }
 
 /**
- * What this cluster has that an ordinary one has not, in the words of the settings. A search keeps only the settings without
- * which its run would do no harm, so whoever wants to understand the run has to know them.
+ * Lists the settings in which this cluster differs from the default. A search keeps only the settings that its run
+ * depends on, so they are needed to understand it.
  */
 export function describeNonDefaultSettings(scenario: Scenario, { dialogs, findRun }: Messages): readonly string[] {
   const messages = dialogs.settings;
@@ -70,7 +70,7 @@ export function describeNonDefaultSettings(scenario: Scenario, { dialogs, findRu
   return voters === undefined ? settings : [findRun.voters(voters), ...settings];
 }
 
-/** `joint consensus`, `5` or `150 to 160 ms`. */
+/** Formats a setting's value, such as `joint consensus`, `5` or `150 to 160 ms`. */
 function formatValue(field: FormFieldSpec, value: RawFieldInput, messages: Messages['dialogs']['settings']): string {
   if (typeof value === 'boolean') return '';
   if (typeof value === 'string') return [messages.options[value] ?? value, formatUnit(field, messages)].join('');
@@ -82,10 +82,10 @@ function formatUnit(field: FormFieldSpec, messages: Messages['dialogs']['setting
   return 'unit' in field ? ` ${messages[field.unit]}` : '';
 }
 
-/** A run that was found, as far as it was played: one of its own if it has other settings, else a branch of the one on show. */
+/** Creates the timeline of a found run: a new one if it has its own settings, otherwise a branch of the current run. */
 function createFoundTimeline(app: App, task: SearchTask, found: FoundScenario): Timeline {
   const spec = scenarioToSpec(found.scenario);
-  // A search brings about each event of the run by an action, and these are the last ones.
+  // The search causes each event through an action, and those are the last actions of the spec.
   const chosen = spec.actions.slice(-(found.length + found.later));
   const timeline =
     task.breaking === null
@@ -96,8 +96,8 @@ function createFoundTimeline(app: App, task: SearchTask, found: FoundScenario): 
 }
 
 /**
- * Opens it right before the event that decides or, if only what was not needed is gone, where the whole run stood. Its stops
- * tell it to whoever gets it as a link or a file, in English and in the language of the page.
+ * Opens a found run just before its decisive event, or a minimised run at its end. A found run gets stops in English
+ * and the page's language, so that a shared link or file explains itself.
  */
 export function openFoundRun(app: App, task: SearchTask, found: FoundScenario, name: string): void {
   const { aim, breaking } = task;

@@ -39,7 +39,7 @@ import {
 import { type FoundScenario, isMinimizationObjective, type SearchObjective, type SearchTask } from '../state/task.ts';
 import { FoundRunEventList, openFoundRun } from './found-run.tsx';
 
-/** Beside the measurements, or on a page of its own for whoever came with a question. */
+/** Shows the search next to the experiments, or on its own page when opened for a specific search. */
 export default function SearchPage({ part }: ToolSlotProps['experiment']) {
   const { findRun: messages } = useText();
   const request = useStore(searchRequestStore);
@@ -62,7 +62,10 @@ export default function SearchPage({ part }: ToolSlotProps['experiment']) {
   );
 }
 
-/** What can be looked for. The run of a small protocol is not searched, but a new cluster can be. */
+/**
+ * Lists what can be searched for. Runs of the small protocols cannot be searched, but a new cluster with a broken rule
+ * can.
+ */
 function ObjectiveList() {
   const { findRun: messages, brokenRules } = useText();
   const request = useStore(searchRequestStore);
@@ -104,7 +107,7 @@ function ObjectiveList() {
   );
 }
 
-/** Looks for a run in which something goes wrong, or for the shortest way to the moment on show. */
+/** Runs a search for a violation, or for the shortest run to the current position, and shows its state. */
 function SearchPanel({ aim, breaking }: SearchPageRequest) {
   const text = useText();
   const { findRun: messages } = text;
@@ -142,7 +145,10 @@ function SearchPanel({ aim, breaking }: SearchPageRequest) {
   );
 }
 
-/** What a broken rule does can take a while to find, and is there. The search ends as soon as it has a short run. */
+/**
+ * Searches with a broken rule get more time, because a violation is expected to exist. They end early once a short run
+ * is found.
+ */
 function getDefaultTimeLimit(task: SearchTask): SearchTimeLimitSeconds {
   return SEARCH_TIME_LIMITS_SECONDS[listBrokenRules(task).length === 0 ? 0 : 1];
 }
@@ -151,7 +157,7 @@ function listBrokenRules({ breaking, scenario }: SearchTask): readonly BrokenRul
   return breaking === null ? (scenario.broken ?? []) : [breaking];
 }
 
-/** The rule or property that a run is to break; null if the heading says it all. */
+/** Describes the invariant or property to violate. Null if the heading is sufficient. */
 function describeObjective(aim: SearchObjective, { invariants }: Messages): string | null {
   if ('source' in aim) return aim.source === TWO_LEADERS_PROPERTY ? null : aim.source;
   return aim.kind === 'rule' ? `${invariants[aim.rule].title}: ${invariants[aim.rule].statement}` : null;
@@ -201,10 +207,10 @@ function SearchProgressBar({ seconds, state, reports }: SearchSession) {
   );
 }
 
-/** A longer run is told only when it gets no shorter any more. */
+/** A run with more events than this is listed only after the search has ended. */
 const MAX_PREVIEW_LENGTH = 20;
 
-/** What was found, and the way to see it. */
+/** Shows the found run and a button to open it. */
 function FoundResult(props: { readonly task: SearchTask; readonly found: FoundScenario; readonly isOver: boolean }) {
   const { task, found, isOver } = props;
   const text = useText();
@@ -236,7 +242,7 @@ function FoundResult(props: { readonly task: SearchTask; readonly found: FoundSc
   );
 }
 
-/** What else a broken rule does, in fewer or in more events: a vote that is given twice, or two leaders in one term. */
+/** Offers searches for the other invariants that the broken rule can violate. */
 function OtherViolationLinks({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
   const { findRun: messages, invariants } = useText();
   const violable = isMinimizationObjective(task.aim)
@@ -264,7 +270,7 @@ function OtherViolationLinks({ task, found }: { readonly task: SearchTask; reado
   );
 }
 
-/** Exactly what was tried, and what that does not say. */
+/** States exactly what was searched, and that finding nothing is no proof. */
 function NothingFound({ task, reports }: SearchSession) {
   const text = useText();
   const { findRun: messages } = text;
@@ -286,7 +292,7 @@ function NothingFound({ task, reports }: SearchSession) {
   );
 }
 
-/** How long the search may take. After its end, a length begins it again. */
+/** Selects the search's time limit. After the search has ended, selecting one restarts it. */
 function TimeLimitPicker({ task, seconds, state }: SearchSession) {
   const { findRun: messages } = useText();
   const choose = (length: SearchTimeLimitSeconds): void => {

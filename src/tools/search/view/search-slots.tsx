@@ -18,10 +18,10 @@ import type { StepRolloutCounts } from '../model/search.ts';
 import { describeProbabilityJump } from '../say.ts';
 import { createSearchTask, openSearchPage, startSearchWorker } from '../state/search-store.ts';
 
-/** The question at which event of a run its end was decided. */
+/** The state of the analysis that finds the event at which a run's outcome was decided. */
 interface DecisiveStepAnalysis {
   readonly timeline: Timeline;
-  /** The event that broke the rule. */
+  /** The step that violated the invariant. */
   readonly step: number;
   readonly chances: readonly StepRolloutCounts[];
   readonly isOver: boolean;
@@ -31,12 +31,12 @@ const analysisStore = createStore<{ readonly now: DecisiveStepAnalysis | null }>
 
 let runningAnalysis: BackgroundJobHandle | null = null;
 
-/** What is known for this run by now. */
+/** Returns the current analysis if it belongs to this timeline, otherwise null. */
 function useAnalysis(timeline: Timeline): DecisiveStepAnalysis | null {
   return useStore(analysisStore, ({ now }) => (now?.timeline === timeline ? now : null));
 }
 
-/** Plays random futures from each event before this one. What came of an earlier question is forgotten. */
+/** Starts simulating random rollouts from each step before this one, replacing any earlier analysis. */
 function startAnalysis(state: AppState, goal: SearchGoal, step: number): void {
   stopDecisiveStepAnalysis();
   const timeline = currentTimeline(state);
@@ -51,12 +51,12 @@ function startAnalysis(state: AppState, goal: SearchGoal, step: number): void {
   );
 }
 
-/** What is known by now stays. */
+/** Stops the analysis and keeps its results so far. */
 export function stopDecisiveStepAnalysis(): void {
   runningAnalysis?.stop();
 }
 
-/** Beside a safety rule that has fallen: asks since when that could hardly be avoided, and leads to that event. */
+/** A button next to a violation that finds the event that made it likely, and then jumps to that event. */
 export function FindDecisiveStepButton({ timeline, rule, step }: ToolSlotProps['violation']) {
   const text = useText();
   const { findRun: messages } = text;
@@ -80,7 +80,7 @@ export function FindDecisiveStepButton({ timeline, rule, step }: ToolSlotProps['
   );
 }
 
-/** At the event that decided that a safety rule would fall: how much more likely it has made this. */
+/** At the decisive event, shows how much it raised the probability of the violation. */
 export function DecisiveStepNote({ timeline, step }: ToolSlotProps['sentence']) {
   const text = useText();
   const analysis = useAnalysis(timeline);
@@ -90,7 +90,10 @@ export function DecisiveStepNote({ timeline, step }: ToolSlotProps['sentence']) 
   return <small>{describeProbabilityJump(decision, violation.invariant, text)}</small>;
 }
 
-/** How many of the random futures after each event break the rule, as a step line over the run. 0 is at `base`, 1 at the top. */
+/**
+ * Draws the probability of the violation after each event as a step chart over the timeline, from 0 at `base` to 1 at
+ * the top.
+ */
 export function ViolationProbabilityStrip({ timeline, span, width, base }: ToolSlotProps['timeline']) {
   const chances = useAnalysis(timeline)?.chances ?? [];
   const [first] = chances;
@@ -109,7 +112,7 @@ export function ViolationProbabilityStrip({ timeline, span, width, base }: ToolS
   );
 }
 
-/** Stands beside a rule or a property. `what`: its name, for those who hear the button alone. */
+/** A button next to a rule or property that searches for a matching run. `what` names the rule for screen readers. */
 export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {
   const { findRun: messages } = useText();
   const { label, named } = getButtonLabels(goal, messages);
@@ -121,14 +124,14 @@ export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlo
   );
 }
 
-/** A rule that is broken on purpose is broken already, and a property that says “sometimes” is to be shown. */
+/** Picks the label: find the harm of a broken rule, find an example of a "sometimes" property, or find a violation. */
 function getButtonLabels({ kind }: SearchGoal, messages: Messages['findRun']) {
   if (kind === 'anyRule') return { label: messages.buttonHarm, named: messages.buttonHarmFor };
   if (kind === 'sometimes') return { label: messages.buttonShow, named: messages.buttonShowFor };
   return { label: messages.button, named: messages.buttonFor };
 }
 
-/** The event that the last search was for, in the run that it found. */
+/** The decisive event of the run that the last search found. */
 interface UpcomingFoundEvent {
   readonly harm: ClientVisibleHarm | undefined;
   readonly timeline: Timeline;
@@ -141,7 +144,9 @@ export function setUpcomingFoundEvent(last: UpcomingFoundEvent): void {
   upcomingEventStore.setState({ last });
 }
 
-/** The way to this event, right before it. A stop of the run says what it will do. */
+/**
+ * A button shown just before the found run's decisive event, which plays that event. A stop describes what it will do.
+ */
 export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event']) {
   const { findRun: messages } = useText();
   const { last } = useStore(upcomingEventStore);
@@ -150,7 +155,7 @@ export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event'])
   const isPermanent = kind === 'standstill' || kind === 'leftOut';
   const show = (): void => {
     const { stepForward, seekTime } = appStore.getState();
-    // A single event does not show that nothing happens after it.
+    // A single event cannot show a stall, so skip ahead in time.
     if (isPermanent)
       seekTime(timeline.index.atUs(last.step) + RECOVERY_LIMIT_IN_TIMEOUTS * timeline.spec.electionTimeout.highUs);
     else stepForward();
@@ -158,7 +163,7 @@ export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event'])
   return (
     <Button
       className="quiet"
-      // The page with the search is gone, and this is what its user wants to press next.
+      // The search page has closed, and this is the button that the user will press next.
       ref={(button) => button?.focus()}
       onClick={show}
     >

@@ -22,25 +22,25 @@ import { listServerPermutations, type ServerPermutation, SymmetricStateHash } fr
 import { GrowableInt32Array, StateFingerprintSet } from './tables.ts';
 import { convertPathToMoves, type ServerEvent, ServerEventCode, ServerTransitionCache } from './transition-cache.ts';
 
-/** What may happen in the runs that are tried, besides messages that arrive late, twice or never. */
+/** Limits on what may happen in the explored runs. Messages may always be delayed, duplicated or lost. */
 export interface ExhaustiveSearchBounds {
-  /** By how much terms may grow. */
+  /** The maximum increase of the term. */
   readonly elections: number;
   readonly commands: number;
   readonly restarts: number;
   readonly heartbeats: number;
   readonly changes: readonly ConfigurationChange[];
   readonly changesInARun: number;
-  /** Whether a message still arrives when its receiver is in a later term. Without such messages there are far fewer runs. */
+  /** Whether messages are still delivered to a receiver in a later term. Without them there are far fewer runs. */
   readonly lateMessages: boolean;
-  /** Whether what is looked for can show in any state, and not only in what a server does or in what is committed. */
+  /** Whether the goal must be checked in every state, and not only in server transitions and commits. */
   readonly judgesStates?: boolean;
 }
 
-/** More servers can be named in too many ways. */
+/** With more servers, there are too many permutations for symmetry reduction. */
 const MAX_PERMUTED_SERVERS = 5;
 
-/** How often something may happen is counted in five bits each. */
+/** The usage of each bound is counted in five bits of one number. */
 const Usage = { command: 1, restart: 1 << 5, heartbeat: 1 << 10, change: 1 << 15 } as const;
 const USAGE_MASK = 31;
 
@@ -48,12 +48,13 @@ function hashUsage(used: number): number {
   return Math.imul(used + 1, 0x9e3779b1);
 }
 
-/** In `states`: how long the state is, its history, what it has used of the bounds, then its servers and its messages. */
+/** Layout of a state in `states`: its length, history and usage of the bounds, followed by its servers and messages. */
 const HEADER_LENGTH = 3;
 
 /**
- * Tries every run within the bounds, the short ones first. So the first one that breaks a rule is among the shortest. The
- * search looks at servers, messages and what is committed. Times do not matter in it, but for the switches that compare them.
+ * Explores all runs within the bounds breadth-first, so the first counterexample is among the shortest. A state
+ * consists of the servers, the messages and what is committed. Time is ignored, except by the switches that compare
+ * times.
  */
 export class ExhaustiveSearch implements IncrementalSearch {
   private readonly origin: SearchStartCheckpoint;
@@ -64,11 +65,11 @@ export class ExhaustiveSearch implements IncrementalSearch {
   private readonly renamings: readonly ServerPermutation[];
   private readonly lastTerm: number;
   private readonly seen = new StateFingerprintSet();
-  /** The states whose next events are being tried, and those that come after. */
+  /** The frontier of the search: the states at the current depth, and those at the next. */
   private states = new GrowableInt32Array();
   private next = new GrowableInt32Array();
   private offset = 0;
-  /** By state in the order in which they were found: the state before it, and the event between them. */
+  /** For each state in discovery order, its predecessor and the event that led to it. */
   private readonly previous = new GrowableInt32Array();
   private readonly events = new GrowableInt32Array();
   private current = 0;
@@ -132,7 +133,7 @@ export class ExhaustiveSearch implements IncrementalSearch {
     this.depth++;
   }
 
-  /** Tries all that can happen next. */
+  /** Tries every event that is possible in a state. */
   private expandState(state: number, length: number): void {
     const { bounds, servers, lastTerm } = this;
     const { standings, messages } = this.transitions;
@@ -170,14 +171,14 @@ export class ExhaustiveSearch implements IncrementalSearch {
     }
   }
 
-  /** Something happens to a server. The state after it is kept if it is new. */
+  /** Applies an event to one server, and enqueues the resulting state if it is new. */
   private applyEvent(state: number, length: number, serverIndex: number, eventCode: number, uses: number): void {
     this.tried++;
     const { transitions, states, next, servers, sums } = this;
     const standing = states.at(state + HEADER_LENGTH + serverIndex);
     const knownSteps = transitions.after.length;
     const step = transitions.getTransition(standing, eventCode);
-    // Rules about a single server show in its steps, so each is judged once.
+    // Invariants about a single server show in its transitions, so each transition is checked once.
     if (step === knownSteps) this.verifyInSimulator(eventCode, serverIndex);
     const after = transitions.after.at(step);
     const sent = transitions.sentFrom.at(step + 1) - transitions.sentFrom.at(step);
@@ -217,7 +218,10 @@ export class ExhaustiveSearch implements IncrementalSearch {
     return after;
   }
 
-  /** The messages of the state before, and those that the step has sent, each once. Returns where the new state ends. */
+  /**
+   * Writes the new state's messages: the previous ones plus those just sent, without duplicates. Returns the end
+   * offset.
+   */
   private writeMessages(start: number, state: number, length: number, step: number): number {
     const { transitions, states, servers, sums } = this;
     const { values } = this.next;
@@ -262,7 +266,7 @@ export class ExhaustiveSearch implements IncrementalSearch {
     sums.save();
   }
 
-  /** Plays the run in which this happens as the page does, and judges it as the page does. */
+  /** Replays the path to this event in the real simulator, and checks the goal there. */
   private verifyInSimulator(eventCode: number, serverIndex: number): void {
     if (this.foundRun !== null) return;
     const events: ServerEvent[] = [{ eventCode, serverIndex }];
@@ -281,7 +285,7 @@ interface InitialState {
   readonly history: LeaderAndCommitHistory;
 }
 
-/** The moment from which the search starts. Clients and what is between them and servers are left out. */
+/** Returns the state from which the search starts. Clients and their messages are left out. */
 function getInitialState(origin: SearchStartCheckpoint): InitialState {
   const { run } = origin.open();
   const standings = run.hosts.flatMap(({ state, up }): ServerWithStatus[] =>
@@ -296,7 +300,7 @@ function getInitialState(origin: SearchStartCheckpoint): InitialState {
   return { standings, messages, history };
 }
 
-/** The same server before it was elected and had committed anything. */
+/** Returns the server as it was before being elected or committing anything. */
 function withoutHistory(server: Server): Server {
   const draft = cloneServer(server);
   draft.currentTerm = 0;

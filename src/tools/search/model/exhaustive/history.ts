@@ -7,19 +7,19 @@ import type { Server } from '../../../../raft/server.ts';
 import { encodeEntryForHashing } from './state-parts.ts';
 
 /**
- * What a state has to know of the past, so that a broken rule shows: who has led each term, and what was committed. Two runs
- * that agree in this and in all servers and messages have the same future.
+ * What a state must remember for violations to be detectable: each term's leader and the committed entries. Two runs
+ * with equal history, servers and messages have the same future.
  */
 export interface LeaderAndCommitHistory {
-  /** By term. */
+  /** The leader of each term. */
   readonly leaders: readonly (ServerId | null)[];
-  /** By index, from 1 on. Null for what only snapshots hold. */
+  /** The committed entries, starting with index 1. Null for entries that exist only in snapshots. */
   readonly committed: readonly (Committed | null)[];
 }
 
 interface Committed {
   readonly entry: Entry;
-  /** The first term in which a server counted the entry as committed. */
+  /** The first term in which a server considered the entry committed. */
   readonly sinceTerm: number;
 }
 
@@ -32,7 +32,7 @@ export function encodeHistory({ leaders, committed }: LeaderAndCommitHistory): J
   };
 }
 
-/** Whether a step can add to the history or contradict it. */
+/** Whether a transition can add to the history or contradict it. */
 export function affectsHistory(before: Server, after: Server): boolean {
   return (
     (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== after.currentTerm)) ||
@@ -41,14 +41,16 @@ export function affectsHistory(before: Server, after: Server): boolean {
   );
 }
 
-/** Whether all that a server has committed is as it was before the step. */
+/** Whether a server's committed entries are unchanged by the transition. */
 function keepsCommittedEntries(after: Server, before: Server): boolean {
   for (let index = 1; index <= before.commitIndex; index++)
     if (after.log.entryAt(index) !== before.log.entryAt(index)) return false;
   return true;
 }
 
-/** The history after a step of one server. Null if the step contradicts it: Raft has failed. */
+/**
+ * Returns the history after one server's transition, or null if the transition contradicts it, which is a violation.
+ */
 export function extendHistory(
   history: LeaderAndCommitHistory,
   before: Server,
@@ -58,7 +60,7 @@ export function extendHistory(
   let { leaders, committed } = history;
   if (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== term)) {
     if ((leaders[term] ?? null) !== null) return null;
-    // A leader that is elected late need not have what later leaders have committed.
+    // A leader elected late in an old term need not have what later leaders have committed.
     const lacks = (known: Committed | null, position: number): boolean =>
       known !== null && known.sinceTerm < term && !hasEntry(after, position + 1, known.entry);
     if (committed.some(lacks)) return null;

@@ -12,11 +12,11 @@ import type { Message } from '../../../../raft/messages.ts';
 import { extractDurableState, type Server } from '../../../../raft/server.ts';
 
 /**
- * The parts of a state as data. Two parts with the same data can be exchanged in every run: what cannot matter any more is
- * left out.
+ * Encodes the parts of a state for comparison. Details that can no longer matter are omitted, so parts with equal
+ * encodings are interchangeable in every run.
  */
 
-/** A server, or what is left of it on its disk while it is down. */
+/** A server's state or, while it is down, its persisted state. */
 export interface ServerWithStatus {
   readonly server: Server;
   readonly up: boolean;
@@ -28,7 +28,7 @@ export interface InFlightMessage {
   readonly message: Message;
 }
 
-/** `remembers`: the switches make servers remember when they heard from each other. */
+/** `tracksContactTimes` is true if the switches make servers remember when they last heard from each other. */
 export function encodeServerForHashing({ server, up }: ServerWithStatus, tracksContactTimes: boolean): Json {
   const disk = {
     ...encodeDurableState(extractDurableState(server), 0),
@@ -36,13 +36,13 @@ export function encodeServerForHashing({ server, up }: ServerWithStatus, tracksC
   };
   const id = formatAddress(server.id);
   if (!up) return { id, down: true, ...disk };
-  // Only waiting reads are encoded lazily, and nobody reads here.
+  // Only pending reads are encoded lazily, and this search has no reads.
   const { votesGranted, leaderId, ...memory } = encodeVolatileState(server) as JsonRecord;
   return {
     id,
     ...disk,
     ...memory,
-    // Who voted for a leader is settled. Without clocks and clients nobody asks a server who leads.
+    // A leader's votes no longer matter. Without contact times and clients, neither does a server's known leader.
     ...(server.role !== 'leader' && { votesGranted }),
     ...(tracksContactTimes && { leaderId }),
   };
@@ -54,7 +54,10 @@ export function encodeMessageForHashing({ from, to, message }: InFlightMessage):
   return { ...ends, ...encodeMessage(message), entries: entriesOf(message.entries).map(encodeEntryForHashing) };
 }
 
-/** As in traces, but the names in a configuration stand apart, so that they can be exchanged. */
+/**
+ * Encodes an entry as in traces, but with a configuration's server names as separate values, so that they can be
+ * permuted.
+ */
 export function encodeEntryForHashing(entry: Entry): Json {
   const { term, command } = entry;
   return command.kind === 'configuration'
@@ -71,32 +74,32 @@ function encodeConfiguration({ voters, learners, old }: Configuration): { readon
 }
 
 /**
- * Which messages can still matter to their receiver. The others are left out of a state, so that states which differ only by
- * them are one.
+ * The code below determines which messages can still affect their receiver. The others are dropped from a state, so
+ * that states that differ only in them are merged.
  */
 
 const RoleCode = { follower: 0, 'pre-candidate': 1, candidate: 2, leader: 3 } as const;
 
-/** What a message is for: any server, or only one that has this role in the message's term. */
+/** Who can use a message: any server, or only one that has this role in the message's term. */
 const Audience = { anybody: 0, preCandidate: 1, candidate: 2, leader: 3, nobody: 4 } as const;
 
-/** The term and the role. */
+/** Packs a server's term and role into one number. */
 export function packServerTermAndRole({ server }: ServerWithStatus): number {
   return server.currentTerm * 4 + RoleCode[server.role];
 }
 
-/** The term, for whom it is, and its receiver. */
+/** Packs a message's term, audience and receiver into one number. */
 export function packMessageTrait({ to, message }: InFlightMessage): number {
   return (getEffectiveTerm(message) * 8 + getAudience(message)) * 16 + to;
 }
 
-/** Who asks for a pre-vote names the term after its own, and so does a grant. */
+/** A PreVote request, and a response that grants it, carry the term after the candidate's own. */
 function getEffectiveTerm(message: InFlightMessage['message']): number {
   const isAhead = message.type === 'PreVoteRequest' || (message.type === 'PreVoteResponse' && message.voteGranted);
   return isAhead ? message.term - 1 : message.term;
 }
 
-/** A candidate does nothing with a vote that it did not get, unless it learns a newer term from the response. */
+/** A rejected vote has no effect on a candidate, unless it carries a newer term. */
 function getAudience(message: InFlightMessage['message']): number {
   switch (message.type) {
     case 'RequestVoteResponse':
@@ -116,8 +119,9 @@ export function unpackMessageReceiver(message: number): number {
 }
 
 /**
- * Whether the message can still change anything. A newer term always does. In its own term a server is a candidate once and a
- * leader once, so what came too late for that is too late for ever. `late`: messages of older terms count, too.
+ * Whether a message can still change its receiver, given their packed traits. A newer term always can. Within a term, a
+ * server is candidate and leader at most once, so a response that missed that role stays useless. If `late` is true,
+ * all messages count.
  */
 export function canMessageAffectReceiver(message: number, receiver: number, late: boolean): boolean {
   const messageTerm = message >>> 7;

@@ -2,16 +2,15 @@ import { canonicalJson, type Json } from '../../../../base/canonical.ts';
 import { GrowableInt32Array, type StateFingerprintSet } from './tables.ts';
 
 /**
- * Servers that have the same settings can change places: if S1 and S2 swap all that they have and know, the run goes on as
- * before, with S1 and S2 swapped. So a search needs to look only at one of all states that differ by names. For that, each
- * part of a state has a hash for every renaming. The hash of a whole state is the sum of those of its parts, and the least
- * sum of all renamings stands for the state.
+ * Symmetry reduction. Servers with the same settings are interchangeable, so the search needs only one of all states
+ * that differ by server names. Each part of a state has one hash per permutation of the names. A state's hash is the
+ * sum over its parts, and the smallest sum over all permutations identifies it.
  */
 
-/** By server id: its name under the renaming. Place 0 is unused. */
+/** Maps each server ID to its ID under the permutation. Index 0 is unused. */
 export type ServerPermutation = readonly number[];
 
-/** Every way to name `count` servers. The first one changes nothing. */
+/** Returns all permutations of `count` servers. The first one is the identity. */
 export function listServerPermutations(count: number): readonly ServerPermutation[] {
   let orders: number[][] = [[]];
   for (let id = 1; id <= count; id++) {
@@ -26,7 +25,7 @@ export function listServerPermutations(count: number): readonly ServerPermutatio
   return orders.map((order) => [0, ...order]);
 }
 
-/** Data in which the names of servers can be exchanged. Lists of names are sets: in them the order does not matter. */
+/** Data in which server names can be permuted. Lists of names are treated as unordered sets. */
 type HashNode =
   | { readonly kind: 'constant'; readonly hash: number }
   | { readonly kind: 'name'; readonly id: number }
@@ -67,7 +66,7 @@ function toHashNode(value: Json, salt: number): HashNode {
   return foldConstant({ kind: 'set', items: members }, salt);
 }
 
-/** What holds no name has the same hash under every renaming. */
+/** Replaces a node without server names by a constant, since its hash is the same under every permutation. */
 function foldConstant(node: HashNode, salt: number): HashNode {
   const parts = 'items' in node ? node.items : node.kind === 'pair' ? [node.key, node.value] : [];
   return parts.every(({ kind }) => kind === 'constant') ? { kind: 'constant', hash: hashNode(node, [], salt) } : node;
@@ -94,7 +93,7 @@ function hashNode(node: HashNode, renaming: ServerPermutation, salt: number): nu
   }
 }
 
-/** 64 bits for each renaming, two numbers each. */
+/** Returns a 64-bit hash for each permutation, as two 32-bit numbers. */
 function hashUnderPermutations(value: Json, renamings: readonly ServerPermutation[]): Int32Array {
   const hashes = new Int32Array(2 * renamings.length);
   for (const [half, salt] of [0x2545f491, 0x9e3779b9].entries()) {
@@ -107,14 +106,14 @@ function hashUnderPermutations(value: Json, renamings: readonly ServerPermutatio
 }
 
 /**
- * Gives equal parts of states the same number. A run of the search has millions of states, but only some thousand different
- * servers and messages: a state is a few of these numbers.
+ * Assigns the same ID to equal parts of states. A search has millions of states but only a few thousand distinct
+ * servers and messages, so a state is stored as a few of these IDs.
  */
 export class StatePartInterner<T> {
   readonly parts: T[] = [];
-  /** What the search asks about each part all the time, in one number. */
+  /** The most frequently needed properties of each part, packed into one number. */
   readonly traits = new GrowableInt32Array();
-  /** For each part, `stride` numbers: its hashes under the renamings. */
+  /** The hashes of each part under all permutations, two numbers per permutation. */
   readonly hashes = new GrowableInt32Array();
   private readonly numbers = new Map<string, number>();
   private readonly encode: (part: T) => Json;
@@ -141,8 +140,8 @@ export class StatePartInterner<T> {
 }
 
 /**
- * The hashes of a state under all renamings: sums over its parts. The sums of the next state follow from what has changed, so
- * most parts are never looked at again.
+ * A state's hashes under all permutations, as sums over its parts. They are updated incrementally, so unchanged parts
+ * are not visited again.
  */
 export class SymmetricStateHash {
   private readonly values: Int32Array;
@@ -157,7 +156,7 @@ export class SymmetricStateHash {
     this.values.fill(0);
   }
 
-  /** Remembers the present sums, to come back to them. */
+  /** Saves the current sums for `restore`. */
   save(): void {
     this.saved.set(this.values);
   }
@@ -171,7 +170,7 @@ export class SymmetricStateHash {
     for (let half = 0; half < values.length; half++) values[half] = (values[half] as number) + value;
   }
 
-  /** One part of the state takes the place of another. -1: there is none. */
+  /** Replaces one part of the state with another. -1 stands for no part. */
   replacePart(hashes: Int32Array, before: number, after: number): void {
     const { values } = this;
     const width = values.length;
@@ -185,7 +184,7 @@ export class SymmetricStateHash {
         values[half] = (values[half] as number) + (hashes[added + half] as number);
   }
 
-  /** False if a state was seen that differs from this one at most by the names of the servers. */
+  /** Adds the state to the set. Returns false if it was already there, up to a permutation of the servers. */
   addTo(seen: StateFingerprintSet): boolean {
     const { values } = this;
     let high = values[0] as number;

@@ -1,8 +1,7 @@
-/** Tables over typed arrays. They hold millions of numbers without work for the garbage collector. */
+/** Collections backed by typed arrays, which hold millions of numbers without burdening the garbage collector. */
 
 const INITIAL_CAPACITY = 1 << 12;
 
-/** A list of numbers that grows. */
 export class GrowableInt32Array {
   values = new Int32Array(INITIAL_CAPACITY);
   length = 0;
@@ -12,7 +11,7 @@ export class GrowableInt32Array {
     this.values[this.length++] = value;
   }
 
-  /** Room for `count` more, which the caller writes at `length` and counts himself. */
+  /** Ensures capacity for `count` more values. The caller writes them at `length` and updates `length`. */
   reserve(count: number): void {
     if (this.length + count <= this.values.length) return;
     const larger = new Int32Array(Math.max(this.values.length * 2, this.length + count));
@@ -31,13 +30,13 @@ function hashPair(a: number, b: number): number {
   return Math.imul(h, 0xc2b2ae35) ^ (h >>> 13);
 }
 
-/** From pairs of numbers, neither of them negative, to a number. */
+/** A hash map from pairs of non-negative integers to integers. */
 export class IntPairMap {
   private keys = new Int32Array(2 * INITIAL_CAPACITY).fill(-1);
   private values = new Int32Array(INITIAL_CAPACITY);
   private size = 0;
 
-  /** -1 if the pair is not there. */
+  /** Returns the pair's value, or -1 if it is absent. */
   get(a: number, b: number): number {
     const { keys, values } = this;
     const mask = values.length - 1;
@@ -73,17 +72,17 @@ export class IntPairMap {
 }
 
 /**
- * The states that were seen, by 64 bits of each. Two of ten million states are taken for the same with a chance of about one
- * in 400,000. Then a state is left out.
+ * The set of visited states, stored as 64-bit fingerprints. Among ten million states, the chance of a collision is
+ * about 1 in 400,000; a collision skips a state.
  */
 export class StateFingerprintSet {
   private fingerprints = new Int32Array(2 * INITIAL_CAPACITY);
   size = 0;
 
-  /** False if the state was there already. */
+  /** Adds a fingerprint. Returns false if it was already present. */
   add(high: number, low: number): boolean {
     if (2 * this.size >= this.fingerprints.length >> 1) this.grow();
-    return this.put(high, low === 0 ? 1 : low); // An empty place has 0.
+    return this.put(high, low === 0 ? 1 : low); // Zero marks an empty slot.
   }
 
   private put(high: number, low: number): boolean {

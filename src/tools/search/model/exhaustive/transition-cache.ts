@@ -22,7 +22,9 @@ import {
 import { type ServerPermutation, StatePartInterner } from './symmetry.ts';
 import { GrowableInt32Array, IntPairMap } from './tables.ts';
 
-/** What can happen to a server. Commands, changes and messages count on from the last three. */
+/**
+ * The codes of the events that can happen to a server. `command`, `change` and `message` are the first codes of ranges.
+ */
 export const ServerEventCode = {
   electionTimeout: 0,
   heartbeat: 1,
@@ -32,22 +34,25 @@ export const ServerEventCode = {
   message: 259,
 } as const;
 
-/** What every server's clock says, all the time: time only passes when an election timer runs out. */
+/** The constant reading of every server's clock. Time passes only when an election timer fires. */
 const NOW_US = 1_000_000_000;
 
 /**
- * All that single servers can do. Each step is one call of `step` in src/raft, the same that the page makes, and is
- * remembered. A search takes the same steps of single servers again and again, in other surroundings.
+ * Memoises the transitions of single servers, which a search repeats in many states. Each transition is a call of
+ * `step` in src/raft, the same one that the page uses.
  */
 export class ServerTransitionCache {
   readonly standings: StatePartInterner<ServerWithStatus>;
   readonly messages: StatePartInterner<InFlightMessage>;
   readonly histories: StatePartInterner<LeaderAndCommitHistory>;
-  /** By step: the server after it, and where the numbers of its messages begin in `sent`. They end where the next ones do. */
+  /**
+   * For each transition, the resulting server and the offset of its messages in `sent`. They end at the next
+   * transition's offset.
+   */
   readonly after = new GrowableInt32Array();
   readonly sentFrom = new GrowableInt32Array();
   readonly sent = new GrowableInt32Array();
-  /** By step: 1 if the history has to look at it. */
+  /** For each transition, 1 if it can affect the history. */
   readonly historic = new GrowableInt32Array();
   private readonly before = new GrowableInt32Array();
   private readonly transitionCache = new IntPairMap();
@@ -75,7 +80,7 @@ export class ServerTransitionCache {
     this.sentFrom.push(0);
   }
 
-  /** The number of the step that the server takes when this happens. */
+  /** Returns the ID of the transition that the server takes on this event. */
   getTransition(standing: number, eventCode: number): number {
     const known = this.transitionCache.get(standing, eventCode);
     if (known >= 0) return known;
@@ -93,7 +98,7 @@ export class ServerTransitionCache {
     return step;
   }
 
-  /** The history after a step. -1 if the step contradicts it. */
+  /** Returns the history's ID after a transition, or -1 if the transition contradicts it. */
   historyAfter(history: number, step: number): number {
     const known = this.historyCache.get(history, step);
     if (known >= 0) return known - 1;
@@ -108,7 +113,7 @@ export class ServerTransitionCache {
     return number;
   }
 
-  /** The same server an election timeout later. */
+  /** Returns the ID of the same server one election timeout later. */
   afterElectionTimeout(standing: number): number {
     if (!this.tracksContactTimes) return standing;
     const known = this.agedCache.get(standing, 0);
@@ -158,7 +163,7 @@ export class ServerTransitionCache {
     return { type: eventCode === ServerEventCode.heartbeat ? 'HeartbeatTimerFired' : 'ElectionTimerFired', localUs };
   }
 
-  /** Disks write at once, as they do in a run unless its settings say otherwise. */
+  /** Steps the server. Disk writes complete immediately, as they do by default in a run. */
   private applyInput(before: Server, input: Input, sent: InFlightMessage[]): Server {
     const { server, effects } = this.behaviour.step(before, input, this.getConfig(before.id));
     let writes = false;
@@ -182,7 +187,7 @@ function createCommand(nth: number): Command {
   return { kind: 'client', operation: { kind: 'set', key: 'x', value: nth + 1 } };
 }
 
-/** Whoever has heard from another server has now heard from it an election timeout ago. That it was longer, nobody asks. */
+/** Sets all contact times to one election timeout ago. No rule distinguishes longer times. */
 function ageContactTimes(server: Server, timeoutUs: number): Server {
   const old = NOW_US - timeoutUs;
   const draft = cloneServer(server);
@@ -191,13 +196,13 @@ function ageContactTimes(server: Server, timeoutUs: number): Server {
   return draft;
 }
 
-/** Something that happened to the server at this place, from 0 on. */
+/** An event at one server, which is identified by its 0-based index. */
 export interface ServerEvent {
   readonly eventCode: number;
   readonly serverIndex: number;
 }
 
-/** The same events as the page plays them. What the search takes for one event can be two there, such as crash and restart. */
+/** Converts search events to simulator moves. One event can become two moves, such as a crash and a restart. */
 export function convertPathToMoves(
   events: readonly ServerEvent[],
   transitions: ServerTransitionCache,
@@ -230,7 +235,7 @@ export function convertPathToMoves(
   });
 }
 
-/** A client sends a command to this server, and it arrives. */
+/** Returns the moves in which a client sends a command to this server and it is delivered. */
 function createCommandMoves(server: number, nth: number): SearchMove[] {
   const command = createCommand(nth);
   if (command.kind !== 'client') return [];
