@@ -5,7 +5,7 @@ import { experimentCliCommand } from './experiment/command.ts';
 import { pictureCliCommand } from './pictures/command.ts';
 import { searchCliCommand } from './search/command.ts';
 
-/** What the tools add to the command line, in the order of --help. */
+/** The CLI subcommands contributed by tools, in the order in which --help lists them. */
 export const TOOL_CLI_COMMANDS: readonly Subcommand[] = [
   pictureCliCommand,
   experimentCliCommand,

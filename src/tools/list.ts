@@ -8,7 +8,7 @@ import { picturesTool } from './pictures/tool.tsx';
 import { practiseTool } from './practise/tool.tsx';
 import { searchTool } from './search/tool.tsx';
 
-/** All tools, in the order of menus. Whoever takes one out deletes its folder, its tests, and its lines here and in commands.ts. */
+/** All tools, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */
 export const TOOLS: readonly ToolPlugin[] = [
   learnTool,
   practiseTool,

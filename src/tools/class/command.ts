@@ -16,7 +16,7 @@ const DEFAULT_PHONE_PORT = 4176;
 const ALL_INTERFACES = '0.0.0.0';
 const MIN_PASSWORD_LENGTH = 12;
 const CLEANUP_INTERVAL_MS = 30_000;
-/** A request that has not arrived whole by then is dropped, so that half-open ones do not pile up. */
+/** Incomplete requests are dropped after these timeouts, so that half-open connections do not pile up. */
 const SERVER_TIMEOUTS = { headersTimeout: 10_000, requestTimeout: 15_000, connectionsCheckingInterval: 5_000 };
 
 interface ClassArguments {
@@ -79,10 +79,10 @@ function readAddress(option: string, text: string | undefined): string | null {
   throw new UsageError(`${option}: expected an address such as https://example.org/raft/, found "${text}"`);
 }
 
-/** Networks that exist only inside this computer, or lead out of the lecture room. */
+/** Matches the names of virtual network interfaces (containers, VMs, VPNs), which phones are unlikely to reach. */
 const VIRTUAL_INTERFACE = /^(docker|br-|veth|virbr|vmnet|vbox|vEthernet|utun|tun|tap|wg|tailscale|bridge)/i;
 
-/** Where phones may reach a server that listens at `host`, the likeliest first. */
+/** Returns the URLs at which phones may reach a server bound to `host`, the most likely one first. */
 export function listServerUrls(host: string, port: number, networks = networkInterfaces): string[] {
   const toUrl = (ip: string): string => `http://${isIP(ip) === 6 ? `[${ip}]` : ip}:${port}/`;
   if (host !== ALL_INTERFACES && host !== '::') return [toUrl(host)];
@@ -93,7 +93,7 @@ export function listServerUrls(host: string, port: number, networks = networkInt
     .map(({ address }) => toUrl(address));
 }
 
-/** All that the command ever prints. */
+/** Formats the startup message, which is the only output of the running server. */
 export function formatStartupMessage(
   lecturerUrl: string,
   host: string,
@@ -129,7 +129,7 @@ async function serveClasses(args: ClassArguments, scenario: Scenario | null, io:
   const first = formatSceneLink({ scene: 'first-election', variant: null, position: null, view });
   const hash = scenario === null ? first : await buildScenarioHash(scenario, view);
   const classes = new ClassRegistry(Date.now, args.home);
-  // A laptop changes its network between the office and the lecture room, so they are looked up each time.
+  // Looked up on every call, because a laptop changes networks between the office and the lecture hall.
   const addresses = (): string[] => (address === null ? listServerUrls(host, port ?? 0) : [address]);
   const options = { classes, folder, hash, addresses, password };
   const publicServer = createServer(SERVER_TIMEOUTS, createPublicListener(options));

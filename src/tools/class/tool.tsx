@@ -23,7 +23,7 @@ const ClassNotes = lazyComponent(async () => ({ default: (await loadComponents()
 
 const openClassDialog = (): void => openDialog({ kind: 'class' });
 
-/** A class answers questions with cards or phones, and plays the servers. */
+/** The class tool: students answer questions with cards or phones, and play the servers in groups. */
 export const classTool: ToolPlugin = {
   windows: {
     class: lazyComponent(() => import('./view/class-dialog.tsx'), 'window'),

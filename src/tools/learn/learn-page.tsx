@@ -17,7 +17,7 @@ import type { ToolSlotProps } from '../../page/state/tool.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { AddToPlaylistButton, PlaylistsSection } from './playlists.tsx';
 
-/** Scenes, and what people believe, under a heading. */
+/** A titled group of scenes and common misconceptions. */
 interface Subject {
   readonly title: string;
   readonly about?: string;
@@ -28,7 +28,7 @@ interface Subject {
 const isRaft = ({ isLesson }: ListedScene): boolean => !isLesson;
 const OTHER_PROTOCOLS = LIBRARY.filter(({ isLesson }) => isLesson);
 
-/** A path of ten scenes and all subjects; or the scenes of one subject; or those that a search has found. */
+/** The scene library page. It shows the learning path, the scenes of one subject, or search results. */
 export default function LearnPage({ part }: ToolSlotProps['learn']) {
   const { learn: messages } = useText();
   const [query, setQuery] = useState('');
@@ -53,7 +53,7 @@ export default function LearnPage({ part }: ToolSlotProps['learn']) {
           onChange={(event) => setQuery(event.target.value)}
           onKeyDown={({ key, nativeEvent }) => {
             const [first] = query.trim() === '' ? [] : (subject?.scenes ?? []);
-            // While Chinese is being typed, Enter only confirms the letters.
+            // During IME composition, as for Chinese, Enter only confirms the input.
             if (key === 'Enter' && !nativeEvent.isComposing && first)
               void openSceneByRef(appStore, { id: first.id, variant: null });
           }}
@@ -75,7 +75,7 @@ export default function LearnPage({ part }: ToolSlotProps['learn']) {
   );
 }
 
-/** By the name in their address. What follows the colon in the title of a chapter explains it. */
+/** Returns the subjects by URL segment. The part of a chapter title after the colon is its description. */
 function useSubjects(): ReadonlyMap<string, Subject> {
   const { learn: messages } = useText();
   const localize = useSceneTextLocalizer();
@@ -112,7 +112,7 @@ function useSearchResults(query: string): Subject | null {
   };
 }
 
-/** The scenes open within their list, so that each hands over to the next. */
+/** Lists the learning path. Its scenes open as a playlist, so that each one leads to the next. */
 function LearningPath({ done }: { readonly done: readonly boolean[] }) {
   const getTitle = useSceneTitle();
   return (

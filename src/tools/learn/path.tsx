@@ -13,14 +13,14 @@ import { getMessages } from '../../texts/index.ts';
 
 const { path: PATH } = NAMED_PLAYLISTS;
 
-/** Which scene of the path is on show, from 0. A variant and a what-if are not part of the story. */
+/** Returns the current scene's index in the learning path, or null. Variants and branches are not part of the path. */
 function getPathIndex(state: AppState): number | null {
   const { view, source, scenario } = state;
   const isPlanned = source.kind === 'scene' && source.variant === null && scenario.beats !== undefined;
   return view.list === 'path' && isPlanned ? (getPlaylistPosition(state)?.index ?? null) : null;
 }
 
-/** On the path, a scene opens with what is at stake, and its last stop hands over to the next scene. */
+/** On the learning path, a scene starts with an introduction, and its last stop leads to the next scene. */
 export function getLearningPathHeadline(state: AppState): ReturnType<NonNullable<ToolPlugin['headline']>> {
   const index = getPathIndex(state);
   if (index === null || state.playing) return null;
@@ -33,7 +33,7 @@ export function getLearningPathHeadline(state: AppState): ReturnType<NonNullable
   return getStopAtCursor(state) !== null && isAtSceneEnd(state) ? { below: story.handOver } : null;
 }
 
-/** The last scene of the path hands over to Practise. */
+/** A button that leads to the Practise page at the end of the learning path. */
 export function ContinueToPractiseButton() {
   const { learn } = useText();
   const isDone = useAppState(

@@ -29,7 +29,7 @@ function useOwnPlaylist(): Playlist {
   return useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
 }
 
-/** The lectures, and what the person puts together: each to be opened, presented and sent as a link. */
+/** Shows the lecture playlists and the user's own, each with buttons to open, present and share it. */
 export function PlaylistsSection() {
   const { playlists: messages } = useText();
   return (
@@ -118,7 +118,7 @@ function findSceneIndex(list: Playlist, scene: SceneRef): number {
   return list.findIndex(({ id, variant }) => id === scene.id && variant === scene.variant);
 }
 
-/** Moves a scene by so many places in the person's own list; null takes it out. Another tab may have done so already. */
+/** Moves a scene within the user's playlist, or removes it if `by` is null. Another tab may have removed it already. */
 function moveScene(scene: SceneRef, by: number | null): void {
   persistedUserPlaylist.update((list) => {
     const index = findSceneIndex(list, scene);
@@ -128,7 +128,7 @@ function moveScene(scene: SceneRef, by: number | null): void {
   });
 }
 
-/** Puts a scene at the end of the person's own list. */
+/** A button that appends a scene to the user's own playlist. */
 export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef; readonly title: string }) {
   const { playlists: messages, common } = useText();
   const own = useOwnPlaylist();
@@ -149,7 +149,7 @@ export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef
   );
 }
 
-/** Where in its playlist the page stands, and the ways to the scenes beside. */
+/** Shows the position in the current playlist, with buttons for the previous and next scene. */
 export default function PlaylistNavigation() {
   const { playlists: messages } = useText();
   const view = useAppState((state) => state.view);

@@ -6,7 +6,7 @@ import { ContinueToPractiseButton, getLearningPathHeadline } from './path.tsx';
 
 const PlaylistNavigation = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
-/** The library of scenes, the path through it, and playlists. */
+/** The learn tool: the scene library, the learning path and playlists. */
 export const learnTool: ToolPlugin = {
   parts: {
     learn: preload(lazyComponent(() => import('./learn-page.tsx'))),

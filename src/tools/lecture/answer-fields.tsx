@@ -16,15 +16,15 @@ type Tap = NonNullable<StopJson['tap']>;
 type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 type Reply = NonNullable<Tap['replies']>[number];
 
-/** Of each way to answer in the picture, a first condition that can be read. */
+/** A valid initial expression for each way of answering by clicking in the diagram. */
 const DEFAULT_TAPS = { servers: { servers: 'couldWin' }, index: { index: 'safeIndex(S1)' } } as const;
 
-/** How a question is answered: by one of some choices, or in the picture. */
+/** Edits how a question is answered: by multiple choice, or by clicking in the diagram. */
 export function QuestionAnswerEditor(props: { readonly beat: StopJson; readonly onChange: (beat: StopJson) => void }) {
   const { author } = useText();
   const { choices = [], answer, tap, ...rest } = props.beat;
   const answerMode = tap === undefined ? 'choices' : 'index' in tap ? 'index' : 'servers';
-  // What was written for another way is there again if the author goes back to it.
+  // Remember the input for each answer mode, so that it is restored when the author switches back.
   const [draftsByMode, setDraftsByMode] = useState<{ readonly [W in typeof answerMode]?: Answers }>({});
   return (
     <>
@@ -47,7 +47,7 @@ export function QuestionAnswerEditor(props: { readonly beat: StopJson; readonly 
       {tap === undefined ? (
         <ChoiceListEditor
           choices={choices}
-          // One alone is no choice: two come at once, and the last two go together.
+          // A question needs at least two choices, so they are added and removed as a pair.
           onChange={(next) => props.onChange(next.length < 2 ? rest : { ...rest, choices: next })}
         />
       ) : (
@@ -68,7 +68,7 @@ function ChoiceListEditor(props: {
     <>
       {choices.map((choice, nth) => (
         <ChoiceEditor
-          // biome-ignore lint/suspicious/noArrayIndexKey: a choice is its place
+          // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index
           key={nth}
           letter={stage.letter(nth)}
           choice={choice}
@@ -86,7 +86,7 @@ function ChoiceListEditor(props: {
   );
 }
 
-/** A choice of an older file becomes a claim as soon as one of them is written anew. */
+/** Converts a plain-text choice from an older file to a claim with a condition. Applied when any choice is edited. */
 function asClaim(choice: AnswerChoiceJson): ClaimChoiceJson {
   return isClaimChoice(choice) ? choice : { says: choice, holds: 'false' };
 }
@@ -130,7 +130,7 @@ function ChoiceEditor({ letter, choice, onChange, onRemove }: ChoiceProps) {
   );
 }
 
-/** What is right in the picture, and what is said to certain wrong answers. */
+/** Edits the correct answer for a question answered in the diagram, and the replies to specific wrong answers. */
 function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (tap: Tap) => void }) {
   const { author } = useText();
   const isIndex = 'index' in tap;
@@ -152,7 +152,7 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
         />
       </div>
       {replies.map((reply, nth) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a reply is its place
+        // biome-ignore lint/suspicious/noArrayIndexKey: a reply is identified by its index
         <div key={nth} className="author-choice">
           <WrongAnswerField reply={reply} isIndex={isIndex} onChange={(next) => set(replies.with(nth, next))} />
           <label>
@@ -177,7 +177,7 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
   );
 }
 
-/** An index, or servers such as `S1, S3`. */
+/** An input for a wrong answer: a log index, or servers such as `S1, S3`. */
 function WrongAnswerField(props: {
   readonly reply: Reply;
   readonly isIndex: boolean;
@@ -212,15 +212,15 @@ interface ConditionFieldProps {
   readonly label: string;
   readonly value: string;
   readonly example: string;
-  /** What it has to come to. */
+  /** The type that the expression must evaluate to. */
   readonly kind: 'flag' | 'number';
-  /** Asked of each server, whose fields stand bare. */
+  /** Whether the expression is evaluated for each server, with its fields written without a prefix. */
   readonly isPerServer?: boolean;
-  /** Of something that can be read. */
+  /** Called only with expressions that parse. */
   readonly onChange: (written: string) => void;
 }
 
-/** A condition or value of the run, and what is wrong with it while it is written. */
+/** An input for an expression about the run, with live validation. */
 function ConditionField({ label, value, example, kind, isPerServer, onChange }: ConditionFieldProps) {
   const { queryProblem } = useText();
   const { servers } = useCurrentTimeline().spec;

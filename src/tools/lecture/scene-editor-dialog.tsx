@@ -24,7 +24,9 @@ import { QuestionAnswerEditor } from './answer-fields.tsx';
 
 const NO_BEATS: readonly StopJson[] = [];
 
-/** A scene is written by playing it: stops are added where the cursor stands, and the whole is checked by playing it. */
+/**
+ * The scene editor. Stops are added at the current position of the run, and the scene is validated by simulating it.
+ */
 export default function SceneEditorDialog() {
   const { author, sceneProblem } = useText();
   const formatPosition = usePositionFormatter();
@@ -77,7 +79,7 @@ export default function SceneEditorDialog() {
       <h3>{author.stops}</h3>
       <ol className="author-beats">
         {beats.map((beat, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a stop is its place
+          // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
           <li key={index}>
             <div className="author-head">
               <Button aria-expanded={open === index} onClick={() => setOpen(open === index ? null : index)}>
@@ -113,7 +115,7 @@ interface Props {
   readonly onChange: (beat: StopJson) => void;
 }
 
-/** What a stop says and asks. Every change is taken at once; what cannot be read is told at its place. */
+/** Edits a stop's text and question. Changes apply immediately, and invalid input is reported at its field. */
 function StopEditor({ beat, onChange }: Props) {
   const { author } = useText();
   const { text, question } = beat;
@@ -150,7 +152,7 @@ function StopEditor({ beat, onChange }: Props) {
   );
 }
 
-/** A beat with a member, or without it where there is nothing to say. */
+/** Returns the stop with a field set, or with the field removed if the value is undefined. */
 function withField<K extends keyof StopJson>(beat: StopJson, key: K, value: StopJson[K] | undefined): StopJson {
   const { [key]: _, ...rest } = beat;
   return (value === undefined ? rest : { ...rest, [key]: value }) as StopJson;
@@ -170,7 +172,7 @@ function TextAreaField(props: {
   );
 }
 
-/** What is selected in the picture can be lit when the stop is reached. */
+/** A button that makes the stop highlight whatever is currently selected in the diagram. */
 function HighlightField({ beat, onChange }: Props) {
   const { author } = useText();
   const highlightSelection = (): void => {
@@ -194,7 +196,7 @@ function HighlightField({ beat, onChange }: Props) {
   );
 }
 
-/** How the question is answered, and where in the run the answer is decided. */
+/** Edits how the question is answered, and at which point of the run the answer is revealed. */
 function AnswerSection({ beat, onChange }: Props) {
   const { author } = useText();
   const formatPosition = usePositionFormatter();
@@ -210,7 +212,7 @@ function AnswerSection({ beat, onChange }: Props) {
   );
 }
 
-/** Where the cursor stands, as a place of a beat: after a step, or at a time between two. */
+/** Returns the cursor's position in scenario format: after a step, or at a time between two steps. */
 function getCursorPosition(app: App): TriggerJson {
   const { step, atUs } = app.playhead.position();
   const { index } = currentTimeline(app.getState());
@@ -218,8 +220,8 @@ function getCursorPosition(app: App): TriggerJson {
 }
 
 /**
- * Puts other beats into the scenario that is on show; the run stays. They are kept in the order of the run as far as it was
- * played. Returns what is wrong with them, in sentences; then nothing is changed.
+ * Replaces the current scenario's stops, sorted in run order, without changing the run. If they are invalid, changes
+ * nothing and returns the error messages.
  */
 function setStops(
   app: App,
@@ -234,21 +236,21 @@ function setStops(
   return [];
 }
 
-/** In the order of the run, as far as it was played; then those that are still to come. */
+/** Sorts the stops that the run has reached in run order, followed by the rest. */
 function sortStops(timeline: Timeline, beats: readonly StopJson[]): readonly StopJson[] {
   const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().map(({ beat }) => beat);
   const later = beats.map((_, beat) => beat).filter((beat) => !reached.includes(beat));
   return [...reached, ...later].map((beat) => beats[beat]).filter((beat) => beat !== undefined);
 }
 
-/** The branch on show as a scene of its own, and what is missing in it or not possible. */
+/** Validates the current branch as a standalone scene and returns its problems. */
 function checkScene(app: App): readonly SceneProblem[] {
   const state = app.getState();
   const scenario: Scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   return validateScene(Timeline.of(scenarioToSpec(scenario)), scenario);
 }
 
-/** A place in words. */
+/** Returns a function that formats a stop's position. */
 function usePositionFormatter(): (position: TriggerJson) => string {
   const { author } = useText();
   return ({ at, afterStep, when }) => {

@@ -31,7 +31,7 @@ import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
 
-/** What only the speaker sees: the room's picture, small, notes, the expected answer, what comes next, and the clock. */
+/** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */
 export default function SpeakerView() {
   const { leave, speaker } = useText().stage;
   const isHeld = useOverlayState((state) => state.frozen);
@@ -89,7 +89,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
       <div className="ways">
         {controls.map(([label, onClick, isPressed], index) => (
           <Button
-            // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its place when its words change
+            // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its index when its label changes
             key={index}
             className={label === speaker.next ? 'way primary' : 'way'}
             aria-pressed={isPressed}
@@ -108,7 +108,7 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
 
 const NO_BEATS = [] as const;
 
-/** All stops, each a jump. */
+/** Lists all stops, each as a button that jumps to it. */
 function StopList() {
   const { speaker } = useText().stage;
   const localize = useSceneTextLocalizer();
@@ -118,7 +118,7 @@ function StopList() {
       <h2>{speaker.overview}</h2>
       <ol>
         {beats.map((beat, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a beat is its place
+          // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
           <li key={index}>
             <Button onClick={() => seekToStop(appStore, index)}>{localize(beat.question ?? beat.text)}</Button>
           </li>
@@ -131,19 +131,19 @@ function StopList() {
 const SECOND_MS = 1000;
 const START_TIME_KEY = 'raftlight.lecture';
 
-/** When the lecture began: kept for this window, so that a reload does not start it again. */
+/** Returns the lecture's start time, which is kept in session storage so that a reload does not reset it. */
 function loadOrInitStartTime(): number {
   try {
     const stored = Number(sessionStorage.getItem(START_TIME_KEY));
     if (stored > 0) return stored;
     sessionStorage.setItem(START_TIME_KEY, String(Date.now()));
   } catch {
-    // Without storage it begins with the window.
+    // Without storage, the lecture starts when the window opens.
   }
   return Date.now();
 }
 
-/** The time of day, and how long the lecture has gone on. */
+/** Shows the time of day and the elapsed lecture time. */
 function SpeakerClock() {
   const { speaker } = useText().stage;
   const [start, setStart] = useState(loadOrInitStartTime);
@@ -156,7 +156,7 @@ function SpeakerClock() {
     try {
       sessionStorage.removeItem(START_TIME_KEY);
     } catch {
-      // Nothing was kept.
+      // Storage is unavailable, so there is nothing to remove.
     }
     setStart(loadOrInitStartTime());
   };
@@ -181,7 +181,7 @@ function SpeakerClock() {
   );
 }
 
-/** Where in the lecture this scene stands, when it was to be shown, and the ways to all others. */
+/** Shows the scene's position and planned time in the lecture, with links to all other scenes. */
 function SpeakerPlaylist() {
   const { playlists: messages } = useText();
   const getTitle = useSceneTitle();
@@ -214,7 +214,7 @@ function SpeakerPlaylist() {
   );
 }
 
-/** The stop that is on, in words, with what is not for the room. */
+/** Shows the speaker-only information for the current stop: the expected answer, the notes and what comes next. */
 function SpeakerNotes() {
   const { stage } = useText();
   const { speaker } = stage;
@@ -237,7 +237,7 @@ function SpeakerNotes() {
   );
 }
 
-/** What a room is likely to ask about the first two servers that a stop names, each ready for one click. */
+/** One-click faults that an audience is likely to ask about, for the first two servers that a stop mentions. */
 function SuggestedActions({ beat }: { readonly beat: StopJson }) {
   const { text, name } = useTextContext();
   const { world } = useWorldAtCursor();
@@ -270,7 +270,7 @@ function SuggestedActions({ beat }: { readonly beat: StopJson }) {
   );
 }
 
-/** What comes after the last stop of the scene. */
+/** Returns the text for what follows the scene's last stop. */
 function useAfterLastStopText(): string {
   const { stage, playlists } = useText();
   const getTitle = useSceneTitle();
@@ -280,7 +280,7 @@ function useAfterLastStopText(): string {
   return next === null ? stage.speaker.nothingNext : playlists.next(getTitle(next));
 }
 
-/** What the run will say. */
+/** Shows the correct answer to a stop's question, as determined by the run. */
 function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
   const { stage, quiz } = useText();
   const localize = useSceneTextLocalizer();

@@ -10,7 +10,7 @@ declare module '../../page/state/open-dialog.ts' {
   }
 }
 
-/** The speaker's own window beside the picture for the room, and scenes of one's own. */
+/** The lecture tool: the speaker's window and the scene editor. */
 export const lectureTool: ToolPlugin = {
   windows: { author: lazyComponent(() => import('./scene-editor-dialog.tsx'), 'window') },
   parts: { speaker: lazyComponent(() => import('./speaker-shell.tsx')) },

@@ -25,7 +25,7 @@ import { loadLessonTexts } from '../../texts/lessons.ts';
 
 interface PictureArguments extends PictureOutputOptions {
   readonly atUs: number;
-  /** Null: as long before the moment as is usual. */
+  /** The start of the time range, or null for the default length before `atUs`. */
   readonly fromUs: number | null;
 }
 
@@ -60,7 +60,7 @@ export const pictureCliCommand: Subcommand = {
   },
 };
 
-/** `picture`: draws a moment of a run, with the same bytes as the page. */
+/** Runs `raftlight picture`, which exports a moment of a run. The output is byte-identical to the page's export. */
 async function runPictureCommand(scenario: Scenario, args: PictureArguments, io: CliIo): Promise<ExitCode> {
   const { atUs, theme, language, format, out } = args;
   const isLesson = scenario.lesson !== undefined;
@@ -83,9 +83,9 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
   return writeOutputFile(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? ExitCode.ok : ExitCode.badInput;
 }
 
-/** What a picture shows, how it looks, and where it goes. */
+/** What an exported picture shows, its style, and where it is written. */
 interface PictureOutputOptions {
-  /** Null: the logs, or the cluster where there are none. */
+  /** Null selects the logs, or the cluster for protocols that have no logs. */
   readonly view: FigureName | null;
   readonly theme: FigureTheme;
   readonly language: Language;
@@ -101,7 +101,7 @@ interface RawOutputOptions {
   readonly out?: string | undefined;
 }
 
-/** Reads the options of `picture` that are not about time. */
+/** Parses the options of `raftlight picture` other than the times. */
 function parseOutputOptions({
   view,
   theme = 'light',

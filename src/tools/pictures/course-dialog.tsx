@@ -27,14 +27,14 @@ type CourseRequest = Extract<DialogRequest, { readonly kind: 'course' }>;
 interface PlannedScene {
   readonly ref: SceneRef;
   readonly title: string;
-  /** Minutes after the start, such as `4–9`. */
+  /** The scene's time slot in minutes from the start, such as `4–9`. */
   readonly minutes: string;
   readonly stops: readonly PrintedStop[];
 }
 
 const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => item ?? []);
 
-/** Everything that a course needs of a scene or a list of scenes: the plan, the link, frames, questions and paper. */
+/** Exports course material for one or more scenes: a schedule, a link, embed code, quiz questions and handouts. */
 export default function CourseExportDialog({ request: { name, list } }: { readonly request: CourseRequest }) {
   const text = useText();
   const { course, handout } = text.figures;
@@ -122,7 +122,7 @@ function SchedulePlan({
   );
 }
 
-/** Where the browser does not let the page copy, the text is selected, to be copied by hand. */
+/** A read-only text with a copy button. If clipboard access fails, the text is selected for manual copying. */
 function CopyField(props: {
   readonly label: string;
   readonly value: string;
@@ -163,7 +163,7 @@ function CopyField(props: {
   );
 }
 
-/** The stops of each scene, with its questions and their answers; null until all scenes have been played. */
+/** Returns each scene's stops with their questions and answers, or null until all scenes have been simulated. */
 function usePrintedStops(list: Playlist): readonly (readonly PrintedStop[])[] | null {
   const [words] = useState(useTextContext());
   const [stops, setStops] = useState<readonly (readonly PrintedStop[])[] | null>(null);
@@ -188,7 +188,7 @@ async function simulateScenes(list: Playlist, words: TextContext): Promise<reado
   return all;
 }
 
-/** The links of a course open in the language in which it was made, unless that is English. */
+/** Builds a scene's URL fragment, which includes the current language unless that is English. */
 function buildSceneHash({ id, variant }: SceneRef, view: LinkViewOptions): string {
   const { language } = appStore.getState();
   return formatSceneLink({
@@ -199,7 +199,7 @@ function buildSceneHash({ id, variant }: SceneRef, view: LinkViewOptions): strin
   });
 }
 
-/** A frame shows one scene, so a list has a heading and a frame for each. */
+/** Builds the iframe code. An iframe shows one scene, so a list gets a heading and an iframe for each. */
 function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: Messages): string {
   const frames = scenes.map(({ ref, title }) => {
     const frame = buildIframeHtml(
@@ -211,7 +211,7 @@ function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: Messages): s
   return frames.join('\n');
 }
 
-/** The link, the plan and the frames as a page of their own. */
+/** Builds a standalone HTML page with the link, the schedule and the embedded scenes. */
 function buildCoursePageHtml(name: string, link: string, scenes: readonly PlannedScene[], text: Messages): string {
   const { columns, plan } = text.figures.course;
   const row = (tag: string, cells: readonly string[]): string =>

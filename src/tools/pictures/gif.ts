@@ -1,20 +1,20 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
 import type { AnimationEncoder, AnimationFrameFormat } from './recorder.ts';
 
-/** GIF counts in hundredths of a second, and every program plays ten frames in one. */
+/** GIF delays are in hundredths of a second, and every viewer supports ten frames per second. */
 export const GIF_FRAME_FORMAT: AnimationFrameFormat = { perSecond: 10, width: 800 };
 
-/** A GIF has 256 colours for each frame, and one of them says that a point is as before. */
+/** A GIF frame has 256 colours, one of which is reserved as transparent for unchanged pixels. */
 const MAX_COLOURS = 255;
 const DISPOSE_KEEP = 1;
-/** So many of a frame's most frequent colours are kept exactly. */
+/** This many of a frame's most frequent colours are kept exactly. */
 const EXACT_COLOURS = 32;
-/** A point that differs from the paper in none of these bits is paper, and takes no place in the palette. */
+/** A pixel that matches the background in these bits is treated as background and needs no palette entry. */
 const VISIBLE_BITS = 0xf8fcf8;
 
 /**
- * A palette for these points, and the place of each in it. Grounds keep their exact colours: a rounded one would show
- * where a message was before.
+ * Returns a palette for these pixels and each pixel's index in it. Frequent colours stay exact, because a rounded
+ * background would leave trails behind moving messages.
  */
 export function quantizePixels(pixels: Uint32Array): { readonly colours: number[][]; readonly indexes: Uint8Array } {
   const counts = new Map<number, number>();
@@ -29,7 +29,7 @@ export function quantizePixels(pixels: Uint32Array): { readonly colours: number[
   return { colours, indexes: Uint8Array.from(pixels, (pixel) => exactIndexes.get(pixel) ?? rounded[next++] ?? 0) };
 }
 
-/** A GIF that begins again when it is over. Each frame has the colours that it needs, and holds only what has changed. */
+/** Creates an encoder for a looping GIF. Each frame has its own palette and contains only the changed pixels. */
 export async function createGifEncoder(canvas: HTMLCanvasElement): Promise<AnimationEncoder> {
   const gif = GIFEncoder();
   const { width, height } = canvas;
@@ -43,7 +43,7 @@ export async function createGifEncoder(canvas: HTMLCanvasElement): Promise<Anima
     const transparentIndex = colours.length;
     const frame = new Uint8Array(pixels.length).fill(transparentIndex);
     let next = 0;
-    // A loop: half a million points of each frame go through it.
+    // A plain loop for speed: each frame has half a million pixels.
     for (let index = 0; next < indexes.length; index++) {
       if (pixels[index] !== before[index]) frame[index] = indexes[next++] ?? transparentIndex;
     }

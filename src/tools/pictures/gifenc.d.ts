@@ -1,4 +1,4 @@
-/** The package has no types of its own. */
+/** Type declarations for gifenc, which ships none. */
 declare module 'gifenc' {
   type Palette = number[][];
   export function quantize(rgba: Uint8ClampedArray, colours: number): Palette;
@@ -13,7 +13,7 @@ declare module 'gifenc' {
         readonly delay: number;
         readonly transparent: boolean;
         readonly transparentIndex: number;
-        /** What a program does with the frame before it draws the next: 1 keeps it. */
+        /** The GIF disposal method. 1 keeps the frame when the next one is drawn. */
         readonly dispose: number;
       },
     ): void;

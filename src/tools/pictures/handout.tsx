@@ -20,18 +20,18 @@ import {
   splitQuestionsIntoSheets,
 } from './printed-stops.ts';
 
-/** What is on the paper: questions for students, their key, all stops as a strip of pictures, or one picture as a slide. */
+/** What to print: a handout with questions, its answer key, all stops as a picture strip, or one picture as a slide. */
 export type PrintJob =
   | {
       readonly kind: 'handout' | 'key' | 'strip';
       readonly title: string;
-      /** After the address of the page; null if there is no short link. */
+      /** The URL fragment that links to the scenes, or null if there is no short link. */
       readonly hash: string | null;
       readonly scenes: readonly PrintedScene[];
     }
   | { readonly kind: 'slide'; readonly svg: string };
 
-/** The stops of the scene on show on paper. */
+/** The dialog section for printing the current scene's stops. */
 export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob) => void }) {
   const words = useTextContext();
   const title = useScenarioTitle();
@@ -75,7 +75,7 @@ export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob
   );
 }
 
-/** Puts something on paper, and opens the print window of the browser for each new thing. */
+/** Renders a print job, and opens the browser's print dialog whenever the job changes. */
 export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
   useEffect(() => openPrintDialog(paper.kind), [paper]);
   if (paper.kind === 'slide') {
@@ -98,7 +98,7 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
   );
 }
 
-/** The name of the scene or list, room for the student's, and the way to the scenes. */
+/** The page header: the title, a line for the student's name, and a link to the scenes. */
 function PrintHeader({ kind, title, hash }: Exclude<PrintJob, { readonly kind: 'slide' }>) {
   const { quiz, embed, figures, common } = useText();
   const { url } = getPageBaseUrl();

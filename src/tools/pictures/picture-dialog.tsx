@@ -18,10 +18,10 @@ import {
 } from './picture-settings.tsx';
 import { AnimationExportSection } from './recording-section.tsx';
 
-/** Everything of a run that people take away: pictures, recordings, and the stops of a scene on paper. */
+/** The dialog for exporting a run as pictures, recordings or printed handouts. */
 export default function PictureExportDialog() {
   const { figures } = useText();
-  // What is saved is what is shown: the run does not go on meanwhile.
+  // Pause playback, so that the export matches the preview.
   const [{ scenario, cursor }] = useState(() => {
     appStore.getState().pause();
     return appStore.getState();
@@ -62,7 +62,7 @@ const FORMAT_LABELS = { svg: 'SVG', tex: 'TikZ', mmd: 'Mermaid', md: 'Markdown' 
   readonly [F in ExportFormatName]: string;
 };
 
-/** Saves the moment on show as a picture or a text. */
+/** The dialog section for saving the current moment as an image or in a text format. */
 function StillPictureSection({
   settings,
   svg,

@@ -21,23 +21,23 @@ const PRESENTATION_VIEW = Symbol('room');
 const SCENE_PICTURE = Symbol('the picture that a scene brings');
 const findScenePicture = () => document.querySelector<HTMLElement>('.picture:has(svg)');
 
-/** What can be saved: a figure, a part of the page that only exists there, or all that a room shows. */
+/** Something that can be exported: a figure, a scene's own picture, or the whole presentation view. */
 interface ExportSource {
   readonly name: string;
   readonly source: FigureName | typeof SCENE_PICTURE | typeof PRESENTATION_VIEW;
 }
 
-/** What a picture or recording is to show. */
+/** What an exported picture or recording shows. */
 export interface PictureExportSettings extends ExportSource {
   readonly theme: FigureTheme;
-  /** How much time before the moment. */
+  /** The length of the time range before the current moment. */
   readonly spanUs: number;
 }
 
 const THEMES: readonly FigureTheme[] = ['light', 'dark'];
 const SPANS_US = [100_000, DEFAULT_FIGURE_SPAN_US, 2_000_000, 10_000_000, 60_000_000];
 
-/** The fields that all pictures and recordings share. */
+/** Returns the settings shared by all pictures and recordings, and the form fields that edit them. */
 export function usePictureExportSettings() {
   const text = useText();
   const { picture } = text.figures;
@@ -78,7 +78,7 @@ export function usePictureExportSettings() {
   return [{ ...choice, theme, spanUs } satisfies PictureExportSettings, fields] as const;
 }
 
-/** What people call the figures: where a cluster has its logs, a small protocol has its processes. */
+/** Returns the figures' display names. For the small protocols, the logs figure is called "processes". */
 export function getFigureDisplayNames(
   { shell, lessons }: Messages,
   isLesson: boolean,
@@ -104,7 +104,7 @@ export function getPictureFileName({ name, source }: PictureExportSettings): str
   return `raftlight-${source === PRESENTATION_VIEW ? 'room' : name.toLowerCase().replaceAll(' ', '-')}`;
 }
 
-/** The picture as a file, which is also what the window shows. That of the room takes a moment: null until it is there. */
+/** Returns the SVG to export and preview. The presentation view is captured asynchronously and is null until ready. */
 export function useExportedSvg(settings: PictureExportSettings, onFailed: () => void): string | null {
   const { source, theme } = settings;
   const [room, setRoom] = useState<{ readonly theme: FigureTheme; readonly svg: string } | null>(null);
@@ -122,7 +122,7 @@ export function useExportedSvg(settings: PictureExportSettings, onFailed: () => 
   return part === null ? null : serializeSvg(captureAsSvg(part));
 }
 
-/** The moment on show, with the stretch of time before it. */
+/** Returns the current moment and the time range before it, as input for a figure. */
 export function getCurrentFigureSubject({ spanUs }: PictureExportSettings): FigureInput {
   const state = appStore.getState();
   const { scenario, language, cursor } = state;

@@ -4,19 +4,21 @@ import type { FigureTheme } from '../../picture/figure/mark.ts';
 import { inlineComputedStyles, serializeSvg, setAttributes } from '../../picture/marks/svg-file.ts';
 
 /**
- * What a room shows, as one SVG. Nothing is drawn a second time: the browser lays out the real picture of the room, and each
- * box, line of text and drawing is copied from where it stands. Sliders, which the browser draws by itself, are left out.
+ * Exports presentation mode as one SVG. The browser lays out the real page, and each box, text line and drawing is
+ * copied from its measured position. Sliders are omitted, because the browser draws them natively.
  */
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
-/** The parts of the room may have to be loaded first. After so many real milliseconds they count as missing. */
+/** Presentation mode may have to load its components first. The capture fails after this time. */
 const LAYOUT_TIMEOUT_MS = 20_000;
-/** The layout is final when it has stayed the same for so many frames. */
+/** The layout counts as final once it is unchanged for this many frames. */
 const STABLE_FRAMES = 4;
 
 let pendingCapture: Promise<unknown> = Promise.resolve();
 
-/** The moment on show at 1920 by 1080. The page goes into the room for that, unseen, and comes back. */
+/**
+ * Captures the current moment at 1920 × 1080. The page briefly and invisibly switches to presentation mode for this.
+ */
 export function capturePresentationSvg(theme: FigureTheme): Promise<string> {
   const captured = pendingCapture.then(() => capture(theme));
   pendingCapture = captured.catch(() => undefined);
@@ -75,7 +77,7 @@ function convertStageToSvg(stage: HTMLElement, faces: string): SVGSVGElement {
   return svg;
 }
 
-/** `zoom` is by how much the parent is enlarged: lengths of a style sheet do not know that, but measured boxes do. */
+/** Converts an element to SVG. `zoom` is the parent's scale, which measured boxes include but CSS lengths do not. */
 function convertElement(element: Element, zoom: number): SVGElement[] {
   const style = getComputedStyle(element);
   const box = element.getBoundingClientRect();
@@ -95,7 +97,7 @@ function convertElement(element: Element, zoom: number): SVGElement[] {
   });
   const boxes = [...element.getClientRects()].flatMap((one) => convertBox(one, style, own));
   if (style.overflowY === 'visible' || style.display === 'inline') return [...boxes, ...inside];
-  // A drawing within a drawing cuts off what does not fit.
+  // A nested SVG element clips its overflow.
   const clip = createSvgElement('svg', { ...bounds, viewBox: Object.values(bounds).join(' ') });
   clip.append(...inside);
   return [...boxes, clip];
@@ -112,7 +114,7 @@ function cloneSvg(drawing: SVGSVGElement): SVGSVGElement {
 const TRANSPARENT = 'rgba(0, 0, 0, 0)';
 const SIDES = ['top', 'right', 'bottom', 'left'] as const;
 
-/** The ground and the border of a box. */
+/** Converts a box's background and border to SVG. */
 function convertBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, zoom: number): SVGElement[] {
   const radius = style.borderTopLeftRadius;
   const rx = Math.min(height / 2, radius.endsWith('%') ? width / 2 : Number.parseFloat(radius) * zoom);
@@ -136,7 +138,10 @@ function convertBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration
   return [...background, ...lines];
 }
 
-/** Each line as the browser has broken it. Its length is given, so that it keeps its place in a program without the font. */
+/**
+ * Converts text line by line, as the browser wrapped it. `textLength` preserves the layout in viewers that lack the
+ * font.
+ */
 function convertTextNode(text: Text, style: CSSStyleDeclaration, zoom: number): SVGElement[] {
   const range = document.createRange();
   const lines: { from: number; to: number; first: DOMRect; right: number }[] = [];
@@ -166,7 +171,7 @@ function convertTextNode(text: Text, style: CSSStyleDeclaration, zoom: number): 
   });
 }
 
-/** Which share of the height of a letter's box is above the line that it stands on. */
+/** Returns the fraction of a text box's height that lies above the baseline. */
 function measureAscent({ fontFamily }: CSSStyleDeclaration): number {
   const context = document.createElement('canvas').getContext('2d');
   if (context === null) return 0.8;
@@ -175,7 +180,7 @@ function measureAscent({ fontFamily }: CSSStyleDeclaration): number {
   return above / (above + below);
 }
 
-/** The fonts of the page, with their files written into the rules. One that cannot be fetched is left to the reader's program. */
+/** Returns the page's @font-face rules with their files inlined. Fonts that cannot be fetched are omitted. */
 async function inlineFontFaces(): Promise<string> {
   const faces = [...document.styleSheets].flatMap((sheet) =>
     [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule).map(({ cssText }) => ({ cssText, sheet })),

@@ -14,22 +14,25 @@ import type { QuizItem } from '../../run/questions/answer.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { listMessageTransits } from '../../run/timeline/message-transits.ts';
 
-/** A stop of a scene as it is printed. */
+/** A scene's stop, prepared for printing. */
 export interface PrintedStop {
   readonly beat: number;
   readonly time: string;
   readonly text: string;
-  /** Side by side. */
+  /** The pictures, printed side by side. */
   readonly pictures: readonly { readonly view: FigureName; readonly svg: string }[];
   readonly item: QuizItem | null;
 }
 
-/** So many steps of a small protocol can be told apart in one diagram. */
+/** Up to this many steps of a small protocol are legible in one diagram. */
 const MAX_DIAGRAM_STEPS = 30;
-/** For the pictures of a strip, which stand in two columns, px. */
+/** The width in pixels of a picture in a strip, which has two columns. */
 const STRIP_PICTURE_WIDTH = 400;
 
-/** The stops of the scene on show, each as its own run has it. `view`: null for what each is about. A handout has pictures only at questions. */
+/**
+ * Prepares the current scene's stops for printing, using the scene's original run. If `view` is null, each stop gets
+ * the figures that suit it. A handout has pictures only for questions.
+ */
 export async function buildPrintedStops(
   state: AppState,
   words: TextContext,
@@ -47,7 +50,7 @@ export async function buildPrintedStops(
   return stops.flatMap(({ beat, step, atUs }, nth) => {
     const json = scene.scenario.beats?.[beat];
     if (json === undefined) return [];
-    // A diagram goes on from the stop before, unless next to nothing has happened since. A short story is told as a whole.
+    // A diagram starts at the previous stop, unless almost nothing has happened since. A short lesson is shown in full.
     const before = stops[nth - 1]?.atUs ?? 0;
     const hasNews = before < atUs && step - (stops[nth - 1]?.step ?? 0) > 2;
     const fromUs =
@@ -65,10 +68,10 @@ export async function buildPrintedStops(
   });
 }
 
-/** Logs that are wider leave no room beside them, px. */
+/** A logs figure wider than this many pixels leaves no space for the cluster next to it. */
 const MAX_SIDE_BY_SIDE_WIDTH = 540;
 
-/** What the stop points to. Else it is the cluster, and its logs as soon as there is something in them. */
+/** Returns the figure that the stop focuses on. The default is the cluster, plus the logs once they have entries. */
 function chooseFigures({ focus }: StopJson, subject: FigureInput): readonly FigureName[] {
   if (focus?.view === 'spacetime') return ['diagram'];
   if (focus?.view === 'cluster' || focus?.view === 'logs') return [focus.view];
@@ -79,8 +82,8 @@ function chooseFigures({ focus }: StopJson, subject: FigureInput): readonly Figu
 }
 
 /**
- * Of a small protocol, who told whom what as soon as something has arrived. Where processes know each other, that is what the
- * scene is about.
+ * Chooses the figure for a small protocol: the message diagram once a message has arrived, unless the scene is about
+ * which processes know each other.
  */
 function chooseLessonFigure(subject: FigureInput): FigureName {
   const { timeline, step, stamps } = subject;
@@ -97,7 +100,7 @@ export interface PrintedScene {
   readonly stops: readonly PrintedStop[];
 }
 
-/** A question on a handout, with the texts of the stops that lead to it. */
+/** A question on a handout, with the texts of the stops that lead up to it. */
 export interface PrintedQuestion extends PrintedStop {
   readonly item: QuizItem;
   readonly number: number;
@@ -106,8 +109,8 @@ export interface PrintedQuestion extends PrintedStop {
 }
 
 /**
- * The questions of some scenes, in parts that are handed out one after the other. What follows a question in its scene
- * tells the answer, so a part has one question of each scene at most, and no part has a stop after the last question.
+ * Splits the scenes' questions into sheets that are handed out in turn. What follows a question reveals its answer, so
+ * each sheet has at most one question per scene, and stops after the last question are omitted.
  */
 export function splitQuestionsIntoSheets(scenes: readonly PrintedScene[]): readonly (readonly PrintedQuestion[])[] {
   const sheets: Omit<PrintedQuestion, 'number'>[][] = [];

@@ -7,30 +7,30 @@ import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Size } from '../../picture/layout/point.ts';
 import { loadSvgImage } from '../../picture/marks/svg-file.ts';
 
-/** What is recorded, and how. */
+/** What an exported animation shows, and at what speed. */
 export interface AnimationSpec {
-  /** The stretch that leads to its moment. */
+  /** The time range to record, which ends at the subject's moment. */
   readonly subject: FigureInput;
   readonly view: FigureName;
   readonly theme: FigureTheme;
-  /** How much virtual time passes in a second. */
+  /** The virtual time that passes per second of the animation. */
   readonly paceUs: number;
 }
 
-/** A file in the making: each frame is what is on the canvas then. */
+/** Encodes an animation file. Each added frame is the canvas's current content. */
 export interface AnimationEncoder {
   readonly add: (frame: number) => Promise<void>;
   readonly finish: () => Promise<Blob>;
   readonly drop: () => Promise<void>;
 }
 
-/** Frames of a second, and the width of the picture in px. */
+/** An animation's frames per second and its width in pixels. */
 export interface AnimationFrameFormat {
   readonly perSecond: number;
   readonly width: number;
 }
 
-/** Whoever watches reads the last picture for so long. */
+/** The last frame is held for this long, so that viewers can read it. */
 const END_HOLD_SECONDS = 1.5;
 
 export function getAnimationSeconds({
@@ -40,7 +40,7 @@ export function getAnimationSeconds({
   return (atUs - fromUs) / paceUs + END_HOLD_SECONDS;
 }
 
-/** Lets the page draw itself and hear clicks. Unlike a timer, a message also comes at once to a page in the background. */
+/** Lets the page render and handle input. Unlike a timer, a message is not throttled in a background tab. */
 function yieldToEventLoop(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   port2.postMessage(null);
@@ -50,8 +50,8 @@ function yieldToEventLoop(): Promise<void> {
 }
 
 /**
- * Draws one frame after the other into a film. Between them the page lives on: `onShare` hears how much is drawn, and ends the
- * work by saying false. `open` gives null where the browser cannot make such a film.
+ * Renders and encodes an animation frame by frame, yielding between frames. `onProgress` receives the fraction done and
+ * cancels by returning false. `createEncoder` returns null if the browser lacks support.
  */
 export async function recordAnimation(
   recording: AnimationSpec,
@@ -63,7 +63,7 @@ export async function recordAnimation(
   const layout = computeAnimationLayout(subject, view);
   const { size } = layout;
   const canvas = document.createElement('canvas');
-  // Videos need even numbers.
+  // Video codecs require even dimensions.
   canvas.width = width;
   canvas.height = 2 * Math.round((size.height * width) / size.width / 2);
   const context = canvas.getContext('2d', { willReadFrequently: true });
@@ -84,20 +84,20 @@ export async function recordAnimation(
   return encoder.finish();
 }
 
-/** Below the picture, for the line that shows how far the recording is, and the time. */
+/** The space below the picture for the progress bar and the time. */
 const FOOTER_HEIGHT = 34;
 
-/** A run changes slowly enough that so many moments tell how much room all frames need. */
+/** A run changes slowly enough that this many samples determine the size needed for all frames. */
 const SAMPLES = 60;
 
-/** A recording: where it ends and begins, and the size that all its frames have. */
+/** An animation's time range, and the size shared by all its frames. */
 export interface AnimationLayout {
   readonly subject: FigureInput;
   readonly view: FigureName;
   readonly size: Size;
 }
 
-/** The stretch that leads to the moment of `subject`. */
+/** Computes a frame size that fits the whole time range leading to the subject's moment. */
 export function computeAnimationLayout(whole: FigureInput, view: FigureName): AnimationLayout {
   const { timeline, fromUs, atUs } = whole;
   const moments = Array.from({ length: SAMPLES + 1 }, (_, nth) =>
@@ -116,7 +116,7 @@ export function computeAnimationLayout(whole: FigureInput, view: FigureName): An
   };
 }
 
-/** What there is to be seen at a time of a recording. */
+/** Returns the animation's frame at a given virtual time. */
 export function renderAnimationFrame(
   { subject, view, size: { width, height } }: AnimationLayout,
   atUs: number,

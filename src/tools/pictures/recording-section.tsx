@@ -7,9 +7,9 @@ import type { FigureName } from '../../picture/figure/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';
 
-/** How much virtual time a second shows. */
+/** The selectable speeds, as virtual time per second of the animation. */
 const PACES_US = [10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000, 10_000_000, 100_000_000, 1_000_000_000];
-/** What is usual to watch, and the longest that can be made. */
+/** The default and the maximum length of an animation. */
 const DEFAULT_LENGTH_SECONDS = 12;
 const MAX_LENGTH_SECONDS = 180;
 
@@ -19,15 +19,15 @@ type AnimationFormat = keyof typeof FORMAT_LABELS;
 interface Props {
   readonly settings: PictureExportSettings;
   readonly view: FigureName;
-  /** Null: there is none any more. */
+  /** Reports an error, or clears it when called with null. */
   readonly onProblem: (text: string | null) => void;
 }
 
-/** Saves the time that leads to the moment on show as an animation. */
+/** The dialog section for exporting the time up to the current moment as an animation. */
 export function AnimationExportSection({ settings, view, onProblem }: Props) {
   const { recording, picture } = useText().figures;
   const [chosen, setPace] = useState<number | null>(null);
-  /** What is being recorded, and how much of it is drawn. */
+  /** The format being recorded and the fraction done, or null when idle. */
   const [progress, setProgress] = useState<{ readonly kind: AnimationFormat; readonly share: number } | null>(null);
   const isWanted = useRef(false);
   useEffect(
@@ -79,7 +79,7 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
         {(Object.keys(FORMAT_LABELS) as AnimationFormat[])
           .filter((kind) => progress === null || progress.kind === kind)
           .map((kind) => (
-            // The same button ends what it has begun, so that the focus stays.
+            // The same button starts and cancels the recording, so that it keeps the focus.
             <Button
               key={kind}
               className="button"
@@ -97,7 +97,7 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
   );
 }
 
-/** Who records nothing needs no encoder. */
+/** Encoders are loaded lazily, because most users never record. */
 async function loadEncoder(kind: AnimationFormat) {
   if (kind === 'gif') {
     const { GIF_FRAME_FORMAT, createGifEncoder } = await import('./gif.ts');

@@ -14,7 +14,7 @@ declare module '../../page/state/open-dialog.ts' {
 
 const openPictureDialog = (): void => openDialog({ kind: 'picture' });
 
-/** Saves pictures, recordings and handouts, and all that a course needs of some scenes. */
+/** The pictures tool, which exports pictures, recordings, handouts and course material. */
 export const picturesTool: ToolPlugin = {
   windows: {
     picture: lazyComponent(() => import('./picture-dialog.tsx'), 'window'),

@@ -11,14 +11,14 @@ import type { AnimationEncoder, AnimationFrameFormat } from './recorder.ts';
 
 export const VIDEO_FRAME_FORMAT: AnimationFrameFormat = { perSecond: 25, width: 1280 };
 
-/** What programs play that open such files, the most common first. */
+/** The codecs that players support for each container, the most common first. */
 const CONTAINERS = {
   mp4: { type: 'video/mp4', codecs: ['avc'], format: () => new Mp4OutputFormat() },
   webm: { type: 'video/webm', codecs: ['vp9', 'vp8', 'av1'], format: () => new WebMOutputFormat() },
 } as const;
 export type VideoContainerFormat = keyof typeof CONTAINERS;
 
-/** Opens a video of this canvas; null where the browser cannot make one of this kind. */
+/** Creates a video encoder for this canvas, or returns null if the browser cannot encode this format. */
 export async function createVideoEncoder(
   kind: VideoContainerFormat,
   canvas: HTMLCanvasElement,

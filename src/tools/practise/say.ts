@@ -13,7 +13,7 @@ import {
   type RandomQuestionTexts,
 } from './model/random/question.ts';
 
-/** Why logs that somebody has drawn cannot come about. */
+/** Explains why no Raft run can produce the drawn logs. */
 export function describeImpossibleLogs(
   why: LogContradiction | UnreachableReason,
   name: HostNamer,
@@ -31,7 +31,7 @@ export function describeImpossibleLogs(
   return fillTemplate(text, { ...values, term: 'term' in why ? why.term : 0 });
 }
 
-/** What happens in one term of the run that leads there. */
+/** Describes what happens in one term of the run that leads to the drawn logs. */
 export function describeTermPlan(
   { term, leader, voters, appends, followers }: TermPlan,
   name: HostNamer,
@@ -45,7 +45,7 @@ export function describeTermPlan(
   ].join(' ');
 }
 
-/** What is said about a random question. */
+/** Builds the texts of a random question in one language. */
 export function buildRandomQuestionTexts(
   question: RandomQuestion,
   { randomQuestions: texts }: TextTemplates,
@@ -86,7 +86,7 @@ function getPlaceholderValues(question: RandomQuestion): { readonly [name: strin
     : { candidate, answer: question.answer, next: question.answer + 1 };
 }
 
-/** The entry that shows why a log is impossible. */
+/** Returns the entry that shows why a log is impossible. */
 function getOffendingEntry(why: NonNullable<LogAnswerChoice['why']>): {
   readonly index: number;
   readonly entryTerm: number;

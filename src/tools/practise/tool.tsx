@@ -16,9 +16,9 @@ import type { RandomQuestionParams } from './model/random/question.ts';
 
 declare module '../../page/state/types.ts' {
   interface ScenarioOriginParams {
-    /** A random question. `inTurn`: the next one is of another kind. */
+    /** A random question. If `inTurn` is true, the next one is of another kind. */
     random: { readonly order: RandomQuestionParams; readonly inTurn: boolean };
-    /** `end` is null until somebody knows which rule is broken. */
+    /** A lab exercise. `end` is null until the broken rule has been revealed. */
     lab: { readonly end: LabOutcome | null };
     task: { readonly name: string };
   }
@@ -28,7 +28,7 @@ const LabCard = lazyComponent(() => import('./view/lab-card.tsx'), 'story');
 const importTaskAttempt = () => import('./state/task-attempt.ts');
 let taskAttemptModule: Awaited<ReturnType<typeof importTaskAttempt>> | null = null;
 
-/** The headline of a task is there when this is. */
+/** Loads the task module and triggers a render, so that the task's headline appears. */
 async function loadTaskAttemptModule() {
   if (taskAttemptModule === null) {
     taskAttemptModule = await importTaskAttempt();
@@ -44,10 +44,13 @@ const TaskCard = lazyComponent(
 const NextQuestion = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story');
 const importQuizSession = () => import('./state/quiz-session.ts');
 
-/** A question that Practise has asked, so that another one follows it. It marks the scenes that it opens. */
+/**
+ * Whether the run is part of a quiz session, so that another question follows. The session marks the scenes that it
+ * opens.
+ */
 const isQuizQuestion = (source: ScenarioOrigin): boolean => source.kind === 'random' || 'isPractised' in source;
 
-/** Tasks, questions, random ones too, and a cluster whose broken rule is to be found. */
+/** The practise tool: tasks, quiz questions, and a lab in which the user identifies a broken rule. */
 export const practiseTool: ToolPlugin = {
   parts: {
     practise: preload(lazyComponent(() => import('./view/practise-page.tsx'))),

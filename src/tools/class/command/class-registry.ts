@@ -46,7 +46,7 @@ const lecturerRequestSchema: v.GenericSchema<unknown, LecturerRequest> = v.stric
       isOpen: v.boolean(),
       language: shortString,
       right: v.nullable(nonNegativeInteger),
-      // Only what stands after the address of the page: a class cannot send its phones to another site.
+      // Only the URL fragment is accepted, so a class cannot redirect its phones to another site.
       home: v.nullable(v.pipe(v.string(), v.startsWith('#/'))),
       views: v.pipe(v.array(viewSchema), v.minLength(1), v.maxLength(9)),
     }),
@@ -59,28 +59,32 @@ const phoneRequestSchema: v.GenericSchema<unknown, PhoneRequest> = v.strictObjec
   answer: v.exactOptional(v.strictObject({ poll: shortString, value: nonNegativeInteger })),
 });
 
-/** A lecturer who goes back a question finds its answers. Older ones are forgotten. */
+/** Answers to this many recent polls are retained, so that the lecturer can go back to an earlier question. */
 const MAX_RETAINED_POLLS = 4;
-/** A phone counts as present if it has asked within so many milliseconds. */
+/** A phone counts as present if it has sent a request within this time. */
 const PRESENCE_TIMEOUT_MS = 15_000;
 
 interface Phone {
-  /** Its group is the remainder of this by the number of groups. */
+  /** The phone's group is its seat number modulo the number of groups. */
   readonly seat: number;
   lastSeenMs: number;
 }
 
-/** What only the key can make. So the same key gives the same names after a restart, and nothing has to be stored. */
+/**
+ * Returns a truncated HMAC of the message. IDs derived from the key this way survive a restart without being stored.
+ */
 function sign(key: string, message: string): string {
   return createHmac('sha256', key).update(message).digest('hex').slice(0, 20);
 }
 
-/** One class: its screen, its phones by their tokens, and their answers by poll. */
+/** The server-side state of one class: the current screen, the phones by token, and their answers by poll. */
 class ClassSession {
   readonly phones = new Map<string, Phone>();
   readonly answers = new Map<string, Map<string, number>>();
   readonly name: string;
-  /** Opens the page for a run that is taken home. Phones learn it with the first link. */
+  /**
+   * Secret URL segment that grants access to the app for take-home links. Phones receive it with the first such link.
+   */
   readonly pass: string;
   readonly code: string;
   screen: ClassScreen;
@@ -109,7 +113,10 @@ class ClassSession {
     for (const poll of [...this.answers.keys()].slice(0, -MAX_RETAINED_POLLS)) this.answers.delete(poll);
   }
 
-  /** A phone with a token of this class may come back through a closed door, also after a restart of the server. */
+  /**
+   * Admits a phone and returns its token. A phone with a valid token can rejoin even when joining is closed, and after
+   * a server restart.
+   */
   admit(token: string | undefined, nowMs: number): Result<string, RejectionReason> {
     if (token !== undefined && this.phones.has(token)) return ok(token);
     const [seat = '', nonce = '', signature] = token?.split('.') ?? [];
@@ -123,7 +130,10 @@ class ClassSession {
     return ok(given);
   }
 
-  /** The lowest free seat keeps the groups equally large. Null if too many have come just now. */
+  /**
+   * Issues a token for the lowest free seat, which keeps the groups balanced. Returns null if the join rate limit is
+   * hit.
+   */
   private newToken(nowMs: number): string | null {
     const gained = ((nowMs - this.joinBucket.atMs) * CLASS_SERVER_LIMITS.newPerSecond) / 1000;
     const tokens = Math.min(CLASS_SERVER_LIMITS.newAtOnce, this.joinBucket.tokens + gained);
@@ -136,7 +146,7 @@ class ClassSession {
     return `${payload}.${sign(this.key, payload)}`;
   }
 
-  /** A second answer of a phone replaces its first. */
+  /** Records a phone's answer, replacing its previous one. Returns the reason if the answer is rejected. */
   recordAnswer(
     token: string,
     { kind, options }: PhoneQuestionView,
@@ -167,14 +177,16 @@ class ClassSession {
   }
 }
 
-/** All classes of one server. They live in memory only, and never learn the network address of anybody. */
+/** All classes hosted by one server. They are held in memory only and never see a client's network address. */
 export class ClassRegistry {
   private readonly byName = new Map<string, ClassSession>();
   private readonly life = randomBytes(8).toString('hex');
   private readonly now: () => number;
   private readonly publicPage: string | null;
 
-  /** `publicPage`: a copy of the page that students can open at home. Without one, links lead to this server. */
+  /**
+   * `publicPage` is the URL of a public copy of the app for take-home links. If null, the links point to this server.
+   */
   constructor(now: () => number, publicPage: string | null = null) {
     this.now = now;
     this.publicPage = publicPage;
@@ -184,7 +196,10 @@ export class ClassRegistry {
     return this.byName.size;
   }
 
-  /** The request of a lecturer's window. It opens the class of its key if there is none. Null: the class has ended. */
+  /**
+   * Handles a request from the lecturer's window, creating the class for its key if needed. The value is null if the
+   * request ended the class.
+   */
   handleLecturerRequest(body: unknown): Result<Omit<LecturerResponse, 'addresses'> | null, RejectionReason> {
     const parsed = v.safeParse(lecturerRequestSchema, body);
     if (!parsed.success) return fail('nonsense');
@@ -206,7 +221,7 @@ export class ClassRegistry {
     return ok({ code: found.code, life: this.life, phones, counts: found.counts() });
   }
 
-  /** The request of a phone. It gets what its own group is to see, and no count. */
+  /** Handles a request from a phone. The response contains only its own group's view, and no vote counts. */
   handlePhoneRequest(body: unknown): Result<PhoneResponse, RejectionReason> {
     const parsed = v.safeParse(phoneRequestSchema, body);
     if (!parsed.success) return fail('nonsense');
@@ -233,7 +248,7 @@ export class ClassRegistry {
     return this.find((found) => found.pass === pass) !== undefined;
   }
 
-  /** To be called now and then. */
+  /** Removes unused classes and idle phones. Call it periodically. */
   evictIdle(): void {
     for (const [name, found] of this.byName) {
       if (this.now() - found.lastUsedMs >= CLASS_SERVER_LIMITS.unusedMs) this.byName.delete(name);
@@ -246,7 +261,7 @@ export class ClassRegistry {
     return undefined;
   }
 
-  /** It follows from the key, so that the code in the room stays right when the server starts again. */
+  /** Derives the join code from the key, so that the code shown to the audience stays valid after a server restart. */
   private deriveJoinCode(key: string): string {
     for (let attempt = 0; ; attempt++) {
       const code = String(Number.parseInt(sign(key, `code ${attempt}`).slice(0, 12), 16)).slice(-JOIN_CODE_DIGITS);

@@ -6,7 +6,7 @@ import { theClass as zhHans } from '../../../texts/zh-Hans/class.ts';
 import { JOIN_CODE_DIGITS, PHONE_POLL_INTERVAL_MS } from '../model/protocol.ts';
 import { PhoneClient, PhonePage, type PhonePageSettings } from './phone.ts';
 
-/** The page of the phones is one small file without fonts or libraries: a whole lecture room loads it at once. */
+/** The phone page is one small file without fonts or libraries, because a whole lecture hall loads it at once. */
 
 const SETTINGS: PhonePageSettings = {
   words: { en: en.phone, 'zh-Hans': zhHans.phone },

@@ -9,11 +9,11 @@ import type {
 } from '../model/protocol.ts';
 
 /**
- * The program of a phone. phone-page.ts writes the text of these two classes into the page, so they may use nothing from
- * outside but types and what a browser has without HTTPS.
+ * The script that runs on students' phones. phone-page.ts inlines the source text of these two classes into the page,
+ * so they must not reference anything outside themselves except types and browser APIs that work without HTTPS.
  */
 
-/** What a phone remembers until its tab is closed. */
+/** The state that a phone keeps in session storage until its tab is closed. */
 export interface PhoneSession {
   class: string;
   token?: string;
@@ -24,12 +24,12 @@ export type PostPhoneRequest = (
   request: PhoneRequest,
 ) => Promise<PhoneResponse | { readonly refused: RejectionReason }>;
 
-/** Keeps a phone in step with its class. Every request gets the whole state, so it does not matter what was missed. */
+/** Keeps a phone in sync with its class. Every response describes the full state, so missed responses do not matter. */
 export class PhoneClient {
   readonly remembered: PhoneSession;
   screen: PhoneScreen | null = null;
   trouble: RejectionReason | 'offline' | null = null;
-  /** The answer that the server counts. */
+  /** The answer that the server has recorded for this phone. */
   counted: number | null = null;
   private version = '';
   private queue = Promise.resolve();
@@ -40,7 +40,7 @@ export class PhoneClient {
     this.post = post;
   }
 
-  /** The answer that was given here to the question on show. */
+  /** The answer given on this phone to the current question. */
   get chosen(): number | null {
     const { answer } = this.remembered;
     return answer !== undefined && answer.poll === this.screen?.poll ? answer.value : this.counted;
@@ -51,11 +51,12 @@ export class PhoneClient {
     return this.sync();
   }
 
-  /** One request after the other, so that an older answer never overtakes a newer one. */
+  /** Syncs with the server. Requests are serialised, so that an older answer never overtakes a newer one. */
   sync(): Promise<void> {
     this.queue = this.queue.then(async () => {
       await this.exchange(this.isUncounted());
-      // The server has restarted, or the room has gone on: either way the phone need not wait for its next turn.
+      // If the poll has closed or the server has lost the answer in a restart, sync again without waiting for the next
+      // tick.
       if (this.trouble === 'closed') await this.exchange(false);
       else if (this.trouble === null && this.isUncounted()) await this.exchange(true);
     });
@@ -91,7 +92,7 @@ export interface PhonePageSettings {
   readonly codeDigits: number;
 }
 
-/** The page of a phone. All that comes from the class is written as text, never as HTML. */
+/** Renders the phone's UI. Content received from the server is always inserted as text, never as HTML. */
 export class PhonePage {
   private readonly settings: PhonePageSettings;
   private readonly code = /\d*$/.exec(location.pathname)?.[0] ?? '';
@@ -104,7 +105,7 @@ export class PhonePage {
     this.client = new Client(this.loadSession(), (request) => this.post(request));
     this.render();
     if (this.code === '') return;
-    // A phone that wakes tells one of these, and which one differs between browsers.
+    // Browsers differ in which of these events they fire when a phone wakes up.
     for (const event of ['visibilitychange', 'pageshow', 'online']) addEventListener(event, () => void this.update());
     void this.pollForever();
   }
@@ -169,7 +170,7 @@ export class PhonePage {
     return Object.assign(this.createElement('button', '', ...children), { id, onclick: onPress });
   }
 
-  /** Draws only what has changed, so that a finger or a screen reader does not lose its place at every request. */
+  /** Re-renders only on changes, so that polling does not disturb a touch or a screen reader's position. */
   private render(): void {
     const { screen, chosen } = this.client;
     const { words, code } = this;
@@ -232,7 +233,7 @@ export class PhonePage {
     ];
   }
 
-  /** The place -1 stands for none of many. */
+  /** Renders the button of one option. Index -1 is the "none" button of a multi-select question. */
   private option({ view, isOpen, right }: PhoneScreen, index: number): HTMLElement {
     const { chosen } = this.client;
     const isRight = this.includesOption(view, right, index);
@@ -256,7 +257,7 @@ export class PhonePage {
     const link = (href: string, label: string): Node => Object.assign(this.createElement('a', '', label), { href });
     if (screen === null) return this.isUnknownCode() ? [link('./', this.words.otherCode)] : [];
     const { home, view } = screen;
-    // In a tab of its own, so that the phone stays in its class.
+    // The link opens in a new tab, so that the phone stays connected to its class.
     const homeLinks =
       home === null ? [] : [Object.assign(link(home, this.words.home), { target: '_blank', rel: 'noreferrer' })];
     return [...homeLinks, ...(view.logs === null ? [] : [this.logs(view.logs)])];

@@ -17,16 +17,16 @@ import { PHONE_CONTENT_SECURITY_POLICY, renderPhonePageHtml } from './phone-page
 
 export interface ClassServerOptions {
   readonly classes: ClassRegistry;
-  /** The built page, and the link that `/open` leads to. */
+  /** The folder of the built app. `hash` is the URL fragment that `/open` redirects to. */
   readonly folder: string;
   readonly hash: string;
-  /** Where phones may reach the server. */
+  /** Returns the URLs at which phones may reach the server. */
   readonly addresses: () => readonly string[];
-  /** With it, lecturers on other computers get the page at `/lecture/`. */
+  /** If set, lecturers on other computers can open the app at `/lecture/` with this password. */
   readonly password: string | null;
 }
 
-/** For this computer only: the whole page, and the requests that lead a class. */
+/** Creates the request handler for localhost, which serves the full app and the lecturer's API. */
 export function createLocalhostListener(options: ClassServerOptions): RequestListener {
   const lecturer = lecturerHandler(options);
   return withErrorHandling(async (request, response) => {
@@ -47,7 +47,7 @@ function lecturerHandler({ classes, folder, hash, addresses }: ClassServerOption
   };
 }
 
-/** For everybody else: the page of the phones, its one request, and the page for a run that is taken home. */
+/** Creates the public request handler, which serves the phone page, the phone API and the app for take-home links. */
 export function createPublicListener(options: ClassServerOptions): RequestListener {
   const { classes, folder, password } = options;
   const phone = phonePageHandler();
@@ -116,7 +116,10 @@ function hasValidPassword({ headers }: IncomingMessage, password: string): boole
   return timingSafeEqual(digest(given.slice(given.indexOf(':') + 1)), digest(password));
 }
 
-/** A browser sends JSON to another site only if that site agrees, so no foreign page can speak for a lecturer. */
+/**
+ * Handles a JSON POST. Requiring the JSON content type forces a CORS preflight, which prevents cross-site requests on a
+ * lecturer's behalf.
+ */
 async function handleJsonRequest(
   request: IncomingMessage,
   response: ServerResponse,

@@ -13,7 +13,10 @@ import type { Server } from '../../../raft/server.ts';
 import { listOverruledSteps } from '../../../run/timeline/edit.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 
-/** The class plays the servers: which decisions it gets, what its answers do to the run, and which of them did harm. */
+/**
+ * Logic for the mode in which groups of students play the servers: which decisions they get, how their answers change
+ * the run, and which answers caused a violation.
+ */
 
 type DecisionSubject =
   | { readonly kind: 'vote'; readonly request: RequestVoteRequest }
@@ -25,28 +28,31 @@ type DecisionSubject =
       readonly holders: readonly number[];
     };
 
-/** A message arrives, and its receiver has to say yes or no. */
+/** A yes/no decision that a server has to make when a message arrives. */
 export type ServerDecision = DecisionSubject & {
   readonly step: number;
   readonly atUs: number;
   readonly message: MessageRef;
   readonly sentStep: number;
-  /** The receiver before the message. */
+  /** The receiver's state before it handles the message. */
   readonly server: Server;
-  /** What Raft says. */
+  /** The answer that Raft gives. */
   readonly raft: boolean;
 };
 
-/** The places of yes and no among the options of a phone. */
+/** The indexes of "yes" and "no" among the options shown on a phone. */
 export const YES_OPTION = 0;
 export const NO_OPTION = 1;
 
-/** The majority of a group decides. A tie, and a group without answers, does what Raft does. */
+/** Returns the group's majority answer. A tie, or no answers at all, falls back to Raft's answer. */
 export function resolveGroupVote(yes: number, no: number, raft: boolean): boolean {
   return yes === no ? raft : yes > no;
 }
 
-/** The choice that the last step of an explaining run has made. Heartbeats and repeated messages leave none. */
+/**
+ * Returns the decision made in the last step of a run with explanations enabled. Null for heartbeats and repeated
+ * messages.
+ */
 function findDecisionInLastStep({ record, events }: ClusterRun): ServerDecision | null {
   const { envelope, before, after, step, atUs } = record;
   if (envelope === null || before?.state.kind !== 'server' || after?.state.kind !== 'server') return null;
@@ -84,14 +90,16 @@ function createCommitDecision(
   return { ...base, kind: 'commit', index, entryTerm: values.entryTerm, holders, raft: rules.commitRule(values) };
 }
 
-/** So far ahead of the moment on show the next choice is looked for. */
+/** How far past the current position to search for the next decision. */
 const LOOKAHEAD_US = 3 * US_PER_SECOND;
 const STEPS_PER_BATCH = 64;
 
-/** What has been looked through. The page asks at every event while it plays. */
+/**
+ * Caches the step range already searched in each timeline, because the page searches on every event during playback.
+ */
 const searchCache = new WeakMap<Timeline, { readonly from: number; to: number; readonly choices: ServerDecision[] }>();
 
-/** The first choice after `step` that is wanted. The run is played on as far as needed. */
+/** Returns the first decision after `step` that satisfies `isWanted`, extending the timeline as needed. */
 function findNextDecision(
   timeline: Timeline,
   step: number,
@@ -119,8 +127,9 @@ function findNextDecision(
 }
 
 /**
- * The choices after `step` that the groups make at the same time: those that follow each other, are of one kind and sender, go to
- * different servers, and whose messages are all on their way already. `decided` names messages that need no answer any more.
+ * Returns the next decisions after `step` that the groups make simultaneously. They are consecutive, share a kind and a
+ * sender, go to different servers, and their messages are all in flight already. Messages listed in `decided` are
+ * skipped.
  */
 export function findNextDecisionRound(
   timeline: Timeline,
@@ -143,7 +152,7 @@ export function findNextDecisionRound(
   }
 }
 
-/** Where the run stands while a round is decided: its first message has reached the server. */
+/** Returns the position at which the run pauses for a round: its first message has arrived but is not yet handled. */
 export function getRoundPosition([first]: readonly ServerDecision[]): {
   readonly step: number;
   readonly atUs: number;
@@ -152,8 +161,8 @@ export function getRoundPosition([first]: readonly ServerDecision[]): {
 }
 
 /**
- * The run in which the servers give these answers. What Raft does anyway needs no action, so a class that makes no mistake
- * keeps the very same run. What the class had decided later on, before the lecturer went back, is forgotten.
+ * Returns the timeline in which the servers give these answers. Answers that agree with Raft add no action, so a class
+ * that makes no mistake keeps the same timeline. Later decisions, made before the lecturer went back, are discarded.
  */
 export function applyGroupAnswers(
   timeline: Timeline,
@@ -181,8 +190,8 @@ export function applyGroupAnswers(
 }
 
 /**
- * The decisions against Raft that broke a safety rule. Each is taken back on trial, the latest first, and stays out if the
- * rule breaks all the same. Those that are left are enough to break it, and none of them can be spared.
+ * Returns a minimal set of overridden decisions that causes the invariant violation. Each decision is reverted in turn,
+ * latest first, and is dropped if the violation still occurs.
  */
 export function findDecisionsCausingViolation(timeline: Timeline, violation: Violation): readonly ServerDecision[] {
   let culprits = listOverruledSteps(timeline, violation.step).flatMap(
@@ -197,7 +206,7 @@ export function findDecisionsCausingViolation(timeline: Timeline, violation: Vio
   return culprits;
 }
 
-/** In another run the number of a step means another moment. */
+/** Reschedules an action by time instead of step number, because step numbers differ between runs. */
 function rescheduleByTime(timeline: Timeline, placed: ClusterPlacedAction): ClusterPlacedAction {
   const { place } = placed;
   if (!('afterStep' in place) || place.afterStep > timeline.steps) return placed;

@@ -1,7 +1,10 @@
 import type { QuestionGuess } from '../../../run/questions/answer.ts';
 import type { AnswerCounts, PhoneQuestionView } from './protocol.ts';
 
-/** The answers to one round of a question. Phones give whole answers; cards and hands are counted option by option. */
+/**
+ * The answers to one round of a question. `heard` counts complete answers from phones; `typed` counts cards or raised
+ * hands per option, as entered by the lecturer.
+ */
 export interface PollTally {
   readonly heard: AnswerCounts;
   readonly typed: AnswerCounts;
@@ -21,7 +24,7 @@ export function answerIncludesOption(kind: PhoneQuestionView['kind'], answer: nu
   return kind === 'many' ? ((answer >> index) & 1) === 1 : answer === index;
 }
 
-/** How many have chosen each option. */
+/** Returns the number of students who chose each option. */
 export function countVotesPerOption({ kind, options }: QuestionFormat, { heard, typed }: PollTally): number[] {
   return options.map((_, index) =>
     Object.entries(heard).reduce(
@@ -31,12 +34,15 @@ export function countVotesPerOption({ kind, options }: QuestionFormat, { heard, 
   );
 }
 
-/** A guess as a phone would send it. Servers are numbered from 1, in the order of their options. */
+/** Encodes a guess the way a phone would send it. Servers are numbered from 1, in the order of their options. */
 export function encodeGuessAsPhoneAnswer(guess: QuestionGuess): number {
   return typeof guess === 'number' ? guess : guess.reduce((sum, server) => sum | (1 << (server - 1)), 0);
 }
 
-/** Null without answers, and where hands went up for several options: nobody knows whose belong together. */
+/**
+ * Returns the percentage of correct answers. Null if there are no answers or no correct one, and for hand counts of a
+ * multi-select question, which cannot be attributed to individuals.
+ */
 export function computePercentCorrect(
   { kind }: QuestionFormat,
   { heard, typed }: PollTally,
@@ -49,7 +55,7 @@ export function computePercentCorrect(
 
 export type PeerInstructionAdvice = 'explain' | 'talk' | 'goOn';
 
-/** The rule of thumb of peer instruction: talking helps if enough neighbours know the answer, and enough do not. */
+/** Applies the peer instruction rule of thumb: discussion helps when 30 to 70 % of the answers are correct. */
 export function getPeerInstructionAdvice(percent: number): PeerInstructionAdvice {
   if (percent < 30) return 'explain';
   return percent <= 70 ? 'talk' : 'goOn';

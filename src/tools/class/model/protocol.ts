@@ -1,12 +1,12 @@
-/** What the lecturer's window, the server and the phones tell each other (docs/class.md). */
+/** The protocol between the lecturer's window, the class server and the phones (docs/class.md). */
 
 export const CLASS_SERVER_LIMITS = {
   phones: 1_000,
   classes: 200,
-  /** So many phones can join at once. After that, `newPerSecond` places come free each second. */
+  /** Burst size of the join rate limit, a token bucket that refills at `newPerSecond`. */
   newAtOnce: 500,
   newPerSecond: 50,
-  /** A phone that has been silent for so long gives up its place. It gets one again when it wakes. */
+  /** A phone that sends no request for this long loses its seat. It rejoins when it wakes up. */
   silentMs: 10 * 60_000,
   unusedMs: 3 * 60 * 60_000,
   options: 200,
@@ -15,10 +15,10 @@ export const CLASS_SERVER_LIMITS = {
 } as const;
 
 export const JOIN_CODE_DIGITS = 6;
-/** How often a phone asks. A question is on all phones so long after the room shows it. */
+/** How often a phone polls the server. A new question reaches all phones within this time. */
 export const PHONE_POLL_INTERVAL_MS = 2_500;
 
-/** The logs as far as they fit a phone. A cell is the term of an entry and its command. */
+/** The part of the servers' logs that fits on a phone. Each cell holds an entry's term and command. */
 export interface PhoneLogTable {
   readonly firstIndex: number;
   readonly rows: readonly {
@@ -29,8 +29,8 @@ export interface PhoneLogTable {
 }
 
 /**
- * What a phone shows. An answer is a number: the place of an option or, where `many` can be chosen, the sum of 2 to the
- * power of each place. Without options there is nothing to answer.
+ * The question that a phone displays. An answer is the index of an option or, for kind `many`, a bitmask of the chosen
+ * indexes. A view without options cannot be answered.
  */
 export interface PhoneQuestionView {
   readonly title: string;
@@ -42,16 +42,16 @@ export interface PhoneQuestionView {
 }
 
 interface PollScreenBase {
-  /** Names one round of one question, and tells nothing about it. */
+  /** Opaque ID of one round of one question. */
   readonly poll: string;
   readonly isOpen: boolean;
   readonly language: string;
-  /** Both are null until the room has seen the answer. */
+  /** The correct answer and the take-home link. Both are null until the answer has been revealed. */
   readonly right: number | null;
   readonly home: string | null;
 }
 
-/** What the phones of a class show: one view for all, or one for each group. */
+/** What the phones of a class display: one view for everybody, or one view per group. */
 export interface ClassScreen extends PollScreenBase {
   readonly views: readonly PhoneQuestionView[];
 }
@@ -60,10 +60,10 @@ export interface PhoneScreen extends PollScreenBase {
   readonly view: PhoneQuestionView;
 }
 
-/** How many have given each answer. */
+/** The number of students who gave each answer. */
 export type AnswerCounts = Readonly<Record<number, number>>;
 
-/** The lecturer's window says everything each time, so a server that has forgotten the class has it back at once. */
+/** Every request carries the lecturer's full state, so a restarted server recovers the class immediately. */
 export interface LecturerRequest {
   readonly key: string;
   readonly isDoorOpen: boolean;
@@ -73,20 +73,20 @@ export interface LecturerRequest {
 
 export interface LecturerResponse {
   readonly code: string;
-  /** Differs after a restart of the server. */
+  /** Random ID of the server process, used to detect restarts. */
   readonly life: string;
-  /** Where phones may reach the server, the likeliest first. Empty if it does not know. */
+  /** The URLs at which phones may reach the server, the most likely one first. Empty if unknown. */
   readonly addresses: readonly string[];
   readonly phones: number;
-  /** By group. */
+  /** The answer counts of each group. */
   readonly counts: readonly AnswerCounts[];
 }
 
 export interface PhoneRequest {
-  /** The short code at first, and from then on the long name that the server has told. */
+  /** The short join code in the first request; afterwards the long class ID returned by the server. */
   readonly class: string;
   readonly token?: string;
-  /** The version of the screen that the phone has. */
+  /** The version of the screen that the phone already has. */
   readonly seen?: string;
   readonly answer?: { readonly poll: string; readonly value: number };
 }
@@ -95,13 +95,13 @@ export interface PhoneResponse {
   readonly class: string;
   readonly token: string;
   readonly version: string;
-  /** Absent if the phone has this version. */
+  /** Omitted if the phone already has this version. */
   readonly screen?: PhoneScreen;
-  /** The answer that is counted for this phone. */
+  /** The answer that the server has recorded for this phone. */
   readonly counted: number | null;
 }
 
-/** Why the server does not do what was asked, with the status of its response. */
+/** The reasons for which the server rejects a request, each with its HTTP status code. */
 export const HTTP_STATUS_BY_REJECTION = {
   nonsense: 400,
   door: 403,

@@ -22,15 +22,17 @@ import { getCurrentPoll, stepPoll } from './questions.ts';
 import { syncWithClassServer } from './server-sync.ts';
 
 /**
- * Leads the class through a lecture. Arrows act in whichever window gets them. The clock, the server and changes to the
- * run belong to the window that opened the class, never to the room's second window.
+ * Drives a class during a lecture. Arrow keys are handled by whichever window receives them. Timers, server requests
+ * and changes to the run are handled only by the window that started the class, never by the audience window.
  */
 
 const SYNC_INTERVAL_MS = 1_000;
-/** Changes that come at once reach the server together. */
+/** Changes made within this time are sent to the server in one request. */
 const SYNC_BATCH_DELAY_MS = 60;
 const DECISION_TIMEOUT_MS = 20_000;
-/** When the time is up and all groups did as Raft does, the room has so long to read that before the run goes on. */
+/**
+ * If the time runs out and all groups agree with Raft, the result is displayed for this long before playback resumes.
+ */
 const AUTO_RESUME_DELAY_MS = 4_000;
 
 function handleArrowKey(direction: 1 | -1): boolean {
@@ -48,7 +50,7 @@ function handleArrowKey(direction: 1 | -1): boolean {
     return true;
   }
   if (state.scenario.beats !== undefined) return false;
-  // Without stops the arrow would go from event to event, and past the decisions.
+  // In a scenario without stops, the arrow key would otherwise step event by event and skip the decisions.
   state.play();
   return true;
 }
@@ -60,7 +62,7 @@ function getClassHeadline(state: AppState): ReturnType<typeof getGroupDecisionHe
   return poll.isOpen && poll.round === 2 ? { tag: secondRound, below: talk } : null;
 }
 
-/** A run that plays stops where the groups have to decide next, or where they have broken a safety rule. */
+/** Makes playback stop at the next round of decisions or at the next invariant violation, whichever comes first. */
 function stopAtNextRound(state: AppState): void {
   if (!state.playing || !isClassPlayingServers(state, classroomStore.getState())) return;
   const round = getRoundPosition(getUpcomingDecisions(state, classroomStore.getState()));
@@ -72,7 +74,7 @@ function stopAtNextRound(state: AppState): void {
 
 let isSettling = false;
 
-/** Opens a round of decisions when the run has reached it, and ends it when it is over. */
+/** Starts a round of decisions when the run reaches it, and ends the round when it is over or has timed out. */
 async function updateDecisionRound(): Promise<void> {
   const [state, classState] = [appStore.getState(), classroomStore.getState()];
   if (isSettling || overlayStore.getState().frozen) return;
@@ -94,7 +96,7 @@ async function updateDecisionRound(): Promise<void> {
 async function endRound(deciding: NonNullable<ClassroomState['deciding']>): Promise<void> {
   isSettling = true;
   updateClassroomState({ deciding: { ...deciding, isOver: true } });
-  // This closes the poll, and brings the answers of its last second.
+  // This sync closes the poll and fetches the last answers.
   await syncWithClassServer().finally(() => {
     isSettling = false;
   });
@@ -112,7 +114,7 @@ async function endRound(deciding: NonNullable<ClassroomState['deciding']>): Prom
 
 let isControllerRunning = false;
 
-/** From now until the class ends. */
+/** Starts syncing and handling input for the class, until the class ends. Does nothing if already started. */
 export function startClassController(): void {
   if (isControllerRunning) return;
   isControllerRunning = true;

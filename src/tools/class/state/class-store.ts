@@ -8,34 +8,34 @@ import type { RunCursor } from '../../../page/state/types.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';
 
-/** How far the class is with a question. */
+/** The stage that the class has reached in a question. */
 export interface PollProgress {
   readonly round: 1 | 2;
   readonly hasBars: boolean;
 }
 
-/** What one group has decided. `isNamed`: it is large enough that nobody can be singled out. */
+/** One group's decision. `isNamed` is true if the group can be named without singling anybody out. */
 export interface GroupVerdict {
   readonly message: string;
   readonly server: number;
   readonly raft: boolean;
   readonly answer: boolean;
-  /** Null where the lecturer has entered the answer. */
+  /** Null if the lecturer entered the answer by hand. */
   readonly votes: readonly [yes: number, no: number] | null;
   readonly isNamed: boolean;
 }
 
-/** All that is known of the class. The speaker's window and the room's share it, and a reload brings it back. */
+/** The state of the class. It is shared between the speaker and audience windows, and survives a reload. */
 export interface ClassroomState {
-  /** Null while there is no class. It makes the names of polls, so that they tell phones nothing. */
+  /** Random salt for poll IDs, so that they reveal nothing to phones. Null if no class is running. */
   readonly salt: string | null;
-  /** By question. */
+  /** The stage reached in each question, keyed by question hash. */
   readonly progress: { readonly [question: string]: PollProgress };
-  /** By poll. What phones have answered is counted by group. */
+  /** Answer counts keyed by poll ID: `typed` as entered by the lecturer, `heard` from phones, per group. */
   readonly typed: { readonly [poll: string]: AnswerCounts };
   readonly heard: { readonly [poll: string]: readonly AnswerCounts[] };
 
-  /** Null while the class has no phones. */
+  /** The secret that identifies the class to the server. Null if the class does not use phones. */
   readonly key: string | null;
   readonly server: Omit<LecturerResponse, 'counts'> | null;
   readonly trouble: 'noServer' | 'lost' | 'tooMany' | null;
@@ -44,11 +44,14 @@ export interface ClassroomState {
   readonly isDoorOpen: boolean;
   readonly isCodeLarge: boolean;
 
-  /** Null: as the scene says. */
+  /** Whether the groups play the servers. Null uses the scene's default. */
   readonly playsServers: boolean | null;
-  /** Counts the rounds of decisions, so that one which is played again starts without answers. */
+  /** Counts the rounds of decisions, so that a replayed round gets a new poll ID and starts without answers. */
   readonly attempt: number;
-  /** `endsAtMs` is null without phones. `hands`: what the lecturer has entered, by server. */
+  /**
+   * The round being decided. `endsAtMs` is null without phones. `hands` holds the answers entered by the lecturer, by
+   * server.
+   */
   readonly deciding: {
     readonly poll: string;
     readonly endsAtMs: number | null;
@@ -60,7 +63,7 @@ export interface ClassroomState {
     readonly kind: ServerDecision['kind'];
     readonly verdicts: readonly GroupVerdict[];
   } | null;
-  /** The messages whose decision may be told with the name of its group. */
+  /** The IDs of the messages whose decision may be attributed to its group by name. */
   readonly named: readonly string[];
 }
 
@@ -111,14 +114,14 @@ export function useClassroomStore<T>(selector: (state: ClassroomState) => T): T 
   return useStore(classroomStore, selector);
 }
 
-/** What the class does to headline and arrows. Empty until its program has been loaded. */
+/** The class tool's hooks for the headline and the arrow keys. Empty until the class controller has loaded. */
 export const classToolHooks: { hooks: Pick<ToolPlugin, 'headline' | 'onArrowKey'> } = { hooks: {} };
 
 function generateSecret(): string {
   return [...crypto.getRandomValues(new Uint32Array(4))].map((part) => part.toString(16).padStart(8, '0')).join('');
 }
 
-/** Only with phones does the page send anything, and only to the server that it came from. */
+/** Starts a class. The page sends requests only if `withPhones` is true, and only to its own origin. */
 export function beginClass(withPhones: boolean): void {
   const { salt, key } = classroomStore.getState();
   updateClassroomState({
@@ -131,13 +134,19 @@ export function beginClass(withPhones: boolean): void {
 
 let channel: BroadcastChannel | null = null;
 
-/** Changes the class in this window and the other one. A frozen room hears of it later. */
+/**
+ * Updates the class state in this window and the other one. While the audience display is frozen, the broadcast is
+ * deferred.
+ */
 export function updateClassroomState(patch: Partial<ClassroomState>): void {
   classroomStore.setState(patch);
   if (!overlayStore.getState().frozen) channel?.postMessage(patch);
 }
 
-/** Each window tells the other what it changes. The speaker's also tells everything when the room's needs it. Returns how to stop. */
+/**
+ * Exchanges state changes with the other window. The speaker window also sends its full state whenever the audience
+ * window needs it. Returns a function that stops syncing.
+ */
 export function syncClassWithOtherWindow(isSpeaker: boolean): () => void {
   const ownChannel = new BroadcastChannel(STORAGE_KEY);
   channel = ownChannel;

@@ -30,9 +30,9 @@ import type { PhoneQuestionView } from '../model/protocol.ts';
 import { type ClassroomState, type GroupVerdict, updateClassroomState } from './class-store.ts';
 import { buildPhoneLogTable, listServerStates } from './questions.ts';
 
-/** The class is the cluster: the run waits where servers have to decide, and goes on as their groups say. */
+/** The mode in which groups of students play the servers: the run pauses at each decision and follows their answers. */
 
-/** With fewer answers, people in the room could tell who has given which. */
+/** Groups with fewer answers are not named, because the audience could tell who answered what. */
 const MIN_NAMED_GROUP_SIZE = 5;
 
 export function canClassPlayServers(state: AppState): boolean {
@@ -40,7 +40,7 @@ export function canClassPlayServers(state: AppState): boolean {
   return lesson === undefined && recorded === undefined && broken.length === 0;
 }
 
-/** Such a scene has texts that stay true whatever the class decides. */
+/** Whether the scene is written for a class, with texts that stay true whatever the groups decide. */
 function isSceneForClass({ scenario }: AppState): boolean {
   return scenario.view?.panels?.includes('class') === true;
 }
@@ -49,7 +49,7 @@ export function isClassPlayingServers(state: AppState, classState: ClassroomStat
   return classState.salt !== null && (classState.playsServers ?? isSceneForClass(state)) && canClassPlayServers(state);
 }
 
-/** The next decisions of the groups, from the moment on show. */
+/** Returns the groups' next round of decisions after the current position. */
 export function getUpcomingDecisions(state: AppState, classState: ClassroomState): readonly ServerDecision[] {
   if (!isClassPlayingServers(state, classState)) return [];
   return findNextDecisionRound(
@@ -59,7 +59,7 @@ export function getUpcomingDecisions(state: AppState, classState: ClassroomState
   );
 }
 
-/** The decisions for which the run waits right now. */
+/** Returns the decisions that the paused run is waiting for. Empty if there are none. */
 export function getPendingDecisions(state: AppState, classState: ClassroomState): readonly ServerDecision[] {
   const round = state.playing ? [] : getUpcomingDecisions(state, classState);
   const position = getRoundPosition(round);
@@ -70,7 +70,7 @@ export function getDecisionPollId({ salt, attempt }: ClassroomState, round: read
   return hash64(JSON.stringify([salt, attempt, round.map(({ message, step }) => [message, step])]));
 }
 
-/** What the groups have just decided, until the run goes on. */
+/** Returns the decisions that the groups have just made, or null once the run has moved on. */
 export function getDisplayedVerdicts(state: AppState, { decided }: ClassroomState): ClassroomState['decided'] {
   return decided !== null && !state.playing && compareCursors(decided.at, state.cursor) === 0 ? decided : null;
 }
@@ -85,7 +85,7 @@ function computeVerdict({ deciding, heard }: ClassroomState, { message, raft }: 
   return { ...known, answer: resolveGroupVote(yes, no, raft), votes: [yes, no], isNamed };
 }
 
-/** The servers do what their groups have said. */
+/** Ends the round and applies the groups' answers to the run. */
 export function applyGroupDecisions(classState: ClassroomState, round: readonly ServerDecision[]): void {
   const state = appStore.getState();
   const verdicts = round.map((choice) => computeVerdict(classState, choice));
@@ -104,7 +104,10 @@ export function applyGroupDecisions(classState: ClassroomState, round: readonly 
   if (timeline !== currentTimeline(state)) showTimeline(state, timeline);
 }
 
-/** The first decision against Raft starts a what-if, so Raft's own run stays for comparison. Later ones go into it. */
+/**
+ * The first deviation from Raft creates a branch, so the original run stays available for comparison. Later deviations
+ * update that branch.
+ */
 function showTimeline(state: AppState, timeline: Timeline): void {
   const { cursor } = state;
   const branch = currentBranch(state);
@@ -117,7 +120,7 @@ function showTimeline(state: AppState, timeline: Timeline): void {
   appStore.setState(withNewBranch(state, fresh, isSceneForClass(state) ? undefined : []));
 }
 
-/** What the group of each server sees: its own state, and what it has to decide. */
+/** Builds the phone view for each server's group: the server's own state and the decision it has to make. */
 export function buildGroupPhoneViews(state: AppState, round: readonly ServerDecision[]): PhoneQuestionView[] {
   const messages = getMessages(state.language).theClass;
   return listServerStates(getWorldAtCursor(state)).map(({ raft, up }): PhoneQuestionView => {
@@ -158,12 +161,15 @@ function describeSituation(state: AppState, choice: ServerDecision): string[] {
   return [messages.wantsVote(sender, term), messages.itsLog(lastLogIndex, lastLogTerm), yours, vote];
 }
 
-/** Finding them plays the run again several times. A violation belongs to one past, so its culprits never change. */
+/** Memoised, because the search replays the run several times and the result for a given violation never changes. */
 const getCachedCulprits = weakMemoize((violation: Violation) =>
   findDecisionsCausingViolation(currentTimeline(appStore.getState()), violation),
 );
 
-/** Which decisions broke a safety rule. Null if none did, and empty if only small groups made them. */
+/**
+ * Describes the decisions that caused an invariant violation. Null if none did; empty if all were made by groups too
+ * small to name.
+ */
 export function describeViolationCause(
   state: AppState,
   classState: ClassroomState,
@@ -181,7 +187,7 @@ export function describeViolationCause(
   return culprits.length === 0 ? null : sentences.join(betweenSentences);
 }
 
-/** The term of a vote, or the index that a decision is about. */
+/** Returns the term of a vote request, or the log index that any other decision is about. */
 function getTermOrIndex(choice: ServerDecision): number {
   if (choice.kind === 'commit') return choice.index;
   return choice.kind === 'vote' ? choice.request.term : choice.request.prevLogIndex + 1;
@@ -215,7 +221,8 @@ export function getGroupDecisionHeadline(
   }
   const broken = isClassPlayingServers(state, classState) ? findLatestViolation(state) : null;
   const blame = broken === null ? null : describeViolationCause(state, classState, broken);
-  // The page's own line below names the server at fault. The text of a stop stands there instead, and stays.
+  // Hide the default line below, which would name the server at fault. At a stop, that line holds the stop's text and
+  // stays.
   return blame === null
     ? null
     : { above: blame, ...(blame === '' && getStopAtCursor(state) === null && { below: '' }) };

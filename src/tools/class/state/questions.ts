@@ -21,20 +21,20 @@ import {
 import { CLASS_SERVER_LIMITS, type PhoneLogTable, type PhoneQuestionView } from '../model/protocol.ts';
 import { type ClassroomState, type PollProgress, updateClassroomState } from './class-store.ts';
 
-/** Peer instruction: the class answers alone, perhaps talks and answers again, sees the bars, and then sees the run. */
+/** Peer instruction: students answer alone, optionally discuss and answer again, then see the results and the run. */
 
-/** The question on show, as the class gets it. */
+/** The current question, as presented to the class. */
 export interface ClassPoll extends DisplayedQuestion, PollProgress {
   readonly question: string;
-  /** The name of the round that is on. */
+  /** The opaque ID of the current round. */
   readonly name: string;
   readonly isOpen: boolean;
   readonly view: PhoneQuestionView;
-  /** One for each round so far. */
+  /** One tally for each round so far. */
   readonly tallies: readonly PollTally[];
 }
 
-/** A phone shows the last entries only, and their commands only if there are few. */
+/** A phone displays only the last log entries, and their commands only if there are few entries. */
 const MAX_LOG_CELLS = 10;
 const MAX_CELLS_WITH_COMMANDS = 5;
 
@@ -42,7 +42,7 @@ export function listServerStates({ hosts }: World): { readonly raft: Server; rea
   return hosts.flatMap(({ state, up }) => (state.kind === 'server' ? [{ raft: state.raft, up }] : []));
 }
 
-/** Roles, terms and entries. Nothing in it tells what is committed, or when a timer runs out. */
+/** Builds the table of roles, terms and log entries for phones. It reveals neither commit indexes nor timers. */
 export function buildPhoneLogTable(
   state: AppState,
   servers: ReturnType<typeof listServerStates>,
@@ -89,7 +89,7 @@ function buildQuestionView(state: AppState, { beat, json }: DisplayedQuestion): 
   return { ...view, kind: 'one', options };
 }
 
-/** The page asks at every event while the run plays to the answer. */
+/** Caches each question's view, because the page requests it on every event while playing to the answer. */
 const viewCache = new WeakMap<
   StopJson,
   { readonly language: string; readonly question: string; readonly view: PhoneQuestionView }
@@ -118,13 +118,13 @@ export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }
   return { ...shown, question, view, round, hasBars: !isOpen, isOpen, name: getRoundId(round), tallies };
 }
 
-/** The right answer as a phone would send it. Null where nobody can be right. */
+/** Returns the correct answer, encoded as a phone would send it. Null if no answer is correct. */
 export function getCorrectPollAnswer(state: AppState, { beat }: ClassPoll): number | null {
   const guess = toCorrectGuess(computeCorrectAnswer(state, beat));
   return guess === null ? null : encodeGuessAsPhoneAnswer(guess);
 }
 
-/** How many of the round are right, and what to do about it. Null while that is not known. */
+/** Returns the percentage of correct answers in the current round and the recommended next step, or null if unknown. */
 export function evaluatePollRound(
   state: AppState,
   poll: ClassPoll,
@@ -145,7 +145,7 @@ export function setPollProgress(
   return true;
 }
 
-/** What an arrow does to an open question. False if it is the run's turn. */
+/** Moves an open poll one stage forward or back. Returns false if the arrow key should move the run instead. */
 export function stepPoll(state: AppState, classState: ClassroomState, poll: ClassPoll, direction: 1 | -1): boolean {
   if (poll.stage !== 'asked') return false;
   if (direction === -1)

@@ -22,13 +22,18 @@ import {
 } from './group-decisions.ts';
 import { getCorrectPollAnswer, getCurrentPoll } from './questions.ts';
 
-/** The line between the lecturer's window and the class server. The window knows everything, and tells it each time. */
+/**
+ * Syncs the lecturer's window with the class server. The window owns the state and sends all of it in every request.
+ */
 
 const REQUEST_TIMEOUT_MS = 4_000;
-/** After a restart of the server, phones need a few seconds to bring their answers back. */
+/** After a server restart, phones need a few seconds to resend their answers. */
 const RECOVERY_MS = 10_000;
 
-/** The link to the moment on show. Questions that are still to come are left out, with what is planned for them. */
+/**
+ * Builds a link to the current position, without upcoming questions and the actions scheduled for them. Null for
+ * recorded runs, or if the link is too long.
+ */
 async function buildTakeHomeLink(state: AppState): Promise<string | null> {
   const { cursor } = state;
   const timeline = currentTimeline(state);
@@ -41,7 +46,7 @@ async function buildTakeHomeLink(state: AppState): Promise<string | null> {
     passed.some((stop) => stop.beat === beat) && state.guesses[beat] !== undefined;
   const coming = beats.findLastIndex((json, beat) => json.question !== undefined && !isAnswered(beat));
   const last = beats.findLastIndex((_, beat) => isAnswered(beat));
-  // The summary of a scene tells its answers, too.
+  // The scene's summary is dropped too, because it gives away the answers.
   const { about: _, ...revealed } = { ...state.scenario, beats: beats.slice(0, last + 1) };
   const scenario =
     coming > last
@@ -72,7 +77,7 @@ function withTranslations(scenario: Scenario, language: Language): Scenario {
   };
 }
 
-/** The last run that the class has seen revealed. It stays on the phones until the next question. */
+/** The cached link to the most recently revealed run. It stays on the phones until the next question. */
 let takeHome: { readonly of: readonly unknown[]; readonly link: string | null } = { of: [], link: null };
 
 async function updateTakeHomeLink(state: AppState): Promise<void> {
@@ -107,7 +112,7 @@ async function buildScreen(state: AppState, classState: ClassroomState): Promise
   return { ...idle, home: takeHome.link, views };
 }
 
-/** Null if no class server has answered. */
+/** Sends a request to the class server. Returns null if no class server responds. */
 async function post(request: LecturerRequest): Promise<LecturerResponse | 'tooMany' | null> {
   try {
     const headers = { 'content-type': 'application/json' };
@@ -125,7 +130,7 @@ let shownScreen: ClassScreen | null = null;
 let restartedMs = -Infinity;
 let queue = Promise.resolve();
 
-/** Tells the server what the phones are to show, and takes their answers. Requests never overtake each other. */
+/** Sends the current screen to the server and fetches the phones' answers. Requests are serialised. */
 export function syncWithClassServer(): Promise<void> {
   queue = queue.then(syncNow, syncNow);
   return queue;
@@ -134,7 +139,7 @@ export function syncWithClassServer(): Promise<void> {
 async function syncNow(): Promise<void> {
   const { key, isDoorOpen } = classroomStore.getState();
   if (key === null) return;
-  // What the speaker tries behind a frozen picture is not for the phones either.
+  // While the audience display is frozen, the phones keep their screen too.
   const frozenScreen = overlayStore.getState().frozen ? shownScreen : null;
   const screen = frozenScreen ?? (await buildScreen(appStore.getState(), classroomStore.getState()));
   shownScreen = screen;
@@ -173,7 +178,10 @@ export function endClass(): void {
   if (key !== null) void queue.then(() => post({ key, isDoorOpen: false, screen: null }));
 }
 
-/** Where phones may reach the server. A hosted copy knows that best from the address of this page. */
+/**
+ * Returns the URLs at which phones may reach the server. On a hosted server, the URL is derived from this page's
+ * location.
+ */
 export function listJoinUrls({ server }: ClassroomState): readonly string[] {
   return location.pathname.endsWith('/lecture/') ? [new URL('../', location.href).href] : (server?.addresses ?? []);
 }

@@ -5,10 +5,12 @@ import { PrintOnlyContent } from '../../../page/shared/print-layout.tsx';
 import { useText } from '../../../page/state/text.ts';
 import { ModalDialog } from '../../../page/windows/modal-dialog.tsx';
 
-/** Each letter has a colour, so that a lecturer can judge a full room at a glance. */
+/**
+ * The letters of the answer cards. Each has its own colour, so the lecturer can judge a full lecture hall at a glance.
+ */
 const LETTERS = ['A', 'B', 'C', 'D', 'E'] as const;
 
-/** One sheet to fold. The style sheet can also give each letter a page of its own. */
+/** A foldable sheet of answer cards. The print style sheet can also put each letter on its own page. */
 export function PrintableAnswerCards() {
   return (
     <PrintOnlyContent className="class-sheet">
@@ -22,7 +24,7 @@ export function PrintableAnswerCards() {
   );
 }
 
-/** A phone as a card. Once it is loaded it needs no network. */
+/** Turns a phone into an answer card. It needs no network once loaded. */
 export default function AnswerCardDialog() {
   const messages = useText().theClass;
   const [shown, setShown] = useState('');

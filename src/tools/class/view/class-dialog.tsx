@@ -17,7 +17,7 @@ import { canClassPlayServers, isClassPlayingServers } from '../state/group-decis
 import { endClass, getSelectedJoinUrl, listJoinUrls } from '../state/server-sync.ts';
 import { PrintableAnswerCards } from './cards.tsx';
 
-/** Begins and ends a class, with phones or with cards. */
+/** Dialog for starting and ending a class that uses phones or answer cards. */
 export default function ClassDialog() {
   const { theClass: messages, menus } = useText();
   const isOn = useClassroomStore(({ salt }) => salt !== null);
@@ -47,10 +47,12 @@ export default function ClassDialog() {
   );
 }
 
-/** A phone joins within seconds. If none has after so long, something is in its way. */
+/** Troubleshooting hints appear if no phone has joined after this time. Joining normally takes seconds. */
 const TROUBLESHOOTING_DELAY_MS = 20_000;
 
-/** The code, and whether it works. It stands in the window, and fills the room's picture before the lecture. */
+/**
+ * Shows the join code, its QR code and the number of connected phones, in the dialog or enlarged in presentation mode.
+ */
 export function JoinInstructions() {
   const { theClass: messages, embed } = useText();
   const classState = useClassroomStore((all) => all);

@@ -35,7 +35,7 @@ import { getSelectedJoinUrl } from '../state/server-sync.ts';
 import { JoinInstructions } from './class-dialog.tsx';
 import { PollResults } from './poll-results.tsx';
 
-/** What the class adds to the picture, and to the speaker's window. */
+/** The components that the class tool adds to the main view and to the speaker window. */
 
 function useLecture(): { readonly state: AppState; readonly now: ClassroomState; readonly poll: ClassPoll | null } {
   const state = useAppState((all) => all);
@@ -44,7 +44,7 @@ function useLecture(): { readonly state: AppState; readonly now: ClassroomState;
   return { state, now: classState, poll: poll !== null && poll.view.options.length > 0 ? poll : null };
 }
 
-/** Beside the headline: how to join, and how many have answered. */
+/** Shows the join code and the number of answers next to the headline. */
 export function ClassHead() {
   const { theClass: messages, embed } = useText();
   const { state, now: classState, poll } = useLecture();
@@ -81,11 +81,11 @@ export function ClassHead() {
   );
 }
 
-/** A question gets bars and fields, and decisions get a line for each group. Everything else stays as the page has it. */
+/** Replaces the answer area with poll results or with one row per deciding group. Otherwise renders its children. */
 export function ClassAnswers({ children }: ToolSlotProps['answers']) {
   const { state, now: classState, poll } = useLecture();
   if (poll !== null) {
-    // With a speaker's window the counts are typed there, where the room does not see them before it has talked.
+    // If there is a speaker window, counts are entered there, so the audience does not see them before the discussion.
     const hasFields =
       poll.isOpen && classState.key === null && state.view.mode !== 'speaker' && !isAudienceWindow(state);
     const right = poll.stage === 'resolved' ? getCorrectPollAnswer(state, poll) : null;
@@ -143,7 +143,7 @@ function Countdown({ endsAtMs }: { readonly endsAtMs: number }) {
   return <p role="timer">{useText().theClass.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000)))}</p>;
 }
 
-/** Small groups are left out. */
+/** Lists the groups' decisions, omitting groups that are too small to be named. */
 function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] }) {
   const messages = useText().theClass;
   const name = useHostNamer();
@@ -163,7 +163,9 @@ function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] 
   );
 }
 
-/** What only the speaker sees: the answers so far and what to do with them, or which decisions broke which rule. */
+/**
+ * Speaker-only notes: the answers so far with a recommended next step, and the decisions that violated an invariant.
+ */
 export function ClassNotes() {
   const { theClass: messages, invariants } = useText();
   const { state, now: classState, poll } = useLecture();

@@ -13,11 +13,11 @@ interface PollResultsProps {
   readonly poll: ClassPoll;
   readonly hasBars: boolean;
   readonly hasFields: boolean;
-  /** The answer to mark, if any. */
+  /** The answer to mark as correct, if any. */
   readonly right: number | null;
 }
 
-/** The answers to a question, each with its bars and with a field for the cards that went up. */
+/** Lists the options of a question, with optional result bars and input fields for card counts. */
 export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProps) {
   const { theClass: messages, stage } = useText();
   const { view, tallies } = poll;
@@ -86,7 +86,8 @@ function CountInput({
       typed: { ...typed, [poll.name]: { ...typed[poll.name], [index]: Math.max(0, Math.min(MAX_COUNT, wanted)) } },
     });
   };
-  // The page leaves the keys of a field alone, but a clicker has to go on working while the lecturer types.
+  // Global shortcuts are disabled in input fields, but a presentation remote must keep working while the lecturer
+  // types.
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
     const { key, currentTarget: field } = event;
     const next = key === 'Enter' ? field.closest('.answer')?.nextElementSibling?.querySelector('input') : null;

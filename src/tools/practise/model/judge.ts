@@ -7,12 +7,15 @@ import type { Scenario } from '../../../run/scenario/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { createTaskStartScenario, type PractiseTask, type TaskMoveKind } from './tasks.ts';
 
-/** Whether a run solves a task. The page, the tests and the search for shorter solutions all ask here. */
+/** Decides whether a run solves a task. The page, the tests and the search for shorter solutions all use this. */
 
-/** What a person does with one click. That can be several actions: a connection is cut in each direction. */
+/** What a user does with one click. It can be several actions, such as cutting a link in both directions. */
 export type TaskMove = readonly [ClusterPlacedAction, ...ClusterPlacedAction[]];
 
-/** What can happen to any cluster. Everything else, such as a value set by hand, would solve every task at once. */
+/**
+ * The actions that tasks allow: faults that can hit any cluster. Others, such as editing state, would make every task
+ * trivial.
+ */
 const MOVE_KIND_BY_ACTION: { readonly [D in ClusterAction['do']]?: TaskMoveKind } = {
   crash: 'crash',
   restart: 'crash',
@@ -37,13 +40,13 @@ export function isActionAllowedInTask({ without = [] }: PractiseTask, { action, 
   return kind !== undefined && !without.includes(kind) && !('repeat' in place) && !('when' in place);
 }
 
-/** When an action is taken; Infinity if that is after an event that has not been played. */
+/** Returns when an action happens, or Infinity if it follows a step that has not been simulated. */
 export function getActionTimeUs({ index, steps }: Timeline, { place }: ClusterPlacedAction): number {
   if ('atUs' in place) return place.atUs;
   return 'afterStep' in place && place.afterStep <= steps ? index.atUs(place.afterStep) : Infinity;
 }
 
-/** In the order in which they are taken. An action at a time comes before the events of that time. */
+/** Sorts actions in execution order. An action scheduled by time precedes the events at that time. */
 export function sortActionsByTime(timeline: Timeline, actions: readonly ClusterPlacedAction[]): ClusterPlacedAction[] {
   const getStep = ({ place }: ClusterPlacedAction): number => ('afterStep' in place ? place.afterStep : -1);
   return actions.toSorted(
@@ -51,7 +54,7 @@ export function sortActionsByTime(timeline: Timeline, actions: readonly ClusterP
   );
 }
 
-/** Connections of one server that are cut, or restored, at the same moment are one act. */
+/** Groups actions into moves. Cutting or restoring several links of one server at the same time is one move. */
 export function groupActionsIntoMoves(actions: readonly ClusterPlacedAction[]): TaskMove[] {
   const acts: TaskMove[] = [];
   for (const placed of actions) {
@@ -72,10 +75,10 @@ function isSingleMove(all: TaskMove): boolean {
   );
 }
 
-/** Follows a run that grows, and looks at each step once. */
+/** Checks a task's goal incrementally as the run grows, visiting each step once. */
 class GoalTracker {
   private readonly timeline: Timeline;
-  /** The conditions that have not come true yet. */
+  /** The goal conditions that have not become true yet. */
   private readonly pending: Query[];
   private seen = 0;
   private reached: number | null = null;
@@ -113,14 +116,14 @@ class GoalTracker {
 const goalTrackers = new WeakMap<Timeline, GoalTracker>();
 
 export interface TaskVerdict {
-  /** The acts so far, or those before the goal was reached. */
+  /** The moves so far, or those made before the goal was reached. */
   readonly acts: readonly TaskMove[];
-  /** The event at which the goal was reached, fairly or not. */
+  /** The step at which the goal was reached, whether or not the moves were allowed. */
   readonly reachedAt: number | null;
   readonly state: 'open' | 'solved' | 'tooMany' | 'forbidden';
 }
 
-/** How a try stands after a step that has been played. A timeline belongs to one task. */
+/** Judges an attempt up to a simulated step. A timeline must only be used with one task. */
 export function judgeTaskAttempt(task: PractiseTask, timeline: Timeline, step: number): TaskVerdict {
   const tracker = goalTrackers.get(timeline) ?? new GoalTracker(timeline, task.goal);
   goalTrackers.set(timeline, tracker);
@@ -132,7 +135,7 @@ export function judgeTaskAttempt(task: PractiseTask, timeline: Timeline, step: n
   return { acts, reachedAt, state: reachedAt === null ? 'open' : 'solved' };
 }
 
-/** The start of a task with acts that are written as in a link. */
+/** Returns a task's starting scenario with the given moves, written in link syntax. */
 export function createTaskScenarioWithMoves(
   task: PractiseTask,
   acts: string,
@@ -141,12 +144,12 @@ export function createTaskScenarioWithMoves(
   return addShorthandActions(createTaskStartScenario(task), acts, slips);
 }
 
-/** How many acts the shortest known solution has. */
+/** Returns the number of moves in the shortest known solution. */
 export function countMovesInBestSolution(task: PractiseTask): number {
   return groupActionsIntoMoves(scenarioToSpec(createTaskScenarioWithMoves(task, task.solution)).actions).length;
 }
 
-/** Plays written acts for so long, and judges the run. */
+/** Simulates the moves, written in link syntax, for the given time and judges the run. */
 export function simulateAndJudgeMoves(task: PractiseTask, acts: string, seconds = 5): TaskVerdict {
   const timeline = Timeline.of(scenarioToSpec(createTaskScenarioWithMoves(task, acts)));
   timeline.extendTo({ atUs: seconds * US_PER_SECOND });

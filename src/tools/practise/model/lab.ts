@@ -4,8 +4,8 @@ import type { Scenario } from '../../../run/scenario/types.ts';
 import { createTaskStartScenario } from './tasks.ts';
 
 /**
- * The rules that the lab breaks, in the order in which it asks for them, each with acts after which a safety rule falls.
- * The first five need one act. The page words these acts as what to try.
+ * The rules that the lab breaks, in exercise order, each with the moves that lead to an invariant violation. The first
+ * five need one move. The page presents these moves as hints.
  */
 const VIOLATING_MOVES = {
   forgetVoteOnRestart: 'restart-S5@20ms',
@@ -25,7 +25,7 @@ const VIOLATING_MOVES = {
 export type LabBrokenRule = keyof typeof VIOLATING_MOVES;
 export const LAB_BROKEN_RULES = Object.keys(VIOLATING_MOVES) as readonly LabBrokenRule[];
 
-/** How it came out which rule was broken. */
+/** How the user learned which rule was broken. */
 export type LabOutcome = 'found' | 'guessed' | 'gaveUp';
 
 const entry = (term: number, value: number) => ({ term, command: `set x ${value}` });
@@ -39,8 +39,8 @@ const UP_TO_DATE_STATE = {
 const FOLLOWERS = ['S2', 'S3', 'S4'];
 
 /**
- * S5 led term 1, and crashed with two entries that nobody else has. Every rule starts from here, so that the start gives
- * none of them away.
+ * S5 was leader in term 1 and crashed with two unreplicated entries. All exercises start from this state, so it reveals
+ * nothing about the broken rule.
  */
 const SERVERS: Scenario['servers'] = [
   {
@@ -51,22 +51,22 @@ const SERVERS: Scenario['servers'] = [
   { id: 'S5', state: { currentTerm: 1, votedFor: 'S5', log: [entry(1, 1), entry(1, 2), entry(1, 3)], down: true } },
 ];
 
-/** A cluster in which this rule is broken. */
+/** Creates the lab's cluster with this rule broken. */
 export function createLabScenario(title: string, rule: LabBrokenRule): Scenario {
   return createTaskStartScenario({ start: { title, servers: SERVERS, clients: 1, broken: [rule] } });
 }
 
-/** The same cluster with the acts after which a safety rule falls. */
+/** Creates the lab's cluster with this rule broken and the moves that violate an invariant. */
 export function createFailingLabScenario(title: string, rule: LabBrokenRule): Scenario {
   return addShorthandActions(createLabScenario(title, rule), VIOLATING_MOVES[rule], []);
 }
 
-/** The rule of the lab that a scenario breaks, if it breaks just one. */
+/** Returns the lab rule that a scenario breaks, if it breaks exactly one rule. */
 export function findLabBrokenRule({ broken = [] }: Scenario): LabBrokenRule | undefined {
   return LAB_BROKEN_RULES.find((rule) => broken.length === 1 && rule === broken[0]);
 }
 
-/** Whether a guess is right: several broken rules can break the same rule of Raft, and to name that is enough. */
+/** Whether a guess is correct. Several broken rules can violate the same Raft rule, and naming any of them counts. */
 export function isBrokenRuleGuessCorrect({ broken = [] }: Scenario, guess: BrokenRuleName): boolean {
   return broken.some((name) => name === guess || getBrokenRule(name).breaks === getBrokenRule(guess).breaks);
 }

@@ -5,43 +5,42 @@ import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.t
 
 export const TASK_DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 
-/** The kinds of acts that a task can forbid. */
+/** The kinds of moves that a task can forbid. */
 export type TaskMoveKind = 'crash' | 'freeze' | 'timeOut' | 'cut' | 'message' | 'command';
 
-/** A file in the folder `tasks` (docs/tasks.md). The tests check each of them, so the page does not. */
+/** A file in the `tasks` folder (docs/tasks.md). The tests validate each one, so the page does not. */
 interface TaskFile {
   readonly level: (typeof TASK_DIFFICULTIES)[number];
   readonly title: TranslatedTextJson;
-  /** Members of a scenario, in place of those of the usual start. S1 leads also where `servers` is a number. */
+  /** Scenario fields that override the default start. If `servers` is a number, S1 starts as leader. */
   readonly start?: Partial<Scenario>;
-  /** Conditions that have to come true one after the other. */
+  /** Conditions that must become true in this order. */
   readonly goal: readonly string[];
-  /** How many acts a person may use. */
+  /** The maximum number of moves. */
   readonly acts: number;
   readonly without?: readonly TaskMoveKind[];
   readonly hint: TranslatedTextJson;
-  /** The shortest known solution, written as in a link. */
+  /** The shortest known solution, in link syntax. */
   readonly solution: string;
-  /** Why the goal is possible. It has to be true of every solution. */
+  /** Explains why the goal is reachable. It must hold for every solution. */
   readonly because: TranslatedTextJson;
 }
 
 export interface PractiseTask extends TaskFile {
-  /** What links and kept results call it. Its number changes when a task is added before it. */
+  /** The stable name used in links and saved results. The number changes when an earlier task is added. */
   readonly name: string;
   readonly number: number;
 }
 
 const TASK_FILES = import.meta.glob<TaskFile>('../tasks/*.json', { eager: true, import: 'default' });
 
-/** In the order of the numbers with which their files begin. */
+/** All tasks, sorted by the numeric prefix of their file names. */
 export const PRACTISE_TASKS: readonly PractiseTask[] = Object.entries(TASK_FILES)
   .sort(([one], [other]) => (one < other ? -1 : 1))
   .map(([path, file], index) => ({ ...file, name: path.replace(/^.*\/\d+-|\.json$/g, ''), number: index + 1 }));
 
 const TASK_NAMES = PRACTISE_TASKS.map(({ name }) => name);
 
-/** A task by its name or its number. */
 export function findTaskByNameOrNumber(written: string): PractiseTask | undefined {
   const meant = findWordIgnoringCase(written, TASK_NAMES);
   return PRACTISE_TASKS.find(({ name, number }) => name === meant || number === Number(written));
@@ -51,14 +50,16 @@ export function suggestClosestTaskName(written: string): string | null {
   return findClosestName(written, TASK_NAMES);
 }
 
-/** Servers in term 1, which S1 leads. The run has no past in which an act could be hidden. */
+/** Returns servers in term 1 with S1 as leader, so that the run has no earlier history in which to hide a move. */
 function createServersLedByS1(count: number): Scenario['servers'] {
   const names = Array.from({ length: count }, (_, index) => `S${index + 1}`);
   const state = { currentTerm: 1, votedFor: 'S1', leaderId: 'S1' };
   return names.map((id) => ({ id, state: id === 'S1' ? { ...state, role: 'leader', votes: names } : state }));
 }
 
-/** Every message takes the same time, so that a person can work out what arrives first. */
+/**
+ * Creates a task's starting scenario. The latency is constant, so that users can work out which message arrives first.
+ */
 export function createTaskStartScenario({ start = {} }: Pick<PractiseTask, 'start'>): Scenario {
   const { servers = 5 } = start;
   return {

@@ -20,16 +20,19 @@ import {
 } from '../model/random/question.ts';
 import { buildRandomQuestionTexts } from '../say.ts';
 
-/** One question after the other: those of the scenes, and between and after them those of random runs. */
+/** Runs a quiz session: the questions of scenes, interleaved with and followed by randomly generated ones. */
 
-/** `about` is empty for anything, the title of a chapter, a kind of random question, or `RANDOM` for all kinds in turn. */
+/**
+ * The chosen subject and difficulty. `about` is empty for any subject, a chapter title, a kind of random question, or
+ * `RANDOM_QUESTIONS_SUBJECT` for all kinds in turn.
+ */
 export const quizPreferencesStore = createStore<{ readonly about: string; readonly level: DifficultyLevel }>()(() => ({
   about: '',
   level: 1,
 }));
 export const RANDOM_QUESTIONS_SUBJECT = 'random';
 
-/** The chapters, those about Raft first. */
+/** The chapters, with those about Raft first. */
 export const QUIZ_CHAPTERS = [false, true].flatMap((isOther) =>
   CHAPTERS.filter(({ scenes }) => isMostlyNonRaft(scenes) === isOther),
 );
@@ -38,10 +41,10 @@ function isMostlyNonRaft(scenes: readonly ListedScene[]): boolean {
   return scenes.filter(({ isLesson }) => isLesson).length > scenes.length / 2;
 }
 
-/** Of questions about anything, every third is a random one. */
+/** Without a chosen subject, every third question is a random one. */
 const RANDOM_EVERY = 3;
 
-/** The questions of scenes that were asked since the page was opened. One that was missed comes again at the next visit. */
+/** The scene questions asked since the page was loaded. Those answered wrongly come up again on the next visit. */
 const asked = new Set<string>();
 let count = 0;
 let lastRandom: RandomQuestionSource | null = null;
@@ -50,7 +53,7 @@ function findUnansweredStop({ id, questions }: ListedScene): number | undefined 
   return questions.find((beat) => persistedAnswers.get()[id]?.[beat] !== true && !asked.has(`${id} ${beat}`));
 }
 
-/** Opens a scene at its first question that is still open. */
+/** Opens a scene at its first question that has not been asked yet or answered correctly. */
 export async function openSceneAtQuestion(app: App, scene: ListedScene): Promise<void> {
   const beat = findUnansweredStop(scene) ?? scene.questions[0] ?? 0;
   const found = await withLoadError('scene', loadSceneScenario(scene.id));
@@ -85,7 +88,7 @@ const SEED_COUNT = 2 ** 32;
 
 export type RandomQuestionSource = Extract<ScenarioOrigin, { readonly kind: 'random' }>;
 
-/** A question that nobody has seen yet. */
+/** Creates the source for a new random question, seeded from the current time. */
 export function createRandomQuestionSource(
   kind: RandomQuestionParams['kind'] | null,
   level: RandomQuestionParams['level'],
@@ -94,14 +97,14 @@ export function createRandomQuestionSource(
   return { kind: 'random', order: { kind: kind ?? RANDOM_QUESTION_KINDS[0], level, seed }, inTurn: kind === null };
 }
 
-/** The question after this one. */
+/** Returns the source of the random question that follows this one. */
 export function nextRandomQuestionSource({ order, inTurn }: RandomQuestionSource): RandomQuestionSource {
   const { kind, level, seed } = order;
   const next = RANDOM_QUESTION_KINDS[(RANDOM_QUESTION_KINDS.indexOf(kind) + 1) % RANDOM_QUESTION_KINDS.length] ?? kind;
   return { kind: 'random', order: { kind: inTurn ? next : kind, level, seed: (seed + 1) % SEED_COUNT }, inTurn };
 }
 
-/** The question as a scenario that speaks all languages of the page, as its link may be sent to anybody. */
+/** Builds a random question's scenario with texts in all languages, because its link may be shared with anybody. */
 export async function loadRandomQuestionScenario(order: RandomQuestionParams): Promise<Scenario> {
   await Promise.all(listLanguages().map(loadMessages));
   const question = generateRandomQuestion(order);
@@ -111,10 +114,10 @@ export async function loadRandomQuestionScenario(order: RandomQuestionParams): P
   return buildRandomQuestionScenario(question, getMessages('en').randomQuestions[order.kind].title, texts);
 }
 
-/** Which questions were answered right, as long as the page is open. */
+/** Whether each question was answered correctly. It is not persisted across page loads. */
 const resultsStore = createStore<ReadonlyMap<string, boolean>>()(() => new Map());
 
-/** The first answer to a question counts. */
+/** Records an answer. Only the first answer to each question counts. */
 export function recordQuizAnswer(source: ScenarioOrigin, isRight: boolean): void {
   const name = `${JSON.stringify(source)} ${asked.size}`;
   const before = resultsStore.getState();

@@ -29,9 +29,9 @@ import {
   suggestClosestTaskName,
 } from '../model/tasks.ts';
 
-/** A task on the page: how it opens, how the try stands, and its links. */
+/** The state of the current task: opening it, judging the attempt, and building its links. */
 
-/** With how few acts the person has solved each task, by its name. */
+/** The fewest moves with which the user has solved each task, by task name. */
 export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: number }>(
   'tasks',
   (text) => {
@@ -43,13 +43,13 @@ export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: num
 
 export interface TaskAttempt extends TaskVerdict {
   readonly task: PractiseTask;
-  /** How many acts came with the link, if the person has done none of their own. Otherwise 0. */
+  /** The number of moves that came with the link, or 0 once the user has made a move. */
   readonly given: number;
 }
 
 let cachedAttempt: { readonly key: readonly unknown[]; readonly now: TaskAttempt } | null = null;
 
-/** How the task on show stands at the cursor; the same object until that changes. Null if no task is on show. */
+/** Returns the state of the current task at the cursor, or null if no task is open. The result is memoised. */
 export function getCurrentTaskAttempt(state: AppState): TaskAttempt | null {
   const { source, cursor, scenario } = state;
   const task = source.kind === 'task' ? findTaskByNameOrNumber(source.name) : undefined;
@@ -65,7 +65,7 @@ export function getCurrentTaskAttempt(state: AppState): TaskAttempt | null {
   return cachedAttempt.now;
 }
 
-// Play stops where the goal is reached, and the result is kept.
+// Stop playback when the goal is reached, and save the result.
 appStore.subscribe((state, before) => {
   const attempt = state.cursor === before.cursor ? null : getCurrentTaskAttempt(state);
   if (attempt === null || attempt.reachedAt === null) return;
@@ -79,7 +79,7 @@ appStore.subscribe((state, before) => {
   if (state.playing && before.playing && before.cursor.step < reachedAt) state.seekStep(reachedAt);
 });
 
-/** Opens a task at its start. Acts that come with it are played at once. */
+/** Opens a task at its start. If the scenario includes moves, playback starts immediately. */
 export function openTask(app: App, task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
   const title = getMessages(app.getState().language).tasks.number(task.number, PRACTISE_TASKS.length);
   app.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
@@ -87,7 +87,7 @@ export function openTask(app: App, task: PractiseTask, start: Scenario = createT
   if (start.actions !== undefined) app.getState().play();
 }
 
-/** The answer says what was not understood. */
+/** Opens the task named in a link. Returns a message about any parts that were not understood, or null. */
 export async function openTaskLink(
   app: App,
   view: LinkViewOptions,
@@ -102,7 +102,7 @@ export async function openTaskLink(
     return name === '' ? null : tasks.noTask(name, suggestClosestTaskName(name));
   }
   if (request?.kind !== 'task') {
-    // Only the acts of the link count: whoever made it could have changed the cluster.
+    // Take only the moves from the link, because its author could have changed the cluster.
     const { cursor } = app.getState();
     const read = parseScenario({
       ...createTaskStartScenario(task),
@@ -119,7 +119,7 @@ export async function openTaskLink(
   return slipsText(slips);
 }
 
-/** The link of a try in words, from its start; null if one of its acts has none. */
+/** Builds the human-readable URL fragment of an attempt. Null if one of its moves has no readable form. */
 export function buildReadableTaskHash(state: AppState, name: string, until?: number): string | null {
   const timeline = currentTimeline(state);
   const actions = until === undefined ? timeline.spec.actions : timeline.actionsUntil(until);
@@ -130,7 +130,7 @@ export function buildReadableTaskHash(state: AppState, name: string, until?: num
   return acts === null ? null : `#/task/${name}${acts === '' ? '' : `?do=${acts}`}`;
 }
 
-/** The link to the moment on show, for the address bar and for sharing. */
+/** Builds the URL fragment for the current position of an attempt, for the address bar and for sharing. */
 export async function buildTaskAttemptHash(app: App, name: string, view: LinkViewOptions): Promise<string> {
   const state = app.getState();
   const hash = buildReadableTaskHash(state, name);
@@ -149,7 +149,7 @@ function localize(text: TranslatedTextJson, language: Language): string {
   return (text as Partial<TranslatedTextJson>)[language] ?? text.en;
 }
 
-/** The goal is the headline, and what the page would say otherwise stands below it. */
+/** Shows the task's goal as the headline, with the default headline below it. */
 export const getTaskHeadline: NonNullable<ToolPlugin['headline']> = (state, defaultHeadline) => {
   const attempt = getCurrentTaskAttempt(state);
   if (attempt === null) return null;

@@ -22,7 +22,7 @@ import {
 } from '../model/possible/reachability.ts';
 import { describeImpossibleLogs, describeTermPlan } from '../say.ts';
 
-/** The drawn servers are new ones, whatever the servers of the run on show are called. */
+/** The form always uses default server names, regardless of the labels in the current run. */
 const name = (server: number): string => `S${server}`;
 
 interface Answer {
@@ -30,7 +30,7 @@ interface Answer {
   readonly verdict: ReachabilityResult;
 }
 
-/** Somebody writes down logs, and learns whether Raft can lead there, by a run or by a reason. */
+/** Lets the user enter logs and shows whether Raft can reach them, with an example run or the reason why not. */
 export function LogReachabilityForm() {
   const text = useText();
   const messages = text.drawnLogs;
@@ -152,7 +152,7 @@ function ReachabilityAnswer({ drawn, verdict }: Answer) {
   );
 }
 
-/** The logs as everywhere on the page: a colour for each term. What shows the contradiction has a frame. */
+/** Shows the logs with the usual colour per term. The entries that cause a contradiction are outlined. */
 function LogTable(props: {
   readonly drawn: DrawnClusterState;
   readonly shown: readonly { server: number; index: number }[];
@@ -182,7 +182,7 @@ function LogTable(props: {
   );
 }
 
-/** Opens the run, at its end. */
+/** Opens the run that leads to the logs, positioned at its end. */
 function openRun(drawn: DrawnClusterState, terms: Parameters<typeof buildRunFromTermPlans>[1]): void {
   const { title: _, ...ordinary } = defaultScenario;
   const scenario = { ...ordinary, servers: drawn.logs.length };
@@ -195,7 +195,7 @@ function openRun(drawn: DrawnClusterState, terms: Parameters<typeof buildRunFrom
   seekStep(steps);
 }
 
-/** What stands in the fields while somebody draws. `who` is 0 for nobody in particular. */
+/** The raw values of the form's fields. `who` is 0 for no particular server. */
 export interface LogFormFields {
   readonly logs: readonly string[];
   readonly leader: { readonly who: number; readonly term: string };
@@ -203,10 +203,10 @@ export interface LogFormFields {
 }
 
 const MAX_SERVERS = 9;
-/** Figures and exams have about ten entries and terms. */
+/** The limit for terms and log lengths. Figures and exam questions have about ten of each. */
 const MAX_FIELD_VALUE = 60;
 
-/** The logs at the moment on show or, while they are empty, some in which something has happened. */
+/** Starts with the logs of the current run or, if they are empty, with an example. */
 function getInitialFields(world: World): LogFormFields {
   const logs = world.hosts.flatMap(({ state }) =>
     state.kind === 'server'
@@ -226,13 +226,13 @@ function getInitialFields(world: World): LogFormFields {
   };
 }
 
-/** Whole numbers between anything else. Without anything between them, each digit is a term. */
+/** Parses integers with any separators. Without separators, each digit is one term. */
 function parseNumbers(written: string): number[] {
   const text = written.normalize('NFKC').trim();
   return /^\d+$/.test(text) ? text.split('').map(Number) : (text.match(/\d+/g) ?? []).map(Number);
 }
 
-/** What was drawn, or a sentence for each field that does not take what was written in it. */
+/** Parses the form, or returns an error message for each invalid field. */
 function parseFields(
   { logs, leader, committed }: LogFormFields,
   name: HostNamer,

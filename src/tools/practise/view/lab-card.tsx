@@ -25,17 +25,17 @@ import {
   type LabOutcome,
 } from '../model/lab.ts';
 
-/** The rules that the person has found. */
+/** The broken rules that the user has identified, persisted across visits. */
 export const labRulesFoundByUser = persistedValue<readonly LabBrokenRule[]>(
   'lab',
   (text) => LAB_BROKEN_RULES.filter((rule) => text?.split(',').includes(rule) === true),
   String,
 );
 
-/** In another order than that of the lab, which would give the first one away. */
+/** Sorted alphabetically, because the lab's own order would give away the first answer. */
 const CHOICES = LAB_BROKEN_RULES.toSorted();
 
-/** One rule of Raft is broken, and the user finds out which. */
+/** The card of a lab exercise, in which one Raft rule is broken and the user finds out which. */
 export default function LabCard() {
   const { lab } = useText();
   const isSecret = useAppState(({ scenario }) => scenario.secret === true);
@@ -51,7 +51,7 @@ export default function LabCard() {
 function GuessForm() {
   const { lab, brokenRules } = useText();
   const [guess, setGuess] = useState<BrokenRuleName>('alwaysTruncate');
-  // What to try is known only for the cluster of the lab.
+  // Hints exist only for the lab's own cluster.
   const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? findLabBrokenRule(scenario) : undefined));
   const [wrong, setWrong] = useState<BrokenRuleName | null>(null);
   const isBroken = useAppState(hasViolation);
@@ -92,7 +92,7 @@ function RevealedRule({ end }: { readonly end: LabOutcome }) {
   const broken = useAppState(({ scenario }) => scenario.broken) ?? [];
   const [first] = broken;
   const rule = useAppState(({ scenario }) => findLabBrokenRule(scenario));
-  // Each rule that the lab breaks has its sentence; a scenario that somebody wrote can break others.
+  // Every lab rule has an explanation, but a custom scenario can break other rules.
   const instead: Record<LabBrokenRule, string> & Partial<Record<BrokenRuleName, string>> = lab.instead;
   return (
     <>
@@ -122,7 +122,10 @@ function RevealedRule({ end }: { readonly end: LabOutcome }) {
   );
 }
 
-/** Breaks the next rule that the person has not found. One that was just told comes again after all the others. */
+/**
+ * Opens the exercise for the next rule that the user has not identified. A rule that was just revealed comes up again
+ * last.
+ */
 export function openNextLabExercise(app: App, after?: LabBrokenRule): void {
   const from = after === undefined ? 0 : LAB_BROKEN_RULES.indexOf(after) + 1;
   const rotated = [...LAB_BROKEN_RULES.slice(from), ...LAB_BROKEN_RULES.slice(0, from)];
@@ -131,7 +134,7 @@ export function openNextLabExercise(app: App, after?: LabBrokenRule): void {
   app.getState().openScenario(scenario, { kind: 'lab', end: null });
 }
 
-/** Play stops by itself where the safety rule falls. */
+/** Plays the run that violates an invariant. Playback stops at the violation by itself. */
 function playFailingRun(app: App, rule: LabBrokenRule, end: LabOutcome): void {
   app.getState().openScenario(createFailingLabScenario(getMessages('en').lab.title, rule), { kind: 'lab', end });
   app.getState().play();
@@ -143,7 +146,7 @@ function giveUp(app: App): void {
   else playFailingRun(app, rule, 'gaveUp');
 }
 
-/** Whether a safety rule has fallen up to the moment on show, without a value that was set by hand. */
+/** Whether an invariant has been violated up to the current step, without any manual state edits. */
 function hasViolation(state: AppState): boolean {
   const { step } = state.cursor;
   const timeline = currentTimeline(state);
@@ -152,7 +155,7 @@ function hasViolation(state: AppState): boolean {
   );
 }
 
-/** From here on the page says which rule is broken, also of what has happened before. */
+/** Reveals which rule is broken, which also applies to the events that have already happened. */
 function revealBrokenRule(app: App, end: LabOutcome): void {
   const state = app.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;

@@ -29,7 +29,7 @@ export default function PractisePage({ part }: ToolSlotProps['practise']) {
   return part === 'questions' ? <QuestionOverview /> : <TaskOverview />;
 }
 
-/** The next task, the other ways to practise, and all tasks by their level. */
+/** Shows the next task, the other kinds of exercise, and all tasks by difficulty. */
 function TaskOverview() {
   const { tasks } = useText();
   const localize = useSceneTextLocalizer();
@@ -102,7 +102,7 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
   );
 }
 
-/** Which questions of a scene were answered right, and what the place says of all of them. */
+/** Returns a function that lists a scene's correctly answered questions, and a summary of the overall progress. */
 function useAnswers() {
   const { practise } = useText();
   const given = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
@@ -148,7 +148,7 @@ function OtherExercises() {
   );
 }
 
-/** All questions: what to be asked about, those of the scene on show, and those of every other scene. */
+/** Shows the quiz setup, the current scene's questions, and all scenes that have questions. */
 function QuestionOverview() {
   const { practise: messages } = useText();
   const localize = useSceneTextLocalizer();

@@ -18,11 +18,11 @@ import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
 
 export interface QuizItemWithResult extends QuizItem {
   readonly beat: number;
-  /** Null where nothing was answered. */
+  /** Whether the user's answer was correct, or null if the question has not been answered. */
   readonly wasRight: boolean | null;
 }
 
-/** All questions of the scene: what was answered, and the ways to take them into a course or onto paper. */
+/** Lists the current scene's questions with their results, and buttons to print or export them. */
 export function SceneQuestionList() {
   const { quiz, common } = useText();
   const items = useQuestions() ?? [];
@@ -64,7 +64,7 @@ export function QuizExportButtons({
 }) {
   const { quiz } = useText();
   const base = titleToFileName(title) || 'questions';
-  // The page can offer two sheets, and the browser prints every paper that is there.
+  // The page can offer two sheets, and the browser prints every one that is rendered, so render only this one.
   const id = useId();
   const isOnPaper = useStore(printingSheetStore) === id;
   const print = (what: 'sheet' | 'key'): void => {
@@ -118,7 +118,7 @@ function PrintableQuizSheet({
             </p>
             <ol>
               {choices.map((choice, index) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: a choice is its place
+                // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index
                 <li key={index} className={key?.kind === 'choice' && key.right === index ? 'quiz-right' : undefined}>
                   {stage.letter(index)}. {choice}
                 </li>
@@ -126,7 +126,7 @@ function PrintableQuizSheet({
             </ol>
             <p className="quiz-key">
               {right !== null && <b>{right}. </b>}
-              {because} {/* Nobody types the link of a run. */ link.includes('#/scene/') && link}
+              {because} {/* Links to custom runs are too long to type. */ link.includes('#/scene/') && link}
             </p>
           </li>
         ))}
@@ -135,7 +135,7 @@ function PrintableQuizSheet({
   );
 }
 
-/** Null until they are found. */
+/** Returns the current scene's questions, or null while they are being computed. */
 function useQuestions(): readonly QuizItemWithResult[] | null {
   const words = { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
   const [loading] = useState(() => buildQuizItems(appStore.getState(), words));

@@ -27,7 +27,7 @@ import { QuizExportButtons, type QuizItemWithResult } from './questions.tsx';
 
 const QUESTIONS_PER_SHEET = 10;
 
-/** What to be asked about: one question after the other on the page, or ten at once on paper. */
+/** Lets the user choose a subject and difficulty, then start a quiz or generate a printable sheet of ten questions. */
 export function QuizSetupForm() {
   const words = useTextContext();
   const { randomQuestions, practise } = words.text;
@@ -72,7 +72,7 @@ export function QuizSetupForm() {
   );
 }
 
-/** Ten questions from this one on, for paper or a course. */
+/** Generates a sheet of random questions, starting with `first`, for printing or export. */
 async function generateSheetItems(
   state: AppState,
   first: RandomQuestionSource,
@@ -92,7 +92,7 @@ async function generateSheetItems(
   return items;
 }
 
-/** What the page shows in the picture and paper does not: the logs at the start, where there are any. */
+/** Describes the servers' initial logs as text, because a printed sheet has no diagram. Empty if there are none. */
 function describeInitialLogs({ servers }: Scenario, { text }: TextContext): string {
   if (typeof servers === 'number') return '';
   const logs = servers.map(({ id, state }) => {
@@ -102,7 +102,7 @@ function describeInitialLogs({ servers }: Scenario, { text }: TextContext): stri
   return fillTemplate(text.randomQuestions.logsAre, { logs: logs.join(text.common.signs.saying) });
 }
 
-/** How many questions were answered right, and the way to the next one once this one is answered. */
+/** Shows the quiz score and, once the question is answered, a button for the next one. */
 export default function NextQuestionControls() {
   const { quiz, randomQuestions } = useText();
   const isAnswered = useAppState(({ guesses }) => Object.keys(guesses).length > 0);

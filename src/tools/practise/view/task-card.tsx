@@ -24,7 +24,7 @@ import {
   type TaskAttempt,
 } from '../state/task-attempt.ts';
 
-/** Beside the cluster of a task: the acts so far, and how to go on. */
+/** The card next to a task's cluster, with the moves so far and the available controls. */
 export default function TaskCard() {
   const { tasks } = useText();
   const attempt = useAppState(getCurrentTaskAttempt);
@@ -51,7 +51,7 @@ function MoveList({ task, acts, state, given }: TaskAttempt) {
   return (
     <ol className="task-acts">
       {acts.map((act, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: an act is its place
+        // biome-ignore lint/suspicious/noArrayIndexKey: a move is identified by its index
         <li key={index}>
           <b className="task-number done">{index + 1}</b>
           <span>{describeMove(act)}</span>
@@ -141,7 +141,7 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
   );
 }
 
-/** A solution that cannot be said in words has the packed link of its run. */
+/** Returns the solution's URL fragment: the readable form if there is one, otherwise the compressed run. */
 function useSolutionHash(name: string, reachedAt: number): string {
   const readableHash = useAppState((state) => buildReadableTaskHash(state, name, reachedAt));
   const [packed, setPacked] = useState('');

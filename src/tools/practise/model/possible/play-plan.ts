@@ -13,13 +13,16 @@ import type { Message } from '../../../../raft/messages.ts';
 import type { Server } from '../../../../raft/server.ts';
 import type { DrawnClusterState, TermPlan } from './reachability.ts';
 
-/** A run in which the drawn moment comes about, with every event as an action. `spec` is a cluster that has just started. */
+/**
+ * Builds a run that reaches the drawn state, with every event as an explicit action. `spec` is a freshly started
+ * cluster.
+ */
 export function buildRunFromTermPlans(
   spec: ClusterSpec,
   terms: readonly TermPlan[],
   drawn: DrawnClusterState,
 ): ClusterSpec {
-  // So a follower can get a part of what it lacks.
+  // One entry per request lets a follower receive only part of what it lacks.
   const raft = { ...spec.raft, maxEntriesPerAppend: 1 };
   const recorder = new ActionRecorder({ ...spec, raft, actions: [] });
   for (const plan of terms) recorder.playTerm(plan);
@@ -28,7 +31,7 @@ export function buildRunFromTermPlans(
   return { ...spec, raft, actions: recorder.actions };
 }
 
-/** Lets one event happen after the other, and writes them down. */
+/** Drives a run one event at a time and records each as an action. */
 class ActionRecorder {
   readonly actions: ClusterPlacedAction[] = [];
   private readonly run: ClusterRun;
@@ -48,7 +51,9 @@ class ActionRecorder {
     for (const { server, lastIndex } of followers) this.replicate(leader, server, lastIndex);
   }
 
-  /** A server whose election timer runs out goes to the next term. A leader has none until it restarts. */
+  /**
+   * Fires election timers until the server is in this term. A leader has no election timer, so it is restarted first.
+   */
   reachTerm(server: number, term: number): void {
     while (this.raft(server).currentTerm < term) {
       if (this.raft(server).role === 'leader') {
@@ -70,14 +75,14 @@ class ActionRecorder {
     this.deliver(client, leader, 'ClientRequest');
   }
 
-  /** The leader and the follower exchange requests and responses until the follower's log ends there. */
+  /** Exchanges requests and responses between leader and follower until the follower's log ends at `lastIndex`. */
   private replicate(leader: number, follower: number, lastIndex: number): void {
     const { log } = this.raft(leader);
     const isThere = (): boolean => {
       const { log: theirs } = this.raft(follower);
       return theirs.lastIndex === lastIndex && theirs.lastTerm === log.termAt(lastIndex);
     };
-    // Each exchange goes back by one entry, or forward by one.
+    // Each exchange moves back or forward by one entry.
     for (let left = 4 * log.lastIndex + 20; left > 0 && !isThere(); left--) {
       if (!this.deliver(leader, follower, 'AppendEntriesRequest')) {
         this.perform({ do: 'takeTimer', server: leader, timer: HEARTBEAT_TIMER });
@@ -87,7 +92,7 @@ class ActionRecorder {
     }
   }
 
-  /** The newest message of this type arrives. False if there is none of the sender's present term. */
+  /** Delivers the newest message of this type from the sender's current term. Returns false if there is none. */
   private deliver(from: number, to: number, type: Message['type'] | 'ClientRequest'): boolean {
     const term = from > CLIENT_ADDRESS_BASE ? null : this.raft(from).currentTerm;
     let newest: { ordinal: number; copy: number } | null = null;

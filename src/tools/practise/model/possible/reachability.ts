@@ -9,47 +9,50 @@ import {
   type LogTreeNode,
 } from './tree.ts';
 
-/** A moment that somebody has drawn. What is left out may be anything. */
+/** A cluster state that the user has drawn. Omitted parts are unconstrained. */
 export interface DrawnClusterState {
-  /** By server, from S1 on: the terms of its entries. */
+  /** The terms of each server's log entries, starting with S1. */
   readonly logs: readonly LogEntryTerms[];
-  /** By server: its currentTerm. */
+  /** Each server's currentTerm. */
   readonly currentTerms?: readonly (number | null)[] | undefined;
-  /** Who leads, in which term. */
+  /** The leader and its term. */
   readonly leader?: { readonly server: number; readonly term: number } | undefined;
-  /** The entries up to here, in the log of this server, are committed. */
+  /** The entries up to this index in this server's log are committed. */
   readonly committed?: { readonly server: number; readonly index: number } | undefined;
 }
 
-/** What happens in one term, so that the drawn moment comes about. Servers are numbered from 1. */
+/** What happens in one term of a run that reaches the drawn state. Servers are numbered from 1. */
 export interface TermPlan {
   readonly term: number;
   readonly leader: number;
-  /** A majority, with the leader. */
+  /** The majority that elects the leader, including the leader itself. */
   readonly voters: readonly number[];
   /** How many entries the leader appends. */
   readonly appends: number;
-  /** Who gets entries from the leader, and where its log ends then. */
+  /** The servers that receive entries from the leader, each with its last index afterwards. */
   readonly followers: readonly { readonly server: number; readonly lastIndex: number }[];
 }
 
 export type ReachabilityResult =
   | { readonly possible: true; readonly terms: readonly TermPlan[] }
   | { readonly possible: false; readonly why: LogContradiction | UnreachableReason }
-  /** There was too much to try. Nobody draws that by hand. */
+  /** The search limit was exceeded. That does not happen for logs drawn by hand. */
   | { readonly possible: null };
 
-/** Each entry fits the others, but no order of elections leads there. */
+/** Why no sequence of elections leads to logs that are otherwise consistent. */
 export type UnreachableReason =
-  /** Nobody could lead this term: a majority already has newer entries than the log before the first entry of the term. */
+  /**
+   * No server could lead this term: a majority already has newer entries than the log that precedes the term's first
+   * entry.
+   */
   | { readonly because: 'noMajority'; readonly term: number }
-  /** Without this one part of the drawing it would be possible. */
+  /** The state would be reachable without this one constraint. */
   | { readonly because: 'committedIsLost' | 'leaderCannotWin' | 'termsTooLow' };
 
 /**
- * Whether a run of Raft can lead to the drawn moment. One term after the other, the search chooses a leader and who gets which
- * entries from it. Servers get only what they have at the end or need as a later leader. That leaves nothing out: whoever has
- * fewer new entries votes for more candidates, and can still get every entry that it needs.
+ * Decides whether a Raft run can reach the drawn state. For each term, the search chooses a leader and who receives
+ * which entries. Servers only receive entries that they end up with or need as a later leader. This is complete: a
+ * server with fewer new entries votes for more candidates and can still receive every entry it needs.
  */
 export function checkStateReachability(drawn: DrawnClusterState): ReachabilityResult {
   const tree = buildLogPrefixTree(drawn.logs);
@@ -60,7 +63,7 @@ export function checkStateReachability(drawn: DrawnClusterState): ReachabilityRe
   return planner.hasTriedAll ? { possible: false, why: explainUnreachable(tree, drawn) } : { possible: null };
 }
 
-/** A leader that appends nothing may lead the very next term, so that no term is left out without need. */
+/** Moves leaders that append nothing to the earliest possible term, so that no term is skipped needlessly. */
 function compactTerms(terms: readonly TermPlan[], { leader }: DrawnClusterState): readonly TermPlan[] {
   let last = 0;
   return terms.map((plan) => {
@@ -70,7 +73,7 @@ function compactTerms(terms: readonly TermPlan[], { leader }: DrawnClusterState)
   });
 }
 
-/** Looks for the part of the drawing without which the rest would be possible. */
+/** Finds the constraint without which the drawn state would be reachable. */
 function explainUnreachable(tree: LogPrefixTree, drawn: DrawnClusterState): UnreachableReason {
   const without = (part: 'committed' | 'leader' | 'currentTerms'): boolean =>
     drawn[part] !== undefined && new TermPlanner(tree, { ...drawn, [part]: undefined }).plan() !== null;
@@ -78,7 +81,7 @@ function explainUnreachable(tree: LogPrefixTree, drawn: DrawnClusterState): Unre
   if (without('leader')) return { because: 'leaderCannotWin' };
   if (without('currentTerms')) return { because: 'termsTooLow' };
   const terms = [...new Set(drawn.logs.flat())].sort((a, b) => a - b);
-  // The first term whose entries are too many.
+  // Find the first term whose entries make the logs unreachable.
   const term = terms.find((last) => {
     const logs = drawn.logs.map((log) => log.filter((other) => other <= last));
     return new TermPlanner(buildLogPrefixTree(logs) as LogPrefixTree, { logs }).plan() === null;
@@ -86,10 +89,10 @@ function explainUnreachable(tree: LogPrefixTree, drawn: DrawnClusterState): Unre
   return { because: 'noMajority', term: term ?? 0 };
 }
 
-/** By server, from 0 on: the last entry of its log in the tree. */
+/** For each server (0-based), the tree node of its last log entry. */
 type LogEnds = readonly number[];
 
-/** The entries that the leader of a term has appended, and the one before them. */
+/** The first and last entry appended by a term's leader, and the entry before them. */
 interface TermEntries {
   readonly before: number;
   readonly first: number;
@@ -99,11 +102,11 @@ interface TermEntries {
 interface SearchState {
   readonly logs: LogEnds;
   readonly isCommitted: boolean;
-  /** How many more leaders there may be that append nothing and only bring others what they lack. */
+  /** How many more leaders are allowed that append nothing and only replicate existing entries. */
   readonly helpers: number;
 }
 
-/** Of ways to hand out entries. It takes some seconds to try so many. */
+/** The limit on the distributions of entries that are tried. Reaching it takes a few seconds. */
 const MAX_ATTEMPTS = 1_000_000;
 
 class TermPlanner {
@@ -112,7 +115,7 @@ class TermPlanner {
   private readonly drawn: DrawnClusterState;
   private readonly entriesByTerm = new Map<number, TermEntries>();
   private readonly lastTerm: number;
-  /** The last entry that has to be committed. 0 if there is none. */
+  /** The last entry that must be committed, or 0 if there is none. */
   private readonly committed: number;
   private readonly deadEnds = new Set<string>();
   private remainingAttempts = MAX_ATTEMPTS;
@@ -134,7 +137,7 @@ class TermPlanner {
       leader?.term ?? 0,
       ...currentTerms.map((term) => term ?? 0),
     );
-    // Later leaders that append nothing can still bring old entries to others.
+    // Later leaders that append nothing can still replicate old entries.
     const isOpen = logs.some((_, position) => (currentTerms[position] ?? null) === null);
     this.lastTerm = known + (isOpen ? logs.length : 0);
   }
@@ -143,7 +146,10 @@ class TermPlanner {
     return this.remainingAttempts > 0;
   }
 
-  /** Most logs need no leader but those that appended entries, and then there is little to try. Null if nothing leads there. */
+  /**
+   * Returns a plan, or null if there is none. Deepens the number of helper leaders iteratively, since most logs need
+   * none.
+   */
   plan(): readonly TermPlan[] | null {
     for (let helpers = 0; helpers <= this.ends.length; helpers++) {
       const terms = this.planFrom(1, { logs: this.ends.map(() => 0), isCommitted: this.committed === 0, helpers });
@@ -152,7 +158,7 @@ class TermPlanner {
     return null;
   }
 
-  /** What can happen from this term on, so that every server ends with its log. Null if nothing leads there. */
+  /** Plans from this term on so that every server ends with its drawn log. Null if that is impossible. */
   private planFrom(term: number, before: SearchState): readonly TermPlan[] | null {
     const { logs, isCommitted, helpers } = before;
     const leadsIn = this.drawn.leader?.term ?? 0;
@@ -168,7 +174,7 @@ class TermPlanner {
     return plan;
   }
 
-  /** The same if somebody leads this term. */
+  /** Like `planFrom`, but requires a leader in this term. */
   private planWithAnyLeader(term: number, before: SearchState): readonly TermPlan[] | null {
     for (const leader of this.candidates(term)) {
       const plan = this.planWithLeader(leader, term, before);
@@ -177,14 +183,16 @@ class TermPlanner {
     return null;
   }
 
-  /** All servers. It is likely that the writer of entries still has them at the end. */
+  /** Returns all servers, first those that end up with this term's entries, as they are the likely leaders. */
   private candidates(term: number): readonly number[] {
     const last = this.entriesByTerm.get(term)?.last ?? 0;
     const lost = this.ends.map((end) => (isLogPrefixOf(this.nodes, last, end) ? 0 : 1));
     return this.ends.map((_, position) => position).sort((a, b) => (lost[a] ?? 0) - (lost[b] ?? 0) || a - b);
   }
 
-  /** Whether a server lacks what no leader from this term on can bring, if only those lead that append entries. */
+  /**
+   * Whether a server lacks entries that no leader from this term on can provide, given that no helper leaders are left.
+   */
   private isTooLate(term: number, logs: LogEnds): boolean {
     const comes = (position: number, node: number, until: number): boolean =>
       logs[position] === node ||
@@ -216,7 +224,7 @@ class TermPlanner {
       const followers = next.flatMap((log, position) =>
         position === leader || log === logs[position] ? [] : [{ server: position + 1, lastIndex: this.indexOf(log) }],
       );
-      // Whoever appends nothing and helps nobody need not lead.
+      // A leader that neither appends nor replicates anything is unnecessary.
       if (writes === undefined && followers.length === 0 && !isDrawn) continue;
       const commits = isCommitted || this.commits(term, next, end);
       const rest = this.planFrom(term + 1, { logs: next, isCommitted: commits, helpers });
@@ -226,7 +234,7 @@ class TermPlanner {
     return null;
   }
 
-  /** A majority that elects this server, by their names. Null if it cannot lead the term. */
+  /** Returns the 1-based IDs of a majority that elects this server, or null if it cannot lead the term. */
   private votersFor(leader: number, term: number, logs: LogEnds): readonly number[] | null {
     const own = logs[leader] as number;
     const writes = this.entriesByTerm.get(term);
@@ -246,14 +254,17 @@ class TermPlanner {
     return this.nodes[end]?.index ?? 0;
   }
 
-  /** Whether the server can be in this term, now or later. */
+  /** Whether the server may reach this term without exceeding its drawn final term. */
   private canBeInTerm(position: number, term: number): boolean {
     const { leader, currentTerms } = this.drawn;
     const last = leader?.server === position + 1 ? leader.term : (currentTerms?.[position] ?? null);
     return last === null || last >= term;
   }
 
-  /** What the leader's requests can make of a log, as far as it is of use: they replace or add at least one entry. */
+  /**
+   * Returns the useful logs that a follower can have after this term: unchanged, or with entries added or replaced by
+   * the leader.
+   */
   private listLogChoices(position: number, log: number, end: number, term: number): number[] {
     if (!this.canBeInTerm(position, term)) return [log];
     const { nodes, ends, entriesByTerm } = this;
@@ -263,14 +274,16 @@ class TermPlanner {
     const reached = [...useful].filter(
       (node) => node !== common && isLogPrefixOf(nodes, common, node) && isLogPrefixOf(nodes, node, end),
     );
-    // New entries can cost a server its vote for others, so it gets them late.
+    // New entries can stop a server from voting for later leaders, so try replicating them as late as possible.
     const isLast = ![...entriesByTerm].some(
       ([other, { last }]) => other > term && isLogPrefixOf(nodes, ends[position] as number, last),
     );
     return isLast ? [...reached, log] : [log, ...reached];
   }
 
-  /** The entry of this term by whose copies the leader commits what has to be committed. 0 if it cannot. */
+  /**
+   * Returns the entry of this term that must reach a majority to commit the required entries, or 0 if there is none.
+   */
   private getCommitEntry(term: number, end: number): number {
     const writes = this.entriesByTerm.get(term);
     const { committed, nodes } = this;
@@ -283,7 +296,7 @@ class TermPlanner {
     return mark !== 0 && logs.filter((log) => isLogPrefixOf(this.nodes, mark, log)).length >= majorityOf(logs.length);
   }
 
-  /** By the rule of votes: whether a server with this log refuses a candidate with the other one. */
+  /** Whether the first log is more up to date than the second, so that its server refuses that candidate. */
   private isNewer(log: number, other: number): boolean {
     const [a, b] = [this.nodes[log] as LogTreeNode, this.nodes[other] as LogTreeNode];
     return a.term > b.term || (a.term === b.term && a.index > b.index);
@@ -296,7 +309,7 @@ class TermPlanner {
   }
 }
 
-/** Every way to take one of each list. */
+/** Yields every way to pick one item from each list. */
 function* cartesianProduct(lists: readonly (readonly number[])[], from = 0): Generator<number[]> {
   const list = lists[from];
   if (list === undefined) {

@@ -1,39 +1,42 @@
-/** The entries of some logs as a tree. Raft keeps logs equal up to their last common entry, so they branch like one. */
+/**
+ * Represents several logs as a prefix tree. Raft logs are identical up to their last common entry, so they branch like
+ * one.
+ */
 
-/** Only the terms matter here. */
+/** A log, reduced to the terms of its entries. */
 export type LogEntryTerms = readonly number[];
 
-/** An entry, and by its parents the log that ends with it. The first node of a tree is the empty log. */
+/** A log entry. Its ancestors form the log that ends with it. Node 0 is the empty log. */
 export interface LogTreeNode {
   readonly index: number;
   readonly term: number;
   readonly parent: number;
 }
 
-/** An entry in the log of a server. */
+/** The position of an entry in one server's log. */
 interface Cell {
   readonly server: number;
   readonly index: number;
 }
 
-/** Why no run of Raft has these logs, with the entries that show it. */
+/** Why no Raft run can produce these logs, with the entries that prove it. */
 export type LogContradiction =
   /** A later entry has an older term. */
   | { readonly because: 'termsGoBack'; readonly cells: readonly [Cell, Cell] }
-  /** Two logs hold an entry with the same index and term, and differ before it. */
+  /** Two logs have an entry with the same index and term, but differ before it. */
   | { readonly because: 'logsDiffer'; readonly cells: readonly [Cell, Cell]; readonly term: number }
-  /** Two leaders of one term must have written these entries. */
+  /** These entries would require two leaders in the same term. */
   | { readonly because: 'twoLeaders'; readonly cells: readonly [Cell, Cell]; readonly term: number };
 
 export interface LogPrefixTree {
   readonly nodes: readonly LogTreeNode[];
-  /** By server, from 0 on: the last entry of its log. */
+  /** For each server (0-based), the node of its last log entry. */
   readonly ends: readonly number[];
 }
 
 export function buildLogPrefixTree(logs: readonly LogEntryTerms[]): LogPrefixTree | LogContradiction {
   const nodes: LogTreeNode[] = [{ index: 0, term: 0, parent: -1 }];
-  /** By node: where it stands. */
+  /** For each node, the first position at which it was found. */
   const cells: Cell[] = [{ server: 0, index: 0 }];
   const ends: number[] = [];
   for (const [serverIndex, log] of logs.entries()) {
@@ -47,7 +50,7 @@ export function buildLogPrefixTree(logs: readonly LogEntryTerms[]): LogPrefixTre
       if (there >= 0 && nodes[there]?.parent !== last)
         return { because: 'logsDiffer', cells: [cells[there] as Cell, cell], term };
       if (there < 0) {
-        // The leader of a term appends its entries one after the other, and nobody else writes in that term.
+        // A term's leader appends its entries consecutively, and no other server writes in that term.
         const other = nodes.findIndex((node, nth) => node.term === term && !isLogPrefixOf(nodes, nth, last));
         if (other >= 0) return { because: 'twoLeaders', cells: [cells[other] as Cell, cell], term };
         cells.push(cell);
@@ -59,13 +62,13 @@ export function buildLogPrefixTree(logs: readonly LogEntryTerms[]): LogPrefixTre
   return { nodes, ends };
 }
 
-/** Whether the log that ends with `node` begins with the one that ends with `start`. */
+/** Whether the log that ends at node `start` is a prefix of the log that ends at `node`. */
 export function isLogPrefixOf(nodes: readonly LogTreeNode[], start: number, node: number): boolean {
   for (let at = node; at >= 0; at = nodes[at]?.parent ?? -1) if (at === start) return true;
   return false;
 }
 
-/** The last entry that two logs have in common. */
+/** Returns the node of the last entry that two logs share. */
 export function findLastCommonEntry(nodes: readonly LogTreeNode[], a: number, b: number): number {
   let at = a;
   while (!isLogPrefixOf(nodes, at, b)) at = nodes[at]?.parent ?? 0;

@@ -3,30 +3,30 @@ import { majorityOf } from '../../../../raft/configuration.ts';
 import type { TermPlan } from '../possible/reachability.ts';
 import type { LogEntryTerms } from '../possible/tree.ts';
 
-/** A moment in which a server has just become the leader of a term. */
+/** The cluster's state just after a server has become leader. */
 export interface PostElectionState {
-  /** By server, from S1 on: the terms of its entries. */
+  /** The terms of each server's log entries, starting with S1. */
   readonly logs: readonly LogEntryTerms[];
   readonly leader: number;
   readonly term: number;
-  /** What happened before, term by term. */
+  /** The history that led here, term by term. */
   readonly terms: readonly TermPlan[];
 }
 
 export interface RandomHistorySize {
   readonly servers: number;
   readonly terms: number;
-  /** The most entries that a log has. */
+  /** The maximum number of entries in a log. */
   readonly longest: number;
 }
 
-/** By the vote rule: whether a server with the log `own` votes for a candidate with the log `theirs`. */
+/** Whether Raft's vote rule lets a server with the log `own` vote for a candidate with the log `theirs`. */
 export function wouldVoteForLog(own: LogEntryTerms, theirs: LogEntryTerms): boolean {
   const [ownTerm, theirTerm] = [own.at(-1) ?? 0, theirs.at(-1) ?? 0];
   return theirTerm > ownTerm || (theirTerm === ownTerm && theirs.length >= own.length);
 }
 
-/** The servers, from S1 on, that get the votes of a majority if everybody votes like this. */
+/** Returns the 1-based IDs of the servers that would get a majority under the given vote rule. */
 export function listPossibleWinners(
   logs: readonly LogEntryTerms[],
   votes: typeof wouldVoteForLog = wouldVoteForLog,
@@ -35,13 +35,16 @@ export function listPossibleWinners(
   return logs.flatMap((log, position) => (wins(log) ? [position + 1] : []));
 }
 
-/** How many entries two logs have in common, from the first one on. */
+/** Returns the length of the common prefix of two logs. */
 export function commonLogPrefixLength(a: LogEntryTerms, b: LogEntryTerms): number {
   const differs = a.findIndex((term, position) => term !== b[position]);
   return differs < 0 ? a.length : differs;
 }
 
-/** A random history: each leader reaches only some of the others, and some of them only with a part of its entries. */
+/**
+ * Generates a random history in which each leader reaches only some servers, and some of those with only part of its
+ * entries.
+ */
 export function generateElectionHistory(
   dice: RandomStream,
   { servers, terms, longest }: RandomHistorySize,
@@ -49,7 +52,7 @@ export function generateElectionHistory(
   let logs: readonly LogEntryTerms[] = Array.from({ length: servers }, () => []);
   const plans: TermPlan[] = [];
   for (let term = 1; term <= terms; term++) {
-    // Nobody wins some elections, so that a term can pass without entries.
+    // Some elections have no winner, so that a term can pass without entries.
     if (term < terms && dice.chance(20)) continue;
     const leader = dice.pick(listPossibleWinners(logs));
     const before = logs[leader - 1] as LogEntryTerms;
@@ -73,14 +76,16 @@ export function generateElectionHistory(
   return { logs, leader: plans.at(-1)?.leader ?? 1, term: terms, terms: plans };
 }
 
-/** The log of a follower after requests of a leader. Entries that fit stay, with those after them. */
+/**
+ * Returns a follower's log after it receives a prefix of the leader's. Without a conflict, its later entries are kept.
+ */
 function applyReceivedEntries(own: LogEntryTerms, sent: LogEntryTerms): LogEntryTerms {
   return commonLogPrefixLength(sent, own) === sent.length ? own : sent;
 }
 
 /**
- * Up to which index no later leader can ever replace an entry of the leader. A majority has the entries up to there, and
- * votes for nobody who lacks them: so only servers with these entries can lead, and what they send contains them.
+ * Returns the highest index up to which no later leader can replace the leader's entries. A majority has those entries
+ * and votes for nobody who lacks them, so every later leader has them too.
  */
 export function findLastSafeIndex({ logs, leader }: PostElectionState): number {
   const own = logs[leader - 1] as LogEntryTerms;
@@ -96,7 +101,9 @@ export function findLastSafeIndex({ logs, leader }: PostElectionState): number {
   return index;
 }
 
-/** Who could lead next and lacks an entry of the leader right behind this index. Null if nobody could. */
+/**
+ * Returns a server that could become leader and whose log diverges from the leader's right after this index, or null.
+ */
 export function findRivalCandidateAt({ logs, leader }: PostElectionState, index: number): number | null {
   const own = logs[leader - 1] as LogEntryTerms;
   if (index >= own.length) return null;
@@ -107,7 +114,7 @@ export function findRivalCandidateAt({ logs, leader }: PostElectionState, index:
   );
 }
 
-/** The last index that so many servers have in common with the leader. */
+/** Returns the highest index up to which this many servers share the leader's log. */
 export function getIndexReplicatedOn({ logs, leader }: PostElectionState, servers: number): number {
   const lengths = logs
     .map((log) => commonLogPrefixLength(logs[leader - 1] as LogEntryTerms, log))

@@ -25,8 +25,8 @@ import type {
 } from './question.ts';
 
 /**
- * What makes a question hard: more servers and terms, and entries of old leaders that most servers never received. Moments
- * of level 2 and 3 are chosen so that more and more of the rules that people believe in give wrong answers.
+ * Harder levels have more servers and terms, and so more unreplicated entries from old leaders. States for levels 2 and
+ * 3 are chosen so that more of the common misconceptions give wrong answers.
  */
 const HISTORY_SIZE_BY_LEVEL: Readonly<Record<DifficultyLevel, RandomHistorySize>> = {
   1: { servers: 3, terms: 3, longest: 5 },
@@ -34,7 +34,7 @@ const HISTORY_SIZE_BY_LEVEL: Readonly<Record<DifficultyLevel, RandomHistorySize>
   3: { servers: 5, terms: 6, longest: 8 },
 };
 
-/** About one moment in a hundred has what the rarest question needs. */
+/** About one sampled state in a hundred suits the rarest kind of question. */
 const MAX_SAMPLED_STATES = 20_000;
 
 export function generateRandomQuestion({ kind, level, seed }: RandomQuestionParams): RandomQuestion {
@@ -46,7 +46,7 @@ export function generateRandomQuestion({ kind, level, seed }: RandomQuestionPara
   throw new Error(`no question of ${kind} for seed ${seed}`);
 }
 
-/** So a question of one kind does not come from the same history as that of another. */
+/** Each kind has its own random stream, so that different kinds do not share a history. */
 const RANDOM_STREAM_BY_KIND: Readonly<Record<RandomQuestionKind, number>> = {
   legalLog: 10,
   followerLog: 20,
@@ -54,7 +54,7 @@ const RANDOM_STREAM_BY_KIND: Readonly<Record<RandomQuestionKind, number>> = {
   winners: 40,
 };
 
-/** What can be asked about a moment. Null if it is not worth asking. */
+/** For each kind, builds a question about a cluster state, or returns null if the state is unsuitable. */
 const QUESTION_BUILDERS: Readonly<
   Record<
     RandomQuestionKind,
@@ -120,7 +120,7 @@ function isMostUpToDate(log: LogEntryTerms, logs: readonly LogEntryTerms[]): boo
   return logs.every((own) => wouldVoteForLog(own, log));
 }
 
-/** The beliefs that lead to wrong answers, each to one of its own. */
+/** Keeps the misconceptions that lead to a wrong answer, one for each distinct answer. */
 function filterDistinctWrongBeliefs<Name extends string, Answer extends number | readonly number[]>(
   right: Answer,
   beliefs: readonly Misconception<Name, Answer>[],
@@ -134,13 +134,13 @@ function filterDistinctWrongBeliefs<Name extends string, Answer extends number |
 const WRONG_CHOICE_COUNT = 3;
 const MAX_TRIES = 400;
 
-/** Whose log is asked for, and why it cannot be another one. */
+/** The server whose log is asked for, and a function that explains why another log is impossible. */
 interface AskedLog {
   readonly server: number;
   readonly whyNot: (log: LogEntryTerms) => LogAnswerChoice['why'];
 }
 
-/** Whose log is worth asking for on its own: on higher levels one in which terms have passed without an entry. */
+/** Picks a log to ask about on its own. Higher levels require terms that passed without an entry. */
 function pickLogForLegality({ logs, term }: PostElectionState, level: DifficultyLevel): AskedLog | null {
   const isGood = (log: LogEntryTerms): boolean => {
     const passed = (log.at(-1) ?? 0) - new Set(log).size;
@@ -156,7 +156,7 @@ function pickLogForLegality({ logs, term }: PostElectionState, level: Difficulty
   return position < 0 ? null : { server: position + 1, whyNot };
 }
 
-/** Whose log is worth asking for beside the leader's: one with entries that the leader has not, or on level 1 a shorter one. */
+/** Picks a follower's log to compare with the leader's: a prefix of it on level 1, otherwise a diverging one. */
 function pickFollowerLog({ logs, leader }: PostElectionState, level: DifficultyLevel): AskedLog | null {
   const own = at(logs, leader - 1);
   const isGood = (log: LogEntryTerms): boolean => {
@@ -171,7 +171,7 @@ function pickFollowerLog({ logs, leader }: PostElectionState, level: DifficultyL
   return position < 0 ? null : { server: position + 1, whyNot };
 }
 
-/** The right log among three impossible ones, for more than one reason. Null if there are too few that look like it. */
+/** Returns the correct log among three similar impossible ones, with varied reasons. Null if too few are found. */
 function generateChoices(
   dice: RandomStream,
   { logs, term }: PostElectionState,
@@ -192,7 +192,7 @@ function generateChoices(
   return wrong.toSpliced(dice.between(0, WRONG_CHOICE_COUNT), 0, { log: right, why: null });
 }
 
-/** A log in which one entry has another term, is missing, or is there twice. */
+/** Returns a copy of the log in which one entry has another term, is removed or is duplicated. */
 function mutateLog(dice: RandomStream, log: LogEntryTerms, term: number): LogEntryTerms {
   const position = dice.between(0, log.length - 1);
   const entry = at(log, position);

@@ -13,14 +13,14 @@ export type RandomQuestionKind = (typeof RANDOM_QUESTION_KINDS)[number];
 export const DIFFICULTY_LEVELS = [1, 2, 3] as const;
 export type DifficultyLevel = (typeof DIFFICULTY_LEVELS)[number];
 
-/** What a question is drawn from. The same order always gives the same question. */
+/** The inputs for generating a question. The same inputs always give the same question. */
 export interface RandomQuestionParams {
   readonly kind: RandomQuestionKind;
   readonly level: DifficultyLevel;
   readonly seed: number;
 }
 
-/** A log that can be chosen, and why no run of Raft leads to it. Null for the only one that is possible. */
+/** A log offered as an answer, and why no Raft run can produce it. `why` is null for the correct choice. */
 export interface LogAnswerChoice {
   readonly log: LogEntryTerms;
   readonly why:
@@ -29,14 +29,14 @@ export interface LogAnswerChoice {
     | null;
 }
 
-/** Which server is asked about, and which of these logs it can have at the end of the moment's history. */
+/** Asks which of these logs the server can have at the end of the history. */
 interface LogQuestion {
   readonly moment: PostElectionState;
   readonly server: number;
   readonly choices: readonly LogAnswerChoice[];
 }
 
-/** A wrong rule that people believe, and the answer that follows from it. */
+/** A commonly believed wrong rule, and the answer that it leads to. */
 export interface Misconception<Name extends string, Answer> {
   readonly name: Name;
   readonly answer: Answer;
@@ -51,7 +51,7 @@ export type RandomQuestion =
       readonly kind: 'safeIndex';
       readonly moment: PostElectionState;
       readonly answer: number;
-      /** Who can lead next, and then replaces the entry after it. */
+      /** A server that can become the next leader and would replace the entry after the answer. */
       readonly candidate: number;
       readonly beliefs: readonly Misconception<SafeIndexMisconception, number>[];
     }
@@ -59,42 +59,42 @@ export type RandomQuestion =
       readonly kind: 'winners';
       readonly moment: PostElectionState;
       readonly answer: readonly number[];
-      /** The one of them that gets the fewest votes. */
+      /** The possible winner with the fewest votes. */
       readonly candidate: number;
       readonly beliefs: readonly Misconception<VoteMisconception, readonly number[]>[];
     };
 
-/** What is said about a random question in one language. */
+/** The texts of a random question in one language. */
 export interface RandomQuestionTexts {
   readonly text: string;
   readonly question: string;
-  /** One for each choice, or for each belief. Empty for the right choice. */
+  /** One reply for each choice or misconception. Empty for the correct choice. */
   readonly replies: readonly string[];
   readonly because: string;
-  /** What the run shows when somebody has won the next election. Empty where it shows nothing more. */
+  /** The text shown after the next election has been won. Empty if the run shows nothing further. */
   readonly after: string;
 }
 
-/** The texts of all languages. English is always there. */
+/** The texts in every language. English is always present. */
 export type QuestionTextsByLanguage = { readonly en: RandomQuestionTexts } & {
   readonly [language: string]: RandomQuestionTexts;
 };
 
-/** `1 1 3`. */
+/** Formats a log as its terms, such as `1 1 3`. */
 export function formatLogTerms(log: LogEntryTerms): string {
   return log.join(' ');
 }
 
-/** By term: so entries of different terms also have different commands. */
+/** A letter per term, so that entries of different terms have different commands. */
 const LETTER_BY_TERM = ' abcdefgh';
-/** When it is asked. At the very start, the page would first introduce the scene. */
+/** When the question is asked. At time 0, the page would show the scene's introduction first. */
 const QUESTION_AT_MS = 1;
-/** Before the first heartbeat, and before any other server can start an election. */
+/** The election starts before the first heartbeat, and before any other server can time out. */
 const ELECTION_AT_MS = 20;
-/** How long somebody watches a run that leads to an answer, in seconds. */
+/** The playback speed is chosen so that the run leading to the answer takes about this long. */
 const PLAYBACK_SECONDS = 6;
 
-/** The question as a scene, whose answer is read off its run. */
+/** Converts a question to a scene whose answer is determined by its run. */
 export function buildRandomQuestionScenario(
   question: RandomQuestion,
   title: string,
@@ -144,13 +144,13 @@ function buildTapAnswer(
   return { index: `safeIndex(${formatAddress(question.moment.leader)})`, replies };
 }
 
-/** The condition that a server has this log. */
+/** Builds the condition that a server has exactly this log. */
 function buildLogCondition(server: string, log: LogEntryTerms): string {
   const entries = log.map((term, position) => `${server}.log[${position + 1}].term == ${term}`);
   return [`${server}.lastLogIndex == ${log.length}`, ...entries].join(' && ');
 }
 
-/** A run that begins with empty logs and leads to the moment, and the step at which it is there. */
+/** Builds a run from empty logs to the given state, and returns the step at which it gets there. */
 function buildHistoryRun(
   moment: PostElectionState,
 ): Pick<Scenario, 'servers' | 'raft' | 'actions' | 'view'> & { afterStep: number } {
@@ -169,7 +169,10 @@ function buildHistoryRun(
   };
 }
 
-/** The servers as they are when all have restarted and know nothing but what is on disk. `leads`: and one of them was elected. */
+/**
+ * Builds the servers as if all had restarted with only their persisted state. If `leads` is true, the leader is already
+ * elected.
+ */
 function buildServerStates({ logs, leader, term, terms }: PostElectionState, leads: boolean): ServerJson[] {
   const voters = terms.at(-1)?.voters ?? [];
   return logs.map((log, position) => {
