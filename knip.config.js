@@ -2,18 +2,18 @@ export default {
   entry: [
     'src/package/cli/main.ts',
     'src/package/{index,element}.ts',
-    // Programs that other programs run: see scripts/more/commands.json.
+    // Scripts that are started by other scripts: see scripts/more/commands.json.
     'scripts/{lib,more}/*.mjs',
     'test/**/{main,*-main}.ts',
     'test/compat/*.setup.ts',
   ],
   project: ['src/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.mjs'],
-  // What the package is built into names the frameworks of those who use it.
+  // The built package's type declarations import the frameworks of its users.
   ignore: ['lib/**'],
-  // `npm run more -- exported-pictures` says so where they are not installed.
+  // Optional programs. `npm run more -- exported-pictures` reports it if they are not installed.
   ignoreBinaries: ['rsvg-convert', 'pdftotext', 'pdflatex', 'zbarimg'],
   compilers: {
-    // A style sheet uses what it imports.
+    // Treat a style sheet's `@import`s and package `url()`s as imports.
     css: (text) =>
       [
         ...text.matchAll(/(?<=@)import[^;]+/g),

@@ -1,4 +1,6 @@
-/** Everything here must compute the same in every engine, on every machine, for years: see docs/architecture.md. */
+/**
+ * Code in these layers must be deterministic across JavaScript engines, machines and years: see docs/architecture.md.
+ */
 const pureLayers = ['base', 'raft', 'engine', 'run', 'tools/*/model'].map((layer) => `src/${layer}/**`);
 
 const nondeterministicGlobals = {
@@ -35,14 +37,14 @@ export default {
   jsPlugins: ['./scripts/lint-rules.mjs'],
   categories: { correctness: 'error' },
   options: { reportUnusedDisableDirectives: 'error' },
-  // Types are what these rules are about. Biome looks at the JavaScript.
+  // These rules are about types. Biome checks the JavaScript files.
   ignorePatterns: ['dist/', '.cache/', '**/*.{js,mjs,cjs}'],
   rules: {
     'raftlight/layers': 'error',
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'max-lines': ['warn', { max: 700, skipBlankLines: false, skipComments: false }],
     'max-lines-per-function': ['warn', { max: 120 }],
-    // A switch over a closed union counts as one branch: it is a table.
+    // A switch over a closed union counts as one branch, because it is a lookup table.
     complexity: ['error', { max: 16, variant: 'modified' }],
     'no-console': 'error',
     'react/rules-of-hooks': 'error',
@@ -68,9 +70,9 @@ export default {
       'error',
       { allowAny: false, allowBoolean: false, allowNullish: false, allowNumberAndString: false, allowRegExp: false },
     ],
-    // The compiler's noUnusedLocals and noUnusedParameters say the same.
+    // Already covered by the compiler's noUnusedLocals and noUnusedParameters.
     'no-unused-vars': 'off',
-    // Numbers in messages are ordinary here, and a wrong one is plain to see.
+    // Numbers in messages are common here, and a wrong one is easy to spot.
     'typescript/restrict-template-expressions': ['error', { allowNumber: true, allowBoolean: true }],
     // `onClick={() => select(id)}` and `case 'x': return handleX()` return void on purpose.
     'typescript/no-confusing-void-expression': [
@@ -84,7 +86,7 @@ export default {
       rules: { 'no-restricted-globals': ['error', ...forbiddenGlobals], 'raftlight/exact': 'error' },
     },
     {
-      // A test file is a list: its outermost function is as long as the list. A command line prints.
+      // A test file's outermost function is as long as its list of tests, and test scripts print to the console.
       files: ['test/**'],
       rules: {
         'max-lines-per-function': 'off',

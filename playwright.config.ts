@@ -7,13 +7,16 @@ const found = '.cache/browsers.json';
 const browsers = existsSync(found) ? (JSON.parse(readFileSync(found, 'utf8')) as Browsers) : undefined;
 interface Browsers {
   readonly chromium: { readonly executablePath: string };
-  /** Chromium without a window, which opens a page with a third of the work. */
+  /** Chromium's headless shell, which opens a page with a third of the work. */
   readonly headless: { readonly executablePath: string } | null;
   readonly firefox: { readonly executablePath: string; readonly channel?: string } | null;
 }
 
 const MAIN_FLOWS = 'main.spec.ts';
-/** About full screens, frames of other hosts, files on a disk and installed apps: only a browser with a window has all that. */
+/**
+ * The tests of full screen, cross-origin frames, local files and installed apps, which the headless shell does not
+ * support.
+ */
 const NEEDS_FULL_BROWSER = ['embed.spec.ts', 'offline.spec.ts', 'smoke.spec.ts', 'whole-lecture.spec.ts'];
 /** The current build against the released versions. */
 const COMPAT = 'compat/*.spec.ts';
@@ -22,14 +25,14 @@ const chromium = (browser: Browsers['chromium'] | undefined) => ({
   ...devices['Desktop Chrome'],
   launchOptions: {
     ...browser,
-    chromiumSandbox: process.getuid?.() !== 0, // Chromium refuses its sandbox to root
+    chromiumSandbox: process.getuid?.() !== 0, // Chromium's sandbox does not run as root.
     args: ['--disable-background-networking', '--font-render-hinting=none'],
   },
 });
 
 /**
- * A Firefox that Playwright did not patch is driven by WebDriver BiDi, which `channel` says. Playwright 1.64 is the last
- * version that can drive Debian's Firefox.
+ * A stock Firefox is driven over WebDriver BiDi, which `channel` selects. Playwright 1.64 is the last version that can
+ * drive Debian's Firefox.
  */
 const firefox = browsers?.firefox && {
   ...devices['Desktop Firefox'],
@@ -48,20 +51,20 @@ export default defineConfig({
   outputDir: '.cache/browser-tests',
   fullyParallel: true,
   workers: 2,
-  retries: 1, // a busy machine can keep a page waiting for longer than any limit
+  retries: 1, // a busy machine can exceed any timeout
   forbidOnly: Boolean(process.env['CI']),
-  // Limits, not measures: a machine may be slow and busy.
+  // Generous timeouts, because the machine may be slow and busy.
   timeout: 180_000,
   expect: { timeout: 30_000 },
   reporter: [['list'], ['json', { outputFile: process.env['BROWSER_REPORT'] ?? '.cache/browser.json' }]],
-  // The page as it was built: `npm test` builds it first.
+  // Serves the built page. `npm test` builds it first.
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
     url: baseURL,
     timeout: 60_000,
   },
-  // The second try of a test leaves its calls. With a picture of the page before and after each, all tests take half as long again.
-  // Only test/browser/offline.spec.ts is about the service worker; everywhere else it would load the page once more.
+  // A retry records a trace of its calls, but no snapshots, which would make all tests 50% slower. Only
+  // test/browser/offline.spec.ts tests the service worker; elsewhere it would download the page a second time.
   use: {
     baseURL,
     serviceWorkers: 'block',
@@ -73,7 +76,7 @@ export default defineConfig({
   projects: [
     { name: 'main', testMatch: MAIN_FLOWS, use: chromium(browsers?.chromium) },
     { name: 'window', testMatch: NEEDS_FULL_BROWSER, use: chromium(browsers?.chromium) },
-    // What is about motion asks for it. To draw it is a third of the work of a step.
+    // Motion is reduced, because animating takes a third of the work of a step. Tests of motion turn it back on.
     {
       name: 'rest',
       testIgnore: [MAIN_FLOWS, ...NEEDS_FULL_BROWSER, COMPAT],
@@ -81,7 +84,7 @@ export default defineConfig({
     },
     { name: 'releases', testMatch: 'compat/build.setup.ts' },
     { name: 'compat', testMatch: COMPAT, dependencies: ['releases'], use: chromium(browsers?.chromium) },
-    // Without a Firefox the project has no tests, so that it can always be named.
+    // Without Firefox the project exists but has no tests, so that it can always be selected by name.
     { name: 'firefox', testMatch: firefox ? [MAIN_FLOWS, 'picture-texts.spec.ts'] : [], use: firefox ?? {} },
   ],
 });

@@ -16,8 +16,8 @@ interface Graph {
 }
 
 /**
- * A module and all that it imports, as one file: cut up by who else uses what, it is packed worse and asked for more often.
- * What belongs to an earlier file stays there.
+ * Puts the entries and all their static imports into one chunk. Splitting by shared use would compress worse and need
+ * more requests. Modules that belong to a higher-priority chunk stay there.
  */
 function chunkGroup(name: string, priority: number, ...entries: string[]) {
   const all = new Set<string>();
@@ -40,10 +40,10 @@ function resolvePath(file: string): string {
   return fileURLToPath(new URL(file, import.meta.url));
 }
 
-/** Tests count in virtual time; how long a busy machine takes for them must not decide anything. */
+/** Tests run in virtual time, so a busy machine's speed must not decide their result. */
 const TEST_TIMEOUT_MS = 120_000;
 
-/** Tests that need a page in which something can be drawn and clicked. */
+/** The tests that need a DOM. */
 const DOM_TESTS = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
 
 /** Scenes and their translations get folders of their own, because the class server withholds them from phones. */
@@ -53,8 +53,8 @@ function chunkFolder(moduleId: string): string {
 }
 
 /**
- * The first picture does not wait for the engine, which comes meanwhile and answers the first click. Then comes all
- * that a link or a key needs, and the panels after it.
+ * The chunks in load order. The first render does not wait for the engine, which loads meanwhile and handles the first
+ * click. Next comes everything that links and keyboard shortcuts need, and then the panels.
  */
 const served = {
   chunkFileNames: ({ facadeModuleId }: { readonly facadeModuleId?: string | null }): string =>
@@ -88,7 +88,7 @@ const served = {
   },
 };
 
-/** `vite build --mode single` makes the page in one file. */
+/** `vite build --mode single` builds the single-file page. */
 export default defineConfig(({ mode }) => ({
   base: './', // the same build works from any sub-path of any static host
   plugins: [
@@ -102,14 +102,14 @@ export default defineConfig(({ mode }) => ({
   ],
   build: {
     target: BUILD_TARGET,
-    chunkSizeWarningLimit: 600, // the Chinese texts take three bytes a character, and only who chooses them loads them
+    chunkSizeWarningLimit: 600, // the Chinese texts take three bytes per character, and load only when selected
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: { output: mode === 'single' ? { codeSplitting: false } : served },
   },
-  // In a frame without an origin, all that the page loads comes from another one (docs/embedding.md).
+  // In a frame with an opaque origin, every request of the page is cross-origin (docs/embedding.md).
   preview: { cors: { origin: '*' } },
   test: {
-    maxWorkers: '100%', // by default a core is left free, which is half of a small machine
+    maxWorkers: '100%', // by default one core is left free, which is half of a small machine
     projects: [
       {
         extends: true,
@@ -117,7 +117,7 @@ export default defineConfig(({ mode }) => ({
           name: 'node',
           testTimeout: TEST_TIMEOUT_MS,
           environment: 'node',
-          isolate: false, // nothing here changes what another file sees: modules are loaded once a worker
+          isolate: false, // tests share no mutable state, so each worker loads the modules only once
           include: ['test/**/*.test.ts'],
           exclude: ['test/browser/**', ...DOM_TESTS],
         },
@@ -129,7 +129,7 @@ export default defineConfig(({ mode }) => ({
           testTimeout: TEST_TIMEOUT_MS,
           environment: 'jsdom',
           isolate: false,
-          expect: { poll: { timeout: 20_000 } }, // a limit, not a measure
+          expect: { poll: { timeout: 20_000 } }, // generous, for slow machines
           include: DOM_TESTS,
           setupFiles: ['test/setup.ts'],
         },

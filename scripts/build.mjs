@@ -1,4 +1,4 @@
-// npm run build: the page as a folder for a web server, dist/, and in it the whole page as one file.
+// npm run build: builds the page into dist/ for a web server, plus a single-file version in the same folder.
 import { build } from 'vite';
 
 await build({ logLevel: 'warn' });

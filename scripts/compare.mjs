@@ -1,5 +1,5 @@
-// npm run compare -- COMMIT [--seeds N] [--first SEED] [--random-only]: the engine of that commit beside
-// today's; see test/compare/main.ts. Each of the two is played by the `play.ts` of its own commit.
+// npm run compare -- COMMIT [--seeds N] [--first SEED] [--random-only]: compares the engine of that commit with the
+// working tree's; see test/compare/main.ts. Each engine is driven by the `play.ts` of its own commit.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';

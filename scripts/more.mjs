@@ -21,7 +21,7 @@ function list() {
   return `npm run more -- NAME runs one of these. What follows a name here is an example of what you can add.\n${lines.join('\n')}`;
 }
 
-/** Ends this program if the other one fails. */
+/** Runs a script, and exits with its status if it fails. */
 function run(program, ...rest) {
   const node = program.endsWith('.ts') ? ['scripts/run-ts.mjs', program] : [program];
   const { status } = spawnSync(process.execPath, [...node, ...rest], { stdio: 'inherit' });

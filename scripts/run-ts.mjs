@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { bundleForNode } from './lib/bundle.mjs';
 
-// The engine makes many small objects that die young: a larger nursery spares most collections of garbage.
+// The engine allocates many short-lived objects, so a larger young generation avoids most garbage collections.
 const FLAGS = ['--enable-source-maps', '--max-semi-space-size=64'];
 
 const [entry, ...args] = process.argv.slice(2);

@@ -1,11 +1,10 @@
-// npm test: types, lint, build, the unit tests, and the main ways through the page in a browser.
-// npm run test:all: the same, and then everything that takes longer.
+// npm test: types, lint, build, the unit tests, and the main user flows in a browser.
+// npm run test:all: the same, followed by all slower checks.
+// npm test -- --only unit,browser: only the named stages.
 //
-//   npm test -- --only unit,browser   some stages, by name
-//
-// A stage that uses one core has another one beside it where there are two; tests are given all cores. A failed stage
-// does not stop the others. What failed is listed at the end, and the last line is `tests: N passed, N failed, N skipped`.
-// A check that is no test counts as one.
+// Single-core stages run in parallel if there are enough cores; test runners get all cores. A failed stage does not
+// stop the others. Failures are listed at the end, and the last line is `tests: N passed, N failed, N skipped`. A check
+// that is not a test suite counts as one test.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -37,7 +36,7 @@ const playwright = (name, ...args) => ({
 });
 
 const quick = [
-  // A download waits for the network, not for a core.
+  // A download is network-bound and needs no core.
   { name: 'browsers', cores: 0, commands: [node('scripts/lib/ensure-browsers.mjs')] },
   { name: 'types', commands: [bin('oxlint/bin/oxlint', '-c', 'oxlint.config.mjs', '--type-aware', '--type-check')] },
   { name: 'format', commands: [bin('@biomejs/biome/bin/biome', 'check', '--error-on-warnings')] },
@@ -50,13 +49,16 @@ const quick = [
   playwright('browser', '--project=main'),
 ];
 
-/** What `npm run test:all` does after that, with WHOLE set: whoever draws at random or takes a sample takes all of it. */
+/**
+ * The additional stages of `npm run test:all`. They run with WHOLE set, which makes randomized and sampled tests use
+ * all their cases.
+ */
 const rest = [
   vitest('whole', 'run'),
   { name: 'headless', cores: 0, needs: ['browsers'], commands: [node('scripts/lib/ensure-browsers.mjs')] },
   playwright('page', '--project=window', '--project=rest', '--project=firefox'),
   playwright('compat', '--project=compat'),
-  // Whether each tool can be taken out.
+  // Checks that each tool can be removed.
   { name: 'tools', commands: [node('scripts/more/without-tool.mjs')] },
   {
     name: 'package',
@@ -72,11 +74,12 @@ const rest = [
   },
 ].map((stage) => ({ ...stage, env: { ...stage.env, WHOLE: '1' } }));
 
-/** Every test file of a report by vitest: how many tests passed and were skipped, and the names of those that failed. */
+/** Reads a Vitest report: the numbers of passed and skipped tests, and the names of the failed ones. */
 function readVitest({ numPassedTests, numPendingTests, numTodoTests, testResults }) {
   const failed = testResults.flatMap(({ name, message, assertionResults }) => {
     const tests = assertionResults.filter(({ status }) => status === 'failed');
-    if (tests.length === 0 && message) return [`${name}: ${message.split('\n')[0]}`]; // it could not be loaded
+    // The test file could not be loaded.
+    if (tests.length === 0 && message) return [`${name}: ${message.split('\n')[0]}`];
     return tests.map(({ fullName }) => `${name}: ${fullName}`);
   });
   return { passed: numPassedTests, failed, skipped: numPendingTests + numTodoTests };
@@ -88,7 +91,8 @@ function readPlaywright({ stats, suites, errors }) {
   const formatSpec = ({ file, line, title }) => `test/${file}:${line}: ${title}`;
   return {
     passed: stats.expected + stats.flaky,
-    // What a busy machine can do to a test is no failure, but a test that often needs it is to be mended.
+    // A test that passes on retry is not a failure, since the machine may be busy, but one that often needs a retry
+    // should be fixed.
     unsteady: specs.filter(({ tests }) => tests.some(({ status }) => status === 'flaky')).map(formatSpec),
     failed: [
       ...specs.filter(({ ok }) => !ok).map(formatSpec),
@@ -98,7 +102,9 @@ function readPlaywright({ stats, suites, errors }) {
   };
 }
 
-/** Runs a command to its end, and tells the line that it is at. Its output is kept, to be shown if it failed. */
+/**
+ * Runs a command to completion, reporting its latest line of output. The full output is kept, to be shown on failure.
+ */
 function run([command, ...args], env, onLine) {
   return new Promise((resolve) => {
     const child = spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'], timeout: 20 * 60_000, env });
@@ -114,7 +120,10 @@ function run([command, ...args], env, onLine) {
   });
 }
 
-/** Runs the commands of a stage until one fails, and counts its tests: by its own report, or itself as one. */
+/**
+ * Runs a stage's commands until one fails, and counts its tests from its report. A stage without a report counts as one
+ * test.
+ */
 async function runStage({ name, commands, report, read, env }, onLine) {
   if (report) rmSync(report, { force: true }); // never count the tests of an earlier run
   let result = { ok: true, output: '' };
@@ -155,9 +164,9 @@ function chosenStages() {
 const started = performance.now();
 const secondsSince = (start) => `${Math.round((performance.now() - start) / 1000)} s`;
 const total = { passed: 0, failed: [], skipped: 0 };
-const lines = new Map(); // of each running stage: where it is
+const lines = new Map(); // the latest output line of each running stage
 
-/** What runs now: on a terminal one line that stays at the bottom, elsewhere a line every half a minute. */
+/** Shows the running stages: on a terminal as a status line at the bottom, otherwise as a new line every 30 seconds. */
 function showProgress() {
   const text = [...lines].map(([name, line]) => `${name}: ${line}`).join(' | ');
   const shown = `${secondsSince(started)}  ${text}`;
@@ -170,7 +179,7 @@ function print(text) {
   console.log(text);
 }
 
-/** Runs a stage and tells how it ended: whether nothing failed. */
+/** Runs a stage, prints its result, and returns whether it passed. */
 async function runAndReport(stage) {
   const { name } = stage;
   const start = performance.now();
@@ -187,9 +196,10 @@ async function runAndReport(stage) {
   return failed.length === 0;
 }
 
-/** Starts each stage as soon as there are cores for it and the chosen stages that it needs have ended. */
+/** Starts each stage as soon as enough cores are free and the selected stages that it needs have finished. */
 async function runAll(waiting) {
-  const ended = new Map(waiting.map(({ name }) => [name, undefined])); // by name: whether nothing failed
+  // Whether each stage passed; undefined until it has finished.
+  const ended = new Map(waiting.map(({ name }) => [name, undefined]));
   const running = new Set();
   let free = ALL_CORES;
   const isReady = ({ cores = 1, needs = [] }) =>

@@ -1,7 +1,8 @@
-// Apps as people begin them, each with its example from docs/element.md. scripts/more/installed-package.mjs builds them.
+// Starter apps for common frameworks, each with its example from docs/element.md. scripts/more/installed-package.mjs
+// builds them.
 import { readFileSync } from 'node:fs';
 
-/** A file that a page of the manual gives, as it stands there. Its name follows the language of the block. */
+/** Returns an example file from a page of the manual. The file name follows the language tag of its code block. */
 export function readDocExample(name, page = 'docs/element.md') {
   const blocks = [...readFileSync(page, 'utf8').matchAll(/^```\w+ (\S+)\n([\s\S]*?)^```/gm)];
   const [, , text] = blocks.find(([, file]) => file === name) ?? [];
@@ -19,8 +20,8 @@ const vite = (template, files, checks = []) => ({
 });
 
 /**
- * `creates` is the command for npx that writes the usual template, and `builds` are commands of npm. The build is served
- * from `folder`, or by the command `starts`.
+ * `creates` is the npx command that scaffolds the app, and `builds` are npm commands. The build is served from
+ * `folder`, or by the command `starts`.
  */
 export const SAMPLE_APPS = {
   react: vite('react-ts', {

@@ -1,5 +1,5 @@
-// What programs import from the package, and its command line, as files in lib/. All code is in them, so the package needs
-// no other one. scripts/prepare.mjs runs this for `npm pack` and for an installation from git.
+// Builds the package's modules and command line into lib/. All code is bundled, so the package has no dependencies.
+// scripts/prepare.mjs runs this for `npm pack` and for an installation from git.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import { resolve } from 'node:path';
@@ -7,7 +7,7 @@ import { API, SymbolFlags, TypeFormatFlags } from 'typescript/sync';
 import { build } from 'vite';
 import { scenes } from './scenes.mjs';
 
-/** The page in one file, as a module. */
+/** A plugin that provides the single-file page as a module. */
 const oneFile = {
   name: 'one-file',
   resolveId: (id) => (id === 'virtual:one-file' ? '\0page' : null),
@@ -26,7 +26,7 @@ function buildInto(lib, usedAs = 'module') {
       outDir: 'lib',
       emptyOutDir: false,
       target: 'es2022',
-      minify: false, // so that people can read it, and what an error says of it
+      minify: false, // keeps the code and its stack traces readable
       modulePreload: false,
       lib: { formats: ['es'], fileName: (_, name) => `${name}.js`, ...lib },
       rolldownOptions: {
@@ -43,7 +43,7 @@ await buildInto({ entry: { index: 'src/package/index.ts', element, raftlight: 's
 await buildInto({ entry: { 'element-bundled': element } }, 'bundled');
 await buildInto({ entry: { 'element-script': element }, formats: ['iife'], name: 'raftlightElement' }, 'script');
 
-// The types for templates name their framework, so only who has it may import them.
+// The type declarations for JSX and templates import their framework, so each gets its own entry point.
 const TEMPLATES = {
   react: `import type { DetailedHTMLProps, HTMLAttributes } from 'react';
 type Handlers = { [Name in keyof RaftLightEvents as \`on\${Name}\`]?: (event: RaftLightEvents[Name]) => void };
@@ -79,8 +79,8 @@ for (const name of ['index', 'run', 'element']) {
 compiler.close();
 
 /**
- * The types of what is exported. They name nothing of the sources but the type of a scenario, which follows from its
- * schema: it is written out whole.
+ * Creates the program for emitting the public declarations. The only internal type that they reference is the scenario
+ * type, which is derived from its schema and gets inlined.
  */
 function createTypeProgram() {
   const files = ['src/package/index.ts', 'src/package/element.ts', 'src/run/scenario/virtual.d.ts'].map((file) =>
@@ -89,12 +89,12 @@ function createTypeProgram() {
   return compiler.createProgram(files, compiler.parseConfigFile(resolve('tsconfig.json')).options);
 }
 
-/** Types that are imported from elsewhere in src are written out in place of the import. */
+/** Replaces imports of types from elsewhere in src with their expanded definitions. */
 function inlineImportedTypes(text, source) {
   const expand = (symbol) => {
     const flags = TypeFormatFlags.NoTruncation | TypeFormatFlags.InTypeAlias;
     const type = checker.typeToString(checker.getDeclaredTypeOfSymbol(symbol), source, flags);
-    // Where optional members may be undefined, an index of all members has to allow for it.
+    // An index signature must allow undefined if the type has optional properties.
     const open = type.replaceAll(
       '[x: string]: string | number | boolean | null;',
       '[x: string]: string | number | boolean | null | undefined;',

@@ -1,17 +1,21 @@
-// Bundles a TypeScript program into one file, for Node or for any engine. Vite is loaded only when there is work.
+// Bundles a TypeScript program into one file, for Node or for any JavaScript engine. Vite is loaded only if the cached
+// bundle is stale.
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { scenes } from './scenes.mjs';
 
-/** What a bundle is made of. A folder's own time changes when a file in it is added or removed. */
+/**
+ * The inputs whose modification times invalidate a bundle. A folder's own time changes when a file in it is added or
+ * removed.
+ */
 const sources = ['src', 'test', 'scripts/lib', 'package-lock.json'];
 
-/** For Node: packages stay where they are, in node_modules. Returns the path of the bundle. */
+/** Bundles for Node, leaving packages external in node_modules. Returns the path of the bundle. */
 export function bundleForNode(entry) {
   return bundle(entry, join('.cache/run', entry.replace(/\.ts$/, '.mjs')), { ssr: true });
 }
 
-/** For an engine that has nothing but itself: everything is in the one file. Returns its path. */
+/** Bundles for a bare JavaScript engine, with all dependencies included. Returns the path of the bundle. */
 export function bundleForAnyEngine(entry) {
   return bundle(entry, join('.cache/engines', entry.replace(/\.ts$/, '.mjs')), { ssr: false });
 }
@@ -37,7 +41,7 @@ async function bundle(entry, output, { ssr }) {
     },
   });
   const [chunk] = [result].flat()[0].output;
-  // Written beside and renamed: two runs at the same time never see half a file.
+  // Write to a temporary file and rename it, so that a concurrent run never sees a partial file.
   const temporary = `${output}.${process.pid}`;
   mkdirSync(dirname(output), { recursive: true });
   writeFileSync(temporary, chunk.code);

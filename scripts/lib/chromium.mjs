@@ -4,5 +4,6 @@ import { chromium } from '@playwright/test';
 /** Starts the Chromium that scripts/lib/ensure-browsers.mjs found. */
 export function startChromium() {
   const { chromium: found } = JSON.parse(readFileSync('.cache/browsers.json', 'utf8'));
-  return chromium.launch({ ...found, chromiumSandbox: process.getuid?.() !== 0 }); // it refuses its sandbox to root
+  // Chromium's sandbox does not run as root.
+  return chromium.launch({ ...found, chromiumSandbox: process.getuid?.() !== 0 });
 }

@@ -26,7 +26,9 @@ const aptEngines = ['firefox-esr', 'gjs', 'libjavascriptcoregtk-4.0-bin'];
 
 const firstExisting = (paths) => paths.find((path) => path && existsSync(path));
 
-/** Where Playwright would keep its own copy. It throws on a system that Playwright does not know. */
+/**
+ * Returns the path of Playwright's own copy of the browser, or undefined on a system that Playwright does not support.
+ */
 function playwrightBrowserPath(browser) {
   try {
     return browser.executablePath();

@@ -1,5 +1,5 @@
-// Hooks with which plain Node imports the modules that scripts/lib/scenes.mjs makes: the tests in browsers are run by
-// Playwright, without Vite.
+// Loader hooks that let plain Node import the virtual modules of scripts/lib/scenes.mjs. Needed because Playwright runs
+// the browser tests without Vite.
 import { resolve as absolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { moduleOf } from './scenes.mjs';

@@ -1,15 +1,15 @@
-// What the program knows of the library of scenes, made from the files of the scenes. Each of src/scenes is a
-// scenario with two members more: `library` says where the scene is listed, `variants` what each variant changes in it.
+// Generates the virtual modules that describe the scene library. Each file in src/scenes is a scenario with two extra
+// properties: `library` says where the scene is listed, and `variants` holds the overrides of each variant.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
-/** A folder in it, named for a language, has the translations. */
+/** The folder of the scene files. Subfolders named after a language hold the translations. */
 const SCENES = 'src/scenes';
 const REQUIRED_LIBRARY_FIELDS = ['chapter', 'place', 'goal', 'minutes'];
 
-/** The modules that are made, by the name under which they are imported. */
+/** The generators of the virtual modules, keyed by import name. */
 const MODULES = {
-  /** For links and playlists, which need no titles and no texts. */
+  /** The minimal scene index for links and playlists, without titles or texts. */
   'virtual:scenes': (importJson) => {
     const entries = readScenes().map(({ id, file, library, variants }) => {
       const { aliases, lectureMinutes, former, then } = library;
@@ -26,14 +26,17 @@ const MODULES = {
     });
     return `export const SCENES = [${entries}];`;
   },
-  /** What is said where scenes are listed. */
+  /** The metadata for the list of scenes. */
   'virtual:library': () =>
     [
       `export const CHAPTERS = ${JSON.stringify(chapters())};`,
       'export const LIBRARY = CHAPTERS.flatMap(({ scenes }) => scenes);',
       `export const MYTHS = ${JSON.stringify(myths())};`,
     ].join('\n'),
-  /** What the scenes say in each other language, by the English words. What only small protocols say comes with them. */
+  /**
+   * The scenes' translations for each language, keyed by the English text. Texts used only by lessons are in a separate
+   * module that loads with them.
+   */
   ...Object.fromEntries(
     readdirSync(SCENES, { withFileTypes: true })
       .filter((entry) => entry.isDirectory())
@@ -44,12 +47,15 @@ const MODULES = {
   ),
 };
 
-/** The program of such a module; undefined for every other name. `importJson` writes how a file is loaded later. */
+/**
+ * Returns the source of a virtual module, or undefined for any other name. `importJson` generates the code that lazily
+ * loads a file.
+ */
 export function generateVirtualModule(name, importJson) {
   return Object.hasOwn(MODULES, name) ? MODULES[name](importJson) : undefined;
 }
 
-/** The variants that were scenes of their own, by the names that they had. */
+/** Maps the former scene names of merged variants to their variant ids. */
 function formerSceneNames(variants = {}) {
   const names = Object.entries(variants).flatMap(([id, { formerly }]) => (formerly ? [[formerly, id]] : []));
   return names.length === 0 ? undefined : Object.fromEntries(names);
@@ -64,12 +70,12 @@ function readScenes() {
   return scenes.sort((a, b) => a.library.place - b.library.place || (a.id < b.id ? -1 : 1));
 }
 
-/** In the order of the scenes' places, so the scenes of a chapter have neighbouring ones. */
+/** Groups the scenes into chapters in the order of their `place`, so a chapter's scenes must have adjacent values. */
 function chapters() {
   const chapters = [];
   for (const { id, title, library, lesson, beats = [], variants = {} } of readScenes()) {
     const { chapter, place: _, myths: __, former: ___, then: ____, ...about } = library;
-    // A variant without a title changes nothing: it is a name that old links know.
+    // A variant without a title changes nothing and exists only for old links.
     const named = Object.entries(variants)
       .map(([id, { listedAs, title }]) => ({ id, title: listedAs ?? title }))
       .filter(({ title }) => title !== undefined);
@@ -100,7 +106,7 @@ function translationModule(language, isOfRaft) {
   return `export const scenes = ${JSON.stringify(Object.fromEntries(chosen))};`;
 }
 
-/** The scenes and variants that play Raft. Those with a small protocol can stand in the same file. */
+/** Returns the scenes and variants that run Raft. A file can mix them with lesson variants. */
 function listRaftScenes() {
   const runs = readScenes().flatMap(({ variants = {}, ...scene }) => {
     return [scene, ...Object.values(variants).map((variant) => ({ ...scene, ...variant }))];
@@ -124,7 +130,10 @@ function readJson(file) {
   return JSON.parse(readFileSync(file, 'utf8'));
 }
 
-/** For Vite: made when they are imported, and made again when the file of a scene comes, goes or changes. */
+/**
+ * The Vite plugin that generates the virtual modules on import, and regenerates them when a scene file is added,
+ * removed or changed.
+ */
 export function scenes() {
   const own = (name) => `\0${name}`;
   return {

@@ -1,10 +1,10 @@
-// npm run more -- icons: the icons, drawn from public/favicon.svg, and the picture that stands for a link to the page,
-// taken of the page itself. What it writes to public/ is checked in.
+// npm run more -- icons: renders the icons from public/favicon.svg, and the link preview image from a screenshot of the
+// page. The output in public/ is checked in.
 import { readFileSync } from 'node:fs';
 import { preview } from 'vite';
 import { startChromium } from '../lib/chromium.mjs';
 
-/** Side in pixels, and how much of it the logo takes: a maskable icon may be cut to a circle of 80 %. */
+/** Each icon's size in pixels, and the share that the logo takes. A maskable icon may be cropped to a circle of 80%. */
 const icons = [
   { file: 'icon-180.png', side: 180, share: 0.72 },
   { file: 'icon-192.png', side: 192, share: 0.72 },
@@ -27,7 +27,7 @@ for (const { file, side, share } of icons) {
   await page.close();
 }
 
-// 1200 by 630, which is what the programs want that show it; words a quarter larger than on the page.
+// Link previews are 1200 by 630 pixels. The scale factor makes the text 25% larger than on the page.
 const page = await browser.newPage({
   viewport: { width: 960, height: 504 },
   deviceScaleFactor: 1.25,

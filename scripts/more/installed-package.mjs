@@ -25,7 +25,7 @@ if (!apps.every((name) => name in SAMPLE_APPS)) {
   process.exit(2);
 }
 
-/** A limit, not a measure: a server for development compiles its app when it is first asked for it. */
+/** A generous timeout, because a development server compiles its app on the first request. */
 const expect = quickly.configure({ timeout: 180_000 });
 // Yarn 1 would otherwise ask a registry of its own.
 const YARN_REGISTRY = execFileSync('npm', ['config', 'get', 'registry'], { encoding: 'utf8' }).trim();
@@ -48,7 +48,7 @@ async function check(name, work) {
   await page.close();
 }
 
-/** Gives all that the command has printed. */
+/** Runs a command, asserts that it succeeds, and returns its stdout and stderr. */
 function run(cwd, command, ...args) {
   const { status, stdout, stderr } = spawnSync(command, args, { cwd, env, encoding: 'utf8' });
   assert.equal(status, 0, `${command} ${args.join(' ')}\n${stdout}${stderr}`);
@@ -76,7 +76,7 @@ async function withHttpServer(listener, work) {
   }
 }
 
-/** Starts a server with npx on a free port, and stops it with all that it has started. */
+/** Starts a server with npx on a free port, runs `work`, and then stops the server and its child processes. */
 async function withNpxServer(cwd, command, work) {
   const address = await withHttpServer(undefined, (free) => free);
   const child = spawn('npx', ['--no', '--', ...command(new URL(address).port)], {
@@ -168,7 +168,7 @@ async function checkInstallFrom(name, installInto) {
     await page.goto(pathToFileURL(join(folder, 'index.html')).href);
     await expect(leaderButton(page)).toBeVisible();
   });
-  // As many sites do, this one answers every address that it lacks with its first page.
+  // Like many sites, this server answers every unknown path with its index page.
   await withHttpServer(sirv(folder, { dev: true, single: true, ignores: false }), async (address) => {
     await check(`${name}: the plain page of the manual and the engine work from a server`, async (page) => {
       await page.goto(address);
@@ -258,7 +258,7 @@ async function checkApp(name, packed) {
 }
 
 try {
-  // The page is there already where all tests run; it is not built under the hands of those that use it.
+  // In a full test run the page is already built, and must not be rebuilt while other tests use it.
   execFileSync(process.execPath, [
     existsSync('dist/raftlight.html') ? 'scripts/lib/build-package.mjs' : 'scripts/prepare.mjs',
   ]);

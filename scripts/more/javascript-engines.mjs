@@ -12,7 +12,7 @@ import { bundleForAnyEngine } from '../lib/bundle.mjs';
 const bundle = await bundleForAnyEngine('test/engines/main.ts');
 const browsers = JSON.parse(readFileSync('.cache/browsers.json', 'utf8'));
 
-/** Runs the report in a program that reads modules, through a file that imports it and prints it. */
+/** Runs the report in a JavaScript shell, through a generated module that imports and prints it. */
 function inShell(command, flags, print) {
   const caller = join('.cache/engines', `in-${command.split('/').pop()}.mjs`);
   mkdirSync(dirname(caller), { recursive: true });
@@ -47,7 +47,7 @@ const engines = [
   { name: 'jsc', isThere: existsSync('/usr/bin/jsc'), run: () => inShell('/usr/bin/jsc', ['-m'], 'print') },
 ];
 
-/** The first line in which two reports differ, as a sentence; nothing if they are equal. */
+/** Describes the first line in which two reports differ. Returns undefined if they are equal. */
 function difference(expected, actual) {
   if (expected === actual) return undefined;
   const [ours, theirs] = [expected.split('\n'), actual.split('\n')];

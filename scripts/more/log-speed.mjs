@@ -1,8 +1,9 @@
-// npm run more -- log-speed: how long the page takes for a million lines of the logs of a cluster, how much memory, and
-// for how long it does not answer meanwhile. `log-speed 100000` takes another number of lines. Figures, no assertions.
+// npm run more -- log-speed: measures the time and memory that the page needs for a million lines of cluster logs, and
+// how long it is unresponsive meanwhile. `log-speed 100000` sets a different line count. Prints figures and asserts
+// nothing.
 //
-// The logs are those of test/tools/diagnose/logs/etcd-restarts, again and again with later times and higher terms: once with
-// hours of ordinary lines between the incidents, and once without. The third logs tell only of elections.
+// The logs repeat test/tools/diagnose/logs/etcd-restarts with later times and higher terms: once with hours of ordinary
+// lines between the incidents, and once without. A third set contains only elections.
 import { createWriteStream, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -13,14 +14,14 @@ const FOLDER = '.cache/bench-logs';
 const PAGE = 'dist/raftlight.html';
 const lineCount = Number(process.argv[2] ?? 1_000_000);
 
-/** How long the incident takes, and how far it raises the term. */
+/** The duration of the sample incident. `TERMS` is how far it raises the term. */
 const INCIDENT_MS = 45_000;
 const TERMS = 7;
 
 const SAMPLES = readdirSync(SAMPLE).map((name) => readFileSync(`${SAMPLE}/${name}`, 'utf8').trim().split('\n'));
 const START_MS = Date.parse(JSON.parse(SAMPLES[0][0]).ts);
 
-/** One log for each server. `roundOf` gives the lines that a server writes in a round. */
+/** Writes one log per server. `linesForRound` returns the lines that a server writes in a round. */
 async function writeLogs(linesForRound) {
   rmSync(FOLDER, { recursive: true, force: true });
   mkdirSync(FOLDER, { recursive: true });
@@ -36,7 +37,7 @@ async function writeLogs(linesForRound) {
   return files.map(({ path }) => path);
 }
 
-/** `quiet` ordinary lines, one a second, follow each incident. */
+/** Returns a line generator in which each incident is followed by `quiet` ordinary lines, one per second. */
 const incidents = (quiet) => (server, round) => {
   const laterMs = round * (INCIDENT_MS + quiet * 1000);
   const incident = SAMPLES[server].map((line) => shiftLine(line, laterMs, round * TERMS));
@@ -48,7 +49,7 @@ const incidents = (quiet) => (server, round) => {
 
 const IDS = ['b71f75320dc06a6c', 'cc4a03f30001902d', '23284278a2d8a0e6'];
 
-/** No server reaches another one, and each starts one election after the other. */
+/** Generates the lines of servers that cannot reach each other and keep starting elections. */
 function lostElections(server, round) {
   const [id, ts] = [IDS[server], new Date(START_MS + round * 1500 + server * 300).toISOString()];
   const asks = (peer) => `[logterm: 1, index: 3] sent MsgVote request to ${peer} at term ${round + 2}`;
@@ -73,7 +74,7 @@ function ordinaryLine(ms, nth) {
     : `{"level":"info","ts":"${ts}","caller":"mvcc/kvstore_compaction.go:56","msg":"finished scheduled compaction","compact-revision":${nth},"took":"1.2ms"}`;
 }
 
-/** In the page: the longest time between two frames, and the longest task. */
+/** Runs in the page: tracks the longest gap between two frames and the longest task. */
 function watchFrames() {
   window.longest = { apartMs: 0, taskMs: 0 };
   let last = performance.now();
@@ -89,7 +90,7 @@ function watchFrames() {
   }).observe({ type: 'longtask' });
 }
 
-/** Of the process that draws the page and reads the logs, in MB. Linux only. */
+/** Returns the memory in MB of the renderer process that reads the logs. Linux only. */
 function rendererMemoryMb(browserId) {
   const sizes = readdirSync('/proc').flatMap((id) => {
     if (!/^\d+$/.test(id)) return [];
@@ -98,7 +99,7 @@ function rendererMemoryMb(browserId) {
       const status = readFileSync(`/proc/${id}/status`, 'utf8');
       return isOurs && isDescendant(id, browserId) ? [Number(/VmRSS:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1024] : [];
     } catch {
-      return []; // it has ended
+      return []; // The process has exited.
     }
   });
   return Math.max(0, ...sizes);

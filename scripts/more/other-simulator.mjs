@@ -1,6 +1,6 @@
-// npm run more -- other-simulator FOLDER: this engine and the one of andifathulms/raft-simulator, whose source is in
-// FOLDER, in one process. Both play 60 simulated seconds of five idle servers (one-way latency 10 to 15 ms, election timeout 100 to 200 ms,
-// heartbeats every 50 ms), keep the history and check their safety rules after every event.
+// npm run more -- other-simulator FOLDER: benchmarks this engine against andifathulms/raft-simulator, whose source is
+// in FOLDER, in one process. Both simulate 60 seconds of five idle servers (one-way latency 10 to 15 ms, election
+// timeout 100 to 200 ms, heartbeats every 50 ms), keep the history and check their invariants after every event.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';

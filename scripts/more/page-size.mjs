@@ -1,5 +1,5 @@
-// The JavaScript that must arrive before the first picture, gzipped: the entry of the built page and all that it
-// imports statically, as listed in Vite's manifest. What is imported with import() loads later and does not count.
+// Checks the gzipped size of the JavaScript needed for the first render: the page's entry and its static imports, as
+// listed in Vite's manifest. Dynamic imports load later and do not count.
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 

@@ -1,12 +1,13 @@
-// npm run more -- page-speed: main-thread CPU per frame of the built page, in Chromium, from a trace. Figures, no
-// assertions.
+// npm run more -- page-speed: measures main-thread CPU time per frame of the built page in Chromium, from a trace.
+// Prints figures and asserts nothing.
 //
-// Five servers, 40 entries and 50 commands a second, at 1/100x, 1/10x and 1x; then paused and hidden, where no frame may
-// come. A frame is all that the renderer's main thread does from one animation frame to the next: scripts, style, layout
-// and painting, in CPU time (not waiting). Beside it stands how long the frames were apart, which also counts drawing.
-// `page-speed --profile` also tells what the time was spent on.
+// It plays five servers with 40 entries and 50 commands a second at 1/100x, 1/10x and 1x; then paused and hidden, where
+// no frames should occur. A frame is all the CPU time of the renderer's main thread between two animation frames:
+// scripts, style, layout and painting. The interval between frames, which also includes drawing, is printed beside it.
+// `page-speed --profile` also breaks the time down by kind of work.
 //
-// `page-speed diagram` measures panning and zooming in the space-time diagram with 100,000 events, and its longest task.
+// `page-speed diagram` measures panning and zooming in the space-time diagram with 100,000 events, and its longest
+// task.
 import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { startChromium } from '../lib/chromium.mjs';
@@ -27,7 +28,7 @@ const actions = Array.from({ length: 2000 }, (_, nth) => ({
 }));
 const scenario = { raftlight: 1, title: 'Bench', seed: 10, servers: 5, clients: 1, actions };
 
-/** Marks in the trace every animation frame in which the cursor went on. */
+/** Adds a trace mark to every animation frame in which playback advanced by a step. */
 function markSteps() {
   const request = window.requestAnimationFrame.bind(window);
   const step = () => window.raftlight?.position().step;
@@ -39,7 +40,7 @@ function markSteps() {
     });
 }
 
-/** Opens a scenario as a file. */
+/** Opens a scenario by dropping it onto the page as a file. */
 async function openFile(page, scenario) {
   for (let tries = 0; tries < 50; tries++) {
     const there = await page.goto(`http://localhost:${PORT}/`).catch(() => null);
@@ -64,7 +65,7 @@ async function goTo(page, where) {
   await page.keyboard.press('Enter');
 }
 
-/** At a moment when 40 entries are there. */
+/** Opens the benchmark scenario at a moment when the log has 40 entries. */
 async function open(page) {
   await openFile(page, scenario);
   await goTo(page, '535 ms');
@@ -73,7 +74,7 @@ async function open(page) {
   if (entries < ENTRIES) throw new Error(`the run has ${entries} entries at its start, not ${ENTRIES}`);
 }
 
-/** Traces the page while `wait` lasts; what the main thread did, split at its animation frames. */
+/** Traces the page until `wait` resolves, and returns the main thread's work split by animation frame. */
 async function measure(browser, page, wait) {
   await browser.startTracing(page, { path: TRACE, categories: ['toplevel', 'devtools.timeline', 'blink.user_timing'] });
   await wait();
@@ -83,7 +84,7 @@ async function measure(browser, page, wait) {
   return splitIntoFrames(findMainThread(traceEvents));
 }
 
-/** The main thread of the renderer that drew: by process and thread. */
+/** Returns the events of the renderer main thread with the most animation frames. */
 function findMainThread(events) {
   const byThread = new Map();
   for (const event of events) {
@@ -122,7 +123,7 @@ function splitIntoFrames(thread) {
   return { frames: frames.slice(1, -1), costs: selfTimeByEvent(thread), longest };
 }
 
-/** CPU milliseconds by kind of work, each without what happened inside of it. */
+/** Returns the CPU milliseconds of each kind of work, excluding nested work. */
 function selfTimeByEvent(thread) {
   const costs = new Map();
   const open = [];
@@ -158,7 +159,7 @@ function report(label, { frames, costs, longest }) {
 
 const DIAGRAM_EVENTS = 100_000;
 
-/** Pans and zooms with the wheel, a turn per animation frame, as a hand does. */
+/** Pans or zooms with one wheel event per animation frame, as a user would. */
 async function wheel(page, turns, { deltaX = 0, deltaY = 0, zooms = false }) {
   await page.evaluate(
     ([count, dx, dy, ctrlKey]) =>
@@ -216,7 +217,7 @@ async function benchDiagram(browser) {
   }
 }
 
-/** In the page: as if another tab came before it. */
+/** Runs in the page: simulates the tab becoming hidden or visible. */
 function hide(isHidden) {
   Object.defineProperty(document, 'hidden', { configurable: true, get: () => isHidden });
   document.dispatchEvent(new Event('visibilitychange'));

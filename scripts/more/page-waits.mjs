@@ -1,12 +1,12 @@
-// npm run more -- page-waits: how long the built page makes somebody wait, in Chromium. Figures, no assertions.
-// A word after it chooses one part:
+// npm run more -- page-waits: measures how long the built page makes a user wait, in Chromium. Prints figures and
+// asserts nothing. An argument selects one part:
 //
-//   start     a first visit with the processor slowed down four times
-//   tasks     the longest task of the main thread, act by act, in five runs of 160,000 events; or in that of RUN=FILE
-//   search    from the last key until the first hits, in a run of a million events
+// - start: a first visit with the CPU throttled four times.
+// - tasks: the longest main-thread task of each interaction, in five runs of 160,000 events, or in the run of RUN=FILE.
+// - search: the time from the last key to the first hits, in a run of a million events.
 //
-// The page comes from a host that compresses, sends 1.6 Mbit/s, and answers after 150 ms. The host does that itself, as the
-// browser would not slow down its service worker.
+// The page is served compressed, at 1.6 Mbit/s with 150 ms of latency. The server does the throttling, because the
+// browser would not throttle its service worker.
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname } from 'node:path';
@@ -18,7 +18,10 @@ const DIST = process.env.PAGE_DIST ?? 'dist';
 const [BYTES_PER_MS, LATENCY_MS, PACKET] = [200, 150, 4000];
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
 
-/** Answers share the line packet by packet. `sent` has every file with the bytes that have left. */
+/**
+ * Starts a throttled server whose responses share the bandwidth packet by packet. `sent` lists every requested file
+ * with the bytes sent so far.
+ */
 async function slowHost() {
   const names = readdirSync(DIST, { recursive: true }).filter((name) => extname(name) !== '');
   const files = new Map(names.map((name) => [`/${name}`, gzipSync(readFileSync(`${DIST}/${name}`))]));
@@ -50,7 +53,7 @@ const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const printRow = (what, figure) => console.log(`  ${what.padEnd(58)}${figure}`);
 const newPage = (width, height) => browser.newPage({ viewport: { width, height } });
 
-/** In the page: the time of the frame that follows the one in which the selector first fits. */
+/** Runs in the page: resolves with the time of the frame after the one in which the selector first matches. */
 function waitUntilRendered(selector) {
   return new Promise((resolve) => {
     const poll = () => {
@@ -60,7 +63,10 @@ function waitUntilRendered(selector) {
   });
 }
 
-/** In the page: when each thing shows. It tells where S3 is, as Playwright's own ways to find it would keep a slow page busy. */
+/**
+ * Runs in the page: records when each element appears. Also logs the position of S3, because Playwright's locators
+ * would add load to the throttled page.
+ */
 function watchFirstVisit(whenShown) {
   const moments = ['.first-hint', '[data-server="3"]', '.first-hint small'].map((selector) => whenShown(selector));
   void moments[1].then(() => {
@@ -70,7 +76,7 @@ function watchFirstVisit(whenShown) {
   return Promise.all(moments);
 }
 
-/** Somebody bets on S3 as soon as it can be seen. */
+/** Simulates a first visit in which the user clicks S3 as soon as it is visible. */
 async function firstVisit() {
   const page = await newPage(1366, 768);
   await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
@@ -96,7 +102,7 @@ async function start() {
   printRow('until then arrive', `${Math.round(middle('bytes') / 1000)} kB in ${middle('files')} files`);
 }
 
-/** A page that somebody has looked at for a while. */
+/** Opens the page and waits until it has finished loading in the background. */
 async function openWarmPage(hash = '') {
   const page = await newPage(1920, 1080);
   await page.goto(host.url + hash);
@@ -105,7 +111,7 @@ async function openWarmPage(hash = '') {
   return page;
 }
 
-/** From the last letter of a deed until the selector fits. */
+/** Measures the time from an action's last input event until the selector matches. */
 async function timed(page, action, selector) {
   await page.evaluate(() => addEventListener('input', (event) => (window.askedMs = event.timeStamp), true));
   const seen = page.evaluate(waitUntilRendered, selector);
@@ -121,7 +127,7 @@ const S1_FIRST = { at: 0, do: 'fireTimer', server: 'S1', timer: 'election' };
 const crash = (at, server) => ({ at, do: 'crash', server });
 const times = (count, make) => Array.from({ length: count }, (_, nth) => make(nth));
 
-/** Each is dense in another way: with entries, crashes, terms, reads that wait, and entries applied in one step. */
+/** Each run stresses something different: entries, crashes, terms, waiting reads, and entries applied in one step. */
 const RUNS = [
   createScenario('Load', [LOAD]),
   {
@@ -163,7 +169,7 @@ const RUNS = [
   },
 ];
 
-/** Makes the files in the page, and returns the deed that drops them. */
+/** Creates the files in the page, and returns a function that drops them. */
 async function prepareDrop(page, files) {
   const dataTransfer = await page.evaluateHandle((all) => {
     const carried = new DataTransfer();
@@ -184,7 +190,7 @@ async function runPaletteCommand(page, words) {
   await page.keyboard.press('Enter');
 }
 
-/** Waits without asking the page often: that would be work for it, too. */
+/** Polls at a low rate, because polling is also work for the page. */
 const until = (page, holds, given) => page.waitForFunction(holds, given, { timeout: 300_000, polling: 200 });
 const atStep = (page, step) => until(page, (wanted) => window.raftlight.position().step === wanted, step);
 const whenDone = (page, ms = 300) =>
@@ -246,7 +252,7 @@ async function listInteractions(page, run) {
   };
 }
 
-/** The longest task of the page's main thread during an act: by the clock, and without the time in which others had the processor. */
+/** Returns the longest main-thread task during an interaction, as CPU time and as wall-clock time. */
 async function longestTask(page, act) {
   await browser.startTracing(page, { categories: ['toplevel'] });
   await act();

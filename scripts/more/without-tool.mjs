@@ -1,8 +1,9 @@
-// npm run more -- without-tool [TOOL ...] [--tests]: takes one tool after the other out of a copy of the project, and checks
-// that everything else still passes the type checker, the linter and the build; with --tests also its unit tests.
+// npm run more -- without-tool [TOOL ...] [--tests]: removes each tool in turn from a copy of the project, and checks
+// that the rest still passes the type checker, the linter and the build; with --tests, also the unit tests.
 //
-// A tool is its folder in src/tools, its lines in the lists beside it, and its tests: those in test/tools, and what else
-// in test imports from it. Its texts stay, and so does the manual, which describes all tools: its tests are left out.
+// A tool consists of its folder in src/tools, its entries in the tool lists, and its tests: those in test/tools and any
+// others that import it. Its texts stay. So does the manual, which describes all tools, so the manual's tests are left
+// out.
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -32,19 +33,19 @@ if (unknown !== undefined) {
 
 const checks = [
   ['typescript/bin/tsc', '--noEmit'],
-  // What stays is unchanged, so the slow rules that look at types would say what they say of the whole project.
+  // The remaining files are unchanged, so the slow type-aware rules would find nothing new.
   ['oxlint/bin/oxlint', '-c', 'oxlint.config.mjs', '--report-unused-disable-directives-severity=off'],
   ['vite/bin/vite.js', 'build', '--logLevel', 'warn'],
   ...(values.tests ? [['vitest/vitest.mjs', 'run', '--reporter=dot']] : []),
 ];
 
-/** What git knows or would add, and is there. */
+/** The existing files that git tracks or would add. */
 const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { maxBuffer: 1e8 })
   .toString()
   .split('\n')
   .filter((file) => file !== '' && existsSync(file));
 
-/** A list without the line that imports the tool, and without the name by which it knows it. */
+/** Removes a tool's import and its entry from the source of a tool list. */
 function withoutTool(list, tool) {
   const [line = '', name] = new RegExp(`import \\{ (\\w+) \\} from '\\./${tool}/.*\\n`).exec(list) ?? [];
   const others = (names) => names.split(/,\s*/).filter((other) => other !== name);

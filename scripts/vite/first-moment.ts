@@ -9,8 +9,8 @@ import { BROWSER_CHECK } from './browsers.ts';
 const MODULE = '/src/page/state/first-moment.ts';
 
 /**
- * Plays the start of the first visit's run while the page is built, so that the page shows it at once. The engine comes
- * while the first picture is drawn.
+ * Simulates the start of the first visit's run at build time, so that the page can show it immediately. The engine
+ * loads during the first render.
  */
 export function precomputedStatePlugin(): Plugin {
   return {
@@ -28,7 +28,7 @@ const EARLY_SCRIPT = `document.documentElement.dataset.early = location.hash.len
   /^zh/i.test((/[?&]l=([\\w-]+)/.exec(location.href) || [])[1] || navigator.language) ? 'zh-Hans' : 'en';
 if (matchMedia('(prefers-color-scheme: dark)').matches) document.documentElement.dataset.theme = 'dark';`;
 
-/** Writes the first sentence into index.html, where it shows before any of the program has come. */
+/** Writes the first sentence into index.html, so that it shows before the application has loaded. */
 export function inlineFirstSentencePlugin(): Plugin {
   const { world } = JSON.parse(firstMoment) as { readonly world: World };
   const leader = `S${findCurrentLeader(world)?.host.address}`;
@@ -39,7 +39,8 @@ export function inlineFirstSentencePlugin(): Plugin {
     name: 'first-sentence',
     apply: 'build',
     buildStart() {
-      // The page allows no script inside itself. This one comes together with the styles, and so costs no time.
+      // The content security policy forbids inline scripts. This file loads in parallel with the styles, so it adds no
+      // delay.
       this.emitFile({ type: 'asset', fileName: 'early.js', source: `${BROWSER_CHECK}\n${EARLY_SCRIPT}` });
     },
     transformIndexHtml: (html) => ({

@@ -9,15 +9,15 @@ const PICTURE = {
   alt: 'Five servers of a Raft cluster and their logs, with messages on their way',
 };
 /**
- * What a page shows that asks by oEmbed: such a question never carries what stands after `#`. WordPress appends
- * `#?secret=` and more to the address of the frame, which must not become a part of what the link says.
+ * The scene that oEmbed consumers embed, since an oEmbed request never includes the URL hash. WordPress appends
+ * `#?secret=` and more to the frame's URL, which must not be parsed as part of the link.
  */
 const SCENE = '#/scene/first-election?m=embed&from=oembed';
 const SIZE = { width: 800, height: 480 };
 
 /**
- * What other programs want to know of the page before they show a link to it. Most of them want whole addresses, which
- * only who serves the page can know: `RAFTLIGHT_URL` says it (docs/embedding.md). Without it, that part is left out.
+ * Adds the metadata that other programs use for link previews. Most of it needs absolute URLs, which come from
+ * `RAFTLIGHT_URL` (docs/embedding.md); without it, that part is omitted.
  */
 export function linkPreviewPlugin(address: string | undefined): Plugin {
   const base = address === undefined ? null : toBaseUrl(address);
@@ -36,7 +36,7 @@ export function linkPreviewPlugin(address: string | undefined): Plugin {
   };
 }
 
-/** The folder that the page is in. */
+/** Validates the page's URL and returns it with a trailing slash. */
 function toBaseUrl(address: string): string {
   if (!/^https?:\/\/[^?#\s]+$/.test(address)) {
     throw new Error(
@@ -72,7 +72,10 @@ function addressTags(base: string): HtmlTagDescriptor[] {
   ];
 }
 
-/** https://oembed.com. WordPress keeps of the frame only its address, title, width, height and `frameborder`. */
+/**
+ * Builds the oEmbed response (https://oembed.com). WordPress keeps only the frame's URL, title, width, height and
+ * `frameborder`.
+ */
 export function buildOembedResponse(base: string) {
   const address = (base + SCENE).replaceAll('&', '&amp;');
   const size = `width="${SIZE.width}" height="${SIZE.height}" frameborder="0" style="max-width: 100%"`;

@@ -3,11 +3,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** What the page never asks for: other programs do, or it is another way to have the page. */
+/** Files that the page never requests: they are for other programs, or are an alternative build of the page. */
 const NOT_PRECACHED =
   /^(\.vite\/|service-worker\.js$|(raftlight|404)\.html$|preview\.png$|oembed\.json$|scenario\.schema\.json$)|\.(map|woff)$/;
 
-/** Makes the page installable, and writes the service worker that keeps all of it for times without a network. */
+/** Makes the page installable, and writes the service worker that caches all of it for offline use. */
 export function offlinePlugin(): Plugin {
   return {
     name: 'offline',

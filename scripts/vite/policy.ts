@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * The page promises to ask no other origin for anything, so the built page forbids it to itself.
- * Styles may be inline (React and framer-motion set them); scripts may not.
+ * Adds a content security policy that enforces the page's promise to contact no other origin. Styles may be inline
+ * (React and framer-motion set them); scripts may not.
  */
 export function contentSecurityPolicy(): Plugin {
   return {
@@ -23,7 +23,10 @@ const SERVED_PAGE_DIRECTIVES = [
   "base-uri 'none'",
 ];
 
-/** What the page in one file may do: run these scripts, show what it has in it, and ask nobody for anything. */
+/**
+ * Returns the content security policy of the single-file page: it may run these scripts and use inline resources, but
+ * make no requests.
+ */
 export function singleFilePolicy(...scripts: readonly string[]): {
   readonly 'http-equiv': string;
   readonly content: string;

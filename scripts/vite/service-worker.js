@@ -17,7 +17,7 @@ addEventListener('message', (event) => event.data === 'skipWaiting' && event.wai
 addEventListener('fetch', (event) => {
   const { request } = event;
   const url = toFileUrl(request);
-  // Some chat programs write the # of a link as %23. Not every host serves 404.html, which undoes that.
+  // Some chat programs escape the # of a link as %23. 404.html undoes that, but not every host serves it.
   if (request.mode === 'navigate' && url.includes('%23'))
     event.respondWith(Response.redirect(request.url.replace('%23', '#')));
   else if (request.method !== 'GET') return;
@@ -28,7 +28,7 @@ addEventListener('fetch', (event) => {
 
 async function precache() {
   const cache = await caches.open(CACHE);
-  // What has a hash in its name is never another; of the rest the browser may hold an old copy.
+  // Files with a hash in their name never change. For the others, the browser may have a stale copy.
   const requests = [...KNOWN].map(
     (url) => new Request(url, { cache: url.includes('/assets/') ? 'default' : 'no-cache' }),
   );
@@ -37,7 +37,7 @@ async function precache() {
 
 async function activate() {
   await deleteUnusedCaches();
-  // The first visit has its panels from here, too: it may lose the network at any moment.
+  // Also serve the first visit's lazily loaded panels from the cache, since it may go offline at any moment.
   await clients.claim();
 }
 

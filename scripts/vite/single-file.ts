@@ -4,20 +4,20 @@ import type { Plugin } from 'vite';
 import { BROWSER_CHECK } from './browsers.ts';
 import { singleFilePolicy } from './policy.ts';
 
-/** The page in one file. */
+/** The name of the single-file build. */
 const NAME = 'raftlight.html';
-/** A file that is tapped there opens in a preview, in which nobody can switch JavaScript on. */
+/** Shown without JavaScript. On iOS, a tapped file opens in a preview in which JavaScript cannot be enabled. */
 const NO_SCRIPT =
   'An iPhone or iPad does not run this file. Open it on a computer, or open Raftlight at its web address and choose Share, Add to Home Screen.';
 
 /**
- * Puts script, styles, fonts and scenes into the page, which then needs nothing but itself: it opens from a disk, where
- * browsers let no page load modules from other files. It is the only file that this build writes.
+ * Inlines scripts, styles, fonts and scenes into one self-contained page. It opens from a disk, where browsers do not
+ * let a page load modules from other files. It is the only output of this build.
  */
 export function singleFilePlugin(): Plugin {
   return {
     name: 'single-file',
-    enforce: 'post', // after Vite has made the page
+    enforce: 'post', // after Vite has generated the HTML
     config: () => ({
       publicDir: false,
       build: {
@@ -61,7 +61,7 @@ function assemble({ html, script, styles }: Parts): string {
   const page = html
     .replace(/\s*<(script|link)\b(?=[^>]*\b(?:src|href)="\.\/)[^>]*>(<\/script>)?/g, '')
     .replace('</noscript>', ` ${NO_SCRIPT}</noscript>`)
-    // What is put in must not be read as a pattern.
+    // Use replacer functions, so that `$` in the inserted text is not treated as a pattern.
     .replace(/(?<=<meta charset="utf-8" \/>)/, () => `\n    ${head.join('\n    ')}`)
     .replace(/(?=\s*<\/body>)/, () => `\n    <script type="module">${loader}</script>`);
   const externalReference = /<(?:script|link|img)[^>]*(?:src|href)="(?!data:|https:)[^"]*"/.exec(
@@ -71,14 +71,15 @@ function assemble({ html, script, styles }: Parts): string {
   return page;
 }
 
-/** Vite marks where it would list what to load ahead, and fills that in only where there are several files. */
+/** Removes the placeholders for preload lists, which Vite fills in only in a multi-file build. */
 function stripPreloadMarkers(script: string): string {
   return script.replace(/"?__VITE_PRELOAD__\w*"?/g, 'void 0');
 }
 
 /**
- * The script is packed: with all scenes in all languages it would be twice as long. It runs as a script of the page, which
- * the policy knows by its hash; the packed text has no character that could end the script around it.
+ * Returns a loader that inflates the compressed script, which would be twice as long uncompressed because it has all
+ * scenes in all languages. The result runs as an inline script that the policy allows by its hash. Base64 has no
+ * character that could close the surrounding script tag.
  */
 function buildLoader(code: string): string {
   const packed = deflateRawSync(code, { level: 9 }).toString('base64');
@@ -92,7 +93,7 @@ function buildLoader(code: string): string {
   ].join('\n');
 }
 
-/** The older of two formats of each font: every browser that runs the page reads the other one. */
+/** Removes the WOFF version of each font. Every supported browser reads WOFF2. */
 function withoutWoff(styles: string): string {
   return styles.replace(/,url\(data:font\/woff;base64,[^)]*\)\s*format\(["']?woff["']?\)/g, '');
 }
