@@ -1,4 +1,4 @@
-/** How long the processor worked on it, in milliseconds. A clock would also count what other programs do meanwhile. */
+/** Returns the CPU time of `work` in milliseconds. Wall-clock time would also count other programs. */
 export function measureCpuMs(work: () => void): number {
   const before = process.cpuUsage();
   work();

@@ -3,7 +3,7 @@ import type { ClusterSpec, TraceEvent } from '../src/engine/cluster/types.ts';
 import { runSwarm } from '../src/engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '../src/run/scenario/spec.ts';
 
-/** What is done by hand, and never by chance. */
+/** A run with the actions that only a user takes and the swarm never does. */
 const MANUAL_ACTIONS = scenarioToSpec({
   raftlight: 1,
   servers: 3,
@@ -36,9 +36,9 @@ const WIPED_DISK = scenarioToSpec({
 });
 
 /**
- * Seeds of the swarm. In their runs every kind of event happens that is not done by hand, and every rule comes out otherwise
- * for every value that it compares. If the swarm draws other runs one day, look for new seeds: of the
- * first two hundred these ten were enough.
+ * Swarm seeds whose runs contain every kind of event that is not manual, and in which every value that a rule compares
+ * changes its outcome at least once. If the swarm's random runs change, look for new seeds: these ten came from the
+ * first two hundred.
  */
 const SEEDS = [41, 59, 65, 67, 80, 128, 131, 136, 143, 187];
 
@@ -49,7 +49,7 @@ function collectStepEvents(spec: ClusterSpec, count: number): readonly TraceEven
   return steps;
 }
 
-/** The events of each step, in runs that together show all that can happen to a cluster. */
+/** The events of each step of a set of runs that together cover everything that can happen to a cluster. */
 export const COVERAGE_STEP_EVENTS: readonly (readonly TraceEvent[])[] = [
   ...collectStepEvents(MANUAL_ACTIONS, 200),
   ...collectStepEvents(WIPED_DISK, 200),

@@ -5,14 +5,14 @@ import { scenarioToSpec } from '../src/run/scenario/spec.ts';
 import type { Scenario } from '../src/run/scenario/types.ts';
 import { Timeline } from '../src/run/timeline/timeline.ts';
 
-/** What stands in a scenario file, read. */
+/** Parses the JSON of a scenario. Throws if it is invalid. */
 export function parseOrThrow(json: object): Scenario {
   const parsed = parseScenario(json);
   if (!parsed.ok) throw new Error(parsed.error.map(formatScenarioProblem).join('\n'));
   return parsed.value;
 }
 
-/** The run of a scenario, or of a spec, played so far. */
+/** Returns the timeline of a scenario or spec, simulated up to a limit. */
 export function runTimeline(from: object | ClusterSpec, limit: Parameters<Timeline['extendTo']>[0]): Timeline {
   const timeline = Timeline.of('links' in from ? from : scenarioToSpec(parseOrThrow(from)));
   timeline.extendTo(limit);

@@ -12,19 +12,19 @@ import { TOOLS } from '../src/tools/list.ts';
 
 registerTools(TOOLS);
 
-// A limit, not a measure: a panel is loaded when it is first shown, and a machine may be busy.
+// A generous timeout, because a panel loads when it is first shown and the machine may be busy.
 configure({ asyncUtilTimeout: 60_000 });
 
-// Tests look at panels that come later: their words have to be there.
+// Tests use lazily loaded panels, whose texts must be available.
 beforeAll(() => loadMessages('en'));
 
-// A step is taken at once.
+// With reduced motion, a step completes immediately.
 beforeEach(() => {
   appStore.playhead.reducedMotion = () => true;
 });
 
-// Test files share the modules of the page and the browser, and with them what is open, kept and still being loaded. A
-// part that came after the last test would find no page.
+// Test files share the page's modules and the DOM, including open dialogs, storage and pending imports. A lazy
+// component that loaded after the last test would find no DOM.
 afterEach(async () => {
   cleanup();
   closeDialog();
@@ -36,7 +36,7 @@ afterEach(async () => {
   await vi.dynamicImportSettled();
 });
 
-// A large screen with a mouse. Modules ask for it when they are loaded, so it is the same in all tests.
+// Simulates a large screen with a mouse. Modules query this when they load, so it is the same in all tests.
 Object.assign(window, {
   matchMedia: (query: string) => ({
     matches: !/coarse|prefers/.test(query),
@@ -45,17 +45,17 @@ Object.assign(window, {
   }),
 });
 
-// jsdom has dialogs, scrolling and drawings, but not these methods of them.
+// jsdom lacks these methods of dialogs, scrolling and SVG elements.
 HTMLDialogElement.prototype.showModal = function showModal() {
   this.open = true;
 };
 HTMLDialogElement.prototype.close = function close() {
   this.open = false;
-  // As in a browser, the event comes later.
+  // As in a browser, the event is dispatched asynchronously.
   queueMicrotask(() => this.dispatchEvent(new Event('close')));
 };
 Object.assign(Element.prototype, { scrollTo: () => undefined, scrollIntoView: () => undefined });
-// A motion begins and never ends.
+// Animations start but never finish.
 Object.assign(Element.prototype, { animate: () => ({ cancel: () => undefined }) });
 Object.assign(SVGElement.prototype, {
   setPointerCapture: () => undefined,
@@ -63,13 +63,13 @@ Object.assign(SVGElement.prototype, {
   getBBox: () => new DOMRect(),
 });
 
-/** How the browser lays out an element by itself, which decides how its words are joined in its name. */
+/** The elements that are blocks by default, which determines how their text is joined in accessible names. */
 const BLOCKS =
   /^(address|article|aside|blockquote|dd|details|dialog|div|dl|dt|fieldset|figcaption|figure|footer|form|h[1-6]|header|hr|legend|li|main|nav|ol|p|pre|section|summary|table|tbody|td|th|thead|tr|ul)$/;
 
 /**
- * jsdom goes through every rule of every style sheet for each element, which takes most of the time of a test that looks
- * for roles and names. No test loads a style sheet: what is left are inline styles, `hidden` and the kind of the element.
+ * jsdom matches every style sheet rule against each element, which dominates the time of tests that query by role and
+ * name. No test loads a style sheet, so only inline styles, `hidden` and the element type matter.
  */
 window.getComputedStyle = (element) => {
   const { style } = element as HTMLElement;

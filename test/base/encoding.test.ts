@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { canonicalJson, type Json } from '../../src/base/canonical.ts';
 import { hash64, sha1Low32Bits } from '../../src/base/hash.ts';
 
-/** FNV-1a of 64 bits, over the UTF-8 bytes, as its authors state it. */
+/** A reference implementation of 64-bit FNV-1a over UTF-8 bytes, following its specification. */
 function fnv1a(text: string): string {
   let hash = 0xcbf29ce484222325n;
   for (const byte of new TextEncoder().encode(text))
@@ -12,7 +12,7 @@ function fnv1a(text: string): string {
   return hash.toString(16).padStart(16, '0');
 }
 
-/** The same value with the members of every object in another order. */
+/** Returns an equal value with the keys of every object reordered. */
 function shuffled(value: Json): Json {
   if (value === null || typeof value !== 'object') return value;
   if (Array.isArray(value)) return (value as readonly Json[]).map(shuffled);

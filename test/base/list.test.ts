@@ -2,7 +2,9 @@ import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { List } from '../../src/base/list.ts';
 
-/** What can be done to a version of a list: push an item, or keep its first n. Applied to any version made so far. */
+/**
+ * An operation on a version of a list: push an item, or keep the first n. It can apply to any version created so far.
+ */
 const change = fc.record({ version: fc.nat(), take: fc.option(fc.nat(1300)), push: fc.nat(40) });
 
 function numbers(count: number): number[] {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { PagedMap } from '../../src/base/paged-map.ts';
 import { caseCount } from '../full-suite.ts';
 
-/** What `Pages` promises, kept by a plain Map. */
+/** The operations of `PagedMap`, which are checked against a plain Map as the model. */
 type MapOperation = { readonly do: 'with' | 'without' | 'from'; readonly number: number };
 
 const mapOperations = array(

@@ -1,7 +1,8 @@
 /**
- * Speed and size, printed: `npm run bench`, or `npm run bench -- dissertation` (any preset of docs/scenario-format.md) with these
- * mechanisms on. History kept and all invariants on, one core. Figures and ratios, no assertions: machines differ. A
- * calibration loop runs beside the engine, so that figures of two machines compare.
+ * Prints speed and memory figures: `npm run bench`, or `npm run bench -- dissertation` for any preset of
+ * docs/scenario-format.md. Runs on one core, with history kept and all invariants checked. It asserts nothing, because
+ * machines differ; a calibration loop runs alongside the engine so that figures from different machines can be
+ * compared.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -46,7 +47,7 @@ function toValidSpec(scenario: Scenario): ClusterSpec {
   return scenarioToSpec(parsed.value);
 }
 
-/** `perSecond` commands every simulated second, from one client to the server it last heard of as leader. */
+/** Returns a spec in which one client submits `perSecond` commands every simulated second. */
 function specUnderLoad(seconds: number, perSecond: number): ClusterSpec {
   const spec = toValidSpec({ ...RAFTSCOPE, clients: 1, network: { latencyMs: [10, 15], lossPercent: 1 } });
   const actions: ClusterPlacedAction[] = [];
@@ -65,7 +66,7 @@ function timed<T>(work: () => T): { ms: number; value: T } {
   return { ms: performance.now() - start, value };
 }
 
-/** Integer hashing and persistent list work, no engine: how fast this machine is right now. */
+/** Measures this machine's current speed with integer hashing and persistent lists, independently of the engine. */
 function calibrate(): number {
   const { ms } = timed(() => {
     let list = List.empty<number>();
@@ -157,8 +158,8 @@ function benchLoadMemory(): void {
 }
 
 /**
- * What one invariant costs: the same run with it and without it. Each goes first once: where the same one always does, even
- * two equal runs differ by up to a tenth.
+ * Measures the cost of the linearizability check by running with and without it. Each variant goes first once, because
+ * with a fixed order even two identical runs differ by up to 10%.
  */
 function benchLinearizability(): void {
   const others = INVARIANTS_IN_CHECK_ORDER.filter(({ name }) => name !== 'linearizability');
@@ -174,7 +175,10 @@ function benchLinearizability(): void {
   }
 }
 
-/** The processor's time for the same run under each of these lists. They take turns: a busy machine is not always as fast. */
+/**
+ * Returns the CPU time of the same run under each list of invariants. The runs are interleaved, because a busy
+ * machine's speed varies.
+ */
 function measureMonitorCpu(spec: ClusterSpec, lists: readonly (typeof INVARIANTS_IN_CHECK_ORDER)[]): number[] {
   const runs = lists.map((invariants) => {
     const run = openClusterRun(spec);
@@ -192,7 +196,7 @@ function measureMonitorCpu(spec: ClusterSpec, lists: readonly (typeof INVARIANTS
   return runs.map(({ us }) => us);
 }
 
-/** Looking through a run for where a question is met, as breakpoints, properties and the search of events do. */
+/** Measures scanning a run for the matches of a condition, as breakpoints, properties and the event search do. */
 function benchScans(): void {
   const timeline = Timeline.of(specUnderLoad(20, 1000));
   timeline.extendTo({ steps: 100_000 });
@@ -245,7 +249,7 @@ function benchSeeks(timeline: Timeline): void {
   );
 }
 
-/** What somebody waits for who asks "what if": each figure is the first of its kind in a run that was just opened. */
+/** Measures the waits when a user branches, compares or edits. Each is timed on a freshly opened run. */
 function benchBranches(): void {
   const branching: number[] = [];
   const comparing: number[] = [];

@@ -12,7 +12,7 @@ async function expectAccessible(page: Page, what: string): Promise<void> {
   await test.step(what, async () => expect.soft(await findAxeViolations(page), what).toEqual([]));
 }
 
-/** Also that its text can be read in the dark; contrast.spec.ts looks at whole modes in both themes. */
+/** Also checks text contrast in the dark theme. contrast.spec.ts covers whole modes in both themes. */
 async function expectAccessibleInDark(page: Page, what: string): Promise<void> {
   await expectAccessible(page, what);
   await setTheme(page, 'dark');
@@ -29,7 +29,7 @@ const TARGETS: readonly [what: string, atMs: number, thing: PageTarget][] = [
   ['a client selected', 400, { kind: 'client', id: 101 }],
 ];
 
-/** Windows that a menu opens, and how. */
+/** The dialogs that open from a menu, and how to open each. */
 const DIALOGS: readonly (readonly [string, string])[] = [
   ['partition', en.menus.partition],
   ['settings', en.menus.settings],

@@ -17,7 +17,7 @@ async function performAction(action: UserActionCase, input: InputMethod, page: P
   await action.fill?.(input, page);
 }
 
-/** Does it, and looks at the events of all steps that came of it. */
+/** Performs the action and checks the events of all resulting steps. */
 async function verifyAction(action: UserActionCase, input: InputMethod, page: Page): Promise<void> {
   const before = await getCursorStep(page);
   await performAction(action, input, page);
@@ -34,7 +34,7 @@ for (const story of USER_ACTION_SEQUENCES) {
   });
 }
 
-/** In the page: the servers, clients, messages and words of the picture that lie under a menu. */
+/** Runs in the page. Returns the servers, clients, messages and labels that a menu covers. */
 function findCoveredElements(menu: Element): string[] {
   const { left, right, top, bottom } = menu.getBoundingClientRect();
   return [...document.querySelectorAll('.cluster-drawing :is([data-server], [data-client], .message-hit, text), h2')]

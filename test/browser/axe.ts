@@ -2,13 +2,13 @@ import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { setTheme } from './raftlight.ts';
 
-/** What axe finds, serious and critical, in few words: the rule and the elements. */
+/** Returns axe's serious and critical violations, each as its rule and elements. */
 export function findAxeViolations(page: Page): Promise<string[]> {
-  // What text stands out from is measured off the picture of the page (low-contrast.ts), which is quicker and sees gradients.
+  // Contrast is measured from a screenshot instead (low-contrast.ts), which is faster and handles gradients.
   return analyse(createAxe(page).disableRules(['color-contrast']));
 }
 
-/** The same in a part of the page, and whether its text can be read in either theme: they differ in nothing but colours. */
+/** Checks one part of the page, including text contrast in both themes. The themes differ only in colours. */
 export async function findAxeViolationsInBothThemes(page: Page, selector: string): Promise<string[]> {
   const found = await analyse(createAxe(page).include(selector));
   await setTheme(page, 'dark');
@@ -18,8 +18,8 @@ export async function findAxeViolationsInBothThemes(page: Page, selector: string
 }
 
 /**
- * Axe's other mode opens one more page each time, for frames of other origins. That takes longer than all of its rules,
- * and so does the list of all that is right.
+ * Uses legacy mode, because the default opens an extra page for cross-origin frames on every call. That takes longer
+ * than all the rules, and so does collecting the passed checks.
  */
 function createAxe(page: Page): AxeBuilder {
   return new AxeBuilder({ page: page }).setLegacyMode().options({ resultTypes: ['violations'] });

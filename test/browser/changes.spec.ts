@@ -44,7 +44,7 @@ testWithEachInputMethod('undo and redo of an action', async (input, page) => {
   expect(await getStateHash(page)).toBe(crashed);
 });
 
-/** Crashes S3 in the past, which leaves the old future on a branch of its own. */
+/** Crashes S3 in the past, which creates a branch and keeps the old future. */
 async function forkInThePast(input: InputMethod, page: Page): Promise<void> {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), 300));
   for (let back = 0; back < 5; back++) await page.keyboard.press('ArrowLeft');

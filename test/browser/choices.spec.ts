@@ -10,7 +10,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 const panel = (page: Page) => page.getByRole('region', { name: choices.region });
 
-/** With nothing but keys: the arrows go to the row that says so, and Enter takes it. */
+/** Chooses an event by keyboard only: the arrow keys move to the matching row, and Enter activates it. */
 async function choose(page: Page, of: string, row: RegExp): Promise<void> {
   const wanted = panel(page).getByRole('region', { name: of, exact: true }).getByRole('button', { name: row }).first();
   await expect(wanted).toBeVisible();
@@ -47,7 +47,7 @@ test('a split vote is scheduled with nothing but keys, and its link opens at the
     ...['takeMessage', 'takeMessage', 'takeMessage', 'takeMessage', 'takeMessage'],
   ]);
 
-  // One taken back, and taken again.
+  // Undo one choice, then make it again.
   await page.keyboard.press('Backspace');
   await expect.poll(() => getCursorStep(page)).toBe(step - 1);
   await choose(page, 'S2', /S4’s vote/);
@@ -67,7 +67,7 @@ test('a split vote is scheduled with nothing but keys, and its link opens at the
   await other.close();
   await page.keyboard.press('Escape');
 
-  // Time runs again: what was passed over comes now, and somebody leads in the end.
+  // Time runs again: the skipped events happen, and a leader is eventually elected.
   await panel(page).getByRole('button', { name: choices.leave }).focus();
   await page.keyboard.press('Enter');
   await expect(panel(page)).toHaveCount(0);

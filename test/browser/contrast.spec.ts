@@ -5,7 +5,7 @@ import { openScenePage, setTheme } from './raftlight.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-/** A mode of the page, as a link asks for it, how far into it, and what everything in it has to have. */
+/** Each mode of the page: its link, how many stops to advance, and the minimum contrast ratio. */
 const MODES: readonly (readonly [what: string, hash: string, stops: number, least: number])[] = [
   ['the page', '#/scene/old-term-trap', 4, 4.5],
   ['a question on the page', '#/scene/old-term-trap', 7, 4.5],

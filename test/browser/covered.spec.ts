@@ -14,7 +14,9 @@ import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import { getStateHash, openPage } from './raftlight.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
-/** Nothing in the cluster covers anything else. The suite takes a sample; `npm run more -- covered` looks at everything. */
+/**
+ * Checks that nothing in the cluster overlaps. The suite tests a sample; `npm run more -- covered` tests everything.
+ */
 
 type View = { readonly mode?: 'stage' };
 
@@ -28,7 +30,7 @@ const SCREENS: readonly (readonly [name: string, width: number, height: number, 
 
 const isAll = process.env['EVERY_STOP'] !== undefined;
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 0);
-/** The sample has every so many scenes, and others on each screen. */
+/** The sample includes every nth scene, with a different offset for each screen. */
 const SCENE_STRIDE = isAll ? 1 : 43;
 const RANDOM = isAll ? 200 : 7;
 
@@ -38,7 +40,7 @@ interface Moment {
   readonly world: World;
 }
 
-/** Numbers from 0 to 1 that depend on nothing but the seed. */
+/** Returns a seeded generator of numbers from 0 to 1. */
 function createRandom(seed: number): () => number {
   let state = seed * 2_654_435_761;
   return () => {
@@ -47,7 +49,7 @@ function createRandom(seed: number): () => number {
   };
 }
 
-/** A cluster of 3 to 9 servers to which something happens, at a moment in which messages are under way. */
+/** Returns a random cluster of 3 to 9 servers with random actions, at a moment with messages in flight. */
 async function randomMoment(seed: number, view: View): Promise<Moment> {
   const draw = createRandom(seed);
   const count = 3 + (seed % 7);
@@ -61,7 +63,7 @@ async function randomMoment(seed: number, view: View): Promise<Moment> {
     ...(draw() < 0.5 ? [{ at: 300, do: 'crash', server: some() } as const] : []),
     ...(draw() < 0.3 ? [{ at: 100, do: 'cut', from: 'S1', to: names[half] ?? 'S2' } as const] : []),
   ];
-  // Timeouts that lie close together make many candidates, and crowds of messages.
+  // A narrow timeout range produces many candidates and many simultaneous messages.
   const raft = { electionTimeoutMs: [150, draw() < 0.4 ? 175 : 300] } as const;
   const scenario = defaultScenarioWith(actions, { servers: count, seed, raft });
   const timeline = Timeline.of(scenarioToSpec(scenario));
@@ -83,7 +85,7 @@ async function stopsOf(scene: string, variant: string | null, view: View): Promi
   });
 }
 
-/** Goes from moment to moment in one page. */
+/** Visits the moments one after the other in a single page. */
 async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, moments[0]?.hash ?? '');
@@ -94,7 +96,7 @@ async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<s
     await expect.poll(() => getStateHash(page), { message: said, intervals: [10] }).toBe(stateHash(world));
     await page.evaluate(waitUntilSettled);
     if (!(await page.locator('.cluster-drawing').isVisible())) {
-      // On a phone the cluster is behind a tab then. A room gives its whole width to some other pictures.
+      // On a phone the cluster is then behind a tab. Presentation mode gives its full width to some other diagrams.
       if (await page.locator('.shell-stage').isVisible()) continue;
       await page.getByRole('tab', { name: en.shell.cluster }).click();
       await page.evaluate(waitUntilSettled);
@@ -107,7 +109,7 @@ async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<s
   return troubles;
 }
 
-/** Runs in the page: waits until all its parts have come, and the cluster has taken the size of its box. */
+/** Runs in the page. Waits until everything has loaded and the cluster has been sized to its container. */
 async function waitUntilSettled(): Promise<void> {
   for (let calm = 0; calm < 2; ) {
     await new Promise(requestAnimationFrame);

@@ -9,7 +9,7 @@ interface Box {
   readonly bottom: number;
 }
 
-/** Something drawn. Parts of one thing, such as a message and its arrow, may touch each other. */
+/** A drawn element. Parts of the same item, such as a message and its arrow, may touch each other. */
 interface DrawnPart {
   readonly said: string;
   readonly thing: number;
@@ -27,32 +27,32 @@ interface Disc {
 interface Arrow {
   readonly from: string;
   readonly to: readonly string[];
-  /** Where it is, and in which direction it points. */
+  /** The arrow's position and direction. */
   readonly x: number;
   readonly y: number;
   readonly dx: number;
   readonly dy: number;
 }
 
-/** The cluster as it is drawn, in its own px: the room enlarges them. */
+/** The cluster as drawn, in its own px, before presentation mode scales it. */
 interface DrawnCluster {
   readonly room: Box;
   readonly parts: readonly DrawnPart[];
-  /** What is written in servers and clients. */
+  /** The labels inside servers and clients. */
   readonly names: readonly DrawnPart[];
   readonly texts: readonly DrawnPart[];
   readonly discs: readonly Disc[];
   readonly letters: readonly DrawnPart[];
   readonly arrows: readonly Arrow[];
-  /** How many messages all marks stand for. */
+  /** The total number of messages that the glyphs represent. */
   readonly messages: number;
-  /** The addresses of servers with votes beside them. */
+  /** The addresses of the servers that have a vote tally. */
   readonly tallies: readonly string[];
-  /** The middle of each server and client, by address. */
+  /** The centre of each server and client, by address. */
   readonly hosts: { readonly [address: string]: { readonly x: number; readonly y: number } };
 }
 
-/** What is wrong with the cluster of a world as it is drawn now: missing, covered, cut off, or pointing the wrong way. */
+/** Lists the problems in the current drawing of a world: missing, covered, clipped or misdirected elements. */
 export async function findClusterDrawingProblems(page: Page, world: World): Promise<string[]> {
   const drawn = await page.evaluate(measureCluster);
   if (drawn === null) return ['no cluster is on show'];
@@ -69,7 +69,7 @@ export async function findClusterDrawingProblems(page: Page, world: World): Prom
   ];
 }
 
-/** To leave something out is no way to keep it from being covered. */
+/** Checks that overlaps were not avoided by omitting messages or vote tallies. */
 function findMissing({ messages, tallies }: DrawnCluster, world: World): string[] {
   const sent = messagesInFlight(world).length;
   const candidates = world.hosts.filter(
@@ -83,7 +83,7 @@ function findMissing({ messages, tallies }: DrawnCluster, world: World): string[
   ];
 }
 
-/** Runs in the page: the texts and messages that lie outside of the window, or under another part of the page. */
+/** Runs in the page. Returns the texts and messages that are outside the viewport or under another element. */
 function findHiddenElements(): string[] {
   return [...document.querySelectorAll('.cluster-drawing :is(text, .message-body)')].flatMap((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
@@ -94,7 +94,7 @@ function findHiddenElements(): string[] {
   });
 }
 
-/** Strokes and letters are a little smaller than their boxes. */
+/** Strokes and letters are slightly smaller than their bounding boxes. */
 const TOLERANCE_PX = 1.5;
 
 function overlap(one: Box, other: Box): boolean {
@@ -137,7 +137,7 @@ function findClipped({ room, parts, texts }: DrawnCluster): string[] {
     .map(({ said }) => `${said} is cut off`);
 }
 
-/** The arrows that point past their receivers; that of several messages points to the middle of these. */
+/** Finds arrows that miss their receiver. The arrow of several messages must point at the receivers' centroid. */
 function findMisdirectedArrows({ arrows, hosts }: DrawnCluster): string[] {
   return arrows
     .filter(({ from, to, x, y, dx, dy }) => {
@@ -150,7 +150,7 @@ function findMisdirectedArrows({ arrows, hosts }: DrawnCluster): string[] {
     .map(({ from, to }) => `the arrow of ${from}>${to.join()} points past its receiver`);
 }
 
-/** The letters of roles that are not on the outer side of their server. */
+/** Finds role badges that are not on the outer side of their server. */
 function findInwardBadges({ discs, letters }: DrawnCluster): string[] {
   const middle = {
     x: discs.reduce((sum, { x }) => sum + x, 0) / discs.length,
@@ -221,7 +221,7 @@ function measureCluster(): DrawnCluster | null {
       ...partsOf('.client-box', 'client'),
       ...partsOf('.ring-note > *', 'words'),
     ],
-    // Letters are lower than their boxes.
+    // Letters are less tall than their bounding boxes.
     names: partsOf('.server-name, .server-term, .client-name', 'name').map(({ box, ...name }) => {
       const trim = (box.bottom - box.top) * 0.22;
       return { ...name, box: { ...box, top: box.top + trim, bottom: box.bottom - trim } };

@@ -8,8 +8,8 @@ import { getCursorStep, openPage } from './raftlight.ts';
 import { entryTarget } from './targets.ts';
 
 /**
- * The bug hunt of docs/debugging.md, step by step, by the keys and words that it names. With PICTURES set it also makes
- * the pictures of the document: `npm run more -- manual-pictures`.
+ * Follows the walkthrough in docs/debugging.md, using the keys and labels that it names. With PICTURES set, also
+ * regenerates its screenshots: `npm run more -- manual-pictures`.
  */
 
 const { branches, dialogs, inspector, order, summary, transport, whyNot } = en;
@@ -18,7 +18,7 @@ const text = readFileSync('docs/debugging.md', 'utf8');
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-/** What is done or seen here stands in the document in these words. */
+/** Asserts that the document contains this text verbatim, and returns it. */
 function quotedInDoc(words: string): string {
   expect(text.replace(/\s+/g, ' '), `docs/debugging.md says “${words}”`).toContain(words);
   return words;
@@ -126,7 +126,7 @@ async function sideBySide(page: Page): Promise<void> {
   await expect(page.getByRole('dialog')).toHaveCount(0);
 }
 
-/** The branch without the crash: nothing is broken in it after the commit. */
+/** On the branch without the crash, no invariant is violated after the commit. */
 async function noCrash(page: Page): Promise<void> {
   quotedInDoc('State Machine Safety holds, while the commit rule is still broken at event 91');
   await expect.poll(() => getCursorStep(page)).toBe(91);

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 
-/** `npm run more -- manual-pictures` makes the pictures of the documents anew. */
+/** `npm run more -- manual-pictures` regenerates the screenshots in the docs. */
 const MAKES_PICTURES = process.env['PICTURES'] !== undefined;
 
-/** What is on the page, as a file; only where pictures are made. The browser packs it into a third of what a PNG takes. */
+/** Saves a screenshot if PICTURES is set. The browser encodes it as WebP, at a third of the size of a PNG. */
 export async function saveDocScreenshot(page: Page, path: string): Promise<void> {
   if (!MAKES_PICTURES) return;
   const png = await page.screenshot({ animations: 'disabled' });

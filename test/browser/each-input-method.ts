@@ -9,14 +9,17 @@ const SCREENS: { readonly [H in InputMethodName]: { viewport: { width: number; h
     keys: { viewport: { width: 1366, height: 768 }, hasTouch: false },
   };
 
-/** With EVERY_WAY set, each test is done by all three, which takes three times as long. */
+/** With EVERY_WAY set, each test runs with all three input methods, which takes three times as long. */
 function pickInputMethods(title: string): readonly InputMethodName[] {
   const all = Object.keys(SCREENS) as InputMethodName[];
   const index = title.length % all.length;
   return process.env['EVERY_WAY'] === undefined ? all.slice(index, index + 1) : all;
 }
 
-/** What has to work with a mouse, with a finger on a tablet, and with nothing but keys. The tests take turns with them. */
+/**
+ * Declares a test that must work by mouse, by touch on a tablet, and by keyboard. By default each test uses one of
+ * them.
+ */
 export function testWithEachInputMethod(title: string, body: (input: InputMethod, page: Page) => Promise<void>): void {
   for (const name of pickInputMethods(title)) {
     test.describe(name, () => {

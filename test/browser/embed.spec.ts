@@ -7,12 +7,12 @@ import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { serveStaticFiles } from './serve.ts';
 
-// Playwright's own way to block service workers fails in a frame without an origin.
+// Playwright's blocking of service workers fails in a frame with an opaque origin.
 test.use({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'allow' });
 
 const SCENE = '#/scene/figure-3-8?m=embed';
 
-/** What the page in a frame says of its step. */
+/** Returns the step number displayed by the embedded page. */
 function eventIn(frame: FrameLocator): Promise<number | undefined> {
   return frame.locator('html').evaluate(() => window.raftlight?.position().step);
 }
@@ -21,7 +21,7 @@ function hostPage(frame: string): string {
   return `<!doctype html><html lang="en"><head><title>Host</title></head><body><main><h1>Host</h1>${frame}</main></body></html>`;
 }
 
-/** A page of another host, whose errors count like its own: those in the frame are its, too. */
+/** Opens a host page on another origin and collects its errors, including those from the iframe. */
 async function openHost(page: Page, url: string): Promise<string[]> {
   const errors: string[] = [];
   page.on('console', (message) => ['error', 'warning'].includes(message.type()) && errors.push(message.text()));
@@ -94,7 +94,7 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
   host.close();
 });
 
-/** What WordPress puts into a page: few attributes, a secret at the end of the address, and a strict sandbox. */
+/** Rewrites the embed code as WordPress does: few attributes, a secret appended to the URL, and a strict sandbox. */
 function asInWordPress(html: string): string {
   const kept = [...html.matchAll(/ (src|width|height|frameborder|title)="([^"]*)"/g)];
   const attributes = kept.map(([, name, value]) => ` ${name}="${value}${name === 'src' ? '#?secret=x1Y2z3' : ''}"`);
@@ -153,7 +153,7 @@ test('the steps for a reveal.js deck, followed with reveal.js, lead to a frame t
   await expect(code).toHaveValue(/m=embed/);
   const pasted = (await code.inputValue()).replace(' src=', ' data-src=').replace('height="480"', 'height="600"');
   expect(pasted).toContain('title="Raftlight: Figure 3.8: elections keep committed entries"');
-  // Beside the deck lies the folder of reveal.js, as the first step says.
+  // The reveal.js folder is next to the deck, as the first step of the instructions says.
   const beside = fileURLToPath(new URL('../..', import.meta.resolve('reveal.js')));
   const host = await serveStaticFiles(beside, {
     'index.html': deckOfTheDocs().replace('<!-- the code of the frame -->', () => pasted),

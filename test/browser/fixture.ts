@@ -1,6 +1,8 @@
 import { expect as anyExpect, test as base } from '@playwright/test';
 
-/** Looks again soon: what a page does to a press is there within a few frames, and Playwright's first pause is longer. */
+/**
+ * Short polling intervals: the page reacts within a few frames, which is less than Playwright's first default interval.
+ */
 const INTERVALS_MS = [20, 40, 80, 160, 320];
 
 const poll: typeof anyExpect.poll = (actual, messageOrOptions) => {
@@ -8,15 +10,14 @@ const poll: typeof anyExpect.poll = (actual, messageOrOptions) => {
   return anyExpect.poll(actual, { intervals: INTERVALS_MS, ...options });
 };
 
-/** Playwright's `expect`, whose `poll` does not waste time. */
+/** Playwright's `expect`, with shorter polling intervals. */
 export const expect = new Proxy(anyExpect, {
   get: (target, name) => (name === 'poll' ? poll : (Reflect.get(target, name) as unknown)),
 });
 
 /**
- * A `test` whose page must stay clean: an error or warning on the console, an uncaught error, or a request to
- * another origin fails the test, whatever else it looked at. A test that provokes one says so:
- * `test.use({ expectedErrors: [/not a scenario/] })`.
+ * A `test` that also fails on a console error or warning, an uncaught error, or a request to another origin. A test
+ * that provokes one must declare it: `test.use({ expectedErrors: [/not a scenario/] })`.
  */
 export const test = base.extend<{ expectedErrors: readonly RegExp[]; cleanPage: undefined }>({
   expectedErrors: [[], { option: true }],
@@ -24,7 +25,8 @@ export const test = base.extend<{ expectedErrors: readonly RegExp[]; cleanPage: 
     async ({ page, baseURL, expectedErrors }, use) => {
       const problems: string[] = [];
       const record = (text: string): void => {
-        if (text.includes('Service Worker registration blocked by Playwright')) return; // as its configuration wants
+        // Expected, since the Playwright config blocks service workers.
+        if (text.includes('Service Worker registration blocked by Playwright')) return;
         if (!expectedErrors.some((expected) => expected.test(text))) problems.push(text);
       };
       page.on('console', (message) => {

@@ -13,18 +13,20 @@ import {
 
 export type InputMethodName = 'pointer' | 'touch' | 'keys';
 
-/** The same doing by another means. Nothing here waits for time: only for what can be seen. */
+/**
+ * Performs the same user actions by mouse, touch or keyboard. Waits only for visible conditions, never for a fixed
+ * time.
+ */
 export interface InputMethod {
   readonly name: InputMethodName;
-  /** Clicks, taps, or goes there with Tab and presses Enter. */
+  /** Clicks, taps, or tabs to the target and presses Enter. */
   press(target: Locator): Promise<void>;
-  /** Opens the menu of a thing and takes an item of it. */
+  /** Opens the target's menu and chooses an item. */
   choose(subject: MenuSubject, item: string): Promise<void>;
-  /** Selects a thing. */
   select(subject: PageTarget): Promise<void>;
-  /** Goes to a field and writes. */
+  /** Focuses a field and replaces its text. */
   write(field: Locator, text: string): Promise<void>;
-  /** Draws a server to a place of the page; without pointer or finger there is no such thing. */
+  /** Drags a server to a point on the page. Not available by keyboard. */
   drag(subject: PageTarget, to: { readonly x: number; readonly y: number }): Promise<void>;
 }
 
@@ -39,10 +41,10 @@ export function createInputMethod(name: InputMethodName, page: Page): InputMetho
   }
 }
 
-/** What the menu of the empty ground has. All else that concerns the cluster as a whole is taken from Find or do. */
+/** The items in the background's menu. All other cluster-wide commands are run from the command palette. */
 const BACKGROUND_MENU_ITEMS = [en.menus.partition, en.menus.healAll, en.menus.sendCommand];
 
-/** Takes an item from the open menu, and looks into one group after the other until it is found. */
+/** Chooses an item from the open menu, opening each submenu in turn until it is found. */
 async function chooseMenuItem(page: Page, item: string, press: (entry: Locator) => Promise<void>): Promise<void> {
   const wanted = locateMenuItem(page, item);
   const more = locateMenuItem(page, en.menus.more);
@@ -125,7 +127,7 @@ class TouchInput implements InputMethod {
   async write(field: Locator, text: string): Promise<void> {
     await field.tap();
     await expect(field).toBeFocused();
-    // What the keyboard on the glass does: it replaces the text of the field that has the focus.
+    // Like an on-screen keyboard, replace the text of the focused field.
     await field.selectText();
     await this.page.keyboard.insertText(text);
   }
@@ -134,7 +136,8 @@ class TouchInput implements InputMethod {
     const from = await findClickPoint(this.page, subject);
     const start = Date.now() / 1000;
     await this.dispatchTouch('touchStart', from, start);
-    // A finger that comes to rest before it is lifted: a fling would swallow the next tap. Times are told, not waited.
+    // Hold the finger still before lifting it, because a fling would swallow the next tap. Uses timestamps instead of
+    // waiting.
     for (const [nth, fraction] of [0.3, 0.6, 0.9, 1, 1, 1].entries()) {
       const point = { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
       await this.dispatchTouch('touchMove', point, start + 0.1 * (nth + 1));
@@ -167,7 +170,7 @@ class KeyboardInput implements InputMethod {
     await this.page.keyboard.press((await target.getAttribute('type')) === 'checkbox' ? 'Space' : 'Enter');
   }
 
-  /** A link has no place in the order of Tab: what can be done with it is in the palette. */
+  /** Links are not in the tab order, so their commands are run from the command palette. */
   async choose(subject: MenuSubject, item: string): Promise<void> {
     if (subject === 'cluster') return runPaletteCommand(this.page, item);
     if (subject.kind === 'link')
@@ -198,7 +201,9 @@ class KeyboardInput implements InputMethod {
     throw new Error('keys do not drag: they have the palette and the menus');
   }
 
-  /** Tab into the ring or the logs, arrows in them, Tab again to the messages of a server. */
+  /**
+   * Tabs into the cluster or the logs, moves within them by arrow keys, and tabs again to reach a server's messages.
+   */
   private async focusTarget(subject: PageTarget): Promise<void> {
     const node = locateTarget(this.page, subject);
     if (subject.kind === 'message') {

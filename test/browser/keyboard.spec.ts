@@ -10,13 +10,13 @@ const { quiz } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-/** On from stop to stop until something is asked. */
+/** Advances from stop to stop until a question is asked. */
 async function toQuestion(page: Page, key: string): Promise<void> {
   const isAsking = () => page.evaluate(() => document.documentElement.hasAttribute('data-asking'));
   for (let nth = 0; nth < 30 && !(await isAsking()); nth++) await page.keyboard.press(key);
 }
 
-/** Whoever uses keys must never be thrown out of the picture by what they press. */
+/** A key press must never move the focus out of the picture. */
 async function expectFocusInPicture(page: Page): Promise<void> {
   await expect(page.locator('.live :focus')).toHaveCount(1);
 }
@@ -37,7 +37,7 @@ test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to 
   }
   await page.keyboard.press('.');
   await expect(page.getByLabel(en.shell.blank)).toBeVisible();
-  await page.keyboard.press('PageDown'); // the picture comes back, and nothing else happens
+  await page.keyboard.press('PageDown'); // Only restores the picture, without advancing.
   await expect(page.getByLabel(en.shell.blank)).toHaveCount(0);
   await expect(heading).toHaveText('Is x committed?');
   await hand.press(answers.nth(1));

@@ -9,7 +9,7 @@ import { getCursorStep, getStateHash } from './raftlight.ts';
 const SCENE = '#/scene/old-term-trap?s=75';
 const TITLE = 'The old-term trap';
 
-/** Opens the page in whatever language it speaks, and waits until all of it is there. */
+/** Opens the page in whichever language it picks, and waits until it has fully loaded. */
 async function open(page: Page, hash: string): Promise<void> {
   await page.goto(`./${hash}`);
   await page.waitForFunction(() => 'raftlight' in window);
@@ -34,7 +34,7 @@ test.describe('a browser that asks for Chinese', () => {
 
   test('is spoken to in Chinese from the first picture on', async ({ page }) => {
     const english: string[] = [];
-    // Whatever is on the page at any time is remembered.
+    // Record all text that appears on the page at any time.
     await page.exposeFunction('sawEnglish', (text: string) => english.push(text));
     await page.addInitScript((word) => {
       new MutationObserver(() => {
@@ -51,7 +51,7 @@ test.describe('a browser that asks for Chinese', () => {
   test('gets a scene in Chinese, and axe finds nothing serious', async ({ page }) => {
     await open(page, SCENE);
     await expect(page.getByText(scenes[TITLE] ?? '')).toBeVisible();
-    await expect(page.locator('.headline-main')).toHaveCSS('opacity', '1'); // it fades in
+    await expect(page.locator('.headline-main')).toHaveCSS('opacity', '1'); // Wait for the fade-in.
     expect(await findAxeViolations(page)).toEqual([]);
   });
 
@@ -67,7 +67,7 @@ test.describe('a browser that asks for Chinese', () => {
   });
 });
 
-/** What has three English words in a row, of all that is seen or read out. */
+/** Returns the visible or announced texts that contain three English words in a row. */
 function findEnglishSentences(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const labels = [...document.querySelectorAll('[aria-label]')].map(

@@ -23,7 +23,7 @@ const SIZES = [
   { width: 844, height: 390, touch: true },
 ] as const;
 
-/** In the page: what does not fit, in words. */
+/** Runs in the page. Describes the elements that do not fit. */
 function findOverflows(): string[] {
   const found: string[] = [];
   const { scrollWidth, scrollHeight } = document.documentElement;
@@ -55,7 +55,7 @@ function findOverflows(): string[] {
   return found;
 }
 
-/** In the page: text that is too small, by its computed size and the scale of what it is drawn in. */
+/** Runs in the page. Finds text that is too small, given its computed size and the scale at which it is drawn. */
 function findTinyText(): string[] {
   const found = new Set<string>();
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -79,7 +79,7 @@ function findTinyText(): string[] {
   return [...found];
 }
 
-/** In the page: buttons that a finger misses. */
+/** Runs in the page. Finds buttons that are too small to tap. */
 function findSmallTouchTargets(): string[] {
   const found: string[] = [];
   for (const element of document.querySelectorAll('button, [role="tab"], select, input:not([type="file"])')) {
@@ -133,7 +133,7 @@ for (const { width, height, touch } of SIZES) {
   });
 }
 
-/** The middles of all servers, in whole px. */
+/** Returns the centres of all servers, in whole px. */
 function getServerCentres(page: Page): Promise<string[]> {
   return page.locator('.cluster-drawing [data-server]').evaluateAll((servers) =>
     servers.map((element) => {
@@ -147,7 +147,7 @@ for (const { width, height, touch } of SIZES) {
   test.describe(`${width}x${height}, slowly loaded`, () => {
     test.use({ viewport: { width, height }, hasTouch: touch, isMobile: width < 700 });
 
-    // Else a finger that is on its way to a server meets the ground.
+    // Otherwise a finger aiming at a server would hit the background.
     test(`the cluster stays where it is when the other panels come at ${width}x${height}`, async ({ page }) => {
       let release = (): void => undefined;
       const released = new Promise<void>((resolve) => {
@@ -160,7 +160,7 @@ for (const { width, height, touch } of SIZES) {
       });
       const { hash } = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
       await page.goto(`./${hash}`);
-      // A machine that is slow to read the link shows the first visit meanwhile.
+      // A machine that is slow to open the link shows the first-visit page in the meantime.
       await expect(page.locator('.shell:not(.shell-first) .cluster-drawing [data-server]')).toHaveCount(5);
       await expect(page.locator('[data-coming]'), 'what has not come yet').not.toHaveCount(0);
       const before = await getServerCentres(page);
@@ -190,15 +190,15 @@ test.describe('on a phone', () => {
   });
 });
 
-/** One variant in so many: the engine's tests play all of them. */
+/** Only every nth variant is tested here; the engine tests run all of them. */
 const VARIANT_STRIDE = 4;
-/** What the scene itself plays, under the name that older links have for it. */
+/** Variants that are aliases of the scene itself, kept for older links. */
 const SAME = ['old-term-trap/d1'];
 
 test.describe('scenes', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  // The scenes themselves are all opened on the stage (stage.spec.ts), and all are played by the engine's tests.
+  // stage.spec.ts opens every scene in presentation mode, and the engine tests simulate them all.
   test('a variant of a scene opens by its short link and plays', async ({ page }) => {
     const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => `${id}/${variant}`));
     const links = all.filter((link, nth) => !SAME.includes(link) && nth % VARIANT_STRIDE === 0);
@@ -217,7 +217,7 @@ test.describe('scenes', () => {
   });
 });
 
-/** A figure stands still until somebody lets a timer fire or a message go. */
+/** A scene based on a paper figure stays still until the user fires a timer or releases a message. */
 async function isUnderWay(page: Page): Promise<boolean> {
   return (await getCursorStep(page)) > 0 || (await page.getByText(en.shell.nothingLeft).isVisible());
 }

@@ -129,6 +129,6 @@ test('a sheet with questions is printed from its first line to its last, alone',
   });
   expect(paper.top).toBe(0);
   expect(paper.height).toBeGreaterThan(300);
-  // Nothing else is on the paper but the margin below the last question.
+  // The printout has nothing else except the margin below the last question.
   expect(paper.all - (paper.height ?? 0)).toBeLessThan(20);
 });

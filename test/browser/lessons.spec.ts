@@ -5,7 +5,7 @@ import { createInputMethod } from './input-methods.ts';
 import { advanceToQuestion, getCursorStep, openScenePage } from './raftlight.ts';
 import { serverTarget } from './targets.ts';
 
-/** The scene of happens-before, at its question. */
+/** The happens-before scene, at its question. */
 const AT_QUESTION = '#/scene/happens-before';
 
 test('a lesson is stepped through both ways, asks, and answers from the run', async ({ page }) => {
@@ -47,7 +47,7 @@ test('two events are compared by keys, number by number', async ({ page }) => {
   await openScenePage(page, '#/scene/vector-clocks?s=3');
   await page.keyboard.press('=');
   await page.keyboard.press('Shift+ArrowRight');
-  // The scene asks about these two events, and the verdict would give the answer away.
+  // The scene asks about these two events, so the verdict would give away the answer.
   await page.getByRole('button', { name: 'Neither: they are concurrent' }).click();
   await expect(page.locator('.st-verdict')).toHaveText('c ∥ e c and e are concurrent: 2 > 0, 1 > 0, 0 < 1');
   await page.keyboard.press('Shift+ArrowRight');

@@ -17,7 +17,7 @@ import { locateTarget, serverTarget } from './targets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-/** A link with its checksum as it should be, whatever is in it. */
+/** Packs any payload into a link with a valid checksum. */
 function packed(payload: Uint8Array | string): string {
   const text = Buffer.from(deflateRawSync(payload)).toString('base64url');
   return `#/run/v1.${text}.${hash64(text).slice(0, 8)}`;
@@ -74,7 +74,7 @@ test('a link whose state today’s engine computes otherwise says so, and opens'
   expect(await getCursorStep(page)).toBe(7);
 });
 
-/** All that must survive: branches and what was done on each, and the moment. */
+/** Returns everything that must be preserved: the branches, their actions and the cursor. */
 async function sessionOf(page: Page): Promise<unknown> {
   const here = {
     ...(await getCursorPosition(page)),
@@ -89,7 +89,7 @@ async function sessionOf(page: Page): Promise<unknown> {
   return { here, there };
 }
 
-/** The address follows the page after a moment's rest. */
+/** Waits for the URL, which is updated after a short delay. */
 async function expectSettled(page: Page): Promise<void> {
   const { step } = await getCursorPosition(page);
   const kept = () =>

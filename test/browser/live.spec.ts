@@ -13,14 +13,16 @@ import {
 } from './raftlight.ts';
 import { locateMenuItem, locateTarget, serverTarget } from './targets.ts';
 
-/** The one picture: the same at a desk and in a room, and everything in it can be clicked. */
+/**
+ * Checks that the live picture is the same on the desktop and in presentation mode, and that all of it is clickable.
+ */
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
 const SCENE = '#/scene/two-leaders';
 const headline = (page: Page) => page.locator('.headline-main');
 
-/** The outer ring of each server, in whole px. */
+/** Returns the outer ring of each server, in whole px. */
 function servers(page: Page) {
   return page.locator('.cluster-drawing [data-server]').evaluateAll((all) =>
     all.map((one) => {
@@ -116,12 +118,12 @@ test.describe('on a phone', () => {
   });
 });
 
-/** `npm run more -- first-clicks` tries fifty moments. They lie closest together right after the first picture. */
+/** `npm run more -- first-clicks` tries fifty delays, most densely right after the first render. */
 const CLICKS = Number(process.env['CLICKS'] ?? 2);
 
 for (let nth = 0; nth < CLICKS; nth++) {
   const afterMs = Math.round(4000 * (nth / CLICKS) ** 2);
-  // A click on a follower is a bet on it. Either click crashes the leader.
+  // Clicking a follower bets on it. Either click crashes the leader.
   const target = nth % 2 === 0 ? 3 : 1;
   test(`on a slow processor, a click on S${target} counts ${afterMs} ms after the first sentence`, async ({
     page,
@@ -129,7 +131,7 @@ for (let nth = 0; nth < CLICKS; nth++) {
   }) => {
     await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 6 });
     await page.goto('./', { waitUntil: 'commit' });
-    // The hand aims at where the server stands in the very first frame that offers the click.
+    // Aim at where the server is in the very first frame that invites the click.
     const aim = await page.waitForFunction((id) => {
       const {
         x = 0,

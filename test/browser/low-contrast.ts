@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 
-/** A piece of text as it is seen: its ink without what lies behind it, and where. */
+/** A visible piece of text, with its foreground colour and position. */
 export interface VisibleText {
   readonly said: string;
-  /** How high its letters are set, in px of the window. */
+  /** The font size in viewport px. */
   readonly size: number;
   readonly where: string;
   readonly ink: readonly [red: number, green: number, blue: number, alpha: number];
@@ -13,7 +13,7 @@ export interface VisibleText {
 const NO_TEXT = `* { color: transparent !important; caret-color: transparent !important; transition: none !important; }
   ::placeholder { color: transparent !important; } svg text, svg tspan { fill: transparent !important; }`;
 
-/** The text in sight whose contrast is too low, in few words; the ground is read off a picture of the page. */
+/** Lists the visible text whose contrast is below `minRatio`. The background is sampled from a screenshot. */
 export async function findLowContrastText(page: Page, minRatio: number): Promise<string[]> {
   const pieces = await listVisibleText(page);
   const style = await page.addStyleTag({ content: NO_TEXT });
@@ -32,9 +32,9 @@ export async function findLowContrastText(page: Page, minRatio: number): Promise
   });
 }
 
-/** The text that can be read on the page now. */
+/** Returns the text that is currently visible on the page. */
 export async function listVisibleText(page: Page): Promise<VisibleText[]> {
-  // What cannot be pointed at seems to be covered.
+  // Inert elements are skipped by hit testing, and would appear to be covered.
   await page.locator('.stage-enlarged [inert]').evaluateAll((nodes) => {
     for (const node of nodes) node.removeAttribute('inert');
   });
@@ -60,7 +60,7 @@ function contrastRatio(one: Colour, other: Colour): number {
   return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
 }
 
-/** Runs in the page: every piece of text in the window that nothing covers and that is not switched off. */
+/** Runs in the page. Returns all text in the viewport that is neither covered nor disabled. */
 function collectVisibleText(): VisibleText[] {
   const context = Object.assign(document.createElement('canvas'), { width: 1, height: 1 }).getContext('2d', {
     willReadFrequently: true,
@@ -81,7 +81,7 @@ function collectVisibleText(): VisibleText[] {
     if (element instanceof SVGGeometryElement) return style.fill !== 'none' && read(style.fill)[3] > 0.5;
     return !(element instanceof SVGElement) && read(style.backgroundColor)[3] > 0.5;
   };
-  /** Whether something lies over the text there: what is hit before its own element, and paints. */
+  /** Returns whether an opaque element is hit before the text's own element at this point. */
   const isCovered = (element: Element, x: number, y: number): boolean => {
     const hit = document.elementsFromPoint(x, y);
     const index = hit.findIndex((other) => other === element || element.contains(other));
@@ -89,7 +89,7 @@ function collectVisibleText(): VisibleText[] {
   };
   const all = document.head.appendChild(document.createElement('style'));
   all.textContent = '* { pointer-events: auto !important; }';
-  /** The first letters of a piece stand for all of it: what follows may lie under something else. */
+  /** Samples only the first letters of a text, because the rest may be covered. */
   const startOf = (node: Node): VisibleText['box'] | null => {
     const range = document.createRange();
     range.selectNodeContents(node);
@@ -130,7 +130,7 @@ function collectVisibleText(): VisibleText[] {
   return pieces;
 }
 
-/** Runs in the page: the colours that make up a quarter or more of each box. */
+/** Runs in the page. Returns the colours that make up at least a quarter of each box. */
 async function sampleBackgrounds({
   picture,
   boxes,

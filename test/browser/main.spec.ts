@@ -15,13 +15,13 @@ import {
 } from './raftlight.ts';
 import { type MenuSubject, serverTarget } from './targets.ts';
 
-/** The main ways through the page. `npm test` goes them in Chromium, `npm run test:all` in Firefox, too. */
+/** The main user flows. `npm test` runs them in Chromium, and `npm run test:all` also in Firefox. */
 
 const { dialogs, inspector, menus, topbar, whyNot } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-/** Does something by a menu, and expects an event that tells of it. */
+/** Performs an action through a menu and expects an event of the given type. */
 async function act(page: Page, subject: MenuSubject, item: string, type: string, confirm?: string): Promise<void> {
   const before = await getCursorStep(page);
   await createInputMethod('pointer', page).choose(subject, item);

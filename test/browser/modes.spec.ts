@@ -7,7 +7,7 @@ import { openScenePage } from './raftlight.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-/** A state of the page: what a link opens, the keys that lead on from there, and where one has come to. */
+/** A state of the page: the link that opens it, the keys to press from there, and a selector that confirms it. */
 interface State {
   readonly what: string;
   readonly hash: string;
@@ -34,8 +34,8 @@ const ON_STAGE: State = {
 };
 
 /**
- * Beside what has tests of its own: the windows and panels (accessibility.spec.ts), a question on the stage, the speaker's
- * window, a frame, lessons and the summary in English, and a stop in Chinese.
+ * Excludes what has its own tests: dialogs and panels (accessibility.spec.ts), a question in presentation mode, the
+ * speaker view, embedding, lessons and the summary in English, and a stop in Chinese.
  */
 const STATES: { readonly [language in 'en' | 'zh-Hans']: readonly State[] } = {
   en: [
@@ -64,7 +64,7 @@ async function expectAccessible(page: Page, what: string): Promise<void> {
   await test.step(what, async () => expect.soft(await findAxeViolations(page), what).toEqual([]));
 }
 
-/** The writing of a scene has no link: it is found like every deed. */
+/** The scene editor has no link, so it is opened from the command palette. */
 async function openAuthor(page: Page, { title }: { readonly title: string }): Promise<void> {
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog').getByRole('combobox');

@@ -6,14 +6,14 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
-/** A place in a run that a test starts from, as the address after `#`. Computed here, in Node, by the same engine. */
+/** A test's starting position in a run, as a URL hash. Computed in Node with the same engine as the page's. */
 export interface MomentLink {
   readonly hash: string;
   readonly step: number;
   readonly stateHash: string;
 }
 
-/** The first visit's cluster, with things done to it. */
+/** Returns the default scenario with the given actions and overrides. */
 export function defaultScenarioWith(
   actions: readonly ScheduledActionJson[] = [],
   change: Partial<Scenario> = {},
@@ -21,10 +21,12 @@ export function defaultScenarioWith(
   return { ...defaultScenario, ...change, ...(actions.length > 0 && { actions }) };
 }
 
-/** S1 was elected 5 ms ago: its first heartbeats are in the middle of their roads, nothing is due for 5 ms. */
+/**
+ * 5 ms after S1 is elected: its first heartbeats are halfway to their receivers, and nothing is due for another 5 ms.
+ */
 export const LEADER_ELECTED_MS = 185;
 
-/** Three commands through S1, from 200 ms on; all are stored and applied well before 400 ms. */
+/** Three commands sent through S1 from 200 ms on. All are stored and applied well before 400 ms. */
 export const THREE_CLIENT_COMMANDS: readonly ScheduledActionJson[] = [
   { at: 200, do: 'submit', client: 'C1', command: 'set x 1' },
   { at: 210, do: 'submit', client: 'C1', command: 'add x 2' },

@@ -3,14 +3,14 @@ import { en } from '../../src/texts/en/index.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { expect, test } from './fixture.ts';
 
-// The browser names each file that did not come.
+// The browser logs every failed request.
 test.use({
   viewport: { width: 1366, height: 768 },
   serviceWorkers: 'allow',
   expectedErrors: [/Failed to load resource|error occurred when fetching the script/],
 });
 
-/** The page, or the frame of another page that it is in, and who sits before it. */
+/** Drives the page, or the iframe that embeds it, like a user. */
 class User {
   readonly page: Page;
   readonly frame: Frame;
@@ -24,19 +24,19 @@ class User {
     await this.page.keyboard.press(key);
   }
 
-  /** Finds a command by its words, and gives it. */
+  /** Finds a command in the palette by its label and runs it. */
   async command(words: string): Promise<void> {
     await this.press('Control+K');
     await this.frame.locator('.palette-input').fill(words);
     await this.press('Enter');
   }
 
-  /** Opens a link in the page that is open. */
+  /** Opens a link in the page that is already loaded. */
   async follow(hash: string): Promise<void> {
     await this.frame.evaluate((to) => location.assign(to), hash);
   }
 
-  /** What must never be lost: the run, what was done in it, the branch and the moment. */
+  /** Returns what must never be lost: the run, its actions, the branch and the cursor. */
   kept(): Promise<unknown> {
     return this.frame.evaluate(() => {
       const { raftlight } = window as unknown as { raftlight: Record<string, () => unknown> };
@@ -48,13 +48,13 @@ class User {
 interface Moment {
   readonly name: string;
   readonly deed: (user: User) => Promise<unknown>;
-  /** What is there when the deed has succeeded. */
+  /** The selector of what appears once the action has succeeded. */
   readonly shows: string;
-  /** The page does not go on with this by itself: the person does it again. */
+  /** True if the page does not retry this action by itself, so that the user has to repeat it. */
   readonly isDoneAgain?: boolean;
-  /** It is another moment, or another run, afterwards. */
+  /** True if the action changes the cursor or the run. */
   readonly moves?: boolean;
-  /** What makes room for the next. */
+  /** Cleans up before the next case. */
   readonly end?: (user: User) => Promise<unknown>;
 }
 
@@ -67,7 +67,7 @@ async function close(user: User): Promise<void> {
 
 const leaveStage = (user: User) => user.press('q');
 
-/** A window that is opened by a command. */
+/** Creates a case for a dialog that a command opens. */
 function dialogCase(words: string): Moment {
   return { name: `the window of “${words}”`, deed: (user) => user.command(words), shows: DIALOG_SELECTOR, end: close };
 }
@@ -82,7 +82,9 @@ const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture):
   return { name: `the picture “${words}”`, deed: (user) => user.command(words), shows };
 });
 
-/** In an order in which each finds what it needs. A frame leaves its own form with the stage. */
+/**
+ * Ordered so that each case's preconditions hold. An embedded page leaves embed mode once presentation mode is used.
+ */
 const MOMENTS: readonly Moment[] = [
   { name: 'the list of commands', deed: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
   ...[menus.share, menus.settings, menus.branches, menus.breakpoints, menus.watches].map(dialogCase),
@@ -92,7 +94,7 @@ const MOMENTS: readonly Moment[] = [
   { name: 'Learn', deed: (user) => user.follow('#/learn/elections'), shows: '.learn-scenes' },
   {
     name: 'the code of a scene',
-    // By keyboard: styles that come late move the button away under a pointer.
+    // Use the keyboard, because late-loading styles can move the button away from the pointer.
     deed: (user) => user.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter'),
     shows: '.code-large',
     end: (user) => close(user).then(() => user.frame.getByText(en.topbar.toPicture).click()),
@@ -211,7 +213,7 @@ const MOMENTS: readonly Moment[] = [
   },
 ];
 
-/** A person does something in a page that has kept itself. */
+/** Performs an action in a page that the service worker has cached. */
 async function runCase(user: User, moment: Moment): Promise<void> {
   const before = await user.kept();
   await moment.deed(user);
@@ -220,7 +222,7 @@ async function runCase(user: User, moment: Moment): Promise<void> {
   if (moment.moves !== true) expect(await user.kept()).toEqual(before);
 }
 
-/** Without a network the page says what does not come, or has it already; with one it goes on. */
+/** Offline, the page must either have the files or report them missing. Back online, it must continue. */
 async function runCaseOffline(user: User, context: BrowserContext, moment: Moment): Promise<void> {
   const { frame } = user;
   const shown = frame.locator(moment.shows);
@@ -236,12 +238,12 @@ async function runCaseOffline(user: User, context: BrowserContext, moment: Momen
   await runCase(user, { ...moment, deed });
 }
 
-/** The worker is a file of its own, which the page does without. */
+/** Blocks the worker, which is a separate file that the page must be able to do without. */
 async function blockWorker(context: BrowserContext): Promise<void> {
   await context.route('**/service-worker.js', (route) => route.abort());
 }
 
-/** Waits until the page has kept itself for times without a network, and answers its own requests. */
+/** Waits until the service worker has cached the page and controls its requests. */
 async function expectCachedOffline(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 }
@@ -253,14 +255,14 @@ async function expectFullyLoaded(frame: Frame): Promise<void> {
 
 const FIRST = '#/scene/split-vote';
 
-/** A link can take so long that the page shows its usual cluster first. What is done before it is there is done in that. */
+/** A slow link shows the default cluster first, and any action taken before it opens would apply to that cluster. */
 async function expectFirst(frame: Frame): Promise<void> {
   await expect(frame.locator(titled('Split vote'))).toBeVisible();
   await expectFullyLoaded(frame);
 }
 
 for (const isKept of [false, true]) {
-  // With EVERY_WAY set, also in a frame without the worker, and served with it.
+  // With EVERY_WAY set, also tests embedded without the service worker, and standalone with it.
   for (const isFramed of process.env['EVERY_WAY'] === undefined ? [isKept] : [false, true]) {
     const where = `${isFramed ? 'in a frame' : 'served'}, ${isKept ? 'with' : 'without'} the offline worker`;
     test(`the network may go at any moment of use: ${where}`, async ({ page, context, baseURL }) => {
@@ -291,7 +293,7 @@ async function frameIn(page: Page): Promise<Frame> {
   return frame;
 }
 
-/** Opens a scene, crashes a server in its past, and leaves the page on that second branch. */
+/** Opens a scene, crashes a server in the past, and stays on the resulting branch. */
 async function branchedIn(page: Page, frame: Frame): Promise<User> {
   const user = new User(page, frame);
   await expectFirst(frame);
@@ -302,7 +304,7 @@ async function branchedIn(page: Page, frame: Frame): Promise<User> {
   return user;
 }
 
-/** Files do not come until they may. */
+/** Blocks the matching files until the returned function is called. */
 async function blockFiles(page: Page, files: string | RegExp): Promise<() => Promise<void>> {
   await page.route(files, (route) => route.fulfill({ status: 404 }));
   return () => page.unroute(files);

@@ -46,9 +46,9 @@ test('once opened, the whole page is there without a network', async ({ page, co
   });
   await page.reload();
   await expect(page.locator('[data-server]').first()).toBeVisible();
-  await page.goto('about:blank'); // another link alone would not load the page anew
+  await page.goto('about:blank'); // Changing only the hash would not reload the page.
   await test.step('a scene that was never opened', async () => {
-    // As some chat programs write a link.
+    // Some chat apps percent-encode the # of a link.
     await page.goto(`${baseURL ?? ''}%23/scene/lease`);
     await expect(page).toHaveURL(/\/#\/scene\/lease/);
     await page.goto('about:blank');
@@ -99,7 +99,8 @@ test('a new version waits until the lecture is over', async ({ browser }) => {
     await expect(page.locator('[data-server]').first()).toBeVisible();
   });
   await page.close();
-  // The browser changes versions when nobody uses the old one. A page that is opened before that is one more user.
+  // The new service worker activates only once no page uses the old one. A page opened before then keeps the old one
+  // alive.
   await expect(async () => {
     const later = await context.newPage();
     await later.goto(host.url);

@@ -9,7 +9,7 @@ interface Counted {
   frames: number;
 }
 
-/** Counts animation frames that the page asked for and got. */
+/** Counts the animation frames that the page requests and receives. */
 async function countFrames(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const counted = window as unknown as Counted;
@@ -23,7 +23,7 @@ async function countFrames(page: Page): Promise<void> {
   });
 }
 
-/** Frames of the page in the next second, counted by the page itself. */
+/** Returns the number of frames in the next second, as counted in the page. */
 function framesInOneSecond(page: Page): Promise<number> {
   return page.evaluate(
     () =>
@@ -42,7 +42,7 @@ async function play(page: Page, until: number): Promise<void> {
   await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
 }
 
-/** Goes to a step by number, through the palette. */
+/** Seeks to a step number through the command palette. */
 async function goTo(page: Page, step: number): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill(`#${step}`);

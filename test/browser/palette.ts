@@ -4,7 +4,7 @@ import { expect } from './fixture.ts';
 
 type Group = keyof typeof en.dialogs.settings.brokenGroups;
 
-/** Takes something from the palette, by its words. */
+/** Runs a command from the command palette by its label. */
 export async function runPaletteCommand(page: Page, label: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
@@ -13,7 +13,7 @@ export async function runPaletteCommand(page: Page, label: string): Promise<void
   await page.keyboard.press('Enter');
 }
 
-/** Lets the page look for a run in which a rule does harm when it is broken. `group`: under which heading it stands. */
+/** Starts the search for a run in which breaking a rule causes harm. `group` is the rule's heading in the settings. */
 export async function startCounterexampleSearch(page: Page, rule: string, group: Group = 'elections'): Promise<void> {
   await runPaletteCommand(page, en.menus.settings);
   await page.locator('summary', { hasText: en.dialogs.settings.brokenGroups[group] }).press('Enter');

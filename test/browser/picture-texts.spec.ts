@@ -12,7 +12,7 @@ test('with the fonts of this browser, no text of a picture leaves it or covers a
   }
   await page.setContent(pictures.join(''));
   const mistakes = await page.evaluate(() => {
-    // A box is as high as the font allows letters to be: lines are apart if their middles are.
+    // A text's box has the font's full height, so compare the centres to decide whether lines are apart.
     const middle = ({ top, bottom }: DOMRect): number => (top + bottom) / 2;
     const isApart = (a: DOMRect, b: DOMRect): boolean =>
       a.right < b.left + 1 || b.right < a.left + 1 || Math.abs(middle(a) - middle(b)) > 9;

@@ -4,7 +4,7 @@ import { expect, test } from './fixture.ts';
 import { runPaletteCommand } from './palette.ts';
 import { openScenePage, setTheme } from './raftlight.ts';
 
-/** A scene that has a picture of its own, what is to be seen in it after its question, and after how many presses. */
+/** The scenes with their own diagram: the link, the number of presses, and what must be visible after the question. */
 const PICTURES: readonly (readonly [hash: string, stops: number, seen: string])[] = [
   ['#/scene/election-timeout/t30', 2, '.elections-block'],
   ['#/scene/request-vote-slide/off', 2, '.vote-line.parts'],

@@ -104,7 +104,7 @@ test('events searched, folded and lit by keys, and axe', async ({ page }) => {
   await page.keyboard.press('Escape');
   await tabTo(page, page.locator('.event-row').first());
 
-  // What was found is selected, and lit already; L lets go of it and lights it again.
+  // The hit is already selected and highlighted. L deselects it, and then selects it again.
   await expect(page.locator('.server-node.in-past').first()).toBeVisible();
   await page.keyboard.press('l');
   await expect(page.locator('.server-node.in-past')).toHaveCount(0);

@@ -5,7 +5,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { expect } from './fixture.ts';
 import type { MomentLink } from './moments.ts';
 
-/** What the page offers in the browser's console (src/page/start/console.ts), as tests read it. */
+/** The page's console API (src/page/start/console.ts), as the tests use it. */
 interface Raftlight {
   position(): CursorPosition;
   stateHash(): string;
@@ -28,7 +28,7 @@ export interface TraceLine {
   readonly [field: string]: unknown;
 }
 
-/** The page's own view of itself; evaluated in the page. */
+/** Evaluates `read` in the page, on its console API. */
 function readConsoleApi<T>(page: Page, read: (raftlight: Raftlight) => T): Promise<T> {
   return page.evaluate(`(${read.toString()})(window.raftlight)`);
 }
@@ -49,7 +49,7 @@ export function getPageScenario(page: Page): Promise<Scenario> {
   return readConsoleApi(page, (raftlight) => raftlight.scenario());
 }
 
-/** The events of the steps after `after` up to `last`. */
+/** Returns the events of the steps after `after`, up to and including `last`. */
 export function getEventsBetween(page: Page, after: number, last: number): Promise<TraceLine[]> {
   return page.evaluate(
     ([from, to]) => {
@@ -60,7 +60,7 @@ export function getEventsBetween(page: Page, after: number, last: number): Promi
   );
 }
 
-/** Opens the page at `#...` and waits until it is whole and can be asked. */
+/** Opens the page at a hash and waits until it is fully loaded and its console API is available. */
 export async function openPage(page: Page, hash: string): Promise<void> {
   await page.goto(`./${hash}`);
   await page.getByRole('region', { name: en.transport.region, exact: true }).waitFor();
@@ -68,7 +68,7 @@ export async function openPage(page: Page, hash: string): Promise<void> {
   await expectFullyLoaded(page);
 }
 
-/** Opens a scene in a page of its own, in any mode, and waits until it is the one on show: keys before that mean another run. */
+/** Opens a scene in a fresh page, in any mode, and waits for it. Keys pressed earlier would affect the default run. */
 export async function openScenePage(page: Page, hash: string): Promise<void> {
   await page.goto('about:blank');
   await page.goto(`./${hash}`);
@@ -80,12 +80,14 @@ export async function openScenePage(page: Page, hash: string): Promise<void> {
   await expectFullyLoaded(page);
 }
 
-/** Panels come later than the frame around them. Who looks at all of them, or walks through them with keys, waits. */
+/** Waits for the lazily loaded panels, which is necessary before inspecting or tabbing through all of them. */
 async function expectFullyLoaded(page: Page): Promise<void> {
   await expect(page.locator('[data-coming]'), 'what is still being loaded').toHaveCount(0);
 }
 
-/** In a page that is open already, another address opens a little later, and with it panels that were not there yet. */
+/**
+ * Opens a link and waits for its moment. In a loaded page, a new hash and any new panels take effect slightly later.
+ */
 export async function openMoment(page: Page, { hash, step, stateHash }: MomentLink): Promise<void> {
   await openPage(page, hash);
   const shown = async () => ({ step: await getCursorStep(page), stateHash: await getStateHash(page) });
@@ -93,20 +95,20 @@ export async function openMoment(page: Page, { hash, step, stateHash }: MomentLi
   await expectFullyLoaded(page);
 }
 
-/** The first visit; it plays by itself. */
+/** Opens the first-visit page and waits until it plays by itself. */
 export async function openFirstVisit(page: Page): Promise<void> {
   await openPage(page, '');
   await expect.poll(async () => (await getCursorPosition(page)).playing, 'whether the first visit plays').toBe(true);
 }
 
-/** The page in other colours, and nothing else about it: a test starts in the light ones. */
+/** Switches only the colour theme. Tests start in the light theme. */
 export async function setTheme(page: Page, theme: 'light' | 'dark'): Promise<void> {
   await page.evaluate((name) => {
     document.documentElement.dataset['theme'] = name;
   }, theme);
 }
 
-/** Goes on as a clicker does, until a question is open. With reduced motion each press is one stop. */
+/** Presses the clicker's key until a question is open. With reduced motion, each press advances one stop. */
 export async function advanceToQuestion(page: Page): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expect(page.locator('html')).toHaveAttribute('data-motion', 'reduced');

@@ -8,7 +8,7 @@ import { entryTarget, findClickPoint, linkTarget, messageTarget, type PageTarget
 
 const { inspector } = en;
 
-/** What the inspector has to show for each kind of thing. */
+/** What the Details panel must show for each kind of selection. */
 const SELECTIONS: readonly {
   what: string;
   atMs: number;
@@ -69,7 +69,8 @@ async function show(page: Page, name: string): Promise<void> {
 
 testWithEachInputMethod('whatever is selected shows every field in the inspector', async (hand, page) => {
   for (const { what, atMs, thing, shows, noKeys } of SELECTIONS) {
-    if (noKeys === true && hand.name === 'keys') continue; // a link is changed from the palette
+    // Links cannot be selected by keyboard; they are edited from the command palette.
+    if (noKeys === true && hand.name === 'keys') continue;
     await test.step(what, async () => {
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));
       await show(page, en.shell.details);

@@ -14,14 +14,14 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.webmanifest': 'application/manifest+json',
 };
 
-/** A static host whose files a test can change, as a new version does: null takes a file away. */
+/** A static file server whose files a test can change to simulate a deployment. Null removes a file. */
 interface StaticServer {
   readonly url: string;
   readonly changed: Map<string, string | null>;
   readonly close: () => void;
 }
 
-/** Serves a folder, or nothing but what the test puts in. */
+/** Serves a folder or, if `folder` is null, only the files that the test provides. */
 export async function serveStaticFiles(
   folder: string | null,
   files: Readonly<Record<string, string>> = {},

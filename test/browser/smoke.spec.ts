@@ -10,12 +10,12 @@ test('the same build works from a sub-path of a host, as an app of its own', asy
       await route.fulfill({ response: await route.fetch({ url: url.replace(elsewhere, home) }) });
     else await route.abort();
   });
-  // All that comes after the first picture, too.
+  // Also wait for everything that loads after the first render.
   await page.goto(elsewhere, { waitUntil: 'networkidle' });
   await expect(page.locator('#root main')).toBeVisible();
   const browser = await context.newCDPSession(page);
   expect(await browser.send('Page.getAppId')).toMatchObject({ appId: elsewhere });
-  // The page goes on loading what it may need later.
+  // The page keeps preloading in the background.
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 

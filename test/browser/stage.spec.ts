@@ -13,10 +13,13 @@ import { listVisibleText, type VisibleText } from './low-contrast.ts';
 import { getStateHash, openScenePage } from './raftlight.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
-/** Every stop of every scene on the stage: what its text names is in the picture, large enough, and nothing covers it. */
+/**
+ * Checks every stop of every scene in presentation mode: whatever its text mentions is visible, large enough and
+ * uncovered.
+ */
 
 const HEIGHT = 720;
-/** In the room, words are 3 % of the height, and single letters 2.5 %. */
+/** In presentation mode, words must be at least 3 % of the height, and single letters 2.5 %. */
 const getMinFontSize = (said: string): number => HEIGHT * (said.length > 1 ? 0.03 : 0.025) - 0.1;
 
 test.use({ viewport: { width: 1280, height: HEIGHT } });
@@ -28,7 +31,7 @@ interface StopContext {
   readonly beat: StopJson;
 }
 
-/** What the sentences on the stage name: servers, indexes of the logs, and words of commands that the logs hold. */
+/** Returns what the stop's text mentions: servers, log indexes, and commands that are in the logs. */
 function namedIn({ scenario, timeline, stop, beat }: StopContext): { readonly said: string; readonly in: RegExp }[] {
   const text = (beat.question ?? beat.text).en;
   const world = timeline.worldAt(stop.step);
@@ -60,7 +63,7 @@ function logsIn(world: World) {
   return world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft.log] : []));
 }
 
-/** What the picture owes to its text, or shows otherwise than it is. */
+/** Lists what the text mentions but the picture lacks, and what the picture shows incorrectly. */
 async function findProblemsAtStop(page: Page, told: StopContext): Promise<string[]> {
   const picture = (await listVisibleText(page)).filter(({ ink }) => ink[3] > 0);
   const isThere = (said: string, place: RegExp): boolean =>
@@ -84,7 +87,7 @@ function cutTables(boxes: readonly Element[]): string[] {
   );
 }
 
-/** No committed entry is drawn as one that can be lost, and no connection that is cut as one that is whole. */
+/** Checks that no committed entry is drawn as uncommitted, and no cut link as intact. */
 async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext): Promise<string[]> {
   const safe = timeline.commitments.between(-1, stop.step).flatMap(({ index: last, log }) =>
     log.toArray().flatMap(({ term }, place) => {
@@ -106,7 +109,7 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
       const hasRing = document.querySelector('.stage-enlarged .server-node')?.getClientRects().length === 1;
       const count = (parts: string): number => document.querySelectorAll(`.stage-enlarged ${parts}`).length;
       const marks = count(':is(.cut-line, .cut-mark)');
-      // Messages that would touch share a mark.
+      // Overlapping messages share one glyph.
       const shared = [...document.querySelectorAll<SVGElement>('.stage-enlarged .message')];
       const drawn = shared.reduce(
         (sum, mark) => sum + Number.parseInt(mark.querySelector('.message-count')?.textContent ?? '1', 10),
@@ -126,7 +129,7 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
   );
 }
 
-/** Opens each stop by its link. What is drawn late gets a second look. */
+/** Opens each stop by its link, and checks again if something renders late. */
 async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
   const troubles: string[] = [];
   const { scenario, timeline, stops } = await simulateSceneToLastStop(id);
@@ -147,7 +150,7 @@ async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
   return troubles;
 }
 
-/** Few enough that both cores have something to do until the end. */
+/** Small enough to keep both cores busy until the end. */
 const SCENES_PER_TEST = 13;
 
 for (let first = 0; first < SCENES.length; first += SCENES_PER_TEST) {

@@ -5,10 +5,10 @@ import type { Scenario } from '../../src/run/scenario/types.ts';
 import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
-/** As far as a scene is played at once to find its stops. */
+/** How far a scene is extended per iteration while searching for its stops. */
 const LIMIT = { atUs: 60_000_000, maxSteps: 64 };
 
-/** A scene, played until it has reached all its stops, by the engine without a browser. */
+/** Simulates a scene in Node, without a browser, until it has reached all its stops. */
 export async function simulateSceneToLastStop(
   id: string,
   variant: string | null = null,

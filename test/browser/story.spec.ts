@@ -17,7 +17,7 @@ test('a whole story without a pointer: crash the leader, see who follows, rewind
   await openFirstVisit(page);
   await test.step('the leader crashes by the one key that the first visit offers', async () => {
     await hand.select(serverTarget(1));
-    // At once: a slow machine would see the election before it is looked for.
+    // Pause immediately, or on a slow machine the election would happen before the test searches for it.
     await page.keyboard.press('k');
     await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
     await page.keyboard.press('p');

@@ -11,7 +11,7 @@ const summaryPanel = (page: Page) => page.getByRole('region', { name: summary.ti
 const clause = (page: Page, label: string) => summaryPanel(page).getByRole('button', { name: label });
 const commits = summary.clauses.leaderCommit;
 
-/** S1 commits an entry of an old term, as the rule against it is broken. */
+/** The step in which S1 commits an entry of an old term, because the rule that forbids it is broken. */
 const COMMIT_STEP = 91;
 
 async function openCommit(page: Page): Promise<void> {

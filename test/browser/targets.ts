@@ -1,13 +1,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './fixture.ts';
 
-/** What a person can do something with, and where it is in the page. */
+/** An item on the page that the user can act on. */
 export type PageTarget =
   | { readonly kind: 'server' | 'client'; readonly id: number }
   | { readonly kind: 'link'; readonly from: number; readonly to: number }
-  /** The oldest message on its way from one to the other. */
+  /** The oldest in-flight message from one server to the other. */
   | { readonly kind: 'message'; readonly from: number; readonly to: number }
-  /** An entry in a row of the logs, counted from 1. */
+  /** An entry in a row of the logs. Rows are numbered from 1. */
   | { readonly kind: 'entry'; readonly row: number; readonly index: number; readonly term: number }
   | { readonly kind: 'event'; readonly step: number };
 
@@ -27,10 +27,10 @@ export function entryTarget(row: number, index: number, term: number): PageTarge
   return { kind: 'entry', row, index, term };
 }
 
-/** What a menu can be about. */
+/** The subject of a menu: an item, or the cluster as a whole. */
 export type MenuSubject = PageTarget | 'cluster';
 
-/** The node of a thing; of what is drawn small, the one that takes the pointer. */
+/** Returns the locator of a target. For small items, this is the element that receives pointer events. */
 export function locateTarget(page: Page, subject: MenuSubject): Locator {
   if (subject === 'cluster') return page.locator('.cluster-drawing');
   switch (subject.kind) {
@@ -56,7 +56,7 @@ interface Point {
   readonly y: number;
 }
 
-/** Where to put a pointer on a thing, once it is there, stands still and nothing covers it. */
+/** Returns a point at which to click a target, once it exists, has stopped moving and is not covered. */
 export async function findClickPoint(page: Page, subject: MenuSubject): Promise<Point> {
   const node = locateTarget(page, subject);
   const background = subject === 'cluster' ? await node.boundingBox() : null;
@@ -67,7 +67,7 @@ export async function findClickPoint(page: Page, subject: MenuSubject): Promise<
   return seen.at(-1) as Point;
 }
 
-/** In the page: the middle of what takes the pointer; null while something else lies there, or while it moves. */
+/** Runs in the page. Returns the centre of the element's hit area, or null while it is covered or moving. */
 async function getUncoveredCentre(element: Element): Promise<Point | null> {
   const target = element.querySelector('.message-hit, .link-hit') ?? element;
   const middle = (): Point => {

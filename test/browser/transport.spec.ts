@@ -15,7 +15,7 @@ function button(page: Page, name: string) {
   return page.getByRole('region', { name: transport.region }).getByRole('button', { name, exact: true });
 }
 
-/** The key does it for keys; the others press the button. */
+/** Presses the shortcut when testing by keyboard, and the button otherwise. */
 async function pressOr(key: string, name: string, input: InputMethod, page: Page): Promise<void> {
   if (input.name === 'keys') await page.keyboard.press(key);
   else await input.press(button(page, name));

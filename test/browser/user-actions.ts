@@ -6,26 +6,26 @@ import type { InputMethod, InputMethodName } from './input-methods.ts';
 import { defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';
 import { linkTarget, locateTarget, type MenuSubject, messageTarget, serverTarget } from './targets.ts';
 
-/** An event that has to result, with some of its fields as the trace format writes them. */
+/** An event that must occur, with some of its fields in the trace format. */
 interface ExpectedEvent {
   readonly type: FactType;
   readonly [field: string]: unknown;
 }
 
-/** One thing that a person can do to the cluster, and the events that must come of it. */
+/** One user action on the cluster, and the events that it must cause. */
 export interface UserActionCase {
   readonly name: string;
   readonly thing: MenuSubject;
-  /** What is taken from its menu. */
+  /** The menu item to choose. */
   readonly item: string;
-  /** What is done in the window that opens then. */
+  /** Fills in the dialog that the item opens. */
   readonly fill?: (input: InputMethod, page: Page) => Promise<void>;
   readonly expect: readonly ExpectedEvent[];
-  /** Hands that do it in another way, or the only ones that can. */
+  /** Overrides for the input methods that perform the action differently, or that alone can perform it. */
   readonly by?: { readonly [H in InputMethodName]?: (input: InputMethod, page: Page) => Promise<void> };
 }
 
-/** Deeds that are done one after the other, each in the state that the one before it left. */
+/** Actions performed in sequence, each in the state left by the previous one. */
 export interface UserActionSequence {
   readonly about: string;
   readonly scenario: Scenario;
@@ -47,7 +47,7 @@ function actionCase(name: string, thing: MenuSubject, item: string, ...expected:
   return { name, thing, item, expect: expected };
 }
 
-/** What is written in the window of commands. */
+/** Types a command into the command dialog and sends it. */
 const command = (text: string) => async (input: InputMethod, page: Page) => {
   await input.write(field(page, dialogs.command.text), text);
   await input.press(button(page, dialogs.command.send));
@@ -125,7 +125,7 @@ function bothWays(type: FactType, one: string, other: string): ExpectedEvent[] {
 const s3ToS4 = { from: 'S3', to: 'S4' } as const;
 const worse = { latencyMs: [20, 35.5], lossPercent: 12.5, duplicatePercent: 3, cut: true };
 
-/** Between two followers, where no message is in the way. */
+/** Uses a link between two followers, where no message covers it. */
 const onLinks: UserActionSequence = {
   about: 'links',
   scenario: defaultScenarioWith(),
@@ -158,7 +158,7 @@ const onLinks: UserActionSequence = {
   ],
 };
 
-/** Heartbeats of S1 are in the middle of their roads. */
+/** S1's heartbeats are halfway to their receivers. */
 const onMessages: UserActionSequence = {
   about: 'messages',
   scenario: defaultScenarioWith(),
@@ -183,14 +183,14 @@ const onMessages: UserActionSequence = {
   ],
 };
 
-/** S5 is drawn to the middle of the left edge of the drawing: away from all others. */
+/** Drags S5 to the left edge of the drawing, away from all other servers. */
 async function dragAway(input: InputMethod, page: Page): Promise<void> {
   const box = await page.locator('.cluster-drawing').boundingBox();
   if (box === null) throw new Error('the ring is not on the screen');
   await input.drag(serverTarget(5), { x: box.x + 30, y: box.y + box.height * 0.86 });
 }
 
-/** S5 back onto S4. */
+/** Drags S5 back onto S4. */
 async function dragBack(input: InputMethod, page: Page): Promise<void> {
   const box = await locateTarget(page, serverTarget(4)).boundingBox();
   if (box === null) throw new Error('S4 is not on the screen');

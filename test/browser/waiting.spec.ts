@@ -5,13 +5,13 @@ import { expect, test } from './fixture.ts';
 import { getCursorPosition, openScenePage } from './raftlight.ts';
 
 /**
- * Nobody waits for the network to see an answer: the tests hold back every file that is asked for. They also print how many
- * milliseconds each answer takes, which means something only with `--workers 1` on a quiet machine.
+ * Checks that the page responds without waiting for the network, by delaying every requested file. Also prints each
+ * response time, which is meaningful only with `--workers 1` on an idle machine.
  */
 
 test.use({ viewport: { width: 1920, height: 1080 } });
 
-/** Holds back the files that fit, until the function that it returns is called. */
+/** Delays the matching files until the returned function is called. */
 async function holdBack(page: Page, files: string): Promise<() => void> {
   let letGo = (): void => undefined;
   const isLetGo = new Promise<void>((resolve) => {
@@ -42,7 +42,10 @@ async function leaderNamedIn(page: Page): Promise<string> {
   return /S\d/.exec((await page.locator('#early > :lang(en)').textContent()) ?? '')?.[0] ?? '';
 }
 
-/** In the page: from the next key or click until the frame after the one in which the selector fits, or the words change. */
+/**
+ * Runs in the page. Measures from the next key press or click to the frame after the selector matches or the text
+ * changes.
+ */
 function untilShown(selector: string | null): { readonly ms: Promise<number> } {
   const before = document.body.textContent;
   let askedMs = 0;

@@ -5,8 +5,8 @@ import { expect, test } from './fixture.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
 /**
- * The lecture of ninety minutes from its first stop to its last, by a clicker whose keys are held down, with reloads,
- * without a network and in windows of changing size: every stop is seen, in order, and a reload brings back what was there.
+ * Goes through the whole 90-minute lecture with a clicker whose keys auto-repeat, while reloading, going offline and
+ * resizing the window. Every stop must be seen in order, and a reload must restore the same state.
  */
 
 interface Stop {
@@ -15,16 +15,16 @@ interface Stop {
   readonly atUs: number;
 }
 
-/** What the page shows, whatever led to it. */
+/** What the page displays, regardless of how it got there. */
 interface Shown extends Stop {
   readonly heading: string;
   readonly hash: string;
   readonly playing: boolean;
-  /** What does not fit into the window. */
+  /** The elements that do not fit into the viewport. */
   readonly cut: readonly string[];
 }
 
-/** All stops of a playlist, as the engine finds them without a browser. */
+/** Returns all stops of a playlist, as found by the engine without a browser. */
 async function listStops(list: Playlist): Promise<Stop[]> {
   const stops: Stop[] = [];
   for (const { id } of list) {
@@ -38,7 +38,7 @@ async function listStops(list: Playlist): Promise<Stop[]> {
   return stops;
 }
 
-/** In the page: what is on the stage, once it is drawn. */
+/** Returns what the presentation shows, once it has rendered. */
 function shown(page: Page): Promise<Shown> {
   return page.evaluate(async () => {
     await new Promise(requestAnimationFrame);
@@ -62,7 +62,7 @@ function shown(page: Page): Promise<Shown> {
   });
 }
 
-/** How long after the start of its loading the page shows something; in real milliseconds. */
+/** Records the wall-clock milliseconds from the start of loading until the page shows something. */
 async function measureFirstRender(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     const found = new MutationObserver(() => {
@@ -74,7 +74,7 @@ async function measureFirstRender(context: BrowserContext): Promise<void> {
   });
 }
 
-/** Numbers that look drawn, the same in every run of this test. */
+/** Returns a seeded random number generator, so that the test is reproducible. */
 function createRandom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -88,12 +88,12 @@ const SIZES = [
   { width: 1366, height: 768 },
   { width: 1024, height: 768 },
 ];
-/** A disturbance comes at one press in so many. */
+/** On average, one in this many presses is followed by a disturbance. */
 const DISTURBANCE_INTERVAL = 14;
 const MAX_PRESSES = 1_500;
 const SEED = 90;
 
-/** From a disk only the last third, unless EVERY_WAY is set: it is the same page. */
+/** The file-URL build is the same page, so test only the last third of the lecture there unless EVERY_WAY is set. */
 const FROM_DISK = process.env['EVERY_WAY'] === undefined ? LECTURE_PLAYLIST.slice(15) : LECTURE_PLAYLIST;
 
 class Lecture {
@@ -120,14 +120,14 @@ class Lecture {
     return now;
   }
 
-  /** A key that is held down: it counts once. */
+  /** Holds a key down with auto-repeat, which must count as one press. */
   async press(key: string, repeats: number): Promise<Shown> {
     for (let nth = 0; nth <= repeats; nth++) await this.page.keyboard.down(key);
     await this.page.keyboard.up(key);
     return this.look();
   }
 
-  /** The clicker's reload button, at rest as in the middle of a run. */
+  /** Reloads the page as a clicker's button would, whether paused or playing. */
   async reload(): Promise<void> {
     const before = await this.look();
     await this.page.reload();
@@ -136,7 +136,7 @@ class Lecture {
     );
     const after = await this.look();
     expect(after.title).toBe(before.title);
-    // While it plays it goes on until the page is gone; then it rests where it was.
+    // If the run was playing, it advances until the page unloads and is then restored at that point, paused.
     if (!before.playing) expect(after).toEqual(before);
     else expect(after.step).toBeGreaterThanOrEqual(before.step);
     await expect(this.page.locator('.stage-foot'), 'which key brings back the full screen').toBeVisible();
@@ -154,16 +154,16 @@ class Lecture {
       await this.press('.', 2);
       await this.press('.', 2);
       const after = await this.look();
-      // The next stop may have been on its way.
+      // The run may have been about to reach the next stop.
       if (!before.playing && after.title === before.title) expect(after.heading).toBe(before.heading);
     } else await this.improvise();
   }
 
-  /** Leaves the stage, does something of one's own, and comes back to the stop. */
+  /** Leaves presentation mode, improvises an action, and returns to the stop. */
   private async improvise(): Promise<void> {
     await this.press('q', 0);
     const before = await shown(this.page);
-    // Back: a step of one's own to the front could pass a stop, and that would be nobody's fault.
+    // Step backwards, because a manual step forwards could legitimately skip a stop.
     await this.page.keyboard.press('Shift+ArrowLeft');
     await this.page.keyboard.press('f');
     await this.page.locator('.stage-box .headline-main').waitFor();
@@ -193,7 +193,7 @@ async function giveLecture(browser: Browser, url: string, list: Playlist): Promi
   for (let nth = 0; nth < MAX_PRESSES; nth++) {
     const now = await lecture.press(draw(4) === 0 ? 'Space' : 'PageDown', draw(3));
     if (now.title === last?.title && now.step === last.step && !now.playing) break;
-    // At the end of a scene the next one may be on its way, and would seem to come from the disturbance.
+    // At the end of a scene the next one may be loading, which would look like an effect of the disturbance.
     const isAtEnd = !wanted.some(({ title, step }) => title === now.title && step > now.step);
     if (draw(DISTURBANCE_INTERVAL) !== 0 || isAtEnd) continue;
     await lecture.disturb(draw(5), draw);

@@ -3,7 +3,7 @@ import { build, type HtmlTagDescriptor } from 'vite';
 import { describe, expect, test } from 'vitest';
 import { linkPreviewPlugin } from '../../scripts/vite/hosting.ts';
 
-/** The tags that a page gets, as [name, value] pairs. */
+/** Returns the tags added to the page as name-value pairs, and the oEmbed response. */
 async function buildTags(address: string | undefined): Promise<{ tags: Map<string, unknown>; oembed: unknown }> {
   const tags = new Map<string, unknown>();
   let oembed: unknown = null;

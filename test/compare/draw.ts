@@ -6,23 +6,25 @@ import { scheduledActionToJson } from '../../src/run/scenario/action-json.ts';
 import { parseScenario } from '../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 
-/** The random stream of these draws, apart from those of the swarm. */
+/** A random stream of its own, independent of the swarm's. */
 const STREAM = 20;
 
 function sampleSwitch(choice: Switch, random: RandomStream): boolean | number | string {
   if (choice.kind === 'flag') return random.chance(50);
   if (choice.kind === 'choice') return random.pick(choice.options);
-  // Small limits are reached within a short run; most of the range would never be.
+  // Prefer small limits, which a short run can reach. It would never reach most of the range.
   return random.pick([choice.absent, choice.least, Math.min(choice.most, choice.least + random.between(1, 12))]);
 }
 
-/** What both engines know. */
+/** The switches and broken rules that both engines support. */
 export interface SupportedFeatures {
   readonly switches: string[];
   readonly broken: BrokenRuleName[];
 }
 
-/** A cluster in which every setting varies, up to three rules are broken, and faults and commands come at random. */
+/**
+ * Samples a scenario in which every setting varies, up to three rules are broken, and faults and commands are random.
+ */
 export function sampleScenario(seed: number, known: SupportedFeatures): unknown {
   const random = new RandomStream(seed, STREAM);
   const lowMs = random.between(100, 300);
@@ -51,7 +53,8 @@ export function sampleScenario(seed: number, known: SupportedFeatures): unknown 
   };
   const parsed = parseScenario(settings);
   if (!parsed.ok) throw new Error(`seed ${seed}: ${JSON.stringify(parsed.error)}`);
-  // Some broken rules let messages multiply without end: faults and commands are drawn for a cluster that breaks none.
+  // Some broken rules make messages multiply without bound, so faults and commands are sampled on a cluster without
+  // broken rules.
   const spec = { ...scenarioToSpec(parsed.value), broken: [] };
   return { ...settings, actions: runSwarm(seed, () => spec).spec.actions.map(scheduledActionToJson) };
 }

@@ -1,7 +1,7 @@
 /**
- * `npm run compare -- COMMIT`: does the engine compute the same as it did at that commit? Scenes, published links and
- * random scenarios, in which all settings vary and rules are broken, are played by both engines in this one process:
- * `stateHash` after every step, and for a share of them every event, must be equal.
+ * `npm run compare -- COMMIT`: checks that the engine computes the same runs as at that commit. Both engines run the
+ * scenes, the published links, and random scenarios with varied settings and broken rules in this process. `stateHash`
+ * after every step must be equal, and for some scenarios every event too.
  */
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -15,10 +15,10 @@ import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
 import { type SupportedFeatures, sampleScenario } from './draw.ts';
 import { play } from './play.ts';
 
-/** Hashing a state costs more than reaching it: a random scenario is followed for fewer steps. */
+/** Hashing a state costs more than computing it, so random scenarios are compared for fewer steps than scenes. */
 const SCENE_STEPS = 800;
 const RANDOM_STEPS = 300;
-/** One of so many random scenarios is compared event by event. */
+/** Every nth random scenario is compared event by event. */
 const TRACE_EVERY = 5;
 
 const { values, positionals } = parseArgs({
@@ -34,7 +34,7 @@ const older = (await import(pathToFileURL(positionals[0] ?? '').href)) as { read
 let steps = 0;
 let different = 0;
 
-/** The older engine does not know something that the scenario names. */
+/** Returns whether the older engine rejected the scenario because it uses an unsupported feature. */
 function isRefused([start = '']: readonly string[]): boolean {
   return start.startsWith('refused');
 }
@@ -65,7 +65,7 @@ for (const { name, hash } of JSON.parse(readFileSync('test/golden/links.json', '
   if (!link.ok || link.value.kind !== 'run') throw new Error(`${name} is no link of a run`);
   await compare(`link ${name}`, link.value.scenario, SCENE_STEPS, true);
 }
-/** Whether the older engine reads a scenario with this setting. */
+/** Returns whether the older engine accepts a scenario with this setting. */
 async function olderSupports(setting: object): Promise<boolean> {
   return !isRefused(await older.play({ raftlight: 1, servers: 3, ...setting }, 0, false));
 }

@@ -7,8 +7,8 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { traceEventToJson } from '../../src/run/scenario/trace-json.ts';
 
 /**
- * Plays a scenario and gives the `stateHash` after every step; with `traced`, the hash of the step's events as well.
- * `npm run compare` lets an older commit play with its own copy of this file, so the two must return the same kind of list.
+ * Simulates a scenario and returns the `stateHash` after every step; with `traced`, also the hash of the step's events.
+ * `npm run compare` runs an older commit's own copy of this file, so the format of the result must stay the same.
  */
 export async function play(scenario: unknown, steps: number, traced: boolean): Promise<readonly string[]> {
   const parsed = parseScenario(scenario);

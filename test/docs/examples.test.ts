@@ -5,18 +5,19 @@ import { isFullSuite } from '../full-suite.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 
 /**
- * Types every command line of the manual, in a folder that has only the files which its page gives. Programs and pages are
- * run with the installed package (scripts/more/installed-package.mjs), and the commands of npm are this suite itself.
+ * Runs every command line in the manual, in a folder that contains only the files given on its page. Example programs
+ * and pages are tested with the installed package (scripts/more/installed-package.mjs), and the npm commands are this
+ * suite itself.
  */
 
 const PAGES = ['README.md', ...readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? `docs/${name}` : []))];
 
-/** Where the manual speaks of the reader's own logs, these stand in. */
+/** Stand-ins for the reader's own logs in the manual's examples. */
 const LOGS = 'test/tools/diagnose/logs/hashicorp-cluster';
 
-/** These play thousands of runs, so only the whole suite types them. */
+/** These commands simulate thousands of runs, so only the full suite runs them. */
 const SLOW_COMMANDS = /^(check|experiment|search) /;
-/** These serve a page until somebody stops them. Browser tests start them. */
+/** These commands serve a page until they are stopped. The browser tests cover them. */
 const SERVER_COMMANDS = /^class\b/;
 
 const COMMAND = /^(?:\$ )?(?:(?:npx )?raftlight|npm run --silent sim --) (.*?)(?: +#.*)?$/;
@@ -27,7 +28,7 @@ function listCodeBlocks(page: string) {
   );
 }
 
-/** The commands of a block, each with what the manual says that it prints. */
+/** Returns the commands in a code block, each with the output that the manual shows for it. */
 function listCommands(text: string) {
   const hasOutput = text.startsWith('$ ');
   return text.split(hasOutput ? /^(?=\$ )/m : /(?<=\n)/).flatMap((part) => {
@@ -37,7 +38,7 @@ function listCommands(text: string) {
   });
 }
 
-/** `...` stands for what the manual leaves out. */
+/** Converts the expected output to a pattern, in which `...` matches whatever the manual omits. */
 function outputPattern(printed: string): RegExp {
   const parts = printed.split(/\n?\.\.\.\n?/).map((part) => part.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
   return new RegExp(printed === '' ? '.' : `^${parts.join('[\\s\\S]*')}\\n?$`);
@@ -60,7 +61,7 @@ describe('the manual says what happens', () => {
       const logs = line.match(/server-\d\.log/g) ?? [];
       const given = Object.fromEntries(logs.map((name) => [name, readFileSync(`${LOGS}/${name}`, 'utf8')]));
       const { exit, output, errors } = await runCliInMemory(splitArguments(line), { ...given, ...files });
-      // The search ends with 3 when it has found a run.
+      // The search exits with code 3 when it finds a run.
       expect({ exit, errors }).toEqual({ exit: line.startsWith('search') ? 3 : 0, errors: '' });
       expect(output).toMatch(outputPattern(printed));
     },

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { PAGES_WITH_TABLES, regenerateTables } from './tables.ts';
 
-// npm run docs: writes the tables of the manual anew from the code.
+// npm run docs: regenerates the manual's tables from the code.
 for (const page of PAGES_WITH_TABLES) writeFileSync(page, regenerateTables(readFileSync(page, 'utf8')));

@@ -9,8 +9,8 @@ import { PRESETS } from '../../src/run/scenario/presets.ts';
 import { TOOL_CLI_COMMANDS } from '../../src/tools/commands.ts';
 
 /**
- * The tables of the manual that repeat what the code says. Each stands between `<!-- table: name -->` and
- * `<!-- end of table -->`; `npm run docs` writes them anew, and a test fails while one is out of date.
+ * The manual's tables that are generated from the code. Each is between `<!-- table: name -->` and `<!-- end of table
+ * -->`. `npm run docs` regenerates them, and a test fails if one is out of date.
  */
 const TABLES: { readonly [name: string]: () => string } = {
   rules: rulesTable,
@@ -21,7 +21,7 @@ const TABLES: { readonly [name: string]: () => string } = {
   usage: () => `\`\`\`\n${buildHelpText(TOOL_CLI_COMMANDS)}\n\`\`\``,
 };
 
-/** The pages that have such tables. */
+/** The pages of the manual that contain generated tables. */
 export const PAGES_WITH_TABLES = ['docs/raft.md', 'docs/scenario-format.md', 'docs/traces.md', 'docs/cli.md'] as const;
 
 export function regenerateTables(page: string): string {
@@ -40,7 +40,7 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
   return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n');
 }
 
-/** A member of an object in the source, with the comment above it and the `// Heading` that it stands under. */
+/** A property of an object in the source, with its doc comment and the `// Heading` above it. */
 interface Member {
   readonly name: string;
   readonly heading: string;
@@ -62,7 +62,7 @@ function parseMembers(file: string, object: string): Member[] {
   return members;
 }
 
-/** A table for each heading. */
+/** Renders one table per heading. */
 function tablesByHeading(
   members: readonly Member[],
   head: readonly string[],
@@ -103,7 +103,7 @@ function invariantTitle(invariant: string): string {
   return found.title;
 }
 
-/** A file of src/engine/broken-rules holds one or two groups, and says above each what it is about. */
+/** Renders one table per group of broken rules. The one-line doc comment above each group is its heading. */
 function brokenTable(): string {
   const folder = 'src/engine/broken-rules';
   const groups = readFileSync(`${folder}/broken-rules.ts`, 'utf8').matchAll(/^ {2}\.\.\.(\w+),/gm);

@@ -1,6 +1,6 @@
 /**
- * The same scenarios on every JavaScript engine: `npm run more -- javascript-engines` runs this bundle in Node, Chromium,
- * Firefox, SpiderMonkey and JavaScriptCore and compares the lines. Uses nothing of Node or the page.
+ * Runs the same scenarios on every JavaScript engine: `npm run more -- javascript-engines` runs this bundle in Node,
+ * Chromium, Firefox, SpiderMonkey and JavaScriptCore and compares the output. It must not use Node or browser APIs.
  */
 import { hash64 } from '../../src/base/hash.ts';
 import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
@@ -25,12 +25,12 @@ import { hashInternalState } from '../engine/cluster/internal-hash.ts';
 export const SCENARIO_COUNT = 50;
 const STEPS = 400;
 
-/** The faults and settings of a swarm seed as a scenario of its own. */
+/** Returns a spec that reproduces the settings and faults of a swarm seed. */
 export function swarmSpecForSeed(seed: number): ClusterSpec {
   return runSwarm(seed).spec;
 }
 
-/** The internal hash after every step, each chained to the ones before, so that one line stands for all of them. */
+/** Chains the internal hashes after every step into one, so that a single line covers the whole run. */
 export function chainStateHashes(spec: ClusterSpec, steps: number): string {
   const run = openClusterRun(spec);
   let chain = hashInternalState(run.world());
@@ -47,7 +47,7 @@ type Protocol = (setting: LessonSetting) => LessonProtocol;
 /** S2 has the whole file. */
 const owner = (address: number): number => (address === 2 ? 15 : 0);
 
-/** Every small protocol, with what its processes are told: `3 notice`, after that many steps each. */
+/** Every lesson protocol with its orders, one per step. `3 notice` orders process 3 to do `notice`. */
 const LESSONS: readonly (readonly [name: string, protocol: Protocol, ...acts: readonly string[]])[] = [
   ['events', namedEventsProtocol, '1 a', '2 b', '3 c'],
   ['bully', bullyElectionProtocol, '1 notice', '3 notice'],
@@ -84,7 +84,7 @@ function createLessonSpec(protocol: Protocol, acts: readonly string[]): ClusterS
   return { ...spec, lesson: protocol(resolveLessonSetting({}, names, (address, nth) => (address * 7 + nth) % 99)) };
 }
 
-/** One line per scenario. */
+/** Returns the report to compare between JavaScript engines, with one line per scenario. */
 export function report(): string {
   const lines: string[] = [];
   for (let seed = 1; seed <= SCENARIO_COUNT; seed++) {

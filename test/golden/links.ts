@@ -2,10 +2,13 @@ import { defaultScenario } from '../../src/run/scenario/defaults.ts';
 import { loadLesson } from '../../src/run/scenario/lessons.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 
-// One of them is of a small protocol, which is loaded before its run.
+// One scenario uses a lesson protocol, which must be loaded before it runs.
 await loadLesson({ lesson: { protocol: 'bully' } });
 
-/** What the golden links are made of. The links themselves are in links.json and are never made anew. */
+/**
+ * The scenarios from which the golden links were made. The links themselves are in links.json and are never
+ * regenerated.
+ */
 export const GOLDEN_LINK_SOURCES: readonly { readonly name: string; readonly scenario: Scenario; readonly step: number }[] = [
   { name: 'the first page after a second', scenario: defaultScenario, step: 200 },
   {

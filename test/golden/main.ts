@@ -5,8 +5,8 @@ import { deflateCompression } from '../../src/page/state/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
 import { simulateToStep } from './world-at.ts';
 
-// npm run more -- published-links: prints what links.json would be if it were made today. Only what is new
-// is copied from there: a published link stays as it is.
+// npm run more -- published-links: prints links.json as the current code would generate it. Copy only new entries from
+// the output, because a published link must never change.
 const links = [];
 for (const { name, scenario, step } of GOLDEN_LINK_SOURCES) {
   const fingerprint = stateHash(simulateToStep(scenarioToSpec(scenario), step));

@@ -1,7 +1,7 @@
 import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import type { ClusterSpec, World } from '../../src/engine/cluster/types.ts';
 
-/** The world right after a step; it is an error if the run ends before it. */
+/** Returns the world right after a step. Throws if the run ends before that step. */
 export function simulateToStep(spec: ClusterSpec, step: number): World {
   const run = openClusterRun(spec);
   while (run.step < step) if (!run.advance()) throw new Error(`the run ends at step ${run.step}`);

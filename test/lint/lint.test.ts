@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-/** Imports that are forbidden: the file that has them, and what it imports. */
+/** Forbidden imports: the importing file, and what it imports. */
 const forbiddenImports: readonly (readonly [file: string, imported: string])[] = [
   ['src/base/up.ts', '../raft/a.ts'],
   ['src/engine/simulation/sideways.ts', '../../raft/a.ts'],
@@ -92,10 +92,10 @@ interface Report {
 }
 
 const root = mkdtempSync(join(tmpdir(), 'planted-'));
-const errorsByFile = new Map<string, string>(); // by file
+const errorsByFile = new Map<string, string>();
 const severities = new Map<string, string>();
 
-/** All that is planted is looked at in one run, by the rules of the project. */
+/** Lints all fixture files in one run, with the project's configuration. */
 beforeAll(() => {
   const write = (file: string, text: string): void => {
     mkdirSync(join(root, dirname(file)), { recursive: true });

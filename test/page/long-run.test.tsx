@@ -29,7 +29,7 @@ function finishSeek(action?: () => void): void {
   });
 }
 
-// A slice ends by the clock. This one goes on by a millisecond whenever it is read.
+// Time slices end by the clock, so fake one that advances by a millisecond each time it is read.
 beforeEach(() => {
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs++);
@@ -49,7 +49,7 @@ it('looks far ahead in slices, and can be stopped', () => {
   expect(app().cursor.atUs).toBe(3_000_000);
 });
 
-/** Plays a run in which S1 applies more than a thousand entries in one step, and gives the events of that step. */
+/** Simulates a run in which S1 applies more than a thousand entries in one step, and returns that step's events. */
 function catchUp(): readonly TraceEvent[] {
   open({ actions: [LOAD, { at: 2000, do: 'crash', server: 'S1' }, { at: 2010, do: 'restart', server: 'S1' }] });
   seekStep(12_000);

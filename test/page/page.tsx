@@ -13,7 +13,7 @@ import { defaultScenario } from '../../src/run/scenario/defaults.ts';
 import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 
-/** The run that the page shows, and what a person does to it. React has drawn the change when a function here returns. */
+/** Helpers that read and drive the page's run. React has rendered each change by the time a helper returns. */
 
 export const app = () => appStore.getState();
 export const timeline = () => currentTimeline(app());
@@ -27,7 +27,7 @@ export function factTypesAt(step: number): FactType[] {
 
 export const factTypesAtCursor = () => factTypesAt(app().cursor.step);
 
-/** Whether each server runs. */
+/** Returns whether each server is up. */
 export const serverUpStates = () => world().hosts.flatMap(({ state, up }) => (state.kind === 'server' ? [up] : []));
 
 export function getRaftState(id: number): Server {
@@ -36,10 +36,10 @@ export function getRaftState(id: number): Server {
   return state.raft;
 }
 
-/** The server that leads now. */
+/** Returns the id of the current leader, or 0 if there is none. */
 export const currentLeaderId = () => [1, 2, 3, 4, 5].find((id) => getRaftState(id).role === 'leader') ?? 0;
 
-/** Opens the run of the first visit on the whole page, with whatever is to be otherwise in its scenario. */
+/** Opens the default scenario with the given overrides, outside the first-visit tutorial. */
 export function openDefaultRun(changes: Partial<Scenario> = {}, atMs = 0): void {
   const raft = { ...defaultScenario.raft, ...changes.raft };
   act(() => {
@@ -68,7 +68,7 @@ export function seekStep(step: number): void {
   });
 }
 
-/** Goes to the first step with an event of a kind. */
+/** Seeks to the first step with an event of the given type. */
 export function seekToFirstEvent(type: FactType): void {
   timeline().extendTo({ atUs: 500_000 });
   for (let step = 1; step <= timeline().steps; step++) if (factTypesAt(step).includes(type)) return seekStep(step);
@@ -87,14 +87,14 @@ export function select(selection: Selection | null): void {
   act(() => app().select(selection));
 }
 
-/** Opens a window of the page. */
+/** Opens a dialog and returns it once it has rendered. */
 export async function renderDialog(request: DialogRequest, name: string | RegExp): Promise<HTMLElement> {
   render(<DialogHost />);
   act(() => openDialog(request));
   return screen.findByRole('dialog', { name });
 }
 
-/** Opens a place, and waits for its headline. */
+/** Opens a route page and waits for its heading. */
 export async function renderRoute(route: RouteName, part = ''): Promise<HTMLElement> {
   act(() => openRoute(route, part));
   const page = within(render(<PlacePage />).container);
@@ -102,20 +102,20 @@ export async function renderRoute(route: RouteName, part = ''): Promise<HTMLElem
   return page.getByRole('main');
 }
 
-/** The first thing that the search for scenes, events and actions finds. */
+/** Returns the text of the command palette's first result for a query. */
 export async function getFirstPaletteResult(query: string): Promise<string> {
   await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   await userEvent.type(screen.getByRole('combobox'), query);
   return screen.getAllByRole('option')[0]?.textContent ?? '';
 }
 
-/** Writes in a field, in place of what stands there. */
+/** Clears a field and types the text into it. */
 export async function replaceFieldText(field: HTMLElement, text: string): Promise<void> {
   await userEvent.clear(field);
   await userEvent.type(field, text);
 }
 
-/** Frames until play has stopped. */
+/** Runs animation frames until playback stops. */
 export function playUntilPaused(): void {
   act(() => {
     for (let nth = 0; nth < 4000 && app().playing; nth++) appStore.playhead.frame(50);

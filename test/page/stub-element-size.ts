@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 
-/** jsdom lays nothing out: every element measures the given size, as soon as it is observed. */
+/** jsdom has no layout, so this stubs ResizeObserver to report the given size for every element immediately. */
 export function stubElementSize(width: number, height: number): void {
   class FixedObserver implements ResizeObserver {
     private readonly callback: ResizeObserverCallback;

@@ -16,7 +16,7 @@ import {
 } from './support.ts';
 import { manualCluster } from './test-cluster.ts';
 
-/** All logs of up to three entries of terms 1 and 2, none of them decreasing. */
+/** All logs of up to three entries with non-decreasing terms from 1 to 2. */
 const logs: readonly (readonly number[])[] = [
   [],
   [1],
@@ -30,7 +30,7 @@ const logs: readonly (readonly number[])[] = [
   [2, 2, 2],
 ];
 
-/** What the paper says a log must be after entries that fit: rules 3 and 4 of T-Fig 3.1, entry by entry. */
+/** The log that the paper requires after accepting entries: rules 3 and 4 of T-Fig 3.1, applied entry by entry. */
 function stored(log: readonly number[], prev: number, terms: readonly number[]): number[] {
   const after = [...log];
   terms.forEach((term, offset) => {
@@ -41,7 +41,7 @@ function stored(log: readonly number[], prev: number, terms: readonly number[]):
   return after;
 }
 
-/** Every way in which a leader with one of the logs can ask a follower with another to store something. */
+/** Generates every request that a leader with one of the logs can send to a follower with another. */
 function* requests() {
   for (const mine of logs) {
     for (const theirs of logs) {
@@ -88,7 +88,7 @@ describe('AppendEntries', () => {
       if (fits) continue;
       refusals++;
       expect(logTerms(result.server.log)).toEqual(mine);
-      // A refusal is still a word from the leader.
+      // A rejected request still counts as contact with the leader.
       expect(result.resetsTimer).toBe(true);
       expect(result.server.leaderId).toBe(2);
     }
@@ -114,7 +114,7 @@ describe('AppendEntries', () => {
     const refusing = { ...baseSettings, broken: ['refuseCoveredPrefix'] as const };
     const refused = receive(compacted, 2, append({ term: 3, prev: [2, 1], terms: [1, 2, 3, 3, 3] }), refusing);
     expect(responseOf(refused)).toMatchObject({ success: false });
-    // The covered prefix is committed, whatever terms the leader names there.
+    // The prefix covered by the snapshot is committed, whatever terms the leader names for it.
     for (const terms of [
       [1, 2],
       [1, 2, 3],
@@ -155,7 +155,7 @@ describe('AppendEntries', () => {
   });
 
   test('committedEntriesStay: nothing committed is ever removed', () => {
-    // Old requests that come again, late and out of order.
+    // Old requests that arrive again, late and out of order.
     const server = follower({ term: 3, log: [1, 1, 2, 3], commit: 3 });
     for (const [prev, terms] of [
       [[0, 0], [1]],
@@ -174,7 +174,7 @@ describe('AppendEntries', () => {
       append({ term: 4, prev: [3, 2], terms: [4] }),
     );
     expect(logTerms(conflict.server.log)).toEqual([1, 1, 2, 4]);
-    // Whoever is asked to all the same is not served by Raft, and the alarm goes off.
+    // Such a request cannot come from a correct leader, and the monitor reports a violation.
     const rogue = { currentTerm: 2, role: 'leader', votedFor: 1, votesGranted: [1, 3], log: [2] } as const;
     const asked = manualCluster({ initial: [rogue, { currentTerm: 1, log: [1, 1], commitIndex: 2 }] });
     asked.heartbeat(1).settle(1, 2).command(1).settle(1, 2);
@@ -200,13 +200,13 @@ describe('AppendEntries', () => {
         }
       }
     }
-    // Its own tail is not vouched for: here it differs from the leader's.
+    // The request proves nothing about the follower's own tail, which here differs from the leader's.
     const tail = receive(follower({ term: 3, log: [1, 2, 2] }), 2, append({ term: 3, prev: [1, 1], commit: 3 }));
     expect(tail.server.commitIndex).toBe(1);
   });
 
   test('configurationAfterTruncation: a truncation leaves the configuration that the rest of the log implies', () => {
-    // No log entry changes the configuration yet, so what is left is the one that the server started with.
+    // No log entry changes the configuration, so the server keeps its initial one.
     const server = follower({ term: 3, log: [1, 2, 2], voters: [1, 2, 3, 4, 5] });
     const { server: after } = receive(server, 2, append({ term: 3, prev: [1, 1], terms: [3] }));
     expect(logTerms(after.log)).toEqual([1, 3]);
@@ -272,7 +272,7 @@ describe('AppendEntries', () => {
   });
 });
 
-/** The entries of a piece as the leader's own log holds them. */
+/** Returns the request's entries as a range of the leader's own log. */
 function fullRange(piece: ReturnType<typeof append>, log: readonly number[]) {
   return { log: Log.of(entries(...log)), first: piece.prevLogIndex + 1, count: piece.entries.count };
 }

@@ -23,7 +23,7 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
       { request: 1, outcome: 'ok', reason: 'applied', result: { ok: true, value: 3 }, index: 2, term: 1, server: 1 },
       { request: 2, outcome: 'ok', result: { ok: true, value: 3 }, index: 3 },
     ]);
-    // There, ask, replicate, answer, back: 10 ms each.
+    // Four hops of 10 ms each: the request, replication, its acknowledgement and the response.
     expect(stage.finished.map(({ startedAtUs, finishedAtUs }) => finishedAtUs - startedAtUs)).toEqual([40_000, 40_000]);
   });
 
@@ -60,7 +60,7 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
     stage.elect(3, 2).dropAll().elect(3, 2).deliver(3, 1, 'AppendEntriesRequest').deliver(1, CLIENT);
     expect(stage.raft(1)).toMatchObject({ role: 'follower', currentTerm: 2 });
     expect(stage.finished).toMatchObject([{ outcome: 'unknown', reason: 'leadershipLost' }]);
-    // Its fate is open: here the entry is gone.
+    // The outcome is unknown. In this run the entry is lost.
     stage.settle(1, 2, 3);
     expect(stage.terms(1)).toEqual(stage.terms(3));
     expect(stage.violations).toEqual([]);
@@ -144,7 +144,7 @@ describe('leaderOnlyRule: to answerBelongsToEntry: a client', () => {
   });
 
   test('leaderOnlyRule: gives up after ten redirections in a circle', () => {
-    // Each of two followers takes the other for the leader.
+    // Each of two followers believes that the other is the leader.
     const follows = (leaderId: number) => ({ currentTerm: 1, leaderId });
     const stage = new TestCluster({ timeouts: [[9000], [9000], [9000]], initial: [follows(2), follows(1)] })
       .ask(1)

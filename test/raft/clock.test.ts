@@ -29,7 +29,7 @@ const SLOW = 800_000;
 /** S1 times out after 100 ms by its clock; the others wait. Nobody can be reached, so that nothing else happens. */
 const alone: ClusterOptions = { timeouts: [[100, 100, 100, 100], [9000], [9000]], latency: [5000, 5000] };
 
-/** When the election timer of a server ran out, in ms. */
+/** Returns the times in ms at which a server's election timer fired. */
 function firings(stage: TestCluster, server: number): number[] {
   return stage
     .of('TimerFired')
@@ -142,7 +142,7 @@ describe('clocks', () => {
       }),
       { seed: 59, numRuns: 2000 },
     );
-    // Exactly, where a product in floating point would not be.
+    // The result is exact, where a floating-point product would not be.
     const exact = BigInt(1_999_999_999_999) * BigInt(1_234_567);
     expect(BigInt(readClockAt(clockAtRate(1_234_567), 1_999_999_999_999))).toBe(exact / 1_000_000n);
   });
@@ -154,11 +154,11 @@ describe('clocks', () => {
     expect(hashInternalState(world([NOMINAL_CLOCK_RATE_PPM]))).toBe(hashInternalState(plain));
     const off = { ...plain, hosts: plain.hosts.map((host) => ({ ...host, clock: clockAtRate(SLOW) })) };
     expect(stateHash(off)).not.toBe(stateHash(plain));
-    // Back to true before it was off by anything, it is as if nothing had been.
+    // A clock that returns to the nominal rate before it has drifted counts as never changed.
     const stage = new TestCluster(alone).until(50);
     const there = stage.act(setClock(1, SLOW), setClock(1, NOMINAL_CLOCK_RATE_PPM)).run.world();
     expect(there.hosts[0]?.clock).toBeNull();
-    // What it has lost stays lost.
+    // Time that the clock has already lost is not made up.
     const late = new TestCluster(alone)
       .act(setClock(1, SLOW))
       .until(50)

@@ -88,7 +88,8 @@ describe('commitment and applying', () => {
     const stage = figure8();
     expect([1, 2, 3].map((id) => stage.terms(id))).toEqual([[1, 2, 4], [1, 2, 4], [1]]);
     stage.exchange(1, 3);
-    // The leader walks back to S3 and gives it index 2 and 3; between the two nothing is committed by counting.
+    // The leader backs up to S3's log and sends it indexes 2 and 3. In between, nothing is committed by counting
+    // replicas.
     let server: Leader = leader({ term: 4, log: [1, 2, 4], voters: 5, next: [4, 4, 4, 2, 2] });
     server = receive(server, 2, appendSuccess(4, 2)).server as Leader;
     const onMajority = receive(server, 3, appendSuccess(4, 2));
@@ -96,7 +97,7 @@ describe('commitment and applying', () => {
     let everywhere = onMajority.server;
     for (const id of [4, 5]) everywhere = receive(everywhere, id, appendSuccess(4, 2)).server;
     expect(everywhere).toMatchObject({ matchIndex: [0, 0, 2, 2, 2, 2], commitIndex: 0 });
-    // (d2): one entry of its own term takes all of them along.
+    // (d2): committing one entry of its own term commits all earlier ones.
     const own = receive(receive(everywhere, 2, appendSuccess(4, 3)).server, 3, appendSuccess(4, 3));
     expect(own.server.commitIndex).toBe(3);
   });
@@ -114,7 +115,7 @@ describe('commitment and applying', () => {
   });
 
   test('leaderCountsAsVoter: a leader counts itself only as a voter, and only what is on its own disk', () => {
-    // S1 leads S2 to S5 without being one of them: it takes three of the four.
+    // S1 leads S2 to S5 without being a voter, so a commit needs three of the four.
     const outside = leader({ log: [1], voters: [2, 3, 4, 5] });
     const two = receive(receive(outside, 2, appendSuccess(1, 1)).server, 3, appendSuccess(1, 1));
     expect(two.server.commitIndex).toBe(0);
@@ -122,7 +123,7 @@ describe('commitment and applying', () => {
     const unwritten = receive(leader({ log: [1], durable: 0 }), 2, appendSuccess(1, 1));
     expect(unwritten.server.commitIndex).toBe(0);
     expect(completeWrite(unwritten.server).server.commitIndex).toBe(1);
-    // completedWriteRule: the completion of a write that has been replaced since says nothing about what is there now.
+    // completedWriteRule: a completed write of entries that were since replaced says nothing about the current ones.
     const replaced = receive(
       follower({ term: 2, log: [1, 1], durable: 0 }),
       2,
@@ -139,7 +140,8 @@ describe('commitment and applying', () => {
     } as const;
     expect(replaced.server.durableIndex).toBe(0);
     expect(step9(replaced.server, late)).toBe(0);
-    // Nor does one of another entry than stands there, whatever is known of what was replaced.
+    // Neither does a write whose last entry differs from the one in the log, regardless of what is known about
+    // replacements.
     expect(step9(follower({ term: 2, log: [1, 2], durable: 1 }), late)).toBe(1);
     expect(step9(replaced.server, { ...late, term: 2, lastTerm: 2 })).toBe(2);
   });

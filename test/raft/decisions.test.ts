@@ -6,7 +6,7 @@ import { type Decision, evaluate, type RuleId, type RuleValue, rules } from '../
 import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 import { manualCluster } from './test-cluster.ts';
 
-/** Decisions that chance comes to too seldom, with the values that they show. */
+/** Decisions that random runs reach too rarely, with their values. */
 const RARE_DECISIONS: readonly Decision[] = [
   {
     rule: 'completedWriteRule',
@@ -31,14 +31,14 @@ const RARE_DECISIONS: readonly Decision[] = [
   },
 ];
 
-/** Other values of the same kind: near ones, far ones, and those that the decision compares it with. */
+/** Returns other values of the same type: nearby ones, distant ones, and the other values of the decision. */
 function alternatives(value: RuleValue, others: readonly RuleValue[]): RuleValue[] {
   if (typeof value === 'boolean') return [!value];
   const near = [value, ...others].flatMap((other) => (typeof other === 'number' ? [other - 1, other, other + 1] : []));
   return [...near, null, -1, 1_000_000].filter((other) => other !== value);
 }
 
-/** The decision with one value altered, in every way that is tried, with the name of that value. */
+/** Returns the decision's values with one value altered, for every alternative, with the name of that value. */
 function altered({ values }: Decision): { readonly name: string; readonly values: Decision['values'] }[] {
   return Object.keys(values).flatMap((name) =>
     alternatives(values[name] ?? null, Object.values(values)).map((other) => ({
@@ -50,7 +50,10 @@ function altered({ values }: Decision): { readonly name: string; readonly values
 
 const flipsCache = new Map<string, string[]>();
 
-/** The names of the values that, altered alone, turn the decision round. Runs decide the same again and again. */
+/**
+ * Returns the names of the values that flip the decision when altered alone. Cached, because runs repeat the same
+ * decisions.
+ */
 function flips(decision: Decision): string[] {
   const key = JSON.stringify([decision.rule, decision.values, decision.outcome]);
   const known = flipsCache.get(key) ?? triedFlips(decision);

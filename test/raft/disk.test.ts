@@ -22,7 +22,9 @@ const parallel = { ...baseSettings, parallelLeaderWrite: true };
 const overlap = { ...baseSettings, overlapVoteWrite: true };
 const QUIET = [[100], [9000], [9000]];
 
-/** S1 leads from the start; links take 10 ms, disks 20; x is set at 1000 ms, when everything else is at rest. */
+/**
+ * S1 leads from the start; links take 10 ms and disks 20 ms. x is set at 1000 ms, when the cluster is otherwise idle.
+ */
 function leaderWrites(options: ConstructorParameters<typeof TestCluster>[0] = {}): TestCluster {
   const stage = new TestCluster({
     timeouts: QUIET,
@@ -41,7 +43,7 @@ function commitTimes(stage: TestCluster): number[] {
   return commits.map(({ atUs }) => atUs / 1000);
 }
 
-/** A write of a log that ended in (lastIndex, lastTerm), of a server in `term`, is on disk. */
+/** The input for a completed write of a log that ended in (lastIndex, lastTerm), started in `term`. */
 function completes(term: number, lastIndex: number, lastTerm: number) {
   return { type: 'WriteCompleted', term, votedFor: null, lastIndex, lastTerm, snapshotIndex: 0, localUs: 0 } as const;
 }
@@ -96,7 +98,8 @@ describe('a disk that takes its time', () => {
 
 describe('a leader that writes while it replicates', () => {
   test('parallelLeaderWrite: commits after the slower of its disk and the round to a majority, not after their sum', () => {
-    // T-Fig 10.2: the client's road (10), then the leader's write (20), then out, write and back (10 + 20 + 10).
+    // T-Fig 10.2: the client's request (10), then the leader's write (20), then replication, write and response (10 +
+    // 20 + 10).
     expect(commitTimes(leaderWrites().until(2000)).at(-1)).toBe(1070);
     expect(commitTimes(leaderWrites({ raft: { parallelLeaderWrite: true } }).until(2000)).at(-1)).toBe(1050);
   });
@@ -215,7 +218,7 @@ describe('a candidate that asks while its vote is being written', () => {
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', votesGranted: [2, 3] });
     stage.until(720);
     expect(stage.raft(1)).toMatchObject({ role: 'leader', votesGranted: [2, 3, 1] });
-    // A crash before that forgets the term, and no leader of it was there twice.
+    // A crash before that loses the term, and the term never has a second leader.
     const crashed = new TestCluster(options).until(300).crash(1).restart(1).timeOut(1).until(3000);
     expect(crashed.of('RoleChanged').filter(({ fact }) => fact.to === 'leader')).toHaveLength(1);
     expect([...stage.broken, ...crashed.broken]).toEqual([]);
@@ -239,12 +242,12 @@ describe('a write that was overtaken', () => {
       append({ term: 2, terms: [2, 2] }),
     ).server;
     expect(stepWith(replaced, completes(1, 2, 1)).server.durableIndex).toBe(0);
-    // Nor when it began in the term in which the entry was replaced, and before it was.
+    // Nor does a write that began in the term in which the entry was replaced, but before the replacement.
     expect(stepWith(replaced, completes(2, 2, 1)).server.durableIndex).toBe(0);
     const [told] = stepWith(replaced, completes(2, 2, 1), { ...baseSettings, explain: true }).effects;
     expect(told).not.toHaveProperty('note.decision.brokenBy');
     expect(stepWith(replaced, completes(2, 2, 2)).server.durableIndex).toBe(2);
-    // A write that ended before the place where entries were replaced is as good as ever.
+    // A write that ends before the first replaced index remains valid.
     const tail = receive(
       follower({ term: 1, log: [1, 1], durable: 0 }),
       2,

@@ -40,7 +40,7 @@ describe('election', () => {
     const resets = (turnout: { readonly resetsTimer: boolean }): boolean => turnout.resetsTimer;
     for (const server of [follower(here), candidate(here)]) {
       expect(resets(receive(server, 2, append({ term: 3, prev: [2, 3] })))).toBe(true);
-      expect(resets(receive(server, 2, append({ term: 3, prev: [9, 3] })))).toBe(true); // its log does not fit
+      expect(resets(receive(server, 2, append({ term: 3, prev: [9, 3] })))).toBe(true); // its log does not match
       expect(resets(timeOut(server))).toBe(true);
       expect(resets(receive(server, 2, requestVote({ term: 4, lastLogTerm: 3, lastLogIndex: 2 })))).toBe(true);
       expect(resets(receive(server, 2, append({ term: 2 })))).toBe(false);
@@ -51,7 +51,8 @@ describe('election', () => {
       }
     }
     expect(resets(receive(follower({ ...here, vote: 3 }), 2, requestVote({ term: 3, lastLogTerm: 9 })))).toBe(false);
-    expect(resets(receive(leader(here), 2, requestVote({ term: 4 })))).toBe(true); // a leader's was not running
+    // A leader's election timer was not running.
+    expect(resets(receive(leader(here), 2, requestVote({ term: 4 })))).toBe(true);
   });
 
   test('electionTimeoutRule: whoever hears from no leader for one timeout stands for election', () => {
@@ -59,7 +60,7 @@ describe('election', () => {
     expect(stage.servers.map((server) => server.role)).toEqual(['follower', 'follower', 'follower']);
     stage.until(150);
     expect(stage.servers.map((server) => server.role)).toEqual(['candidate', 'follower', 'follower']);
-    // A denied vote does not keep S3 from standing at its own time.
+    // Denying a vote does not delay S3's own election.
     const late = new TestCluster({
       timeouts: [[150], [1000], [165]],
       initial: [{}, {}, { currentTerm: 1, log: [1] }],
@@ -75,7 +76,7 @@ describe('election', () => {
     expect(Math.max(...delays)).toBeLessThanOrEqual(200 * MS);
     expect(new Set(delays.map((delay) => Math.min(99, Math.floor(delay / MS) - 100))).size).toBe(100);
     expect(delays.reduce((sum, delay) => sum + delay, 0) / delays.length / MS).toBeCloseTo(150, -1);
-    // The ends belong to it.
+    // Both ends of the range are included.
     const narrow = new TestCluster({ servers: 5, election: [0.1, 0.103], latency: [1, 1] }).until(20);
     const drawn = narrow.of('TimerSet').flatMap(({ fact }) => (fact.timer === 0 ? [fact.delayUs] : []));
     expect([...new Set(drawn)].sort()).toEqual([100, 101, 102, 103]);
@@ -100,7 +101,7 @@ describe('election', () => {
       expect(after).toMatchObject({ votesGranted: [] });
       expect(completeWrite(after).server).toMatchObject({ votesGranted: [2] });
     }
-    // Servers that are no voters are not asked.
+    // Non-voters are not asked.
     expect(timeOut(follower({ id: 2, voters: [2, 3] })).sent.map((order) => order.to)).toEqual([3]);
     expect(timeOut(removedS1()).sent.map((order) => order.to)).toEqual([2, 3]);
   });
@@ -177,7 +178,7 @@ describe('election', () => {
     expect(one.server).toMatchObject({ role: 'candidate', votesGranted: [1, 2] });
     expect(receive(one.server, 2, vote(1))).toMatchObject({ server: one.server, effects: [] });
     expect(receive(one.server, 2, vote(1, false)).server).toBe(one.server);
-    // Who refused has decided; who is no voter does not count.
+    // A refusal is final, and a non-voter's vote does not count.
     const refusal = receive(one.server, 3, vote(1, false)).server;
     expect(receive(refusal, 3, vote(1)).server).toMatchObject({ role: 'candidate', votesGranted: [1, 2] });
     expect(receive(one.server, 9, vote(1)).server.role).toBe('candidate');
@@ -196,7 +197,7 @@ describe('election', () => {
       expect(stage.between(1, peer, 'AppendEntriesRequest')).toHaveLength(1);
     }
     expect(heartbeat(follower()).sent).toEqual([]);
-    // Left alone, it does so every heartbeat interval.
+    // Without responses, it repeats the request every heartbeat interval.
     const alone = new TestCluster({ timeouts: [[100, 300], [9000], [9000]], heartbeat: 50 }).partition([1], [2, 3]);
     const asked = alone
       .until(399)
@@ -222,7 +223,8 @@ describe('election', () => {
   });
 
   test('splitVote: the two examples of T-Fig 9.4', () => {
-    // Five servers, one (S5) down; latency 20. The first wins iff fewer than c = s - floor(n/2) + 1 = 3 stand within it.
+    // Five servers, one (S5) down; latency 20. The first candidate wins iff fewer than c = s - floor(n/2) + 1 = 3
+    // servers start an election within one latency.
     const down = { up: false };
     const play = (...at: readonly number[]): TestCluster =>
       new TestCluster({
@@ -258,7 +260,7 @@ describe('election', () => {
   test('singleServerCluster: a leader never stands for election; a single server elects itself and commits alone', () => {
     const leading = leader({ term: 3, log: [1, 3] });
     expect(timeOut(leading)).toMatchObject({ server: leading, effects: [] });
-    // The rule says so as well as the engine: whoever asks the rule alone gets the same answer.
+    // The rule on its own gives the same answer as the engine.
     expect(rules.electionTimeoutRule({ isLeader: true, isVoter: true })).toBe(false);
     expect(rules.electionTimeoutRule({ isLeader: false, isVoter: true })).toBe(true);
     const stage = new TestCluster({ servers: 1, timeouts: [[150]] }).until(149);

@@ -54,7 +54,7 @@ describe('crash, restart, pause', () => {
     stage.restart(3).until(900);
     expect(stage.terms(3)).toEqual([1, 1, 1, 1, 1, 1]);
     expect(stage.leaders).toEqual([1]);
-    // A crashed candidate is nobody's concern either.
+    // A crashed candidate does not hold up the others either.
     const race = new TestCluster({ timeouts: [[100], [130], [900]], latency: [20, 20] }).until(105).crash(1).until(200);
     expect(race.leaders).toEqual([]);
     expect(race.until(600).leaders).toHaveLength(1);
@@ -105,7 +105,7 @@ describe('crash, restart, pause', () => {
     const state = stage.member(1);
     stage.act({ do: 'resume', server: 1 });
     expect(stage.member(1)).toBe(state);
-    // It learns of its deposition from a message, not from the clock; what waited comes at once.
+    // It learns that it is deposed from a message, not from the clock. The waiting messages arrive immediately.
     stage.untilTrue(() => stage.raft(1).role === 'follower', 1500);
     expect(stage.run.nowUs).toBeLessThanOrEqual(1500 * MS);
     expect(
@@ -116,7 +116,7 @@ describe('crash, restart, pause', () => {
     ).toMatchObject({
       fact: { from: 'leader', to: 'follower', edge: 'discoversNewTerm' },
     });
-    // A follower that slept through its timeout stands for election the moment it wakes.
+    // A follower that was paused through its timeout starts an election as soon as it resumes.
     const asleep = new TestCluster({ timeouts: [[300], [9000], [9000]] })
       .until(100)
       .act({ do: 'pause', server: 1 })

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import type { ServerEdit } from '../../src/engine/cluster/edit.ts';
 import { type ClusterOptions, manualCluster, type TestCluster } from './test-cluster.ts';
 
-/** Nobody sends again what a state says already, so what follows from it has to happen at once. */
+/** No message will repeat what a given state already contains, so its consequences must take effect immediately. */
 
 const LED = { currentTerm: 2, votedFor: 1 };
 const LEADER = { ...LED, role: 'leader', votesGranted: [1, 2] } as const;
 
-/** S1 leads term 2 of three servers. It takes S2 to store so much of its log. */
+/** S1 leads three servers in term 2, with this matchIndex for S2. */
 function led(log: readonly number[], matchIndex: number, options: ClusterOptions = {}): TestCluster {
   const nextIndex = new Array<number>(4).fill(log.length + 1);
   const leader = { ...LEADER, log, nextIndex, matchIndex: [0, 0, matchIndex, 0] };

@@ -75,7 +75,7 @@ describe('leases', () => {
     stage.until(700).read(1).until(1000);
     expect(stage.finished).toHaveLength(3);
     expect(stage.of('LeaseChecked').at(-1)).toMatchObject({ fact: { decision: { outcome: false } } });
-    // Who keeps no leases asks a majority, whatever the command says.
+    // A leader without leases asks a majority, whatever read mode the command requests.
     const plain = ledWithX().read(1, 'lease').until(600);
     expect(plain.finished.at(-1)).toMatchObject({ outcome: 'ok', read: 'readIndex' });
     const remote = ledWithX({ raft: { reads: 'lease', stickiness: true } })
@@ -96,7 +96,7 @@ describe('leases', () => {
   test('leaseRule: needs stickiness: without it somebody else can lead while the lease runs', () => {
     const play = (stickiness: boolean): TestCluster => {
       const stage = ledWithX({ raft: { reads: 'lease', stickiness } }).partition([1], [2, 3]);
-      // S2 stands although it has just heard from S1.
+      // S2 starts an election although it has just heard from S1.
       stage.timeOut(2).until(450).ask(2, set('x', 9)).until(480).read(1).until(520);
       return stage;
     };

@@ -26,7 +26,7 @@ describe('leaving', () => {
       decision: { rule: 'removedLeaderRule', outcome: true },
     });
     expect(changeStatuses(stage)).toEqual(['OK']);
-    // Its last word tells the others that C_new is committed.
+    // Its last heartbeat tells the others that C_new is committed.
     expect(stage.settle(2, 3).deliver(1, 2).raft(2).commitIndex).toBe(2);
     expect(stage.broken).toEqual([]);
     const counting = manualWithVoters(3, 3, { brokenRules: { leaderCountsItself: true } }).change(1, {
@@ -146,7 +146,7 @@ describe('joint consensus', () => {
   test('jointConsensus: both halves decide, and C_new follows when C_old,new is committed', () => {
     const stage = manualWithVoters(3, 5, { raft: jointChanges }).change(1, change);
     expect(stage.raft(1).configuration).toEqual({ voters: [3, 4, 5], learners: [], old: [1, 2, 3] });
-    // S2 is enough for the old half, and the new half has nobody yet.
+    // S2 completes the majority of the old voters, but no new voter has the entry yet.
     stage.exchange(1, 2);
     expect(stage.raft(1).commitIndex).toBe(1);
     stage.settle(1, 4);
@@ -216,7 +216,7 @@ describe('joint consensus', () => {
     const committed = stage.of('CommitDecided').find(({ server, fact }) => server === 2 && fact.to >= 3);
     expect(committed?.step).toBe(adopted[0]?.step);
     expect(stage.broken).toEqual([]);
-    // A leader without C_old,new is elected under C_old alone, and the joint entry goes.
+    // A leader without C_old,new is elected under C_old alone, and the joint entry is removed.
     const old = manualWithVoters(3, 5, { raft: jointChanges })
       .change(1, change)
       .dropAll()
@@ -247,7 +247,7 @@ describe('joint consensus', () => {
       }
     }
     expect(apart).toBeGreaterThan(100);
-    // T-Fig 4.2: three servers become five in one stroke, and both leaders of one term have their majority.
+    // T-Fig 4.2: three servers become five in one step, and two leaders of the same term each have a majority.
     const stage = manualWithVoters(3, 5, { raft: jointChanges, brokenRules: { directSwitch: true } });
     stage.change(1, { kind: 'setVoters', voters: [1, 2, 3, 4, 5] });
     expect(stage.broken).toEqual(['oneChangeAtATime', 'majoritiesOverlap']);
@@ -262,7 +262,7 @@ test('majoritiesOverlap: is about neighbours in a log: an open change and the co
   const [open, committed] = [stage.raft(1), stage.raft(2)];
   expect(committed.commitIndex).toBe(committed.configurationIndex);
   expect(haveDisjointQuorums(open.configuration, committed.configuration)).toBe(true);
-  // The votes decide: S3 and S4 have a no-op that S1 has not, so that only S5 is left to it.
+  // The votes decide: S3 and S4 have a no-op that S1 lacks, so only S5 can vote for it.
   stage.reboot(1).timeOut(1).dropAll().timeOut(1).exchange(1, 3).exchange(1, 4).exchange(1, 5);
   expect(stage.raft(1)).toMatchObject({ role: 'candidate', currentTerm: 3, votesGranted: [1, 5] });
   expect(stage.broken).toEqual([]);

@@ -1,7 +1,7 @@
 import { type ChangeStatus, type Configuration, configurationOfVoters } from '../../src/raft/configuration.ts';
 import { type ClusterOptions, manualCluster, TestCluster } from './test-cluster.ts';
 
-/** The words in which the tests of membership speak. */
+/** Helpers for the membership tests. */
 
 export const singleChanges = { membership: 'single', commitBeforeChange: true } as const;
 export const jointChanges = { membership: 'joint', commitBeforeChange: true } as const;
@@ -10,7 +10,10 @@ export function withVoters(...voters: number[]): Configuration {
   return configurationOfVoters(voters);
 }
 
-/** S1 leads from 120 ms on, of the first `voters` servers; the others wait. */
+/**
+ * Creates a cluster that S1 leads from 120 ms on. The first `voters` servers are voters, and the others wait to be
+ * added.
+ */
 export function ledByS1WithVoters(voters: number, servers: number, options: ClusterOptions = {}): TestCluster {
   const timeouts = Array.from({ length: servers }, (_, index) => [index === 0 ? 100 : 900]);
   const configuration = Array.from({ length: voters }, (_, index) => index + 1);
@@ -25,7 +28,10 @@ export function votersSeenBy(stage: TestCluster, server: number): readonly numbe
   return stage.raft(server).configuration.voters;
 }
 
-/** By hand: S1 leads term 1 of `voters`, of `servers` in all, and its no-op is committed everywhere. */
+/**
+ * Creates a manually stepped cluster of `servers` servers. S1 leads the first `voters` in term 1, and its no-op is
+ * committed on all of them.
+ */
 export function manualWithVoters(voters: number, servers: number, options: ClusterOptions = {}): TestCluster {
   const ids = Array.from({ length: voters }, (_, index) => index + 1);
   return manualCluster({ servers, configuration: ids, raft: singleChanges, ...options })

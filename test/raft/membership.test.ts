@@ -21,7 +21,7 @@ describe('a configuration in the log', () => {
       commitIndex: 1,
     });
     expect(votersSeenBy(stage, 2)).toEqual([1, 2, 3]);
-    // Three of four are needed now: one acknowledgement, enough before, is not enough any more.
+    // Three of four are needed now, so one acknowledgement is not enough.
     stage.exchange(1, 2);
     expect(votersSeenBy(stage, 2)).toEqual([1, 2, 3, 4]);
     expect(stage.raft(1).commitIndex).toBe(1);
@@ -156,7 +156,7 @@ describe('a configuration in the log', () => {
       configuration: withVoters(1, 2, 4),
       baseConfiguration: withVoters(1, 2, 3, 4),
     });
-    // The open entry is truncated, and what the log stands on is the snapshot's.
+    // The uncommitted entry is truncated, and the snapshot's configuration applies.
     stage.until(3000).heal().until(4000);
     expect(stage.raft(1).configuration).toEqual(withVoters(1, 2, 3, 4));
     expect(stage.broken).toEqual([]);

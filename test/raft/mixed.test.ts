@@ -36,7 +36,8 @@ describe.each(MIXES.map((flags) => [named(flags), flags] as const))('mixedPreVot
   });
 
   test('mixedPreVote: elects when only the server in the oldest term has the log for it', () => {
-    // As in a rolling change: one stood in vain for some terms, one heard of some, the third is behind (etcd 8501, 8525).
+    // As in a rolling upgrade: one server lost elections for several terms, one saw some of those terms, and the third
+    // is behind (etcd 8501, 8525).
     for (const [first, second, third] of [
       [1, 3, 5],
       [5, 3, 1],

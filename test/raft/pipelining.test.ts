@@ -44,7 +44,7 @@ describe('pipelineRollbackRule: a pipeline', () => {
     expect(appendTo(second, 2)).toMatchObject({ prevLogIndex: 2, entries: { first: 3, count: 1 } });
     expect(second.server).toMatchObject({ inFlight: [undefined, undefined, [2, 3]] });
     expect((second.server as Leader).nextIndex[2]).toBe(4);
-    // A follower that is probed gets one request, and then none before it answers.
+    // A probed follower gets one request, and no more until it responds.
     expect(first.sent.map(({ to }) => to)).toEqual([2, 3]);
     expect(second.sent.map(({ to }) => to)).toEqual([2]);
     const plain = command(command(streaming(baseSettings), undefined, baseSettings).server, undefined, baseSettings);
@@ -60,7 +60,7 @@ describe('pipelineRollbackRule: a pipeline', () => {
     const found = receive(back.server, 2, appendSuccess(1, 3), piped);
     expect(flowOf(found.server as Leader, 2)).toBe('replicate');
     expect(appendTo(found, 2)).toMatchObject({ prevLogIndex: 3, entries: { first: 4, count: 1 } });
-    // What is known to be stored cannot be rejected any more.
+    // A rejection of entries that are already acknowledged is ignored.
     const late = receive(server, 2, appendFailure(1, 2), piped);
     expect(late.server).toBe(server);
     expect(late.sent).toEqual([]);
@@ -114,7 +114,7 @@ describe('pipelineWindowRule: flow control', () => {
     const server = busy(2);
     expect(flowOf(server, 3)).toBe('probe');
     expect(command(server, undefined, piped).sent.filter(({ to }) => to === 3)).toEqual([]);
-    // An answer that tells nothing new finds it, too: it is where the leader thought.
+    // A response that confirms the expected matchIndex also ends the probe.
     const known = receive(leader({ log: [1], match: [0, 1, 0], next: [2, 2, 2] }), 2, appendSuccess(1, 1), piped);
     expect(flowOf(known.server as Leader, 2)).toBe('replicate');
     const again = heartbeat(server, piped);

@@ -70,7 +70,7 @@ describe('asking first', () => {
       [2, 3, 4, 5].map((to) => [to, 'RequestVoteRequest', 3]),
     );
     expect(two.resetsTimer).toBe(true);
-    // Whoever is alone needs nobody else.
+    // A sole voter needs no pre-votes from others.
     expect(timeOut(follower({ voters: 1 }), asking).server).toMatchObject({ role: 'candidate', currentTerm: 2 });
   });
 
@@ -101,7 +101,7 @@ describe('asking first', () => {
       to: 'candidate',
       decision: { rule: 'preVoteMajorityRule', outcome: true },
     });
-    // The pre-votes that led to it, one of them in this very step.
+    // Its causes are the pre-votes, one of which arrived in this step.
     expect(won?.causes.length).toBeGreaterThan(0);
     expect(stage.broken).toEqual([]);
   });
@@ -129,7 +129,7 @@ describe('answering', () => {
   test('preVoteRule: grants what it could vote for', () => {
     expect(responseOf(at(voter, asks))).toEqual({ type: 'PreVoteResponse', term: 4, voteGranted: true });
     expect(at(voter, asks).sent).toMatchObject([{ to: 2 }]);
-    // In its own term only while its vote there is free, or theirs.
+    // In its own term, it grants a pre-vote only if it has not voted, or voted for the same candidate.
     for (const [given, granted] of [
       [null, true],
       [2, true],
@@ -229,7 +229,7 @@ describe('what ends the asking', () => {
     expect(server).toMatchObject({ role: 'pre-candidate', currentTerm: 3, preVotesGranted: [1] });
     expect(sent.map(({ to }) => to)).toEqual([2, 3, 4, 5]);
     expect(resetsTimer).toBe(true);
-    // Meanwhile it repeats its question to those who have not answered.
+    // Meanwhile it repeats its request to the servers that have not answered.
     expect(heartbeat(asker, asking).sent.map(({ to, message }) => [to, message.type])).toEqual(
       [3, 4, 5].map((to) => [to, 'PreVoteRequest']),
     );
@@ -259,7 +259,7 @@ describe('terms', () => {
     expect(responseOf(ownTerm)).toMatchObject({ term: 3, voteGranted: true });
     const asker = preCandidate({ term: 3 });
     expect(at(asker, preVote(4)).server).toMatchObject({ role: 'candidate', currentTerm: 4 });
-    // One that was asked for in an older term is too old.
+    // A pre-vote for a request of an older term is stale.
     expect(at(asker, preVote(3)).server).toBe(asker);
   });
 
@@ -278,7 +278,7 @@ describe('terms', () => {
     expect(taught.resetsTimer).toBe(false);
     expect(taught.effects[0]).toEqual({ type: 'Persist' });
     expect(at(asker, preVote(4, false)).server).toMatchObject({ role: 'follower', currentTerm: 4 });
-    // A voter that lags behind refuses, too, and that is an answer.
+    // A refusal from a voter with an older term still counts as a response.
     expect(at(asker, preVote(1, false)).server).toMatchObject({ role: 'pre-candidate', preVotesRefused: [2] });
     expect(at(follower({ term: 3 }), preVote(5, false)).server).toMatchObject({ currentTerm: 5 });
     expect(at(asker, preVote(5, false), 1000, broken('preVoteRefusalKeepsTerm')).server.currentTerm).toBe(3);
@@ -287,14 +287,14 @@ describe('terms', () => {
   test('preVoteIsNoVote: a pre-vote is no vote', () => {
     const stands = at(preCandidate({ term: 3, voters: 3 }), preVote(4), 1000, asking, 2).server;
     expect(stands).toMatchObject({ role: 'candidate', votesGranted: [], votesRefused: [] });
-    // The own vote once, when it is durable, and no pre-vote that comes late.
+    // Its own vote counts once, when it is durable. A late pre-vote does not count.
     const own = completeWrite(stands, asking).server;
     expect(own).toMatchObject({ role: 'candidate', votesGranted: [1] });
     for (const late of [preVote(4), preVote(5), preVote(4, false)]) {
       expect(at(own, late, 1000, asking, 3).server).toBe(own);
     }
     expect(at(own, vote(4), 1000, asking, 3).server).toMatchObject({ role: 'leader', votesGranted: [1, 3] });
-    // And no vote is a pre-vote.
+    // Conversely, a vote does not count as a pre-vote.
     const asker = preCandidate({ term: 3 });
     expect(at(asker, vote(3)).server).toBe(asker);
   });

@@ -2,26 +2,32 @@ import type { Server } from '../../src/raft/server.ts';
 import { baseSettings, set, stepWith } from './support.ts';
 import { CLIENT, manualCluster, TestCluster } from './test-cluster.ts';
 
-/** The words in which the tests of reads speak. */
+/** Helpers for the read tests. */
 
 export const MS = 1000;
 const QUIET = [900, 9000, 90_000];
 export const leaseSettings = { ...baseSettings, reads: 'lease', stickiness: true } as const;
 
-/** S1 leads from 120 ms on; the others stay quiet as long as they hear from it. x is 3. */
+/**
+ * Creates a cluster that S1 leads from 120 ms on, with x set to 3. The others start no election while they hear from
+ * it.
+ */
 export function ledWithX(options: ConstructorParameters<typeof TestCluster>[0] = {}): TestCluster {
   const servers = options.servers ?? 3;
   const timeouts = [[100], ...new Array<number[]>(servers - 1).fill(QUIET)];
   return new TestCluster({ timeouts, ...options }).until(200).ask(1, set('x', 3)).until(400);
 }
 
-/** By hand: S1 leads term 1 and has committed its no-op everywhere, and then that x is 3, at index 2. */
+/**
+ * Creates a manually stepped cluster in which S1 leads term 1 and has committed its no-op and `set x 3` (index 2) on
+ * all servers.
+ */
 export function manualWithX(options: ConstructorParameters<typeof TestCluster>[0] = {}): TestCluster {
   const stage = manualCluster(options).elect(1, 2).settle(1, 2, 3).command(1, set('x', 3)).settle(1, 2, 3);
   return stage.deliver(1, CLIENT).heartbeat(1).settle(1, 2, 3);
 }
 
-/** S2 takes over in term 2 while S1 hears of nobody, and x becomes 9. */
+/** Creates a cluster in which S1 is isolated, S2 leads term 2, and x has become 9. */
 export function deposedS1(options: ConstructorParameters<typeof TestCluster>[0] = {}): TestCluster {
   return ledWithX({ servers: 5, ...options, timeouts: [[100], [300], QUIET, QUIET, QUIET] })
     .partition([1], [2, 3, 4, 5])

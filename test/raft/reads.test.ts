@@ -93,7 +93,7 @@ describe('ReadIndex', () => {
 
   test('readIndexRule: only a round that begins later counts', () => {
     const stage = manualWithX().heartbeat(1).read(1, 'readIndex').deliver(CLIENT, 1);
-    // The heartbeat left before the question came.
+    // The heartbeat was sent before the read arrived.
     stage.exchange(1, 2).exchange(1, 3);
     expect(stage.of('ReadServed')).toEqual([]);
     stage.exchange(1, 2);
@@ -140,7 +140,7 @@ describe('ReadIndex', () => {
     stage.heal().until(2200);
     expect(stage.of('ReadRefused')).toMatchObject([{ server: 1, fact: { reason: 'leadershipLost' } }]);
     const last = stage.finished.at(-1);
-    // Sent on to S2 or refused for certain, but never answered with the old value.
+    // The read is redirected to S2 or definitely refused, but never answered with the stale value.
     expect([
       ['ok', 9],
       ['failed', null],
@@ -204,7 +204,7 @@ describe('reads at a follower', () => {
     expect(stage.finished).toMatchObject([{ outcome: 'failed', reason: 'noLeaderKnown' }]);
     const moved = manualWithX().read(3, 'readIndex').deliver(CLIENT, 3).dropAll();
     moved.read(3, 'readIndex').deliver(CLIENT, 3);
-    // S1 is no leader any more when the question comes.
+    // S1 has lost leadership when the request arrives.
     moved.timeOut(2).deliver(2, 1).deliver(3, 1).deliver(1, 3, 'ReadIndexResponse');
     expect(moved.of('ReadRefused').map(({ server }) => server)).toEqual([3, 3]);
     expect(moved.raft(3).reads.toArray()).toEqual([]);

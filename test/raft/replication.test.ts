@@ -34,7 +34,10 @@ const FOLLOWERS = {
   f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 };
 
-/** A fresh leader asks a follower until their logs match; returns how often it was refused, and what the follower has then. */
+/**
+ * Lets a new leader probe a follower until their logs match. Returns the number of rejections and the follower's final
+ * log.
+ */
 function repair(theirs: readonly number[], mine: readonly number[], term: number, conflictHint: boolean) {
   const config = { ...withoutNoOp, conflictHint };
   let lead: Leader = leader({ id: 1, term, log: mine });
@@ -122,7 +125,7 @@ describe('replication', () => {
         expect(request.entries.first).toBe(next);
       }
     }
-    // While one with entries is under way, new commands wait for its answer; then the rest follows at once.
+    // While a request with entries is in flight, new commands wait for its response; then the rest follows immediately.
     const first = command(leader({ term: 1 }));
     expect(first.sent.map((order) => order.to)).toEqual([2, 3]);
     const second = command(first.server);
@@ -145,7 +148,7 @@ describe('replication', () => {
         }
       }
     }
-    // The leader has gone on since it asked: only what was asked is acknowledged.
+    // The leader has appended more since the request, but only the requested entries are acknowledged.
     const asked = command(leader()).server;
     const busy = command(command(asked).server).server;
     expect(receive(busy, 2, appendSuccess(1, 1)).server).toMatchObject({
@@ -168,7 +171,7 @@ describe('replication', () => {
         }
       }
     }
-    // A refusal that was sent before the success, and comes after it.
+    // A rejection that was sent before the success but arrives after it.
     const late = manualCluster({
       initial: [
         { currentTerm: 1, log: [1, 1] },
@@ -186,7 +189,7 @@ describe('replication', () => {
     expect(late.raft(1)).toMatchObject({ matchIndex: [0, 0, 3, 0], nextIndex: [3, 3, 4, 3] });
     late.deliver(2, 1);
     expect(late.raft(1)).toMatchObject({ matchIndex: [0, 0, 3, 0], nextIndex: [3, 3, 4, 3] });
-    // Nor does a lying hint bring it below.
+    // A false hint cannot lower it further either.
     const lied = receive(
       leader({ log, next: [6, 5, 6], match: [0, 2, 0] }),
       2,
@@ -203,7 +206,7 @@ describe('replication', () => {
       const plain = repair(log, FIGURE_3_6, 8, false);
       const hinted = repair(log, FIGURE_3_6, 8, true);
       expect([name, plain.refusals, hinted.refusals]).toEqual([name, naive[name], fast[name]]);
-      // c and d keep what they have too much until an entry conflicts with it.
+      // c and d keep their extra entries until one conflicts with the leader's.
       const expected = name === 'c' || name === 'd' ? log : FIGURE_3_6;
       expect([plain.log, hinted.log]).toEqual([expected, expected]);
     }

@@ -16,7 +16,7 @@ const once: Switched = { clientRetries: 5, sessions: 'sessions' };
 const twice: Switched = { clientRetries: 5 };
 const scanning: Switched = { clientRetries: 5, sessions: 'scanLog' };
 
-/** S1 leads from 110 ms on, and nobody else stands; a client waits 100 ms for an answer. */
+/** S1 leads from 110 ms on, and no other server starts an election. The client timeout is 100 ms. */
 function ledByS1(options: ClusterOptions = {}): TestCluster {
   return new TestCluster({ timeouts: [[100]], election: [20_000, 30_000], clientTimeout: 100, ...options }).until(200);
 }
@@ -25,7 +25,7 @@ function submit(stage: TestCluster, address: number, operation: Operation, serve
   return stage.act({ do: 'tell', address, order: { operation, server } });
 }
 
-/** The answers of S1 get lost for a while, so that the client asks again and again. */
+/** S1's responses are lost for a while, so the client retries repeatedly. */
 function submitWithLostResponses(stage: TestCluster, operation: Operation): TestCluster {
   if (stage.spec.raft.sessions === 'sessions') submit(stage, CLIENT, set('y', 0)).until(stage.run.nowUs / 1000 + 200);
   const { nowUs } = stage.run;
@@ -118,7 +118,7 @@ describe('a session', () => {
     const { results, machine } = applyCommands([register, stamped(1, 1), stamped(2, 1), stamped(1, 1), stamped(2, 1)]);
     expect(results).toEqual([1, 1, 2, 1, 2]);
     expect(machine.contents.get('x')).toBe(2);
-    // Another session is another client.
+    // A different session counts as a different client.
     expect(applyCommands([register, register, stamped(1), stamped(1, 1, add(1), 2)]).results).toEqual([1, 2, 1, 2]);
     const stage = submitWithLostResponses(ledByS1({ raft: once }), add(1));
     expect(contents(stage, 'x')).toEqual([1, 1, 1]);
@@ -142,7 +142,7 @@ describe('a session', () => {
       ['unknown', 'sessionExpired', null],
     ]);
     expect(contents(stage, 'x')).toEqual([1, 1, 1]);
-    // The next command comes with a session of its own.
+    // The next command opens a new session.
     submit(stage, CLIENT, add(1)).until(1000);
     expect(stage.finished[2]).toMatchObject({ outcome: 'ok', result: { value: 2 }, session: 7 });
   });
@@ -207,7 +207,7 @@ describe('copies of a command', () => {
   });
 
   test('duplicateCommandRule: the scan waits for ever for a copy of an older term that nothing else commits (olderTermEntries); a session does not', () => {
-    // S2 holds the command of S1's term and leads; without a no-op nothing of its own term comes.
+    // S2 holds the command from S1's term and becomes leader. Without a no-op, it appends nothing in its own term.
     const retried = (sessions: 'scanLog' | 'sessions'): TestCluster => {
       const raft = { clientRetries: 5, sessions, noOpOnElection: false } as const;
       const stage = manualCluster({ raft }).elect(1, 2, 3).settle(1, 2, 3);

@@ -49,7 +49,7 @@ describe('receiving snapshots', () => {
     const longer = receive(follower({ term: 3, log: [1, 1, 2, 2, 3, 3] }), 2, whole).server;
     expect([longer.log.baseIndex, longer.log.lastIndex, logTerms(longer.log)]).toEqual([4, 6, [3, 3]]);
     expect(longer).toMatchObject({ commitIndex: 4, lastApplied: 4 });
-    // 8: who votes is what the snapshot says.
+    // 8: the configuration comes from the snapshot.
     const five = install(snapshot(4, 2, 4, 5), 3);
     expect(receive(server, 2, five).server.configuration).toEqual(configurationOfVoters([1, 2, 3, 4, 5]));
   });
@@ -73,7 +73,7 @@ describe('receiving snapshots', () => {
     const server = follower({ term: 3 });
     const first = receive(server, 2, part(0));
     expect([first.resetsTimer, receive(first.server, 2, part(2)).resetsTimer]).toEqual([true, true]);
-    // Twice the same: nothing new. One that leaves a hole: nothing is written.
+    // A duplicate chunk changes nothing, and a chunk that would leave a gap is not written.
     expect(receive(first.server, 2, part(0)).server).toBe(first.server);
     const hole = receive(server, 2, part(2));
     expect(hole.server).toMatchObject({ partial: null, commitIndex: 0 });
@@ -82,9 +82,9 @@ describe('receiving snapshots', () => {
     const early = receive(receive(server, 2, six).server, 2, install(snapshot(6, 2), 3, { offset: 4 }));
     expect(early.server).toMatchObject({ partial: { received: 2 }, commitIndex: 0 });
     expect(responseOf(early)).toMatchObject({ offset: 4, received: 2, matchIndex: 0 });
-    // Never is a part of it loaded.
+    // A partial snapshot is never loaded.
     expect(restoresMachine(first.effects)).toBe(false);
-    // Another snapshot, another leader or another term, by whatever message: what there is, is void.
+    // Any message about another snapshot, leader or term discards the chunks received so far.
     const other = install(snapshot(5, 2), 3, { count: 2 });
     expect(receive(first.server, 2, other).server.partial).toMatchObject({ snapshot: { lastIndex: 5 }, received: 2 });
     expect(receive(first.server, 3, part(2, 3, 3)).server).toMatchObject({ partial: null, commitIndex: 0 });
@@ -94,7 +94,7 @@ describe('receiving snapshots', () => {
     }
     expect(timeOut(first.server).server.partial).toBeNull();
     expect(receive(receive(first.server, 2, append({ term: 4 })).server, 2, part(2, 4)).server.commitIndex).toBe(0);
-    // A leader that goes away in the middle: the next one begins anew.
+    // If the leader fails midway, the next one starts over.
     const stage = withLaggingS3({ raft: { snapshotEntries: 3, snapshotChunk: 1 } });
     stage
       .untilTrue(() => stage.raft(3).partial !== null)
@@ -114,11 +114,11 @@ describe('receiving snapshots', () => {
       expect(restoresMachine(effects)).toBe(false);
       expect(effects.some(({ type }) => type === 'Persist')).toBe(false);
     }
-    // It is told that the server has it, so that the leader goes on.
+    // The response says that the server has the snapshot, so that the leader continues.
     expect(responseOf(receive(now, 2, install(snapshot(2, 1), 3)))).toMatchObject({ matchIndex: 2 });
     expect(responseOf(receive(now, 2, install(snapshot(4, 2), 3, { offset: 2 })))).toMatchObject({ matchIndex: 4 });
     expect(receive(now, 2, install(snapshot(6, 3), 3)).server).toMatchObject({ commitIndex: 6, lastApplied: 6 });
-    // An old one, delayed, arrives when everything is over.
+    // A delayed old snapshot arrives after the follower has caught up.
     const play = (brokenRules = {}) => {
       const stage = withLaggingS3({ brokenRules });
       stage.untilTrue(() => stage.between(1, 3, 'InstallSnapshotRequest').length > 0);
@@ -143,7 +143,8 @@ describe('receiving snapshots', () => {
       expect([server.log.baseIndex, server.log.baseTerm, server.log.lastIndex]).toEqual([4, 2, 4]);
       expect(server.durableIndex).toBeLessThanOrEqual(4);
     }
-    // S3 led alone in term 2 and holds what nobody else has; then it gets a snapshot that ends there.
+    // S3 led alone in term 2 and has entries that no other server has. Then it gets a snapshot that ends at their
+    // index.
     const play = (brokenRules = {}) => {
       const base = { currentTerm: 3, log: [], commitIndex: 4, snapshot: { lastIndex: 4, lastTerm: 3, contents: [] } };
       const stage = manualCluster({ initial: [base, base, { currentTerm: 2, log: [1, 1, 2, 2, 2, 2] }], brokenRules });

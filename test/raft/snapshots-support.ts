@@ -6,7 +6,7 @@ import type { Server } from '../../src/raft/server.ts';
 import { baseSettings, type receive, set, stepWith } from './support.ts';
 import { type ClusterOptions, ledByS1, type TestCluster } from './test-cluster.ts';
 
-/** The words in which the tests of snapshots speak. */
+/** Helpers for the snapshot tests. */
 
 export const snapshotEvery3 = { ...baseSettings, snapshotEntries: 3 };
 export const chunksOfTwo = { ...baseSettings, snapshotChunk: 2 };
@@ -15,7 +15,7 @@ export function orderSnapshot(server: Server) {
   return stepWith(server, { type: 'OrderReceived', order: { type: 'TakeSnapshot' }, localUs: 0 });
 }
 
-/** The indexes at which a step wants a snapshot. */
+/** Returns the indexes at which a step requests a snapshot. */
 export function requestedSnapshots(effects: readonly Effect[]): number[] {
   return effects.flatMap((effect) => (effect.type === 'TakeSnapshot' ? [effect.index] : []));
 }
@@ -28,7 +28,7 @@ export function restoresMachine(effects: readonly Effect[]): boolean {
   return effects.some((effect) => effect.type === 'RestoreMachine');
 }
 
-/** What one message of InstallSnapshot says, sent by `leader` in one step to `to`. */
+/** Returns the InstallSnapshot request that a step sent to `to`. Throws if there is none. */
 export function chunkTo(result: ReturnType<typeof receive>, to: ServerId) {
   const found = result.sent.find((sent) => sent.to === to && sent.message.type === 'InstallSnapshotRequest');
   if (found?.message.type !== 'InstallSnapshotRequest') throw new Error(`no snapshot was sent to S${to}`);
@@ -46,7 +46,10 @@ export function storeContents(stage: TestCluster, server: ServerId) {
   return listSortedKeyValues(stage.member(server).machine);
 }
 
-/** S3 misses `missed` commands, and the others have discarded what they were by the time that it hears again. */
+/**
+ * Creates a cluster in which S3 has missed `missed` commands, which the others have compacted by the time that it
+ * reconnects.
+ */
 export function withLaggingS3(options: ClusterOptions = {}, missed = 8): TestCluster {
   const stage = ledByS1({ raft: { snapshotEntries: 3, ...options.raft }, ...options }, 300).partition([1, 2], [3]);
   stage.act({ do: 'freezeTimer', server: 3, timer: 0 });

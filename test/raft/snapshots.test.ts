@@ -42,7 +42,7 @@ describe('taking snapshots', () => {
     for (const server of [leader({ log: [1, 1], commit: 1 }), candidate({ log: [1, 1], commit: 1 })]) {
       expect(requestedSnapshots(orderSnapshot(server).effects)).toEqual([1]);
     }
-    // Nothing to cover, or nothing new.
+    // No snapshot is taken if nothing is applied, or nothing new.
     expect(orderSnapshot(follower({ log: [1, 1] })).effects).toEqual([]);
     expect(orderSnapshot(follower({ snapshot: snapshot(4, 1), log: [1, 1] })).effects).toEqual([]);
     expect(
@@ -50,7 +50,7 @@ describe('taking snapshots', () => {
     ).toEqual([5]);
     const early = follower({ log: [1, 1, 1], commit: 1 });
     expect(snapshotWasTaken(early, snapshot(2, 1)).server).toBe(early);
-    // On one server only: the others neither help nor hear of it.
+    // A snapshot is local to one server: the others are not involved.
     const stage = submitCommands(ledByS1(), 3);
     const before = stage.run.step;
     stage.snapshot(2).until(1000);
@@ -79,7 +79,7 @@ describe('taking snapshots', () => {
     expect(logTerms(discarded.server.log)).toEqual([3, 3]);
     expect(discarded.effects[0]).toEqual({ type: 'Persist' });
     expect(completeWrite(discarded.server).server).toBe(discarded.server);
-    // Only the write of this very snapshot counts: one that was under way before it does not.
+    // Only the write of this snapshot counts, not one that started before it.
     const earlier = { type: 'WriteCompleted', term: 3, votedFor: null, lastIndex: 4, lastTerm: 3, localUs: 0 } as const;
     expect(stepWith(saved.server, { ...earlier, snapshotIndex: 0 }).server.log.baseIndex).toBe(0);
     // A newer one takes its place.
@@ -112,14 +112,14 @@ describe('taking snapshots', () => {
     expect([empty.log.lastIndex, empty.log.lastTerm]).toEqual([5, 3]);
     expect([4, 5, 6].map((index) => empty.log.termAt(index))).toEqual([undefined, 3, undefined]);
     expect([5, 6].map((index) => empty.log.entryAt(index))).toEqual([undefined, undefined]);
-    // Votes are asked for and granted by it.
+    // The snapshot's last index and term are used in vote requests and in granting votes.
     expect(timeOut(empty).sent[0]?.message).toMatchObject({ lastLogIndex: 5, lastLogTerm: 3 });
     const asks = (lastLogIndex: number, lastLogTerm: number) =>
       responseOf(receive(empty, 2, requestVote({ term: 4, lastLogIndex, lastLogTerm })));
     expect(asks(5, 3)).toMatchObject({ voteGranted: true });
     expect(asks(4, 3)).toMatchObject({ voteGranted: false });
     expect(asks(9, 2)).toMatchObject({ voteGranted: false });
-    // Entries follow it, and the hint of a rejection does not look below it.
+    // Entries can follow the snapshot, and a rejection's hint never points below it.
     expect(receive(empty, 2, append({ term: 4, prev: [5, 3], terms: [4] })).server.log.lastIndex).toBe(6);
     const short = follower({ term: 4, snapshot: snapshot(5, 3), log: [3, 3] });
     const rejection = receive(short, 2, append({ term: 4, prev: [7, 4], terms: [4] }), {
@@ -147,12 +147,12 @@ describe('taking snapshots', () => {
     // What the snapshot covers does not count again.
     expect(heard([1, 1, 1, 1], 12, snapshotEvery3, snapshot(10, 1))).toEqual([]);
     expect(heard([1, 1, 1, 1], 13, snapshotEvery3, snapshot(10, 1))).toEqual([13]);
-    // With a factor the size of the last one counts, too.
+    // With a factor, the size of the last snapshot counts too.
     const factor = { ...snapshotEvery3, snapshotFactor: 2 };
     expect(heard([1, 1, 1, 1], 13, factor, snapshot(10, 1, 2))).toEqual([]);
     expect(heard([1, 1, 1, 1], 14, factor, snapshot(10, 1, 2))).toEqual([14]);
     expect(heard([1, 1, 1, 1], 13, factor, snapshot(10, 1, 1))).toEqual([13]);
-    // Not while the last one is still being written.
+    // No snapshot is taken while the last one is still being written.
     const saving = snapshotWasTaken(follower({ log: [1, 1, 1, 1, 1, 1], commit: 3 }), snapshot(3, 1)).server;
     expect(requestedSnapshots(receive(saving, 2, append({ prev: [6, 1], commit: 6 }), snapshotEvery3).effects)).toEqual(
       [],
@@ -172,7 +172,7 @@ describe('sending snapshots', () => {
     expect(appendTo(beat, 2)).toMatchObject({ prevLogIndex: 4, prevLogTerm: 2, entries: { first: 5, count: 2 } });
     expect(chunkTo(beat, 3)).toMatchObject({ lastIndex: 4, lastTerm: 2, done: true });
     expect(beat.sent).toHaveLength(2);
-    // A rejection leads below the snapshot, and then to it.
+    // A rejection lowers nextIndex into the snapshot, so the snapshot is sent.
     const back = receive(leader({ ...six, next: [0, 7, 5] }), 3, appendFailure(3, 4));
     expect(chunkTo(back, 3)).toMatchObject({ lastIndex: 4 });
     expect(receive(leader({ ...six, next: [0, 7, 6] }), 3, appendFailure(3, 5)).sent[0]?.message).toMatchObject({
@@ -218,7 +218,7 @@ describe('sending snapshots', () => {
     expect(chunkTo(heartbeat(first.server, chunksOfTwo), 3)).toMatchObject({ offset: 0 });
     const second = receive(first.server, 3, installed(3, 4, { received: 2, matchIndex: 0 }), chunksOfTwo);
     expect(chunkTo(heartbeat(second.server, chunksOfTwo), 3)).toMatchObject({ offset: 2 });
-    // The same answer again, one about another snapshot, and one that brings nothing are passed over.
+    // A duplicate response, one about another snapshot, and one without progress are ignored.
     for (const late of [
       installed(3, 4, { received: 2, matchIndex: 0 }),
       installed(3, 2, { offset: 2, received: 3, matchIndex: 0 }),
@@ -226,10 +226,10 @@ describe('sending snapshots', () => {
     ]) {
       expect(receive(second.server, 3, late, chunksOfTwo)).toMatchObject({ server: second.server, sent: [] });
     }
-    // A follower that has lost what it had, as in a crash, says so.
+    // A follower that has lost its chunks, for instance in a crash, reports that.
     const again = receive(second.server, 3, installed(3, 4, { offset: 2, received: 0, matchIndex: 0 }), chunksOfTwo);
     expect(chunkTo(again, 3)).toMatchObject({ offset: 0, lastConfig: configurationOfVoters([1, 2, 3]) });
-    // A snapshot of which something has arrived is finished, though there is a newer one; else the newer one is sent.
+    // A snapshot that has partly arrived is finished even if there is a newer one. Otherwise the newer one is sent.
     const fresh = snapshotWasTaken({ ...first.server, commitIndex: 6, lastApplied: 6 }, snapshot(6, 3)).server;
     expect(chunkTo(heartbeat(completeWrite(fresh).server, chunksOfTwo), 3)).toMatchObject({ lastIndex: 6, offset: 0 });
     const newer = snapshotWasTaken({ ...second.server, commitIndex: 6, lastApplied: 6 }, snapshot(6, 3)).server;
@@ -254,7 +254,7 @@ describe('sending snapshots', () => {
     // What the follower holds counts for a commit.
     const counted = leader({ term: 3, snapshot: snapshot(4, 3), log: [], next: [0, 5, 3], voters: 3 });
     expect(receive(heartbeat(counted).server, 3, installed(3, 4)).server).toMatchObject({ matchIndex: [0, 0, 0, 4] });
-    // No command, no timer: an answer to the install, and the rest of the log is on its way.
+    // The response to the install alone, without a command or timer, triggers sending the rest of the log.
     const ahead = {
       currentTerm: 3,
       log: [3, 3],
@@ -266,7 +266,7 @@ describe('sending snapshots', () => {
     expect(stage.of('SnapshotInstalled')).toMatchObject([{ server: 3, fact: { lastIndex: 4, retained: 0 } }]);
     expect(stage.servers.map(({ log }) => log.lastIndex)).toEqual([7, 7, 7]);
     expect(stage.broken).toEqual([]);
-    // An answer of an older term, or to who leads no more, teaches nothing; a newer term deposes.
+    // A response of an older term, or to a former leader, is ignored. A newer term deposes the leader.
     expect(receive(sending, 3, installed(2, 4)).server).toBe(sending);
     expect(receive(sending, 3, installed(9, 4, { matchIndex: 0 })).server).toMatchObject({
       role: 'follower',

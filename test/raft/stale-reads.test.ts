@@ -6,7 +6,7 @@ import type { ReadMode } from '../../src/raft/command.ts';
 import { deposedS1, ledWithX, readOutcomes } from './reads-support.ts';
 import { CLIENT, type ClusterOptions, type TestCluster } from './test-cluster.ts';
 
-/** What the checker makes of everything that the client saw, stale or not. */
+/** Returns the linearizability verdict on everything that the client saw, including permitted stale reads. */
 function verdictOn(stage: TestCluster) {
   const { state } = stage.run.host(CLIENT);
   if (state.kind !== 'client') throw new Error('there is no client');
@@ -25,7 +25,7 @@ describe('a read at a deposed leader', () => {
     const stage = atDeposed('local');
     expect(readOutcomes(stage)).toContainEqual(['ok', 3, 'local']);
     expect(verdictOn(stage)).toMatchObject({ verdict: 'violated', key: 'x' });
-    // Nobody promised that it would be.
+    // A local read is not guaranteed to be fresh, so nothing is violated.
     expect(stage.broken).toEqual([]);
     expect(verdictOn(ledWithX().read(3, 'local').until(600))).toMatchObject({ verdict: 'linearizable' });
   });

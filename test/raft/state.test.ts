@@ -77,7 +77,7 @@ describe('state and persistence', () => {
     for (const config of [baseSettings, withoutNoOp]) {
       const won = receive(candidate({ term: 8, log }), 2, vote(8), config);
       expect(won.server).toMatchObject({ role: 'leader', matchIndex: [0, 0, 0, 0] });
-      // Every follower is asked about the same place, whether or not a no-op follows it.
+      // Every follower is probed at the same index, whether or not a no-op follows it.
       expect(won.sent.map(({ message }) => message)).toMatchObject([{ prevLogIndex: 10 }, { prevLogIndex: 10 }]);
       expect(won.server).toMatchObject({ nextIndex: [11, 11, 11, 11] });
     }
@@ -114,7 +114,7 @@ describe('writeBeforeReply: what an answer promises is on disk before it leaves'
     const three = receive(command(leader()).server, 2, appendSuccess(1, 1));
     expect(three.server.commitIndex).toBe(0);
     expect(completeWrite(three.server).server.commitIndex).toBe(1);
-    // parallelLeaderWrite: without the leader's own disk, a majority of followers is as good.
+    // parallelLeaderWrite: a majority of followers commits without the leader's own disk.
     expect(receive(three.server, 3, appendSuccess(1, 1)).server.commitIndex).toBe(1);
   });
 });

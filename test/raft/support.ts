@@ -30,7 +30,7 @@ import {
 } from '../../src/raft/server.ts';
 import { DEFAULT_SWITCHES, type RaftConfig } from '../../src/raft/switches.ts';
 
-/** The words in which the tests of this folder speak of one server: a server from terms, a message, one step. */
+/** Helpers for testing a single server: building servers from log terms, building messages, and taking one step. */
 
 /** The settings of a server, and the rules that it breaks. */
 export interface ServerSettings extends RaftConfig {
@@ -46,7 +46,9 @@ export const baseSettings: ServerSettings = {
 
 export const withoutNoOp: ServerSettings = { ...baseSettings, noOpOnElection: false };
 
-/** Freezes a state all the way down, except the buffer that versions of a list share: growing it is no change. */
+/**
+ * Freezes a state recursively, except for the tail buffer that versions of a list share, which may legitimately grow.
+ */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);
@@ -60,7 +62,7 @@ export function set(key: string, value: number): Operation {
   return { kind: 'set', key, value };
 }
 
-/** Entries from their terms. What an entry says follows from where it stands, as Log Matching demands. */
+/** Builds entries from their terms. Each command is derived from the index and term, as Log Matching requires. */
 export function entries(...terms: readonly number[]): Entry[] {
   return terms.map((term, index) => ({
     term,
@@ -86,7 +88,7 @@ export interface ServerOptions {
   readonly vote?: ServerId | null;
   /** The terms of the log. */
   readonly log?: readonly number[];
-  /** What comes before `log`. */
+  /** The snapshot that precedes `log`. */
   readonly snapshot?: Snapshot | null;
   readonly commit?: number;
   readonly voters?: number | readonly ServerId[];
@@ -94,7 +96,7 @@ export interface ServerOptions {
   readonly votes?: readonly ServerId[];
   readonly next?: readonly number[];
   readonly match?: readonly number[];
-  /** The last index on the own disk; the whole log unless said otherwise. */
+  /** The last index on the server's own disk. Defaults to the whole log. */
   readonly durable?: number;
 }
 
@@ -104,8 +106,10 @@ function logAndSnapshot({ log = [], snapshot = null }: ServerOptions) {
   return { log: buildLog(...new Array<number>(lastIndex).fill(lastTerm), ...log).discardTo(lastIndex), snapshot };
 }
 
-/** S1 of three in term 1, with an empty log, unless said otherwise. */
-/** S1 of three, in term 1. The last entry of its log takes its vote away, and it does not know whether that is committed. */
+/**
+ * Returns S1 of three in term 1. The last entry of its log removes it from the voters, and it does not know whether
+ * that is committed.
+ */
 export function removedS1(): Follower {
   const configuration = configurationOfVoters([2, 3]);
   const log = Log.of([{ term: 1, command: { kind: 'configuration', configuration } }]);
@@ -114,6 +118,7 @@ export function removedS1(): Follower {
   );
 }
 
+/** Builds a follower. Defaults to S1 of three in term 1, with an empty log. */
 export function follower(options: ServerOptions = {}): Follower {
   const { id = 1, term = 1, vote = null, voters = 3, knows = null } = options;
   const blank = createDurableState(configurationOfVoters(typeof voters === 'number' ? upTo(voters) : voters));
@@ -145,7 +150,7 @@ export function candidate(options: ServerOptions = {}): Candidate {
   });
 }
 
-/** `next` and `match` count from S1. */
+/** Builds a leader. `next` and `match` start with S1. */
 export function leader(options: ServerOptions = {}): Leader {
   const { id = 1, votes = [1, 2], next, match } = options;
   const server = follower({ vote: id, knows: id, ...options });
@@ -172,17 +177,17 @@ export function inEveryRole(options: ServerOptions = {}): readonly Server[] {
   return [follower(options), candidate(options), leader(options)];
 }
 
-/** What one step did. */
+/** The result of one step, with its effects sorted by kind. */
 export interface StepResult {
   readonly server: Server;
   readonly effects: readonly Effect[];
   readonly sent: readonly { readonly to: ServerId; readonly message: Message }[];
   readonly applied: readonly number[];
-  /** Whether the election timer was started anew. */
+  /** Whether the election timer was reset. */
   readonly resetsTimer: boolean;
 }
 
-/** One step on frozen state. */
+/** Takes one step with deeply frozen inputs, so that any mutation throws. */
 export function stepWith(server: Server, input: Input, config: ServerSettings = baseSettings): StepResult {
   const { server: next, effects } = createServerBehaviour(config.broken ?? []).step(
     deepFreeze(server),
@@ -198,7 +203,7 @@ export function stepWith(server: Server, input: Input, config: ServerSettings = 
   };
 }
 
-/** A message arrives when the server's clock reads `ms`. */
+/** Delivers a message when the server's clock reads `ms`. */
 export function receive(
   server: Server,
   from: ServerId,
@@ -226,7 +231,7 @@ export function command(
   return stepWith(server, { type: 'CommandReceived', command: { kind: 'client', operation }, tag, localUs: 0 }, config);
 }
 
-/** The write of everything that the server holds by now is on its disk. */
+/** Completes the disk write of the server's current state. */
 export function completeWrite(server: Server, config: ServerSettings = baseSettings): StepResult {
   const { currentTerm: term, votedFor, log } = server;
   const { lastIndex, lastTerm } = log;
@@ -262,14 +267,14 @@ export function preVote(term: number, voteGranted = true): Message {
 export interface AppendOptions {
   readonly term?: number;
   readonly leader?: ServerId;
-  /** Where the new entries begin, after this (index, term). */
+  /** The (index, term) that precedes the new entries. */
   readonly prev?: readonly [index: number, term: number];
   /** The terms of the new entries. */
   readonly terms?: readonly number[];
   readonly commit?: number;
 }
 
-/** An AppendEntries whose entries stand right after `prev`. */
+/** Builds an AppendEntries request whose entries follow `prev`. */
 export function append(options: AppendOptions = {}): AppendEntriesRequest {
   const { term = 1, leader: leaderId = 2, prev = [0, 0], terms = [], commit = 0 } = options;
   const before = new Array<number>(prev[0]).fill(prev[1]);
@@ -297,7 +302,7 @@ export function appendFailure(
   return { type: 'AppendEntriesResponse', term, success: false, matchIndex: 0, prevLogIndex, conflict };
 }
 
-/** A snapshot up to (lastIndex, lastTerm) with as many items as its index, unless said otherwise. */
+/** Builds a snapshot up to (lastIndex, lastTerm). By default it has as many items as its index. */
 export function snapshot(lastIndex: number, lastTerm: number, size = lastIndex, voters = 3): Snapshot {
   const contents = new Map(Array.from({ length: size }, (_, index) => [`i${index + 1}`, lastTerm]));
   return {
@@ -308,7 +313,7 @@ export function snapshot(lastIndex: number, lastTerm: number, size = lastIndex, 
   };
 }
 
-/** A chunk of a snapshot, the whole of it unless said otherwise, from S2. */
+/** Builds an InstallSnapshot request. Defaults to the whole snapshot, sent by S2. */
 export function install(
   of: Snapshot,
   term: number,
@@ -338,7 +343,9 @@ function chunks(term: number): Message[] {
   return [install(snapshot(2, 1), term), installed(term, 2), installed(term, 2, { received: 1, matchIndex: 0 })];
 }
 
-/** One message of every kind that there is, all of the same term, from S2. Nobody's log ends where TimeoutNow says. */
+/**
+ * Returns one message of every kind, all from S2 in the same term. The TimeoutNow names a last index that no log has.
+ */
 export function everyMessage(term: number): Message[] {
   const votes = [requestVote({ term }), vote(term), vote(term, false)];
   return [
@@ -351,14 +358,14 @@ export function everyMessage(term: number): Message[] {
   ];
 }
 
-/** What a server says at once; a readIndex takes a round. */
+/** The responses that a server sends immediately. A ReadIndexResponse needs a heartbeat round first. */
 type Response = Exclude<Extract<Message, { readonly type: `${string}Response` }>, ReadIndexResponse>;
 
 function isResponse(message: Message): message is Response {
   return message.type.endsWith('Response') && message.type !== 'ReadIndexResponse';
 }
 
-/** The answer that a step sent to a request. */
+/** Returns the response that a step sent. Throws if there is none. */
 export function responseOf(result: StepResult): Response {
   const [first] = result.sent;
   if (first === undefined) throw new Error('nothing was answered');

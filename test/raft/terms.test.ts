@@ -63,7 +63,7 @@ describe('terms', () => {
     // It is then handled: the request is granted, the entries are stored.
     expect(responseOf(receive(leader({ term: 3 }), 2, requestVote({ term: 4 })))).toMatchObject({ voteGranted: true });
     expect(responseOf(receive(leader({ term: 3 }), 2, append({ term: 4 })))).toMatchObject({ success: true });
-    // Adopted even where it is refused.
+    // The term is adopted even if the request is refused.
     const better = follower({ term: 3, log: [3, 3] });
     const denied = receive(better, 2, requestVote({ term: 9 }));
     expect(denied.server).toMatchObject({ currentTerm: 9, votedFor: null });
@@ -99,7 +99,7 @@ describe('terms', () => {
     }
     expect(receive(candidate({ term: 5 }), 2, vote(4)).server.role).toBe('candidate');
     expect(receive(candidate({ term: 5 }), 2, vote(5)).server.role).toBe('leader');
-    // A whole run: the grant of term 1 comes when S1 stands in term 2.
+    // In a full run: the grant from term 1 arrives when S1 is a candidate in term 2.
     const stage = manualCluster().timeOut(1).deliver(1, 2).timeOut(1);
     expect(stage.raft(1)).toMatchObject({ role: 'candidate', currentTerm: 2 });
     stage.deliver(2, 1);
@@ -134,13 +134,14 @@ describe('terms', () => {
     expect(followed.resetsTimer).toBe(true);
     expect(receive(standing, 2, append({ term: 2 })).server).toBe(standing);
     expect(receive(standing, 2, append({ term: 4 })).server).toMatchObject({ role: 'follower', currentTerm: 4 });
-    // Also when its log does not fit.
+    // This also holds if its log does not match.
     const unfit = receive(standing, 2, append({ term: 3, prev: [5, 2] }));
     expect(unfit.server).toMatchObject({ role: 'follower', leaderId: 2 });
     for (const message of everyMessage(4)) {
       expect(receive(leader({ term: 3 }), 2, message).server.role).toBe('follower');
     }
-    // A second leader of the same term cannot be; if it is, the first one stays as it was, and the alarm goes off.
+    // A second leader in the same term is impossible. If there is one, the first stays unchanged and the monitor
+    // reports a violation.
     expect(receive(leader({ term: 3 }), 2, append({ term: 3 })).server.role).toBe('leader');
     const twice = manualCluster({ brokenRules: { voteTwice: true } })
       .elect(1, 2)

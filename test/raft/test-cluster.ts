@@ -27,18 +27,18 @@ import type { Server } from '../../src/raft/server.ts';
 import type { Flags, RaftConfig } from '../../src/raft/switches.ts';
 import { baseSettings, deepFreeze, entries, logTerms, set } from './support.ts';
 
-/** The words in which the tests of this folder speak of a whole cluster: a spec in milliseconds, and a stage to play it on. */
+/** Helpers for testing a whole cluster: a spec in milliseconds, and a driver that runs it. */
 
 export const CLIENT = CLIENT_ADDRESS_BASE + 1;
 
 export interface ClusterOptions {
   readonly servers?: number;
   readonly clients?: number;
-  /** Who votes at first; all of them unless said otherwise. */
+  /** The initial voters. Defaults to all servers. */
   readonly configuration?: readonly ServerId[];
   readonly seed?: number;
   readonly raft?: Partial<Omit<RaftConfig, 'electionTimeoutUs'>>;
-  /** Flags that are otherwise for single servers, from S1. */
+  /** Per-server flag overrides, starting with S1. */
   readonly flags?: readonly Partial<Flags>[];
   readonly brokenRules?: Partial<Record<BrokenRuleName, boolean>>;
   /** All times in ms: [low, high]. */
@@ -46,21 +46,21 @@ export interface ClusterOptions {
   readonly election?: readonly [number, number];
   readonly heartbeat?: number;
   readonly write?: readonly [number, number];
-  /** Of each disk, from S1; the others are as `write` says. */
+  /** The write latency of each disk, starting with S1. The remaining ones use `write`. */
   readonly writes?: readonly (readonly [number, number])[];
   readonly clientTimeout?: number;
   readonly lossPpm?: number;
   readonly duplicatePpm?: number;
-  /** The first election timeouts of each server, from S1. */
+  /** The first election timeouts of each server, starting with S1. */
   readonly timeouts?: readonly (readonly number[])[];
   readonly byHand?: boolean;
-  /** How fast clocks run, from S1, in parts per million. */
+  /** The clock rates in parts per million, starting with S1. */
   readonly clocks?: readonly number[];
   readonly initial?: readonly Partial<InitialServerOptions>[];
   readonly actions?: readonly ClusterPlacedAction[];
 }
 
-/** A server that does not start empty. `log` is terms; a configuration stands with its term. */
+/** The initial state of a server. `log` lists terms; a configuration entry is given as `[term, configuration]`. */
 interface InitialServerOptions extends Omit<InitialServer, 'log'> {
   readonly log: readonly (number | readonly [term: number, configuration: Configuration])[];
 }
@@ -84,7 +84,10 @@ function range([low, high]: readonly [number, number]): { lowUs: number; highUs:
   return { lowUs: us(low), highUs: us(high) };
 }
 
-/** Three servers and a client; every message takes 10 ms, disks none; timeouts of 150 to 300 ms, heartbeats every 50. */
+/**
+ * Builds a spec. Defaults: three servers, one client, 10 ms latency, instant disks, election timeouts of 150 to 300 ms,
+ * heartbeats every 50 ms.
+ */
 export function buildSpec(options: ClusterOptions = {}): ClusterSpec {
   const { servers = 3, clients = 1, write = [0, 0], writes = [], timeouts = [], byHand = false } = options;
   const { explain: _, electionTimeoutUs: __, ...raft } = { ...baseSettings, ...options.raft };
@@ -131,17 +134,17 @@ function buildInitialServer(start: Partial<InitialServerOptions> | undefined): I
 export type FactOfType<T extends FactType> = Extract<Fact, { readonly type: T }>;
 
 /**
- * A run that can be told what to do next. Every order becomes an action of the spec, placed at the time reached or after
- * the step just taken, so what was played is a scenario at any time.
+ * A run that a test drives step by step. Every instruction becomes an action of the spec, scheduled at the current time
+ * or after the last step, so the run is always reproducible as a scenario.
  */
 export class TestCluster {
   spec: ClusterSpec;
   run: ClusterRun;
   /** All events so far. */
   readonly events: TraceEvent[] = [];
-  /** Until when the stage has been played: what follows comes no earlier. */
+  /** The time up to which the run has been simulated. Later actions are not scheduled before it. */
   private clockUs = 0;
-  /** All broken promises so far. */
+  /** All invariant violations so far. */
   readonly violations: Violation[] = [];
   private readonly monitor: InvariantMonitor;
 
@@ -158,7 +161,7 @@ export class TestCluster {
     deepFreeze(this.run.record.after?.state);
   }
 
-  /** The invariants that were broken, in the order in which this was first seen. */
+  /** The violated invariants, in the order of their first violation. */
   get broken(): Violation['invariant'][] {
     return [...new Set(this.violations.map(({ invariant }) => invariant))];
   }
@@ -174,7 +177,7 @@ export class TestCluster {
     return this;
   }
 
-  /** Plays until something holds. */
+  /** Runs until the condition holds. Throws if it does not within the time limit. */
   untilTrue(holds: () => boolean, limitMs = 60_000): this {
     while (!holds()) {
       if (!this.run.advance(us(limitMs))) throw new Error(`it does not come true within ${limitMs} ms`);
@@ -220,7 +223,7 @@ export class TestCluster {
     return this.act({ do: 'healAll' });
   }
 
-  /** The election timer of a server runs out. */
+  /** Fires a server's election timer. */
   timeOut(server: ServerId): this {
     return this.act({ do: 'fireTimer', server, timer: ELECTION_TIMER });
   }
@@ -229,12 +232,12 @@ export class TestCluster {
     return this.act({ do: 'fireTimer', server, timer: HEARTBEAT_TIMER });
   }
 
-  /** The client asks `server` to set x. */
+  /** Makes the client send an operation to `server`, by default `set x 3`. */
   ask(server: ServerId, operation: Operation = set('x', 3)): this {
     return this.act({ do: 'tell', address: CLIENT, order: { operation, server } });
   }
 
-  /** The client reads x at `server`, in the way that it names. */
+  /** Makes the client read x at `server` with the given read mode. */
   read(server: ServerId, read?: ReadMode): this {
     return this.act({ do: 'tell', address: CLIENT, order: { operation: { kind: 'get', key: 'x' }, server, read } });
   }
@@ -254,7 +257,7 @@ export class TestCluster {
     return this.act({ do: 'tell', address: server, order: { type: 'TakeSnapshot' } });
   }
 
-  /** The client asks and the question arrives at once (for stages played by hand). */
+  /** Sends a client command and delivers it immediately, for manually stepped clusters. */
   command(server: ServerId, operation: Operation = set('x', 3)): this {
     return this.ask(server, operation).deliver(CLIENT, server);
   }
@@ -272,7 +275,7 @@ export class TestCluster {
     return this.act({ do: 'deliver', message: at(this.between(from, to, type), 0) });
   }
 
-  /** A question and its answer: from `a` to `b` and back. */
+  /** Delivers a request from `a` to `b`, and its response. */
   exchange(a: ServerId, b: ServerId): this {
     return this.deliver(a, b).deliver(b, a);
   }
@@ -297,7 +300,7 @@ export class TestCluster {
     throw new Error('the messages do not come to rest');
   }
 
-  /** By hand: `server` stands for election and hears everything that `voters` have to say. */
+  /** In a manually stepped cluster: starts an election at `server` and exchanges its vote requests with `voters`. */
   elect(server: ServerId, ...voters: readonly ServerId[]): this {
     this.timeOut(server);
     for (const voter of voters) this.exchange(server, voter);
@@ -326,7 +329,7 @@ export class TestCluster {
     return this.servers.filter((server) => server.role === 'leader').map((server) => server.id);
   }
 
-  /** Every time that a leader stopped leading. */
+  /** The events in which a leader stepped down. */
   get depositions() {
     return this.of('RoleChanged').filter(({ fact }) => fact.from === 'leader');
   }
@@ -345,13 +348,16 @@ export class TestCluster {
   }
 }
 
-/** S1 leads from 120 ms on, and the others stay quiet as long as they hear from it. Played so far. */
+/**
+ * Creates a cluster that S1 leads from 120 ms on, simulated up to `untilMs`. The others start no election while they
+ * hear from it.
+ */
 export function ledByS1(options: ClusterOptions = {}, untilMs = 400): TestCluster {
   const timeouts = Array.from({ length: options.servers ?? 3 }, (_, index) => [index === 0 ? 100 : 900]);
   return new TestCluster({ timeouts, ...options }).until(untilMs);
 }
 
-/** A stage where nothing happens unless it is told: all timers frozen, all messages held. */
+/** Creates a cluster in which nothing happens on its own: all timers are frozen and all messages held. */
 export function manualCluster(options: ClusterOptions = {}): TestCluster {
   return new TestCluster({ byHand: true, ...options });
 }

@@ -28,12 +28,12 @@ const MS = 1000;
 const transferSettings = { ...baseSettings, leadershipTransfer: true };
 const on = { leadershipTransfer: true };
 
-/** S1 leads from 120 ms on; the others stay quiet as long as they hear from it. A message takes 10 ms. */
+/** S1 leads from 120 ms on, and the others start no election while they hear from it. A message takes 10 ms. */
 function ledWithTransfers(options: ClusterOptions = {}): TestCluster {
   return ledByS1({ ...options, raft: { ...on, ...options.raft } });
 }
 
-/** By hand, S1 leads term 1 with its no-op on all servers. */
+/** A manually stepped cluster in which S1 leads term 1 with its no-op on all servers. */
 function manualWithLeader(options: ClusterOptions = {}): TestCluster {
   return manualCluster({ ...options, raft: { ...on, ...options.raft } })
     .elect(1, 2, 3)
@@ -50,7 +50,7 @@ function order(server: Server, to: ServerId, ms = 0, config: RaftConfig = transf
 
 const heartbeatAt = (server: Server, ms: number, config = transferSettings) => heartbeat(server, config, ms);
 
-/** Whom a step told to stand. */
+/** Returns the servers to which a step sent TimeoutNow. */
 function timeoutNowTargets({ sent }: StepResult): ServerId[] {
   return sent.filter(({ message }) => message.type === 'TimeoutNowRequest').map(({ to }) => to);
 }
@@ -87,7 +87,7 @@ describe('a transfer of leadership', () => {
     expect(timeoutNowTargets(caughtUp)).toEqual([3]);
     const [told] = caughtUp.sent.filter(({ message }) => message.type === 'TimeoutNowRequest');
     expect(told?.message).toEqual({ type: 'TimeoutNowRequest', term: 2, leaderId: 1, lastLogIndex: 2 });
-    // A part of what is missing is not enough.
+    // Acknowledging only part of the missing entries is not enough.
     const long = leader({ term: 2, log: [1, 1, 2], match: [0, 3, 1], next: [4, 4, 2] });
     expect(timeoutNowTargets(receive(order(long, 3).server, 3, appendSuccess(2, 2), transferSettings))).toEqual([]);
     expect(timeoutNowTargets(order(uneven, 2))).toEqual([2]);
@@ -147,7 +147,7 @@ describe('the end of a transfer that does not succeed', () => {
       server: 1,
       fact: { to: 3, reason: 'timeout', decision: { rule: 'transferTimeoutRule' } },
     });
-    // It looks with every heartbeat.
+    // The leader checks the timeout at every heartbeat.
     expect(aborted?.atUs).toBeGreaterThanOrEqual(550 * MS);
     expect(aborted?.atUs).toBeLessThanOrEqual(600 * MS);
     expect(stage.finished.map(({ outcome, reason }) => [outcome, reason])).toEqual([
@@ -207,7 +207,7 @@ describe('while a leader hands over', () => {
     expect(timeoutNowTargets(second)).toEqual([2]);
     expect(notes(first, 2).map(({ type }) => type)).toEqual(['TransferAborted', 'TransferStarted', 'TargetCaughtUp']);
     expect(notes(first, 2)[0]).toMatchObject({ to: 3, reason: 'replaced' });
-    // What the first target stores now is no reason to tell it to stand.
+    // The first target catching up does not trigger a TimeoutNow to it.
     expect(timeoutNowTargets(receive(second.server, 3, appendSuccess(2, 2), transferSettings))).toEqual([]);
   });
 
@@ -301,7 +301,7 @@ describe('the target of a transfer', () => {
     const told = receive(follower({ id: 3 }), 2, timeoutNow());
     for (const { message } of told.sent) expect(canonicalJson(encodeMessage(message))).toContain('byTransfer');
     expect(canonicalJson(encodeVolatileState(told.server))).toContain('byTransfer');
-    // Who was told to stand and was not elected in time stands like everybody else.
+    // A target that is not elected in time starts its next election like any other candidate.
     const late = stepWith(told.server, { type: 'ElectionTimerFired', localUs: 0 }, transferSettings);
     expect(late.server).toMatchObject({ role: 'candidate', currentTerm: 3, byTransfer: false });
   });
@@ -339,14 +339,14 @@ describe('the target of a transfer', () => {
       ]);
     }
     expect(receive(target, 2, timeoutNow({ term: 3, lastLogIndex: 2 })).server.role).toBe('candidate');
-    // A newer term is taken over even so (newerTermRule).
+    // A newer term is still adopted (newerTermRule).
     expect(receive(target, 2, timeoutNow({ term: 9, lastLogIndex: 7 })).server).toMatchObject({
       role: 'follower',
       currentTerm: 9,
     });
   });
 
-  /** The TimeoutNow to S3 is on its road when S1 gives the transfer up and goes on working. */
+  /** The TimeoutNow to S3 is still in flight when S1 aborts the transfer and resumes normal work. */
   function delayedPastTheAbort(brokenRules: { staleTimeoutNow?: boolean } = {}): TestCluster {
     return manualWithLeader({ brokenRules })
       .transfer(1, 3)
@@ -380,7 +380,7 @@ describe('the target of a transfer', () => {
     expect(lease(stage)).toBe(false);
     stage.deliver(1, 3, 'AppendEntriesRequest').deliver(3, 1);
     expect(lease(stage)).toBe(true);
-    // A transfer that nobody was asked to finish costs a lease only while it lasts.
+    // A transfer in which no TimeoutNow was sent suspends the lease only while it lasts.
     expect(mayBeReplacedByOrder(order(uneven, 3).server as Leader)).toBe(true);
     expect(mayBeReplacedByOrder(order(order(uneven, 3).server, 1).server as Leader)).toBe(false);
   });

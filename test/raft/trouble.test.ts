@@ -36,7 +36,7 @@ describe('a leader without a majority', () => {
       },
     ]);
     const [fallen] = stage.depositions;
-    // The last answers came at most a heartbeat before the cut; it looks with every heartbeat.
+    // The last responses arrived at most one heartbeat before the cut, and the leader checks at every heartbeat.
     expect(fallen?.atUs).toBeGreaterThanOrEqual(500 * MS);
     expect(fallen?.atUs).toBeLessThanOrEqual(620 * MS);
     expect(stage.broken).toEqual([]);
@@ -64,7 +64,7 @@ describe('a leader without a majority', () => {
     expect(server).toMatchObject({ role: 'follower', currentTerm: 3, votedFor: 1, leaderId: null });
     expect(effects.map(({ type }) => type)).toEqual(['Abandon', 'ResetElectionTimer', 'StopHeartbeatTimer']);
     expect(heartbeatAt(old, 149).server.role).toBe('leader');
-    // A rejection is an answer, too; one of an older term is not.
+    // A rejection counts as a response, but one of an older term does not.
     for (const [message, role] of [
       [appendSuccess(3, 0), 'leader'],
       [appendFailure(3, 0), 'leader'],
@@ -162,7 +162,8 @@ describe('a server in contact with a leader', () => {
 
   test('voteWithoutLeader: who has heard from no leader yet votes at once', () => {
     for (const ms of [0, 1, 1000]) expect(at(follower(), requestVote({ candidateId: 3 }), ms).server.votedFor).toBe(3);
-    // Also who knows of a leader from before it started, and who has left the term of the one it knew.
+    // This also holds for a server that knows a leader only from before its start, and for one that has left that
+    // leader's term.
     expect(at(follower({ knows: 2 }), requestVote({ term: 2, candidateId: 3 }), 0).server.votedFor).toBe(3);
     const moved = at(heard, appendSuccess(3, 0), 110).server;
     expect(at(moved, asks, 111).server).toMatchObject({ currentTerm: 3, votedFor: 3 });

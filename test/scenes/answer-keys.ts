@@ -7,7 +7,7 @@ import { getChoiceText, type Scenario } from '../../src/run/scenario/types.ts';
 import { type SceneStop, StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
-/** A question of a scene, where it is asked and decided, and what the engine finds. */
+/** A question of a scene: where it is asked, where it is decided, and the answer that the engine computes. */
 export interface AnswerKey {
   readonly beat: number;
   readonly asked: SceneStop;
@@ -15,13 +15,16 @@ export interface AnswerKey {
   readonly answer: CorrectAnswer | null;
 }
 
-/** Every scene of the library and every variant, by its name: `old-term-trap/d2`. */
+/** Every scene of the library and every variant, with a name such as `old-term-trap/d2`. */
 export const ALL_SCENES = SCENES.flatMap(({ id, variants = [] }) => [
   { name: id, id, variant: null },
   ...variants.map((variant) => ({ name: `${id}/${variant}`, id, variant })),
 ]);
 
-/** What is right about one question; null where that is undecided, or not decided up to a time. Plays no further than needed. */
+/**
+ * Returns the correct answer to one question, or null if it is not decided by `untilUs`. Simulates only as far as
+ * needed.
+ */
 export function computeAnswer(scenario: Scenario, beat: number, untilUs: number): CorrectAnswer | null {
   const json = scenario.beats?.[beat];
   const timeline = Timeline.of(scenarioToSpec(scenario));
@@ -38,7 +41,7 @@ export function computeAnswer(scenario: Scenario, beat: number, untilUs: number)
 
 const STEPS_PER_BATCH = 64;
 
-/** The answer in the words of the scene. */
+/** Formats the answer in the scene's own wording. */
 export function formatAnswerKey({ beats = [] }: Scenario, { beat, answer }: AnswerKey): string {
   if (answer === null) return 'open';
   if (answer.kind === 'index') return `index ${answer.index}`;
@@ -49,7 +52,9 @@ export function formatAnswerKey({ beats = [] }: Scenario, { beat, answer }: Answ
 
 const cache = new WeakMap<Scenario, readonly AnswerKey[]>();
 
-/** The answers to all questions of a scene, in their order. Its run is played no further than they need, and up to a time. */
+/**
+ * Returns the answers to all questions of a scene, in order. Simulates only as far as needed, and at most up to `atUs`.
+ */
 export function getAnswerKeys(scenario: Scenario, atUs = 10_000_000): readonly AnswerKey[] {
   const keys = cache.get(scenario) ?? findKeys(scenario, atUs);
   cache.set(scenario, keys);

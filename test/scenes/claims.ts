@@ -7,7 +7,10 @@ interface DisplayedServer {
   readonly isFrozen: boolean;
 }
 
-/** A kind of statement about a server that its picture shows at once. `who` is a name, or several: `S1 and S4 both`. */
+/**
+ * A kind of statement about a server that the picture can confirm directly. `WHO` matches one name or several: `S1 and
+ * S4 both`.
+ */
 interface Claim {
   readonly says: string;
   readonly holds: (server: DisplayedServer, numbers: readonly number[]) => boolean;
@@ -36,17 +39,17 @@ const CLAIMS: readonly Claim[] = [
   },
 ];
 
-/** What has not begun yet. */
+/** The statement that an election is about to start, which must not have happened yet. */
 const UPCOMING_ELECTION: Claim = {
   says: 'WHO (?:is|are) about to start an election',
   holds: ({ member }) => member.raft.role !== 'candidate',
 };
 
-/** Words of what is still to come, of what was, and of what might be: a picture shows none of it. */
+/** Words that mark a clause as future, past or hypothetical, which the picture cannot confirm. */
 const NOT_PRESENT_TENSE =
   /\b(?:will|would|could|can|may|might|must|if|whether|when|once|until|before|next|then|about to|is told|are told|needs?|was|were|had|after|never|not|no)\b/i;
 
-/** Statements about the network, and whether some of the servers must be cut off from others. */
+/** Statements about the network, and whether each requires a cut link between servers. */
 const NETWORK: readonly (readonly [says: RegExp, isCut: boolean])[] = [
   [/(?:network|connections?)[^.;:]* (?:is|are) about to be restored/, true],
   [/(?:network|connections?) (?:is|are|has been|have been) restored/, false],
@@ -64,7 +67,7 @@ function wrongNetworkClaims({ links, hosts }: World, text: string): string[] {
   );
 }
 
-/** Of the processes of a small protocol, a picture shows at least whether they run. */
+/** Checks statements about lesson processes, for which the picture shows at least whether they are running. */
 function wrongProcessClaims({ hosts }: World, name: (address: Address) => string, text: string): string[] {
   return hosts.flatMap(({ address, state, up }) => {
     const verb = up ? '(?:has (?:just )?crashed|crashes)' : '(?:has restarted|restarts)';
@@ -73,7 +76,7 @@ function wrongProcessClaims({ hosts }: World, name: (address: Address) => string
   });
 }
 
-/** The statements of a sentence that its picture contradicts. */
+/** Returns the statements in a text that the world contradicts. */
 export function findContradictedClaims(world: World, name: (address: Address) => string, text: string): string[] {
   const servers = new Map<string, DisplayedServer>();
   for (const { address, state, up, paused } of world.hosts)

@@ -14,20 +14,20 @@ import { evaluateStoryLine, readStories } from './story.ts';
 import { loadScene, type SimulatedScene, simulateScene } from './support.ts';
 
 /**
- * What was read of each scene and found right, in words that test/scenes/story.ts explains. RAFTLIGHT_UPDATE=1 writes
- * what the words say now; a new line needs only its words, with a colon.
+ * The expected behaviour of each scene, in the query language that test/scenes/story.ts defines. RAFTLIGHT_UPDATE=1
+ * rewrites the expected values; a new line needs only its query and a colon.
  */
 const FILE = new URL('./stories.txt', import.meta.url);
 const STORIES = readStories(readFileSync(FILE, 'utf8'));
 const told = new Map<string, readonly (readonly string[])[]>();
 
-/** A session or a scan of the log promises more than it can keep in these scenes, or values are set by hand. */
+/** In these scenes, sessions or a log scan guarantee more than they can deliver, or values are edited manually. */
 const VIOLATE_WITHOUT_BROKEN_RULE: readonly string[] = [
   ...['lost-disk/off', 'run-once/compacted', 'one-at-a-time/off', 'old-term-trap/three'],
   ...['which-follower/a', 'which-follower/b', 'which-follower/d'],
 ];
 
-/** Here the broken rule costs elections, and no safety rule falls. */
+/** In these scenes the broken rule causes extra elections but violates no invariant. */
 const COST_ONLY_TIME: readonly string[] = [
   'leader-leaves/again',
   'leader-leaves/off',
@@ -40,7 +40,7 @@ const COST_ONLY_TIME: readonly string[] = [
   'who-resets-the-timer/off',
 ];
 
-/** How long a scene is watched after the last thing that is placed by time. */
+/** How long a scene is simulated after its last timed action or stop. */
 const AFTERWARDS_MS = 2_000;
 
 function simulateWholeScene(scenario: Scenario, id: string, variant: string | null): Promise<SimulatedScene> {
@@ -69,7 +69,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     const played = await simulateWholeScene(scenario, id, variant);
     expect(played.facts('ActionIgnored').map(({ atUs, fact }) => `${atUs} ${fact.action}: ${fact.reason}`)).toEqual([]);
     const stops = new StopFinder(played.timeline, (scenario.beats ?? []).map(triggerFromJson)).all();
-    // In the order in which they are told, each at a place of its own.
+    // The stops occur in their listed order, each at a different position.
     expect(stops.map(({ beat }) => beat)).toEqual((scenario.beats ?? []).map((_, beat) => beat));
     const places = new Set(stops.map(({ step, atUs }) => `${step} ${atUs}`));
     expect(places.size).toBe(stops.length);
@@ -94,7 +94,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   it('breaks a safety rule only with a broken rule, and has a leader or peace in the end', async () => {
     const scenario = await loadScene(id, variant);
     const played = await simulateWholeScene(scenario, id, variant);
-    // One at a time, so that it is clear what makes the difference.
+    // Only one rule is broken at a time, so that it is clear what makes the difference.
     expect(scenario.broken ?? ['one']).toHaveLength(1);
     const isBroken = scenario.broken !== undefined && !COST_ONLY_TIME.includes(name);
     expect(played.violations().length > 0).toBe(isBroken || VIOLATE_WITHOUT_BROKEN_RULE.includes(name));
@@ -112,7 +112,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     const asked = beats.flatMap(({ question }, beat) => (question === undefined ? [] : [beat]));
     expect(keys.map(({ beat }) => beat)).toEqual(asked);
     expect(keys.map((key) => formatAnswerKey(scenario, key))).not.toContain('undecided');
-    // The run decides: no answer is typed in.
+    // The run determines every answer; none is hard-coded.
     expect(beats.filter(({ answer }) => answer !== undefined)).toEqual([]);
     for (const [place, { asked, decided }] of keys.entries()) {
       const next = keys[place + 1];

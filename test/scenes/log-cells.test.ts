@@ -9,10 +9,13 @@ import { ALL_SCENES, type AnswerKey, computeAnswer, getAnswerKeys } from './answ
 import { varyEditedEntries, varyInitialLogs, varyLogsAfterStep, varySubmittedCommands } from './log-changes.ts';
 import { loadScene } from './support.ts';
 
-/** A changed run is given so much longer to get to where the question is decided. */
+/** The extra time that a modified run gets to reach the point where the question is decided. */
 const AFTERWARDS_US = 2_000_000;
 
-/** Questions whose answer no single cell changes, by what it rests on instead. A new question is not among them. */
+/**
+ * Questions whose answer no single log cell changes, grouped by what it depends on instead. New questions should not be
+ * added here.
+ */
 const INDEPENDENT: { readonly [reason: string]: readonly string[] } = {
   'terms alone': ['term-is-a-clock 1', 'term-is-a-clock 3', 'refused-by-term/off 1', 'newer-term-first/off 0'],
   'whose timer runs out when; the logs are empty': [
@@ -49,7 +52,7 @@ interface Asked {
 const scenes = await Promise.all(
   ALL_SCENES.map(async ({ name, id, variant }) => ({ scene: name, scenario: await loadScene(id, variant) })),
 );
-/** Every question that somebody can be right about. Processes of a lesson have no logs. */
+/** Every question that has a correct answer, except in lessons, whose processes have no logs. */
 const QUESTIONS: readonly Asked[] = scenes
   .filter(({ scenario }) => scenario.lesson === undefined)
   .flatMap(({ scene, scenario }) =>
@@ -60,7 +63,7 @@ const QUESTIONS: readonly Asked[] = scenes
 const NAMES = QUESTIONS.map(({ name }) => name);
 const EXCUSED = Object.values(INDEPENDENT).flat();
 
-/** Right before the event that a question comes after, right after it, and at the stops before. */
+/** Returns the steps at which to try edits: right before and after the question's event, and at the earlier stops. */
 function candidateSteps({ scenario, key }: Asked): number[] {
   const { beats = [] } = scenario;
   const timeline = Timeline.of(scenarioToSpec(scenario));
@@ -79,13 +82,15 @@ function* changed(asked: Asked): Generator<Scenario> {
 }
 
 /**
- * By question, which of the changes gives another answer: the one that was found last is tried before all others.
- * RAFTLIGHT_UPDATE=1 writes them anew.
+ * For each question, the index of the last change found to alter its answer, which is tried first. RAFTLIGHT_UPDATE=1
+ * rewrites the file.
  */
 const FILE = new URL('./log-cells.json', import.meta.url);
 const FOUND = JSON.parse(readFileSync(FILE, 'utf8')) as { [question: string]: number };
 
-/** The place of a change after which another choice is right, or none any more; null when there is none. */
+/**
+ * Returns the index of a change after which a different choice, or none, is correct. Null if there is no such change.
+ */
 function decidingChange(asked: Asked): number | null {
   const { beat, answer, decided } = asked.key;
   const here = JSON.stringify(answer);
@@ -104,7 +109,7 @@ function decidingChange(asked: Asked): number | null {
   return null;
 }
 
-/** Logs are drawn so that somebody reads them: if no cell mattered, the question would be about something else. */
+/** The logs are shown so that students read them. If no cell mattered, the question would not be about the logs. */
 describe('the answer to a question', () => {
   it.each(QUESTIONS.filter(({ name }) => !EXCUSED.includes(name)))(
     '$name changes with some one cell of a log',

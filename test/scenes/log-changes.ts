@@ -8,10 +8,10 @@ import { Timeline } from '../../src/run/timeline/timeline.ts';
 type State = NonNullable<ServerJson['state']>;
 type Cells = NonNullable<State['log']>;
 
-/** Another command than any in the library. */
+/** A command that no scene of the library uses. */
 const OTHER_COMMAND = 'delete z';
 
-/** A log with one cell otherwise: the last one not there, or one with another term or command. */
+/** Returns the logs that differ in one cell: the last one removed, or one with a different term or command. */
 function logVariants(log: Cells, newestTerm: number): Cells[] {
   const others: Cells[] = [log.slice(0, -1)];
   for (const [position, cell] of log.entries()) {
@@ -23,7 +23,7 @@ function logVariants(log: Cells, newestTerm: number): Cells[] {
   return others;
 }
 
-/** A server when the log of `id` is `log`: nobody has committed or counted what is not there. */
+/** Adjusts a server to the new `log` of server `id`, so that no commitIndex or matchIndex points beyond it. */
 function withConsistentLog({ state = {}, ...server }: ServerJson, id: string, log: Cells): ServerJson {
   const { length } = log;
   const match = state.matchIndex?.[id];
@@ -32,7 +32,7 @@ function withConsistentLog({ state = {}, ...server }: ServerJson, id: string, lo
   return { ...server, state: { ...state, ...(matchIndex !== undefined && { matchIndex }), ...own } };
 }
 
-/** The scenario with one cell of the logs that it gives otherwise, in every way that is still a scenario. */
+/** Yields every valid scenario that differs in one cell of the initial logs. */
 export function* varyInitialLogs(scenario: Scenario): Generator<Scenario> {
   const { servers } = scenario;
   if (typeof servers === 'number') return;
@@ -43,10 +43,10 @@ export function* varyInitialLogs(scenario: Scenario): Generator<Scenario> {
   }
 }
 
-/** Newer than any term that an entry set by hand is of. */
+/** Higher than the term of any manually set entry. */
 const NEWEST_TERM = 8;
 
-/** The same of the cells that the scenario sets by hand. */
+/** Yields every valid scenario in which one entry set by an `edit` action has a different term. */
 export function* varyEditedEntries(scenario: Scenario): Generator<Scenario> {
   const { actions = [] } = scenario;
   for (const [position, action] of actions.entries()) {
@@ -59,7 +59,7 @@ export function* varyEditedEntries(scenario: Scenario): Generator<Scenario> {
   }
 }
 
-/** The same of the cells that clients write: one command is another, or is not sent. */
+/** Yields every valid scenario in which one client write is replaced with another command or is not sent. */
 export function* varySubmittedCommands(scenario: Scenario): Generator<Scenario> {
   const { actions = [] } = scenario;
   for (const [position, action] of actions.entries()) {
@@ -70,8 +70,8 @@ export function* varySubmittedCommands(scenario: Scenario): Generator<Scenario> 
 }
 
 /**
- * The scenario in which one cell of the logs that are there right after a step is otherwise from then on: set by hand, as
- * anybody can on the page. What cannot be edited (a server that is down) changes nothing.
+ * Yields the scenarios in which one log cell is edited right after a step, as a user could on the page. Servers that
+ * are down cannot be edited and are skipped.
  */
 export function* varyLogsAfterStep(scenario: Scenario, step: number): Generator<Scenario> {
   for (const { server, index, entries } of cellsAfter(scenario, step)) {
@@ -82,7 +82,7 @@ export function* varyLogsAfterStep(scenario: Scenario, step: number): Generator<
   }
 }
 
-/** The same entry of another term, the newer ones first, or with another command. */
+/** Returns the entry with other terms (newer ones first) and with another command. */
 function entryVariants(entry: EntryJson): EntryJson[] {
   const term = typeof entry === 'number' ? entry : entry.term;
   const terms = [term + 1, term + 2, term - 1].filter((other) => other > 0);
@@ -93,11 +93,14 @@ function entryVariants(entry: EntryJson): EntryJson[] {
 interface Cell {
   readonly server: string;
   readonly index: number;
-  /** What could be there instead; null: nothing, from there on. */
+  /** The entries that could be there instead. Null truncates the log from this index. */
   readonly entries: readonly (EntryJson | null)[];
 }
 
-/** The cells of the servers that run right after a step, and the one behind each log, newest first: most questions are about ends. */
+/**
+ * Returns the log cells of the running servers after a step, plus the cell after each log. Highest index first, because
+ * most questions are about the ends of logs.
+ */
 function cellsAfter(scenario: Scenario, step: number): Cell[] {
   const logs = logsAfter(scenario, step);
   const cells = logs.flatMap(({ server, term, first, log }) => {
@@ -116,14 +119,14 @@ function cellsAfter(scenario: Scenario, step: number): Cell[] {
 
 interface DisplayedLog {
   readonly server: string;
-  /** The server's current one. */
+  /** The server's current term. */
   readonly term: number;
   /** The index of its first entry. */
   readonly first: number;
   readonly log: readonly EntryJson[];
 }
 
-/** The logs of the servers that run right after a step. */
+/** Returns the logs of the servers that are running right after a step. */
 function logsAfter(scenario: Scenario, step: number): DisplayedLog[] {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });

@@ -4,7 +4,7 @@ import { type ClaimChoiceJson, isClaimChoice, type Scenario } from '../../src/ru
 import { ALL_SCENES, getAnswerKeys } from './answer-keys.ts';
 import { loadScene } from './support.ts';
 
-/** With a rule broken the question may be decided so much later. */
+/** The extra time that a run with a broken rule gets to decide the question. */
 const AFTERWARDS_US = 2_000_000;
 
 interface WrongChoice {
@@ -17,7 +17,7 @@ interface WrongChoice {
   readonly decidedUs: number;
 }
 
-/** The wrong choices of a scene that name the broken rule under which they would be right. */
+/** Returns a scene's wrong choices that name a broken rule under which they would be correct. */
 async function listWrongChoices({ name: scene, id, variant }: (typeof ALL_SCENES)[number]): Promise<WrongChoice[]> {
   const scenario = await loadScene(id, variant);
   return getAnswerKeys(scenario).flatMap(({ beat, answer, decided }) => {
@@ -34,7 +34,7 @@ async function listWrongChoices({ name: scene, id, variant }: (typeof ALL_SCENES
 
 const MISTAKES = (await Promise.all(ALL_SCENES.map(listWrongChoices))).flat();
 
-/** The same run with the rule broken, and a question that leaves nothing but the wrong choice and the right one. */
+/** Returns the same scenario with the rule broken, and the question reduced to the wrong choice and the correct one. */
 function withRuleBroken({ scenario, rule, beat, wrong, right }: WrongChoice): Scenario {
   const beats = (scenario.beats ?? []).map((json, place) =>
     place === beat ? { ...json, choices: [wrong, right] } : json,
@@ -42,7 +42,7 @@ function withRuleBroken({ scenario, rule, beat, wrong, right }: WrongChoice): Sc
   return { ...scenario, broken: [...(scenario.broken ?? []), rule], beats };
 }
 
-/** The page says of a wrong choice that it would be so with a rule broken: it would. */
+/** The page says that such a wrong choice would be correct with the rule broken. This checks that it would. */
 describe('a wrong choice that names a broken rule', () => {
   it.each(MISTAKES)('$name holds with $rule, and the right one does not', (mistaken) => {
     const keys = getAnswerKeys(withRuleBroken(mistaken), mistaken.decidedUs + AFTERWARDS_US);

@@ -11,8 +11,8 @@ import { ALL_SCENES, computeAnswer, formatAnswerKey, getAnswerKeys } from './ans
 import { loadScene } from './support.ts';
 
 /**
- * A room sees the picture, the text of the stop, the question and its choices. It sees neither the title nor the settings
- * nor the stops before, so a question must say everything else that decides it.
+ * A lecture audience sees the picture, the stop's text, the question and its choices, but not the title, the settings
+ * or the earlier stops. So a question must state everything else that determines its answer.
  */
 const scenes = await Promise.all(
   ALL_SCENES.map(async ({ name, id, variant }) => ({ name, scenario: await loadScene(id, variant) })),
@@ -31,7 +31,7 @@ function namesOf(isFaulty: (question: Question) => boolean): string[] {
   return QUESTIONS.filter(isFaulty).map(({ name }) => name);
 }
 
-/** How a question can say that a switch is set. */
+/** The phrases with which a question can say that a switch is set. */
 const SWITCH_MENTIONS: { readonly [S in SwitchName]?: RegExp } = {
   catchUpBeforeVote: /against lost disks/,
   clockDriftPercent: /twice as fast/,
@@ -47,13 +47,15 @@ const SWITCH_MENTIONS: { readonly [S in SwitchName]?: RegExp } = {
   snapshotFactor: /twice as large/,
 };
 
-/** The picture shows what these do: an entry, a configuration, a snapshot, a client that tries again. */
+/**
+ * The switches whose effect is visible in the picture: an entry, a configuration, a snapshot, a client that retries.
+ */
 const VISIBLE_SWITCHES: readonly SwitchName[] = ['noOpOnElection', 'membership', 'snapshotEntries', 'clientRetries'];
 
-/** With a switch back at its default, the question may be decided so much later. */
+/** The extra time that a run gets to decide the question when a switch is reset to its default. */
 const AFTERWARDS_US = 1_000_000;
 
-/** The switches without which another answer would be right. */
+/** Returns the switches without which a different answer would be correct. */
 function decidingSwitches({ scenario, key }: Question): SwitchName[] {
   return SWITCH_NAMES.filter((name) => {
     const { [name]: value, ...raft } = scenario.raft ?? {};

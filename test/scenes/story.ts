@@ -6,55 +6,55 @@ import { formatAnswerKey, getAnswerKeys } from './answer-keys.ts';
 import { linearizabilityVerdict, type SimulatedScene } from './support.ts';
 
 /**
- * What stories.txt says of a scene, in the words below. Besides them, the name of any type of event is a word: it lists
- * these events with their times and values.
+ * The queries that stories.txt can make about a scene. The name of any event type is also a query, which lists those
+ * events with their times and values.
  */
 const QUERIES: { readonly [word: string]: (scene: SimulatedScene, about: string) => readonly string[] } = {
-  /** By server: role, term, terms of the log, commitIndex, after everything that happens at a time. */
+  /** Each server's role, term, log terms and commitIndex, after all events at a given time. */
   at: (scene, ms) => scene.at(Number(ms)),
-  /** By server, whom it takes for the voters at a time. */
+  /** The voters according to each server at a given time. */
   voters: (scene, ms) =>
     serversAt(scene, ms).map(({ raft }) => formatConfigurationLabel(raft.configuration).slice(2) || 'none'),
-  /** By server, the entries of its log at a time, each with its term. */
+  /** Each server's log entries with their terms at a given time. */
   entries: (scene, ms) =>
     serversAt(scene, ms).map(({ raft }) => {
       const entries = raft.log.toArray().map(({ term, command }) => `${term}:${formatCommandLabel(command)}`);
       return entries.join(' ') || 'none';
     }),
-  /** By server, what the commands have left in its state machine at a time. */
+  /** The contents of each server's state machine at a given time. */
   machines: (scene, ms) =>
     serversAt(scene, ms).map(({ machine }) => {
       return [...machine.contents].map(([key, value]) => `${key}=${value}`).join(' ') || 'empty';
     }),
   /** Every election that was won, with the votes that were counted. */
   leaders: (scene) => scene.leaders(),
-  /** What the others answered to the candidates of a term. */
+  /** The votes given or refused in a term. */
   votes: (scene, term) => scene.votes(Number(term)),
-  /** How far a leader committed, and when. */
+  /** The time and index of each commit by a leader. */
   commits: (scene) =>
     scene
       .facts('CommitDecided')
       .filter(({ fact }) => fact.decision.rule === 'commitRule' && fact.to > fact.from)
       .map(({ server, atUs, fact }) => `${atUs / 1000} S${server} ${fact.to}`),
-  /** How often each follower refused entries. */
+  /** How often each follower rejected entries. */
   refusals: (scene) => {
     const { servers } = scene.timeline.spec;
     return Array.from({ length: servers }, (_, position) => `S${position + 1} ${scene.rejectionsOf(position + 1)}`);
   },
   outcomes: (scene) => scene.outcomes(),
-  /** What is right about the question of a stop, as the run has it. */
+  /** The correct answer to a stop's question, as computed from the run. */
   answer: ({ scenario }, beat) => {
     const key = getAnswerKeys(scenario).find((key) => key.beat === Number(beat));
     return key === undefined ? [] : [formatAnswerKey(scenario, key)];
   },
-  /** What clients read, and how. */
+  /** The values that clients read, with the read mode. */
   reads: (scene) =>
     scene.facts('OperationFinished').flatMap(({ server, fact }) => {
       const { operation, result, read } = fact.operation;
       if (operation.kind !== 'get') return [];
       return [`C${(server ?? 0) - 100} ${operation.key}=${result?.ok === true ? result.value : 'none'} by ${read}`];
     }),
-  /** Whether some order of the commands explains all that the clients saw. */
+  /** The linearizability verdict on everything that the clients saw. */
   clients: (scene) => [linearizabilityVerdict(scene)],
   /** The indexes that each server applied, in their order. */
   applied: (scene) => {
@@ -64,14 +64,14 @@ const QUERIES: { readonly [word: string]: (scene: SimulatedScene, about: string)
       return `S${position + 1} ${indexes.map(({ fact }) => fact.index).join(' ')}`;
     });
   },
-  /** When requests with entries left for a server, each with the index of its first entry. */
+  /** The send time and first index of each request with entries to a server. */
   sent: (scene, server) =>
     scene.facts('MessageSent').flatMap(({ atUs, fact: { envelope } }) => {
       const { message, to } = envelope;
       if (`S${to}` !== server || message.type !== 'AppendEntriesRequest' || message.entries.count === 0) return [];
       return [`${atUs / 1000} ${message.entries.first}`];
     }),
-  /** The safety rules that were broken, each with the time when it was first. */
+  /** The violated invariants, each with the time of its first violation. */
   broken: (scene) => {
     const { violations } = scene.timeline;
     const first = violations.filter(({ invariant }, position) => {
@@ -82,7 +82,7 @@ const QUERIES: { readonly [word: string]: (scene: SimulatedScene, about: string)
       return `${atUs / 1000} ${invariant}${where.join('')}`;
     });
   },
-  /** What was decided at a time, with the values that the rule compared. */
+  /** The decisions made at a given time, with the values that each rule compared. */
   decisions: (scene, ms) =>
     scene.all().flatMap(({ atUs, server, fact }) => {
       if (atUs !== Number(ms) * 1000 || !('decision' in fact)) return [];
@@ -90,10 +90,10 @@ const QUERIES: { readonly [word: string]: (scene: SimulatedScene, about: string)
       const compared = Object.entries(values).map(([name, value]) => `${name}=${value}`);
       return [[`S${server}`, rule, outcome ? 'yes' : 'no', ...compared].join(' ')];
     }),
-  /** How the role of each server changed: the arrows of figure 3.3 of the dissertation. */
+  /** Every role transition, named after the arrows of figure 3.3 of the dissertation. */
   roles: (scene) =>
     scene.facts('RoleChanged').map(({ atUs, server, fact }) => `${atUs / 1000} S${server} ${fact.edge}`),
-  /** When the election timers that were set at a time run out. */
+  /** The due times of the election timers that were set at a given time. */
   timers: (scene, ms) =>
     scene
       .facts('TimerSet')
@@ -106,7 +106,7 @@ function serversAt(scene: SimulatedScene, ms: string) {
   return hosts.flatMap(({ state }) => (state.kind === 'server' ? [state] : []));
 }
 
-/** What happened, as a line of the story says it: `votes 2`, `at 300`, `LogTruncated`. */
+/** Evaluates one query of a story, such as `votes 2`, `at 300` or `LogTruncated`. */
 export function evaluateStoryLine(scene: SimulatedScene, line: string): string {
   const [word = '', about = ''] = line.split(' ');
   const items = QUERIES[word]?.(scene, about) ?? listEvents(scene, word);
@@ -123,7 +123,7 @@ function listEvents(scene: SimulatedScene, type: string): string[] {
   });
 }
 
-/** The same several times in a row is said once. */
+/** Collapses consecutive equal items into `n × item`. */
 function collapseRepeats(items: readonly string[]): string[] {
   const short: string[] = [];
   for (let first = 0, next = 0; first < items.length; first = next) {
@@ -133,15 +133,15 @@ function collapseRepeats(items: readonly string[]): string[] {
   return short;
 }
 
-/** What is expected of a scene, by what is asked. */
+/** The expected results of a scene's queries. */
 interface Story {
   readonly name: string;
-  /** What the scene is there for, in a sentence. */
+  /** The purpose of the scene, in one sentence. */
   readonly says: string;
   readonly lines: readonly (readonly [line: string, expected: string])[];
 }
 
-/** Stories stand one after the other, with an empty line between them. */
+/** Parses stories.txt, in which stories are separated by empty lines. */
 export function readStories(text: string): readonly Story[] {
   return text
     .trim()

@@ -11,7 +11,7 @@ import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 type EventOf<T extends FactType> = TraceEvent & { readonly fact: Extract<Fact, { readonly type: T }> };
 
-/** A scene that has been played to a time, and how it is read in the words of the tests. */
+/** A scene simulated up to a given time, with query helpers for tests. */
 export class SimulatedScene {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
@@ -23,7 +23,7 @@ export class SimulatedScene {
     this.timeline.extendTo({ atUs: untilMs * 1000 });
   }
 
-  /** By server: `leader 2 [1,1,2] 3` is role, term, log and commitIndex after everything that happens at `ms`. */
+  /** Describes each server after all events at `ms` as role, term, log and commitIndex: `leader 2 [1,1,2] 3`. */
   at(ms: number): string[] {
     const world = this.timeline.worldAt(this.timeline.index.stepAt(ms * 1000));
     const lines: string[] = [];
@@ -36,7 +36,7 @@ export class SimulatedScene {
     return lines;
   }
 
-  /** Everything that happened, in order: one explaining run, which is quicker than asking the timeline step by step. */
+  /** Returns all events in order. One traced run is faster than querying the timeline step by step. */
   all(): readonly TraceEvent[] {
     if (this.events !== null) return this.events;
     const run = openClusterRun(this.timeline.spec, null, true);
@@ -63,39 +63,41 @@ export class SimulatedScene {
       });
   }
 
-  /** What the other servers answered to the candidates of a term: `S3 yes S1`, in the order of the answers. */
+  /** Lists the responses to the candidates of a term, in order: `S3 yes S1`. */
   votes(term: number): string[] {
     return this.facts('VoteDecided')
       .filter(({ fact }) => fact.decision.values['requestTerm'] === term)
       .map(({ server, fact }) => `S${server} ${fact.granted ? 'yes' : 'no'} S${fact.candidate}`);
   }
 
-  /** `S1 3`: who, and up to which index, for every time that a leader committed. */
+  /** Lists the leader and index of every commit: `S1 3`. */
   commits(): string[] {
     return this.facts('CommitDecided')
       .filter(({ fact }) => fact.decision.rule === 'commitRule' && fact.to > fact.from)
       .map(({ server, fact }) => `S${server} ${fact.to}`);
   }
 
-  /** By client, how each of its operations ended: `C1 x ok`. */
+  /** Lists how each client operation ended: `C1 #1 ok`. */
   outcomes(): string[] {
     return this.facts('OperationFinished').map(({ server, fact }) => {
       return `C${(server ?? 0) - 100} #${fact.operation.request} ${fact.operation.outcome}`;
     });
   }
 
-  /** The promises that were broken, each with the virtual time in ms. */
+  /** Lists the violated invariants, each with its virtual time in ms. */
   violations(): string[] {
     return this.timeline.violations.map(({ invariant, atUs }) => `${invariant} at ${atUs / 1000}`);
   }
 
-  /** How often a leader had to go back for a follower. */
+  /** Counts how often a leader lowered nextIndex for a follower. */
   rejectionsOf(follower: ServerId): number {
     return this.facts('NextIndexLowered').filter(({ fact }) => fact.follower === follower).length;
   }
 }
 
-/** What the linearizability checker makes of all that the clients saw, whatever was promised. */
+/**
+ * Returns the linearizability verdict on everything that the clients saw, regardless of what the settings guarantee.
+ */
 export function linearizabilityVerdict(scene: SimulatedScene): string {
   const { hosts } = scene.timeline.worldAt(scene.timeline.steps);
   return checkLinearizable(buildClientHistory(hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []))))
@@ -110,7 +112,7 @@ export async function loadScene(id: string, variant: string | null = null): Prom
 
 const cache = new Map<string, Promise<SimulatedScene>>();
 
-/** A scene played to a time, kept: nothing in it changes. */
+/** Simulates a scene up to a time. The result is cached, because tests never modify it. */
 export function simulateScene(id: string, variant: string | null, untilMs: number): Promise<SimulatedScene> {
   const key = `${id}/${variant ?? ''} ${untilMs}`;
   const cached = cache.get(key) ?? loadScene(id, variant).then((scenario) => new SimulatedScene(scenario, untilMs));

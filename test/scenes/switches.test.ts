@@ -4,7 +4,7 @@ import { linearizabilityVerdict, loadScene, type SimulatedScene, simulateScene }
 
 type Name = readonly [id: string, variant: string | null];
 
-/** What a switch is good for: two runs of one scene that differ by it, and what goes wrong in one and not in the other. */
+/** Demonstrates a switch: two runs of one scene that differ in it, and the failure that occurs in only one of them. */
 interface SwitchDemo {
   readonly on: Name;
   readonly off: Name;
@@ -16,7 +16,7 @@ function leaderChanges(scene: SimulatedScene): number {
   return scene.facts('RoleChanged').filter(({ fact }) => fact.from === 'leader').length;
 }
 
-/** When a leader committed so much, in ms. */
+/** Returns the time in ms at which a leader committed up to this index. */
 function committedMs(scene: SimulatedScene, index: number): number {
   const { atUs = Infinity } = scene.facts('CommitDecided').find(({ fact }) => fact.to >= index) ?? {};
   return atUs / 1000;
@@ -41,7 +41,7 @@ function largestChunk(scene: SimulatedScene): number {
   return Math.max(...counts);
 }
 
-/** The sessions in the machine of S1 when the scene is over. */
+/** Counts the sessions in S1's state machine at the end of the scene. */
 function sessions(scene: SimulatedScene): number {
   const { state } = scene.timeline.worldAt(scene.timeline.steps).hosts[0] ?? {};
   return state?.kind === 'server' ? state.machine.sessions.size : 0;
@@ -57,13 +57,13 @@ const batches: SwitchDemo = {
   fails: (scene) => committedMs(scene, 6) > 300,
 };
 
-/** Every switch has its scene: a new one does not compile without. */
+/** The demonstration of every switch. A new switch does not compile until it has one. */
 const DEMOS: { readonly [S in SwitchName]: SwitchDemo } = {
   maxEntriesPerAppend: batches,
   noOpOnElection: {
     on: ['lagging-commit', 'no-op'],
     off: ['lagging-commit', 'crash'],
-    untilMs: 469, // then another command comes
+    untilMs: 469, // another command arrives after this
     fails: (scene) => committedMs(scene, 3) === Infinity,
   },
   conflictHint: {
@@ -227,7 +227,7 @@ describe.each(SWITCH_NAMES)('%s', (name) => {
     );
     const [with_, without] = values.map((value) => value ?? DEFAULT_SWITCHES[name]);
     expect(with_).not.toEqual(without);
-    // Nobody breaks a rule: what goes wrong is what the switch is there for.
+    // Neither run breaks a rule, so the failure is exactly what the switch prevents.
     const broken = await Promise.all(
       [on, off].map(async ([id, variant]) => (await loadScene(id, variant)).broken ?? []),
     );

@@ -107,7 +107,7 @@ describe('the vote rule', () => {
           const one = vote({ votedFor, lastLogTerm, lastLogIndex }, false);
           const { decision } = one.fact as Extract<Fact, { type: 'VoteDecided' }>;
           const deciding = text(one).ruling?.rows.find((row) => row.weight === 'decides')?.name ?? '';
-          // What lies behind the deciding row cannot turn the decision.
+          // Rows after the deciding one cannot change the decision.
           const behind: Record<string, object> = {
             votedFor: { lastLogTerm: 0, lastLogIndex: 0 },
             lastLogTerm: { lastLogIndex: 0 },

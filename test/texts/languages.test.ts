@@ -21,21 +21,21 @@ type Table = Readonly<Record<string, unknown>>;
 await Promise.all(listLanguages().map(loadLessonTexts));
 const scenes = { ...ofRaft, ...ofLessons };
 
-/** Fields of Raft, units, signs, the same in every language; so are examples of what is written. */
+/** Texts that are the same in every language: Raft's field names, units, symbols and input examples. */
 const SAME_EVERYWHERE = new Set([
   ...['logs.match', 'logs.next', 'logs.matchZero', 'order.lamport', 'spacetime.stampNames.lamport', 'author.at'],
   ...['dialogs.settings.ms', 'dialogs.settings.percent', 'embed.frameTitle', 'voteCode.raft'],
   ...['commands.noop', 'eventWords.commands.noop', 'commands.other', 'things.readIndex', 'words.things.readIndex'],
 ]);
-/** Examples of what a person writes, names of keys, fields and rules, and code. */
+/** Matches input examples, code, and the names of keys, fields and rules. */
 const UNTRANSLATED_PATTERN =
   /^stage\.keyRows\.\d+\.0\.|[eE]xample$|^edits\.fields\.|^voteCode\.(?:slide|raft)Code\.|^twoClocks\.larger|mutations.*rule$/;
-/** Names of values, of messages and of fields of Raft; units, and servers that a test puts in. */
+/** Matches placeholders, message and field names, units, and the server names that the test passes in. */
 const NOT_ENGLISH = /\{[^}]*\}|\b\w*[a-z][A-Z]\w*\b|\bms\b|undefined|S[12]/g;
-/** These choose among the sentences of `texts`; they are tested with runs. */
+/** These functions select among the templates in `texts`, and are tested with real runs. */
 const FORMATTER_KEYS = new Set([...Object.keys(createTextFormatters(texts)), 'sayings']);
 
-/** Every text of a table by its path; of a function, what it says of some values. */
+/** Returns every text of a table by its path. Functions are called with sample values. */
 function flattenTexts(table: Table, path = ''): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const [key, value] of Object.entries(table)) {
@@ -52,7 +52,7 @@ function flattenTexts(table: Table, path = ''): ReadonlyMap<string, string> {
 
 type TextFunction = (...values: unknown[]) => unknown;
 
-/** A function is called with numbers, or else with a list first, with names that come as a list, or with a rule. */
+/** Calls a text function with sample arguments: numbers, or else a leading list, lists of names, or a rule. */
 function sampleText(format: TextFunction): string {
   const attempts: unknown[][] = [
     [2, 3, 4, 5, 6, 7],
@@ -65,20 +65,20 @@ function sampleText(format: TextFunction): string {
     try {
       return String(format(...values));
     } catch {
-      // These are not its values.
+      // Wrong argument types; try the next set.
     }
   }
   throw new Error(`no sample values for ${format.toString()}`);
 }
 
 const HAN = /\p{Script=Han}/u;
-/** Between Chinese and Latin letters or digits stands a space. */
+/** Chinese must be separated from Latin letters and digits by a space. */
 const MISSING_SPACE = /\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u;
-/** Servers, numbers, rules, fields: the same in every language. */
+/** Matches server names, numbers, rules and fields, which are the same in every language. */
 const NAMES = /[A-Z]\d+|\d+(?:\.\d+)?|[A-Za-z]+[a-z][A-Z]\w*/g;
-/** Chinese has its own comma, colon and full stop. */
+/** Chinese must use its own full-width punctuation. */
 const HALF_WIDTH = /\p{Script=Han}[,.:;?!]/u;
-/** Between Chinese characters stands none. */
+/** There must be no space between Chinese characters. */
 const EXTRA_SPACE = /\p{Script=Han} \p{Script=Han}/u;
 const hasBadTypography = (text: string): boolean =>
   MISSING_SPACE.test(text) || HALF_WIDTH.test(text) || EXTRA_SPACE.test(text);
@@ -160,7 +160,7 @@ describe('what is done by hand, in Chinese', () => {
   });
 });
 
-/** The members of a scene's file whose texts are shown. */
+/** The members of a scene file whose texts are displayed. */
 const SHOWN = new Set(['title', 'about', 'en', 'chapter', 'goal', 'slide', 'myths', 'listedAs']);
 
 function collectTexts(json: unknown): readonly string[] {

@@ -16,17 +16,17 @@ import { CLIENT, type ClusterOptions, manualCluster, TestCluster } from '../../r
 import { runWithAndWithoutRule } from './with-and-without-rule.ts';
 
 /**
- * Broken rules that cost elections or answers but no safety rule, and those whose harm a random run shows too seldom: each
- * in a scenario of its own, next to the same scenario with the rule kept.
+ * Broken rules that cause extra elections or lost responses but violate no invariant, and those whose harm random runs
+ * show too rarely. Each has its own scenario, compared with the same scenario with the rule intact.
  */
 
-/** The highest term in which anybody has been. */
+/** Returns the highest term of any server. */
 const maxTerm = (stage: TestCluster): number => Math.max(...stage.servers.map(({ currentTerm }) => currentTerm));
 
 describe('votes and timers', () => {
   test('resetTimerOnAnyVoteRequest: a server that cannot win keeps those who could from standing', () => {
     const log = (lastTerm: number) => ({ currentTerm: 2, log: [1, 1, ...(lastTerm === 2 ? [2] : [])] });
-    // S4 is the first to stand and lacks what S2 and S3 have, so its requests are refused.
+    // S4 starts the first election but lacks entries that S2 and S3 have, so its requests are refused.
     const { broken, kept } = runWithAndWithoutRule(
       'resetTimerOnAnyVoteRequest',
       (cast) =>
@@ -176,7 +176,10 @@ describe('votes and timers', () => {
 });
 
 describe('a server in a newer term', () => {
-  /** S3 was alone for long and is in a newer term; where voters are loyal only an answer to the leader brings it back. */
+  /**
+   * S3 was isolated for a long time and has a newer term. With stickiness, only its response to the leader brings it
+   * back.
+   */
   function rejoinAfterIsolation(cast: ClusterOptions): TestCluster {
     const timeouts = [[100], [900], [900]];
     const stage = new TestCluster({ timeouts, raft: { stickiness: true }, ...cast }).until(400);

@@ -4,7 +4,10 @@ import { withLaggingS3 } from '../../raft/snapshots-support.ts';
 import { CLIENT, type ClusterOptions, manualCluster, TestCluster } from '../../raft/test-cluster.ts';
 import { runWithAndWithoutRule } from './with-and-without-rule.ts';
 
-/** Mistakes of real implementations, each in a scenario in which it shows, next to the same scenario with the rule kept. */
+/**
+ * Bugs from real implementations, each in a scenario that exposes it, compared with the same scenario with the rule
+ * intact.
+ */
 
 describe('votes', () => {
   test('countRepeatedVotes: two of five servers elect a leader', () => {
@@ -25,7 +28,7 @@ describe('votes', () => {
   });
 
   test('forgetVoteOnStepDown: a leader that steps down votes for another one in its own term', () => {
-    // S3 stands in term 1 as well, but nobody hears it until S1 has given up.
+    // S3 is also a candidate in term 1, but its requests arrive only after S1 has given up.
     const play = (cast: ClusterOptions): TestCluster =>
       manualCluster({ raft: { checkQuorum: true, noOpOnElection: false }, ...cast })
         .timeOut(3)
@@ -86,7 +89,7 @@ describe('whom a server takes for the leader', () => {
       stage.of('PreVoteDecided').flatMap(({ atUs, fact }) => (atUs < 500_000 ? [] : [fact.granted]));
     expect(granted(kept)).toEqual([true, true]);
     expect(granted(broken)).toEqual([false, false]);
-    // After another election timeout it trusts the old leader no more.
+    // After another election timeout, it stops trusting the old leader.
     expect(broken.until(1000).heartbeat(2).deliver(2, 3, 'PreVoteRequest').raft(3).leaderId).toBe(1);
     expect(granted(broken).at(-1)).toBe(true);
   });

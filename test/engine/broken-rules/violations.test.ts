@@ -22,8 +22,8 @@ import { createDurableState } from '../../../src/raft/server.ts';
 import { withBrokenRules } from '../safety/spec.ts';
 
 /**
- * What falls under a broken rule, and a seed of the swarm with which it does. If the swarm draws other runs one day, look for
- * new seeds: of the first hundred nearly always one will do.
+ * For each broken rule, an invariant that it violates and a swarm seed that shows it. If the swarm's random runs
+ * change, look for new seeds: one of the first hundred nearly always works.
  */
 const SEEDS: readonly (readonly [name: BrokenRuleName, falls: InvariantName, seed: number])[] = [
   ['voteTwice', 'electionSafety', 28],
@@ -85,7 +85,7 @@ test.each(SEEDS)('%s: %s falls', (name, falls, seed) => {
   expect(violation.servers.length).toBeGreaterThan(0);
   expect(Object.keys(violation.values).length).toBeGreaterThan(0);
   expect(describeViolation(violation)).toContain(INVARIANTS[falls].title);
-  // The recorded scenario shows the same, and nothing at all if the rule is kept.
+  // The recorded scenario reproduces the violations, and has none with the rule intact.
   expect(collectViolations(spec, faultySteps)).toEqual(found);
   expect(collectViolations(withBrokenRules(spec), faultySteps)).toEqual([]);
 });
@@ -111,7 +111,7 @@ describe('the entries', () => {
     expect([...falling].sort()).toEqual(Object.keys(INVARIANTS).sort());
   });
 
-  /** What chance finds too seldom, and what breaks no safety rule, has a scenario of its own. */
+  /** Rules that random runs expose too rarely, or that violate no invariant, have a dedicated scenario. */
   test('each have a test that shows what they cause', () => {
     const shown = new Set<string>(SEEDS.map(([name]) => name));
     const files = ['test/engine/broken-rules', 'test/raft'].flatMap((folder) =>

@@ -1,7 +1,7 @@
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
 import type { ClusterOptions, TestCluster } from '../../raft/test-cluster.ts';
 
-/** The stage with the rule broken, and with it kept. */
+/** Runs the same test scenario twice: with the rule broken, and with it intact. */
 export function runWithAndWithoutRule(
   name: BrokenRuleName,
   play: (cast: ClusterOptions) => TestCluster,

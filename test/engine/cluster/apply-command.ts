@@ -14,7 +14,7 @@ export function applyCommand(
   return { machine: draft.finish(), result };
 }
 
-/** What a machine answers to commands at the indexes 1, 2, 3 ..., and what it is after them. */
+/** Applies commands at indexes 1, 2, 3 and so on. Returns their results and the final state machine. */
 export function applyCommands(commands: readonly Command[], rules?: SessionRules) {
   let machine = EMPTY_STATE_MACHINE;
   const results = commands.map((command, offset) => {

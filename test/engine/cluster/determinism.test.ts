@@ -8,7 +8,7 @@ import { hashInternalState } from './internal-hash.ts';
 
 const LIMIT_US = 3_000_000;
 
-/** Faults of all kinds, placed by time, by step and by event. */
+/** Faults of all kinds, triggered by time, by step and by event. */
 function mixedFaults(): ClusterPlacedAction[] {
   const at = (ms: number, action: ClusterAction): ClusterPlacedAction => ({ place: { atUs: ms * 1000 }, action });
   const ask = (ms: number, server: number | null): ClusterPlacedAction =>
@@ -64,7 +64,7 @@ function hashes(worlds: readonly World[]): string[] {
   return worlds.filter((world, place) => world.step % 10 === 0 || place === worlds.length - 1).map(hashInternalState);
 }
 
-/** Each of them played with explanations, once for all tests. */
+/** Each spec simulated with trace events, once for all tests. */
 const explained = specs.map((spec) => {
   const worlds = runUninterrupted(spec, true);
   return { spec, worlds, hashes: hashes(worlds) };

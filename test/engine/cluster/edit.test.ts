@@ -37,7 +37,7 @@ const edit = (server: number, what: ServerEdit): ClusterAction => ({
   order: { type: 'Edit', edit: what },
 });
 
-/** A run in which somebody leads and has three entries on every server. */
+/** Returns a run with a leader and three entries on every server. */
 function runWithLeader(scenario: Scenario = base): { run: ClusterRun; leader: number; other: number } {
   const run = openClusterRun(scenarioToSpec(scenario), null, true);
   while (run.nowUs < 600_000) run.advance();

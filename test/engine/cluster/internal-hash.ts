@@ -6,8 +6,9 @@ import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import type { Server } from '../../../src/raft/server.ts';
 
 /**
- * Also covers what `stateHash` does not, but the rest of the run or its trace depends on. Values that exist only while
- * events are explained (such as `sentI`) are left out: to explain must not change anything.
+ * Hashes the world including the internal values that `stateHash` omits but that the rest of the run or its trace
+ * depends on. Values that exist only with tracing on (such as `sentI`) are omitted, because tracing must not change
+ * anything.
  */
 export function hashInternalState(world: World): string {
   return hash64(canonicalJson(encodeInternal(world)));
@@ -41,7 +42,7 @@ function encodeSuperseded(superseded: Server['superseded']): Json {
   return superseded === null ? null : [superseded.fromIndex, superseded.term];
 }
 
-/** Arrays by server id can have holes. */
+/** Fills the holes of an array indexed by server id with 0. */
 function dense(steps: readonly number[]): Json {
   return Array.from(steps, (step: number | undefined) => step ?? 0);
 }

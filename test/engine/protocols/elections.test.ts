@@ -38,7 +38,7 @@ describe('bully', () => {
     branch.extendTo({ atUs: 600_000 });
     const { hosts } = branch.worldAt(branch.steps);
     const leaders = hosts.filter(({ up, state }) => up && state.kind === 'process' && state.leads);
-    // What was planned for later, the restart of the strongest, is not part of the branch.
+    // The scheduled restart of the highest process is not part of the branch.
     expect(leaders.map(({ address }) => address)).toEqual([6]);
   });
 });

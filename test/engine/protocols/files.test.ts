@@ -66,13 +66,13 @@ class Network {
     this.crashed = all.filter((address) => address !== this.owner && address !== this.asker && dice.chance(25));
   }
 
-  /** The first running hub that a machine comes to when it tries one after the other. */
+  /** Returns the first running hub that a machine reaches when it tries them in turn. */
   private hubOf(address: Address): Address | undefined {
     if (this.hubs.includes(address)) return address;
     return this.hubs.find((hub) => !this.crashed.includes(hub));
   }
 
-  /** Whether a way of at most so many connections between hubs leads from the one to the other. */
+  /** Returns whether the hubs are connected by a path within the hop limit. */
   isReachable(): boolean {
     const goal = this.hubOf(this.owner);
     const first = this.hubOf(this.asker);

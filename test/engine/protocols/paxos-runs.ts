@@ -11,7 +11,7 @@ import { createTestSpec } from '../safety/spec.ts';
 
 export type LessonParameters = { readonly [name: string]: number };
 
-/** Servers that run Paxos, with these connections. */
+/** Returns a spec of servers that run Paxos, with these link settings. */
 export function paxosSpec(
   servers: number,
   numbers: LessonParameters = {},
@@ -27,7 +27,9 @@ export function processOrder(server: number, what: string): ClusterAction {
   return { do: 'tell', address: server, order: { type: 'Act', what, to: null } };
 }
 
-/** Every value that a majority has accepted with one number, at whatever time each server did so. */
+/**
+ * Tracks every value that a majority has accepted under one proposal number, no matter when each server accepted it.
+ */
 class ChosenValueTracker {
   readonly values = new Set<unknown>();
   private readonly acceptors = new Map<unknown, Set<number>>();
@@ -49,8 +51,8 @@ class ChosenValueTracker {
 }
 
 /**
- * Plays three to five servers that propose different values. The seed draws who proposes when, how long messages take, and
- * all faults. `forgetful`: this server loses what it has promised and accepted when it restarts.
+ * Simulates three to five servers that propose different values. The seed determines who proposes when, the latencies
+ * and all faults. The server `forgetful` loses its promises and accepted values when it restarts.
  */
 export function simulateRandomPaxos(
   seed: number,

@@ -39,7 +39,7 @@ describe('paxos', () => {
   });
 });
 
-/** What three servers have chosen by then. Each message takes 15 ms. */
+/** Returns the values that three servers have chosen by this time. Each message takes 15 ms. */
 function chosenAt(ms: number, ...actions: readonly (readonly [ms: number, ClusterAction])[]): readonly string[] {
   const spec = paxosSpec(3, {}, { lowUs: 15_000, highUs: 15_000 });
   const run = openClusterRun({ ...spec, actions: actions.map(([at, action]) => actionAtMs(at, action)) });

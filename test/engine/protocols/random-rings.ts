@@ -8,13 +8,13 @@ import { runActionNow } from '../../../src/engine/simulation/actions.ts';
 import type { Address } from '../../../src/engine/simulation/types.ts';
 import { createTestSpec } from '../safety/spec.ts';
 
-/** What became of a random ring. */
+/** The result of simulating a random Chord ring. */
 export interface ChordRingResult {
   readonly identifiers: number;
   readonly joins: number;
   readonly crashes: number;
   readonly lookups: number;
-  /** Of the longest way of a lookup. */
+  /** The highest number of hops of any lookup. */
   readonly steps: number;
   readonly wrong: readonly string[];
 }
@@ -28,7 +28,9 @@ interface Answer {
 const MS = 1000;
 const EVERY_MS = 200;
 
-/** Nodes join and crash at random times; when the ring has had time to repair itself, every node looks up keys. */
+/**
+ * Lets nodes join and crash at random times. After the ring has had time to repair itself, every node looks up keys.
+ */
 export function simulateRandomChordRing(seed: number): ChordRingResult {
   const random = new RandomStream(seed);
   const bits = random.between(3, 6);
@@ -108,8 +110,8 @@ class RingSimulation {
   }
 
   /**
-   * What Zave's proof asks of crashes: everybody keeps a live successor, and more nodes than a list is long stay that no list
-   * passes over. A list on its way counts as well: somebody will go by it.
+   * Checks the assumptions of Zave's proof: every node keeps a live successor, and the nodes that no successor list
+   * skips outnumber the length of a list. Lists in flight count too, because a node will adopt them.
    */
   mayCrash(victim: Address): boolean {
     const live = new Map(this.members());
@@ -132,8 +134,8 @@ class RingSimulation {
   }
 
   /**
-   * Every node asks for every key; the right answer comes from the first node at the key or after it. Only a crash may have
-   * taken values along.
+   * Looks up every key from every node. The answer must come from the first node at or after the key. Values may only
+   * be missing after a crash.
    */
   lookUp(
     keys: readonly number[],

@@ -1,7 +1,7 @@
 import { type ChordRingResult, simulateRandomChordRing } from './random-rings.ts';
 
-// npm run more -- chord            plays 10,000 random rings of Chord, and names every lookup that went wrong
-// npm run more -- chord 1..500     only these seeds
+// npm run more -- chord: simulates 10,000 random Chord rings and lists every failed lookup.
+// npm run more -- chord 1..500: only these seeds.
 
 const range = /^(\d+)\.\.(\d+)$/.exec(process.argv[2] ?? '1..10000');
 if (range === null) {

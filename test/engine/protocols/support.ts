@@ -7,7 +7,7 @@ import { formatVectorClock, getLogicalClocks } from '../../../src/run/timeline/c
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { loadScene } from '../../scenes/support.ts';
 
-/** A lesson that was played to a time, in the words of the tests. */
+/** A lesson simulated up to a given time, with query helpers for tests. */
 export class SimulatedLesson {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
@@ -24,7 +24,7 @@ export class SimulatedLesson {
     return all;
   }
 
-  /** `85 S7 leads`: what was done, when and by whom. */
+  /** Lists the process events of these kinds as time, process and kind: `85 S7 leads`. */
   processEvents(...kinds: readonly ProcessNote['deed'][]): string[] {
     return this.events().flatMap(({ atUs, server, fact }) =>
       fact.type === 'Did' && kinds.includes(fact.deed)
@@ -33,7 +33,7 @@ export class SimulatedLesson {
     );
   }
 
-  /** The messages of a name, by when they left: `10 S5>S6`. */
+  /** Lists the messages with this name as send time, sender and receiver: `10 S5>S6`. */
   sent(name: string): string[] {
     return this.events().flatMap(({ fact, atUs }) =>
       fact.type === 'MessageSent' && fact.envelope.message.type === 'Telling' && fact.envelope.message.name === name
@@ -58,12 +58,12 @@ export class SimulatedLesson {
     return stamp === null ? '' : formatVectorClock(stamp, [1, 2, 3]);
   }
 
-  /** What everybody remembers under a name after everything that happens at `ms`, in the order of the processes. */
+  /** Returns each process's value of a field after all events at `ms`, in process order. */
   values(field: string, ms: number): unknown[] {
     return this.members(ms).map(({ values }) => values[field]);
   }
 
-  /** Who is up and takes itself for the coordinator. */
+  /** Returns the running processes that consider themselves the coordinator. */
   leaders(ms: number): number[] {
     const { hosts } = this.timeline.worldAt(this.timeline.index.stepAt(ms * 1000));
     return hosts.flatMap(({ up, address, state }) => (up && state.kind === 'process' && state.leads ? [address] : []));

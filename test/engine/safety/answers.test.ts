@@ -23,17 +23,24 @@ import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { caseCount } from '../../full-suite.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from './spec.ts';
 
-/** `HISTORIES=10000 npx vitest run test/engine/safety/answers.test.ts` looks at more. */
+/**
+ * The number of random histories. Run more with `HISTORIES=10000 npx vitest run test/engine/safety/answers.test.ts`.
+ */
 const HISTORIES = Number(process.env['HISTORIES'] ?? caseCount(300, 600));
 const CLIENTS = 3;
 
-/** Rules without which clients are soon told something wrong. One in two clusters breaks one of them, the others any. */
+/**
+ * Broken rules that quickly give clients wrong answers. Half of the clusters break one of these, the others any rule.
+ */
 const NOTICEABLE = [
   ...(['answerBeforeRound', 'readBeforeApplied', 'forgetTailOnRestart', 'commitToLastLogIndex', 'voteTwice'] as const),
   ...(['answerByIndex', 'answerOnAppend', 'filterWhenProposed', 'keepLastResponseOnly', 'countUnwritten'] as const),
 ];
 
-/** Three clients that ask about one key or two, while servers crash and are cut off. Commands are promised to run once. */
+/**
+ * Samples a cluster in which three clients use one or two keys while servers crash and are partitioned. Exactly-once
+ * execution is enabled.
+ */
 function sampleSpec(seed: number): ClusterSpec {
   const random = new RandomStream(seed);
   const plain = createTestSpec({ seed, servers: random.pick([3, 5]), clients: CLIENTS, clientTimeoutUs: 300_000 });
@@ -67,7 +74,7 @@ function sampleCommand(random: RandomStream, servers: number): ClusterPlacedActi
   return submitAtMs(random.between(250, 3000), CLIENT_ADDRESS_BASE + random.between(1, CLIENTS), command, server);
 }
 
-/** A server is alone with a client for a while, or restarts. */
+/** Isolates a server with a client for a while, or restarts it. */
 function sampleOutage(random: RandomStream, servers: number): ClusterPlacedAction[] {
   const ms = random.between(300, 2700);
   const server = random.between(1, servers);
@@ -90,7 +97,10 @@ function lastAnswer({ record: { before, after } }: ClusterRun): { client: number
   return finished?.outcome === 'ok' ? { client: after.address, finished } : null;
 }
 
-/** How many answers of a run were reported. At each answer the monitor must say what a check of the whole history says. */
+/**
+ * Checks at each answer that the monitor agrees with a check of the whole history. Returns the number of reported
+ * answers.
+ */
 function compare(seed: number): number {
   const spec = sampleSpec(seed);
   const run = openClusterRun(spec);
@@ -120,6 +130,6 @@ test('at every answer the monitor says what a check of the whole history says', 
 });
 
 test('says nothing where it is not known what ran: entries that were applied and compacted in one step', () => {
-  // By then the sessions that would tell which of them ran have expired.
+  // With these seeds, the sessions that would show which commands ran have already expired.
   for (const seed of [7013, 7875]) expect(runSwarm(seed).violations).toEqual([]);
 });

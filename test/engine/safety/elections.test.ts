@@ -16,7 +16,7 @@ beforeAll(async () => {
   spec = scenarioToSpec(await loadScene('election-timeout'));
 });
 
-/** Series that more than one test looks at. */
+/** Caches the series that several tests use. */
 const cache = new Map<string, readonly ElectionTrialResult[]>();
 
 function elections(timeoutMs: number, latencyMs: number): readonly ElectionTrialResult[] {

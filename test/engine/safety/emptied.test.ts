@@ -5,7 +5,7 @@ import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 
-/** What a lost disk breaks at once, and what it breaks later if the server votes at once. */
+/** The invariants that a lost disk violates later if the server votes again immediately. */
 const FATAL: readonly InvariantName[] = ['electionSafety', 'leaderCompleteness', 'stateMachineSafety'];
 const STEPS = 2500;
 
@@ -34,7 +34,7 @@ function findFatalViolations(spec: ClusterSpec, catchUpBeforeVote: boolean): Inv
   return found.filter((invariant) => FATAL.includes(invariant));
 }
 
-/** Of the first hundred seeds about every fourth would do. */
+/** About one in four of the first hundred seeds would work. */
 test.each([8, 13, 25, 29])('a server that catches up before it votes does no harm: seed %i', (seed) => {
   const spec = withLostDisks(seed);
   expect(findFatalViolations(spec, false)).not.toEqual([]);

@@ -22,7 +22,7 @@ test('everything that is broken is mended: servers, links, timers, held messages
       actionAtMs(10, { do: 'crash', server: 3 }),
       actionAtMs(10, { do: 'partition', groups: [[1], [2, 3], [4, 5]] }),
       submitAtMs(20, 101, 'set x 1'),
-      // Never taken: the run is healed before.
+      // Never taken, because the run is healed first.
       actionAtMs(500, { do: 'crash', server: 4 }),
     ],
   });

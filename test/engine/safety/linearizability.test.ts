@@ -17,7 +17,9 @@ function toOperation(text: string): Operation {
 
 const NO_TIME_PASSES = { calledAtUs: 0, returnedAtUs: 0 };
 
-/** From the text of each call: `2-3 set x 1 = 1` begins at 2 and ends at 3; without a result nobody knows what became of it. */
+/**
+ * Parses a history: `2-3 set x 1 = 1` is called at 2 and returns at 3. A call without a result has an unknown outcome.
+ */
 function history(text: string): HistoryCall[] {
   return text.split(', ').flatMap((line, request) => {
     const [, called = '', returned, command = '', value] = /^(\d+)-(\d+) (.*?)(?: = (\w+))?$/.exec(line) ?? [];
@@ -110,7 +112,7 @@ const calls: fc.Arbitrary<HistoryCall[]> = fc
     })),
   );
 
-/** Every order of every choice of the operations that may have been left out: the definition, word for word. */
+/** Applies the definition literally: tries every order of every subset of the operations that may have taken effect. */
 function byBruteForce(
   all: readonly HistoryCall[],
   left: readonly HistoryCall[] = all,

@@ -10,7 +10,7 @@ import { Log } from '../../../src/raft/log.ts';
 import { caseCount } from '../../full-suite.ts';
 import { actionAtMs, createTestSpec, submitAtMs, violationsUntil, withBrokenRules } from './spec.ts';
 
-/** Broken rules, and seeds of the swarm in which they are noticed. */
+/** Broken rules, each with swarm seeds for which the monitor detects it. */
 const NOTICED: readonly (readonly [name: BrokenRuleName, seeds: readonly number[]])[] = [
   ['voteTwice', [20, 21, 23]],
   ['leaderOverwrites', [5, 1, 2]],
@@ -27,7 +27,7 @@ function play(spec: ClusterSpec, world: World, monitor: InvariantMonitor, untilS
   return found;
 }
 
-/** A run under a broken rule, with a checkpoint every 211 steps, and all that was found. */
+/** Simulates a run with a broken rule. Returns a checkpoint for every 211 steps, and all violations. */
 function runWithCheckpoints(seed: number, name: BrokenRuleName) {
   const { spec, faultySteps } = runSwarm(seed, (settings) => withBrokenRules(settings, name));
   const run = openClusterRun(spec);
@@ -161,7 +161,8 @@ test('a committed entry that is replaced is reported where it happens, whoever r
 });
 
 test('a deposed leader that commits late is compared with the leaders that there are already', () => {
-  // S1 leads term 2 and does not know that S5 leads term 4; its entry reached S2 and S3, whose answers are on the road.
+  // S1 leads term 2 and does not know that S5 leads term 4. Its entry has reached S2 and S3, whose responses are in
+  // flight.
   const log = [entry(2, 'a')];
   const old = follower({
     currentTerm: 2,

@@ -9,7 +9,7 @@ import { isFullSuite } from '../../full-suite.ts';
 import { NaiveMonitor } from './naive.ts';
 import { withBrokenRules } from './spec.ts';
 
-/** Broken rules, and a seed of the swarm in which both monitors notice each. */
+/** Broken rules, each with a swarm seed for which both monitors detect it. */
 const NOTICED: readonly (readonly [name: BrokenRuleName, seed: number])[] = [
   ['voteTwice', 19],
   ['skipConsistencyCheck', 5],
@@ -20,12 +20,12 @@ const NOTICED: readonly (readonly [name: BrokenRuleName, seed: number])[] = [
   ['matchWholeLog', 1],
 ];
 
-/** Without snapshots: the simple monitor reads every log from index 1. */
+/** Disables snapshots, because the naive monitor reads every log from index 1. */
 function withoutSnapshots(spec: ClusterSpec): ClusterSpec {
   return { ...spec, raft: { ...spec.raft, snapshotEntries: 0, snapshotFactor: 0 } };
 }
 
-/** The first step at which each invariant was found broken, by the monitor and by the simple one. */
+/** Returns the first step at which each invariant was violated, according to the real monitor and the naive one. */
 function firstSteps(seed: number, name: BrokenRuleName): Record<'monitor' | 'naive', Map<InvariantName, number>> {
   const { spec, faultySteps } = runSwarm(seed, (settings) => withoutSnapshots(withBrokenRules(settings, name)));
   const run = openClusterRun(spec);
@@ -37,7 +37,7 @@ function firstSteps(seed: number, name: BrokenRuleName): Record<'monitor' | 'nai
       if (!first.monitor.has(invariant)) first.monitor.set(invariant, run.step);
     }
     const { before, after } = run.record;
-    if (before?.state === after?.state) continue; // Nothing that it looks at has changed.
+    if (before?.state === after?.state) continue; // Nothing that the naive monitor checks has changed.
     for (const invariant of naive.observe(run)) if (!first.naive.has(invariant)) first.naive.set(invariant, run.step);
   }
   return first;
@@ -51,7 +51,7 @@ test.each(NOTICED)('the monitor reports what a simple one sees, and no later: %s
     for (const [invariant, step] of naive) {
       broken++;
       expect(earliest, `seed ${seed}, ${invariant}`).toBeLessThanOrEqual(step);
-      // These do not rest on other invariants, so they have to be found by themselves.
+      // These invariants do not depend on others, so the monitor must detect them directly.
       if (!['electionSafety', 'stateMachineSafety', 'commitIndexOrder', 'logTermsOrder'].includes(invariant)) continue;
       expect(monitor.get(invariant) ?? Infinity, `seed ${seed}, ${invariant}`).toBeLessThanOrEqual(step);
     }

@@ -5,14 +5,14 @@ import type { Entry } from '../../../src/raft/log.ts';
 import { isReplicationTarget, type Server } from '../../../src/raft/server.ts';
 
 /**
- * Some invariants once more, the dumb way: every entry of every log, after every step. Shares nothing with src/engine/safety,
- * to tell whether the incremental checks miss anything.
+ * A brute-force version of some invariants that checks every entry of every log after every step. It shares no code
+ * with src/engine/safety, so it can show whether the incremental checks miss anything.
  */
 export class NaiveMonitor {
   private readonly leaders = new Map<number, Set<number>>();
   private readonly applied = new Map<number, string>();
   private readonly appliedBy = new Map<number, number>();
-  /** By index and entry: the first term in which it was committed. */
+  /** The first term in which each entry was committed, keyed by index and entry. */
   private readonly committed = new Map<string, { index: number; entry: string; since: number }>();
 
   observe(run: ClusterRun): Set<InvariantName> {
@@ -76,7 +76,7 @@ function formatEntry(entry: Entry | undefined): string {
   return text;
 }
 
-/** From the last place with equal terms downwards, everything is equal. */
+/** Checks that the logs are equal up to the last index at which their terms match. */
 function logsMatch(a: Server, b: Server): boolean {
   const left = a.log.toArray();
   const right = b.log.toArray();

@@ -7,7 +7,7 @@ import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import type { NetworkLink } from '../../../src/engine/simulation/types.ts';
 import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 
-/** RaftScope's constants, in microseconds: latency 10-15 ms, election timeout 100-200 ms, heartbeat 50 ms. */
+/** Creates a spec with RaftScope's constants: latency 10-15 ms, election timeout 100-200 ms, heartbeat 50 ms. */
 export function createTestSpec(change: Partial<ClusterSpec> = {}): ClusterSpec {
   const servers = change.servers ?? 5;
   const clients = change.clients ?? 1;
@@ -43,7 +43,9 @@ export function actionAtMs(ms: number, action: ClusterAction): ClusterPlacedActi
   return { place: { atUs: Math.round(ms * 1000) }, action };
 }
 
-/** A client's command: `tell(300, 101, 'set x 3')`. `server` null: the client asks any. */
+/**
+ * Schedules a client command: `submitAtMs(300, 101, 'set x 3')`. If `server` is null, the client picks a random one.
+ */
 export function submitAtMs(
   ms: number,
   address: number,

@@ -28,7 +28,7 @@ describe('causes of a majority', () => {
   ])('%s', (_, nth) => {
     const { event, told: until } = at(decided, nth);
     const earlier = event.causes.filter(({ step }) => step !== event.step);
-    // The one that completes the majority arrives in this step; the server itself needs no message.
+    // The response that completes the majority arrives in this step, and the server's own vote needs no message.
     expect(earlier.length).toBeGreaterThanOrEqual(1);
     for (const { step } of earlier) expect(until).toContain(step);
   });

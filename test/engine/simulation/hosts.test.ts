@@ -21,7 +21,7 @@ const restart: ToyAction = { do: 'restart', server: 1 };
 const freeze: ToyAction = { do: 'freezeTimer', server: 1, timer: 0 };
 const unfreeze: ToyAction = { do: 'unfreezeTimer', server: 1, timer: 0 };
 
-/** What an action that cannot be done says. */
+/** Returns what the run reports for an impossible action. */
 function ignored(script: ToyScript): unknown {
   const sim = createToySimulation(script);
   const reasons: unknown[] = [];
@@ -62,7 +62,7 @@ describe('a timer', () => {
     expect(getRecordedInputs(runToyScript([...set, [atTime(40), freeze], [atTime(500), unfreeze]]), 1)).toEqual([
       '560 timer 0',
     ]);
-    // Set while frozen, it waits with the whole of its delay.
+    // A timer that is set while frozen keeps its full delay.
     expect(getRecordedInputs(runToyScript([[atTime(0), freeze], ...set, [atTime(500), unfreeze]]), 1)).toEqual([
       '600 timer 0',
     ]);
@@ -152,7 +152,7 @@ describe('a pause', () => {
 
 describe('a busy disk', () => {
   const join = { ...persistEffect, joins: true } as const;
-  /** How much of what S1 had heard each write stored, and when S2 got what depended on a write. */
+  /** Returns how many of S1's inputs each write stored, and when S2 received the messages that waited for a write. */
   const told = (...orders: readonly (typeof persistEffect)[]): readonly (readonly string[])[] => {
     const script = orders.map((order, nth): ToyScript[number] => [
       atTime(10 * nth),

@@ -6,7 +6,7 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
-/** Incidents that go on for a while: disks, clocks, settings, whoever leads, and a steady load. */
+/** Actions with a lasting effect: disks, clocks, switches, the leader placeholder, and a steady load. */
 
 function simulateUntil(ms: number, actions: readonly object[], members: object = {}): Timeline {
   const s1First = { scriptMs: { S1: [150] } };
@@ -98,7 +98,7 @@ test('a switch that is set while the run goes on: the cut-off leader steps down'
   const set = { at: 1000, do: 'setSwitches', server: 'S1', checkQuorum: true };
   expect(server(simulateUntil(3000, [cut]), 1).role).toBe('leader');
   expect(server(simulateUntil(3000, [cut, set]), 1).role).not.toBe('leader');
-  // It stands in the server's configuration, which survives a crash.
+  // The switch is part of the server's settings, which survive a crash.
   const crash = [
     { at: 1100, do: 'crash', server: 'S1' },
     { at: 1200, do: 'restart', server: 'S1' },

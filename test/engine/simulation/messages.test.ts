@@ -119,7 +119,10 @@ describe('a message', () => {
 
   test('is lost or doubled as often as the link says', () => {
     const many = Array.from({ length: 500 }, (_, n) => sendEffect(2, String(n)));
-    /** How many of 5000 arrive, in ten runs: the host writes down what it hears, and a short list is cheap to copy. */
+    /**
+     * Counts how many of 5000 messages arrive. Split into ten runs, because the host copies its list of inputs at every
+     * step.
+     */
     const arriving = (link: Partial<NetworkLink>): number => {
       let count = 0;
       for (let seed = 1; seed <= 10; seed++)

@@ -16,7 +16,7 @@ import {
 
 type Item = QueueItem<null, null>;
 
-/** Messages and writes with few different keys, so that many are simultaneous; no two the same. */
+/** Distinct messages and writes with few different keys, so that many are simultaneous. */
 const queueItems: fc.Arbitrary<Item[]> = fc
   .uniqueArray(
     fc.record({
@@ -66,7 +66,7 @@ const queueItems: fc.Arbitrary<Item[]> = fc
     ),
   );
 
-/** The same things twice, in different orders. */
+/** The same items twice, in different orders. */
 const inTwoOrders = queueItems.chain((items) =>
   fc.tuple(fc.constant(items), fc.shuffledSubarray(items, { minLength: items.length })),
 );
@@ -163,7 +163,7 @@ describe('what is simultaneous', () => {
 describe('an action', () => {
   const say = (text: string): ToyAction => orderAction(1, { type: 'Note', note: { type: 'Noted', text }, causes: [] });
 
-  /** Every step as its time and what happened first in it, or what was noted. */
+  /** Describes every step by its time and its first event or note. */
   function steps(script: ToyScript): string[] {
     const sim = createToySimulation(script);
     const lines: string[] = [];

@@ -13,14 +13,17 @@ import type {
 } from '../../../src/engine/simulation/types.ts';
 import { INITIAL_PLAN_PROGRESS, messagesInFlight, type SimWorld } from '../../../src/engine/simulation/world.ts';
 
-/** A protocol that does what it is told and writes down what it hears: the simulator's own rules, and no others. */
+/**
+ * A minimal protocol that performs the effects it is ordered to and records its inputs, so that tests see only the
+ * simulator's own rules.
+ */
 interface Note {
   readonly type: 'Noted';
   readonly text: string;
 }
 export type ToyOrder = readonly SimEffect<string, Note>[];
 interface ToyState {
-  /** Facts so far, with the time: `10 S2 hello`, `20 timer 0`, `30 written 2`. */
+  /** The inputs so far, each with its time: `10 S2 hello`, `20 timer 0`, `30 written 2`. */
   readonly heard: readonly string[];
 }
 type Disk = readonly string[];
@@ -61,7 +64,7 @@ export interface ToyOptions {
   readonly hold?: boolean;
   readonly patient?: boolean;
   readonly stepUs?: number;
-  /** How long a host works for each letter that it sends. */
+  /** A host's processing time per character of a message that it sends. */
   readonly letterUs?: number;
 }
 
@@ -130,7 +133,7 @@ function createToyWorld({ hosts: count = 3, link = {} }: ToyOptions): ToyWorld {
 
 export type ToyScript = readonly (readonly [ActionTrigger, ToyAction])[];
 
-/** A run of the script, explaining, not begun. */
+/** Creates a simulation of the script, with tracing on and no step taken yet. */
 export function createToySimulation(script: ToyScript, options: ToyOptions = {}, world?: ToyWorld): ToySimulation {
   const placed = script.map(([place, action]): ScheduledAction<ToyOrder> => ({ place, action }));
   const { letterUs } = options;
@@ -146,7 +149,7 @@ export function createToySimulation(script: ToyScript, options: ToyOptions = {},
   return sim;
 }
 
-/** Played to its end, or to a time. */
+/** Simulates the script to its end, or up to a time limit. */
 export function runToyScript(script: ToyScript, options: ToyOptions = {}, limitUs = 1_000_000): ToySimulation {
   const sim = createToySimulation(script, options);
   while (sim.advance(limitUs));
@@ -173,7 +176,10 @@ export function setTimerEffect(timer: number, lowUs: number, highUs = lowUs): To
   return { type: 'SetTimer', timer, lowUs, highUs };
 }
 
-/** The first message from one to another: `ref(1, 2, 3)` is the third, `ref(1, 2, 3, 1)` its first duplicate. */
+/**
+ * Builds a message reference. `messageRef(1, 2, 3)` is the third message from 1 to 2, and `messageRef(1, 2, 3, 1)` its
+ * first duplicate.
+ */
 export function messageRef(from: number, to: number, ordinal = 1, copy = 0) {
   return { from, to, ordinal, copy };
 }

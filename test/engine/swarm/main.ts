@@ -6,9 +6,8 @@ import { SWARM_FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { COVERAGE_SITUATIONS, CoverageTally } from './tally.ts';
 
-// npm run more -- random-clusters --seeds 1..10000: random clusters and faults, all invariants after every step, then
-// healing.
-// Ctrl-C stops it after the current seed; what was counted so far is printed.
+// npm run more -- random-clusters --seeds 1..10000: simulates random clusters and faults, checks all invariants after
+// every step, and then checks recovery. Ctrl-C stops it after the current seed and prints the counts so far.
 
 const { values } = parseArgs({ options: { seeds: { type: 'string', default: '1..1000' } } });
 const range = /^(\d+)\.\.(\d+)$/.exec(values.seeds);
@@ -59,7 +58,7 @@ for (let seed = first; seed <= last && !stop.signal.aborted; seed++) {
   if (performance.now() < nextReport) continue;
   nextReport += 10_000;
   console.log(`... ${seedsRun} seeds, ${steps} steps, ${violated} violated, ${stuck} stuck`);
-  await new Promise((resolve) => setImmediate(resolve)); // lets Ctrl-C through
+  await new Promise((resolve) => setImmediate(resolve)); // yields to the event loop, so that Ctrl-C is handled
 }
 
 const seconds = (performance.now() - start) / 1000;

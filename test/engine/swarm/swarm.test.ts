@@ -5,10 +5,10 @@ import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { caseCount } from '../../full-suite.ts';
 import { COVERAGE_SITUATIONS, CoverageTally } from './tally.ts';
 
-/** These clusters alone get into every situation that the swarm counts. */
+/** Together, these seeds reach every situation that the swarm counts. */
 const COVERING_SEEDS = [191, 224, 307, 308, 320, 331, 354, 364, 367];
 
-/** `npm run more -- random-clusters --seeds A..B` plays more (docs/figures.md). */
+/** The seeds to test. `npm run more -- random-clusters --seeds A..B` runs more (docs/figures.md). */
 const SEEDS = new Set([...COVERING_SEEDS, ...Array.from({ length: caseCount(30, 400) }, (_, nth) => nth + 1)]);
 
 test('random clusters with faults keep every safety rule and recover', () => {
@@ -27,6 +27,6 @@ test('random clusters with faults keep every safety rule and recover', () => {
     for (const [fault, count] of faults) add(fault, count);
     for (const [situation, count] of tally.counts) add(situation, count);
   }
-  // A swarm that never got into a situation says nothing about it.
+  // Every fault and situation must occur, or the swarm has not tested it.
   expect([...SWARM_FAULTS, ...COVERAGE_SITUATIONS].filter((name) => (counts.get(name) ?? 0) === 0)).toEqual([]);
 });

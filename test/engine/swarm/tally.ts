@@ -14,7 +14,7 @@ import { isVoter } from '../../../src/raft/configuration.ts';
 import { flowOf } from '../../../src/raft/extensions/state.ts';
 import type { Leader, Server } from '../../../src/raft/server.ts';
 
-/** What happened in a run, counted: whether a swarm has seen the situations in which protocols go wrong. */
+/** The situations in which protocols tend to go wrong. They are counted to check that the swarm tests cover them. */
 export const COVERAGE_SITUATIONS = [
   'elections won',
   'elections without a winner',
@@ -87,10 +87,10 @@ type Add = (situation: CoverageSituation, count?: number) => void;
 
 export class CoverageTally {
   readonly counts = new Map<CoverageSituation, number>(COVERAGE_SITUATIONS.map((situation) => [situation, 0]));
-  /** By link: the ordinal delivered last. */
+  /** The ordinal of the last delivered message on each link. */
   private readonly delivered = new Map<number, number>();
 
-  /** Looks at the step that `run` has just taken. */
+  /** Counts the situations in the step that `run` has just taken. */
   readonly observe = (run: ClusterRun): void => {
     const { record } = run;
     const { before, after, envelope } = record;
@@ -129,7 +129,10 @@ export class CoverageTally {
     this.add(request ? 'stale requests delivered' : 'stale responses delivered');
   }
 
-  /** A server that ignores a message neither adopts its newer term nor starts the election that it was told to start. */
+  /**
+   * Counts ignored messages: the server neither adopted the newer term nor started the election that it was told to
+   * start.
+   */
   private ignoredMessage({ message }: ClusterEnvelope, before: ClusterHost, { state }: ClusterHost): void {
     if (state.kind !== 'server' || !before.up || before.paused) return;
     if (message.type === 'TimeoutNowRequest' && state.raft.role === 'follower') this.add('orders to stand ignored');
@@ -170,7 +173,7 @@ export class CoverageTally {
     if (writes.length > 1) this.add('write queues cut in the middle');
   }
 
-  /** What happens only if a disk takes time. */
+  /** Counts the situations that need a disk with write latency. */
   private disk(before: ClusterHost, after: ClusterHost, was: ServerState, is: ServerState): void {
     if (is.role === 'leader') {
       if (is.commitIndex > was.commitIndex && is.commitIndex > is.durableIndex) this.add('commits before the own disk');
@@ -195,7 +198,7 @@ export class CoverageTally {
     this.add('learners promoted', promoted.length);
   }
 
-  /** An own snapshot, or one that has just arrived. */
+  /** Counts a snapshot that the server took or has just installed. */
   private snapshot(was: ServerState, is: ServerState, { record }: ClusterRun): void {
     if (is.snapshot === null) return;
     const { lastIndex, lastTerm } = is.snapshot;
@@ -219,7 +222,7 @@ export class CoverageTally {
     else if (was.partial !== null && is.partial === null) this.add('unfinished snapshots dropped');
   }
 
-  /** Elections that were won, lost or had no winner. */
+  /** Counts role changes: elections won or without a winner, and deposed leaders. */
   private roles(was: ServerState, is: ServerState, run: ClusterRun): void {
     if (was.role === 'candidate' && is.role === 'candidate' && is.currentTerm > was.currentTerm) {
       this.add('elections without a winner');
@@ -239,7 +242,7 @@ export class CoverageTally {
     }
   }
 
-  /** How a pre-vote ended. */
+  /** Counts how a pre-vote ended. */
   private preCandidate(was: ServerState, is: ServerState, message: WireMessage | undefined): void {
     if (is.role === 'candidate') this.add('pre-votes won');
     if (is.role === 'pre-candidate' && message === undefined) this.add('pre-votes without a majority');
@@ -262,7 +265,7 @@ function leaders(run: ClusterRun): number {
   return run.hosts.filter(({ up, state }) => up && state.kind === 'server' && state.raft.role === 'leader').length;
 }
 
-/** What a step did to the pipelines of a leader. */
+/** Counts the rollbacks and full windows of a leader's pipelines. */
 function tallyPipelines(was: Server, is: Server, add: Add): void {
   if (was.role !== 'leader' || is.role !== 'leader' || (was.inFlight === is.inFlight && was.log === is.log)) return;
   is.inFlight.forEach((requests, follower) => {
@@ -272,7 +275,7 @@ function tallyPipelines(was: Server, is: Server, add: Add): void {
   });
 }
 
-/** A pipeline sends everything there is; what is left does not fit into the window. */
+/** A pipeline sends all available entries, so any that are left did not fit into the window. */
 function isHeldBack(leader: Leader, follower: number): boolean {
   const next = leader.nextIndex[follower] ?? 1;
   return flowOf(leader, follower) === 'replicate' && next <= leader.log.lastIndex;
@@ -280,20 +283,20 @@ function isHeldBack(leader: Leader, follower: number): boolean {
 
 const SERVED = { readIndex: 'reads by ReadIndex', lease: 'reads by lease', local: 'local reads' } as const;
 
-/** How a read of a client ended. */
+/** Counts how a client's read ended. */
 function tallyRead({ operation, outcome, read }: FinishedOperation, add: Add): void {
   if (operation.kind !== 'get') return;
   if (outcome === 'ok') add(read === undefined ? 'reads by the log' : SERVED[read]);
   else if (outcome === 'failed' && read !== undefined) add('reads refused');
 }
 
-/** Who answers need not lead. */
+/** Counts the reads that a follower answered. */
 function tallyAnswer(response: ClientResponse, sender: Server, add: Add): void {
   if (response.status !== 'ok' || response.read === undefined || response.read === 'local') return;
   if (sender.role === 'follower') add('reads answered by followers');
 }
 
-/** What a step did to the reads that wait at a leader, and to its lease. */
+/** Counts the changes to a leader's lease and waiting reads. */
 function tallyLeases(was: Server, is: Server, atUs: number, add: Add): void {
   if (was.role !== 'leader' || is.role !== 'leader') return;
   const before = was.rounds.leaseUntilUs;
@@ -304,7 +307,7 @@ function tallyLeases(was: Server, is: Server, atUs: number, add: Add): void {
   }
 }
 
-/** What a step did to the sessions in the machine of a server. */
+/** Counts the changes to the sessions in a server's state machine. */
 function tallySessions(was: ServerMember, is: ServerMember, add: Add): void {
   const before = was.machine.sessions;
   const after = is.machine.sessions;
@@ -321,7 +324,7 @@ function tallySessions(was: ServerMember, is: ServerMember, add: Add): void {
   }
 }
 
-/** A leader that scans its log did not append the command that it got. */
+/** Returns whether a leader that scans its log found the received command there, and so did not append it. */
 function isCopyFound({ message }: ClusterEnvelope, { state: was }: ClusterHost, { state: is }: ClusterHost): boolean {
   if (message.type !== 'ClientRequest' || was.kind !== 'server' || is.kind !== 'server') return false;
   return is.raft.role === 'leader' && was.raft.log === is.raft.log && was.requests !== is.requests;

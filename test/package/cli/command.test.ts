@@ -133,7 +133,7 @@ describe('run', () => {
     expect(exit).toBe(3);
   });
 
-  /** S1 is cut off, and S2 leads and sets x to 2. Then a client reads x from S1, where it is still 1. */
+  /** S1 is cut off, and S2 becomes leader and sets x to 2. A client then reads x from S1, where it is still 1. */
   const oldLeader = {
     clients: 2,
     timers: { scriptMs: { S1: [150] } },

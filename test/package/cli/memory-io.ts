@@ -2,13 +2,13 @@ import { runCommandLine } from '../../../src/package/cli/command.ts';
 import type { CliIo } from '../../../src/package/cli/io.ts';
 import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
 
-/** A terminal and a disk in memory. */
+/** An in-memory terminal and file system. */
 class MemoryIo implements CliIo {
   output = '';
   errors = '';
   readonly files = new Map<string, string>();
 
-  // Commands pass these on without their desk.
+  // Arrow functions, because commands pass them around unbound.
   readonly out = (text: string): void => {
     this.output += text;
   };
@@ -37,7 +37,7 @@ class MemoryIo implements CliIo {
   }
 }
 
-/** Carries out a command line, whose words stand between spaces or in a list. */
+/** Runs a command line, given as a space-separated string or a list of arguments. */
 export async function runCliInMemory(
   line: string | readonly string[],
   files: Record<string, unknown> = {},

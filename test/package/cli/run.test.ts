@@ -25,7 +25,7 @@ describe('a run that is stepped by hand, so that no time passes', () => {
   const write = [submit('C1', 'set door 1', 'S1'), ...deliver('C1>S1#1', 'S1>S2#3', 'S2>S1#3')];
   const acknowledge = deliver('S1>C1#1');
   const ask = [submit('C2', 'get door', 'S2')];
-  // S2 gets the index that it has to apply, and answers without applying it.
+  // S2 receives the index that it must apply, and responds without applying it.
   const answer = deliver('C2>S2#1', 'S2>S1#4', 'S1>S3#1', 'S1>S3#2', 'S3>S1#2', 'S1>S2#5', 'S2>C2#1');
   const play = (...actions: object[]) =>
     runCliInMemory('run a.json --until 1ms --strict', {

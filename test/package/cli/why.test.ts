@@ -95,7 +95,7 @@ describe('why nobody leads', () => {
 
 describe('what comes next', () => {
   it('the next leader is told with the time at which it is elected', async () => {
-    // The last heartbeat arrives at 480 ms. S3 waits 200 ms, and its votes take 20 ms.
+    // The last heartbeat arrives at 480 ms. S3 waits 200 ms, and collecting its votes takes 20 ms.
     const always = (ms: number) => new Array<number>(20).fill(ms);
     const timers = { scriptMs: { S1: [100], S2: always(280), S3: always(200) } };
     const output = await why('--at 600ms', { network: { latencyMs: 10 }, timers, actions: crash(500, 'S1') });

@@ -14,7 +14,7 @@ import {
   timeline,
 } from '../page.tsx';
 
-/** Half a second in which S1 and S2 crashed. */
+/** Sets up a run of half a second in which S1 and S2 crash. */
 beforeEach(() => {
   openDefaultRun({}, 300);
   applyActions({ do: 'crash', server: 1 });
@@ -23,7 +23,7 @@ beforeEach(() => {
   seekToMs(700);
 });
 
-/** Whether S1 and S2 run. */
+/** Returns whether S1 and S2 are up. */
 const servers = () => serverUpStates().slice(0, 2);
 
 describe('what was done', () => {

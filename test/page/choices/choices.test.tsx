@@ -7,7 +7,7 @@ import Inspector from '../../../src/page/details/inspector.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, select, timeline } from '../page.tsx';
 
-// The panel comes when it is first asked for: how long that takes on a busy machine is not the matter here.
+// Preload the lazy panel, so that a slow import on a busy machine cannot time out the tests.
 beforeAll(() => import('../../../src/page/choices/choices-panel.tsx'));
 
 beforeEach(() => {

@@ -19,7 +19,7 @@ function show(step: number): void {
   select({ kind: 'event', step, i: 0 });
 }
 
-/** The first step from 2 on that stands so to step 40. */
+/** Returns the first step from 2 on that has the given causal order relative to step 40. */
 function findStep(verdict: string): number {
   const clocks = getLogicalClocks(timeline());
   for (let step = 2; step < 40; step++) if (clocks.compare(step, 40) === verdict) return step;

@@ -61,7 +61,7 @@ it('says why a run goes no further that has become too large', () => {
   expect(screen.getByRole('status')).toHaveTextContent(/^The run stops here/);
 });
 
-/** Two servers both lead term 2: their votes were forgotten. */
+/** Two servers both lead term 2, because votes were forgotten. */
 const twoLeaders: Scenario = {
   raftlight: 1,
   servers: [

@@ -13,7 +13,7 @@ import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(1280, 720);
 
-/** What a screen reader says: a live region as it reads after something in it has changed. That it came is not said. */
+/** Records what a screen reader announces: a live region's text after each change, but not its initial content. */
 function listen(): { readonly heard: string[]; readonly stop: () => void } {
   const heard: string[] = [];
   const observer = new MutationObserver((changes) => {
@@ -29,7 +29,7 @@ function listen(): { readonly heard: string[]; readonly stop: () => void } {
   return { heard, stop: () => observer.disconnect() };
 }
 
-/** Lets effects, and those who listen, have their turn. */
+/** Flushes pending effects and observers. */
 const settle = () => act(async () => {});
 
 async function load(id: string, mode: 'stage' | 'embed' | undefined): Promise<readonly StopJson[]> {
@@ -85,7 +85,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     act(() => submitGuess(appStore, on.beat, guessed));
     playUntilPaused();
     await settle();
-    // Where a stop lies on the way, it goes on from there.
+    // Continue past any stop that comes before the reveal.
     for (let nth = 0; nth < 3 && getActiveQuestion(app())?.stage === 'running'; nth++) {
       act(() => revealAnswerWithoutGuess(appStore, on.beat));
       playUntilPaused();

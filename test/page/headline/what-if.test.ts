@@ -14,7 +14,7 @@ import { getMessages } from '../../../src/texts/index.ts';
 import { caseCount } from '../../full-suite.ts';
 import { app, getRaftState, openSceneAt, timeline, world } from '../page.tsx';
 
-/** What a person may do in front of a room. */
+/** Returns a random action that a speaker might apply during a presentation. */
 function sampleAction(dice: RandomStream, now: World): ClusterAction {
   const servers = listServerAddresses(now);
   const server = dice.pick(servers);
@@ -32,7 +32,7 @@ function sampleAction(dice: RandomStream, now: World): ClusterAction {
   ]);
 }
 
-// What follows is counted from the servers themselves, without the code that writes the headline.
+// The helpers below derive the facts from the servers directly, independently of the headline code.
 const hostOf = (id: number) => world().hosts[id - 1];
 const isUp = (id: number) => hostOf(id)?.up === true;
 const works = (id: number) => isUp(id) && hostOf(id)?.paused === false && hostOf(id)?.diskSpeed !== 'hangs';
@@ -52,14 +52,14 @@ function hasNewerLog(id: number, than: number): boolean {
   return (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0;
 }
 
-/** A sentence names a server, perhaps others, and perhaps a term. */
+/** Checks a sentence, given the server that it names, any other servers, and any term. */
 type Check = (id: number, others: number[], term: number) => boolean;
 const each =
   (holds: (id: number) => boolean): Check =>
   (id, others) =>
     [id, ...others].every(holds);
 
-/** Every sentence that the headline may say about a what-if, and when it is true. */
+/** Every sentence that the headline can show on a branch, with a check of whether it is true. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [
     /and reaches a majority/,
@@ -110,7 +110,7 @@ function findFalseSentences(text: string): string[] {
   return [...untold, ...wrong];
 }
 
-/** What is false in the headline of the moment on show. It has no way to say a text of the scene. */
+/** Returns the false sentences in the current headline. Scene narration is not allowed to appear in it. */
 function findFalseSentencesAtCursor(): string[] {
   const words: TextContext = {
     text: getMessages('en'),
@@ -123,7 +123,7 @@ function findFalseSentencesAtCursor(): string[] {
   return findFalseSentences(kind === 'broken' ? above : main);
 }
 
-/** The moments of the next ten seconds at which something may change that the headline speaks of, and each full second. */
+/** Returns the moments in the next ten seconds at which the headline's facts may change, plus each full second. */
 function momentsAfter(step: number, atUs: number): number[] {
   const run = timeline();
   run.extendTo({ atUs: atUs + 10_000_000 });

@@ -14,7 +14,7 @@ import type { MenuTarget } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';
 
-/** Leader S1 has just sent heartbeats, and they are on their way. */
+/** The time at which leader S1 has just sent heartbeats that are still in flight. */
 const HEARTBEATS_MS = 286;
 
 const commands = (target: MenuTarget): readonly MenuCommand[] =>

@@ -15,7 +15,7 @@ const context = () => createCommandContext(world(), app());
 const small = (target: MenuTarget) => buildMenuEntries(target, context(), { isSmall: true });
 const labels = (target: MenuTarget) => small(target).map(({ label }) => label);
 
-/** The ids of all commands, in whatever group. An open group has one more entry, for the way back. */
+/** Returns the ids of all commands, including those in submenus. An open submenu has one extra entry for going back. */
 function collectIds(entries: readonly MenuEntry[], max = 12): string[] {
   expect(entries.length).toBeLessThanOrEqual(max);
   return entries.flatMap((entry) => ('entries' in entry ? collectIds(entry.entries, 11) : entry.id));

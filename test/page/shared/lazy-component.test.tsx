@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ErrorBoundary } from '../../../src/page/shared/error-boundary.tsx';
 import { lazyComponent } from '../../../src/page/shared/lazy-component.ts';
 
-/** Parts that come when `isOnline` says so. */
+/** The test's lazy components load only while this is true. */
 let isOnline = false;
 const createLazyComponent = (text: string) =>
   lazyComponent(async () => {
@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 
 afterEach(async () => {
-  // What still tries to load its part would go on in other tests.
+  // Let pending retries succeed, so that they do not leak into other tests.
   isOnline = true;
   await act(() => Promise.resolve(dispatchEvent(new Event('online'))));
   vi.unstubAllGlobals();
@@ -78,7 +78,7 @@ it('says what is missing when the network neither brings it nor fails', async ()
 });
 
 it('takes no other part with it when it cannot be drawn, and is drawn again', async () => {
-  vi.spyOn(console, 'error').mockImplementation(() => undefined); // React tells the console of each error that it caught
+  vi.spyOn(console, 'error').mockImplementation(() => undefined); // React logs every error that it catches.
   let isBroken = true;
   const Picture = () => {
     if (isBroken) throw new Error('planted');

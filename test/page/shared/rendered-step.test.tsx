@@ -19,12 +19,12 @@ function shown(): (string | null)[] {
   return screen.getAllByRole('listitem').map((item) => item.textContent);
 }
 
-/** How many of the two show `step`, with the world that belongs to it. */
+/** Returns how many of the two views show `step` together with its world. */
 function countViewsAt(step: number): number {
   return shown().filter((text) => text === `${step} ${step}`).length;
 }
 
-/** A change of the cursor is a frame; so is a moment without one. */
+/** Moves the cursor, which triggers a frame. Frames can also occur without a cursor change. */
 function goTo(step: number): void {
   act(() => appStore.setState({ cursor: { step, atUs: timeline().index.atUs(step) } }));
 }

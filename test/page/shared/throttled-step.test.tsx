@@ -6,7 +6,7 @@ import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
 import { appStore } from '../../../src/page/state/hooks.ts';
 import { app, openDefaultRun, seekStep, timeline } from '../page.tsx';
 
-/** A moment with another world is a frame that carried a step. */
+/** Emits a frame. A different world marks it as a frame in which the simulation stepped. */
 function frame(step: number): void {
   const world = timeline().worldAt(step);
   act(() => notifyFrameListeners({ world, displayUs: 0 }));

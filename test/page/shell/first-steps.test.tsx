@@ -20,7 +20,7 @@ function openFirst(): void {
 
 const statusText = () => screen.getByRole('status', { name: '' }).textContent;
 
-/** Lets the run go on until the words match, for at most a virtual second. */
+/** Advances the run until the status text matches, for at most one virtual second. */
 function playUntilText(pattern: RegExp): void {
   for (let waited = 0; waited < 1000 && !pattern.test(statusText()); waited += 5) {
     act(() => app().seekTime(app().cursor.atUs + 5000));

@@ -4,7 +4,7 @@ import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
 
-/** The page as a first visit gets it: the engine is not loaded yet. */
+/** Imports the page in its first-visit state, before the engine has loaded. */
 async function firstVisit() {
   const { appStore } = await import('../../../src/page/state/hooks.ts');
   const { startFirstVisitRun, handOverToEngine } = await import('../../../src/page/start/first-visit.ts');
@@ -24,7 +24,7 @@ beforeEach(() => {
 it('shows the recorded start exactly as the engine does, and goes on from there', async () => {
   const { appStore, takeOver, drawn } = await firstVisit();
   const recorded = drawn();
-  // Five servers, a client, and the answers to four heartbeats.
+  // Five servers, a client and the responses to four heartbeats.
   expect(recorded).toHaveLength(10);
   await act(takeOver);
   expect(drawn()).toEqual(recorded);
@@ -48,7 +48,7 @@ it('does what was clicked before the engine was there as soon as it is', async (
 it('goes on with the engine before a panel that has asked for it earlier is drawn', async () => {
   const { appStore, takeOver } = await firstVisit();
   const { loadEngine } = await import('../../../src/page/state/engine.ts');
-  // The recorded start has no list of what was done.
+  // The prerecorded start has no list of applied actions.
   const seen = loadEngine().then(() => appStore.getState().branches[0]?.timeline.appliedActions);
   await act(takeOver);
   expect(await seen).toEqual([]);

@@ -8,9 +8,11 @@ import { createMutatedInput, type FuzzInput } from './mutations.ts';
 /** `MUTATIONS=100000 npx vitest run test/page/state/mutated.test.ts` takes ten minutes. */
 const CASES = Number(process.env['MUTATIONS'] ?? caseCount(1_000, 5_000));
 const PARTS = 10;
-/** A frame is over when this machine has looked at the clock twice: so many steps are played by then. */
+/**
+ * With the fake clock, a frame ends after two clock reads, by which time at most this many steps have been simulated.
+ */
 const MAX_STEPS_PER_FRAME = 3_000;
-/** Whoever waits longer stops it. */
+/** A load that takes more frames than this is cancelled, as a user would do. */
 const MAX_FRAMES = 3;
 
 beforeAll(() => {
@@ -19,7 +21,7 @@ beforeAll(() => {
 });
 afterAll(() => vi.restoreAllMocks());
 
-/** Opens it frame by frame, and stops what is still on its way after some frames. */
+/** Opens a link or file frame by frame, and cancels it if it has not finished after a few frames. */
 async function open(app: App, arrival: FuzzInput): Promise<OpenLinkResult> {
   let isOver = false;
   const opening = (
@@ -46,7 +48,7 @@ async function open(app: App, arrival: FuzzInput): Promise<OpenLinkResult> {
   return opening;
 }
 
-/** Whatever was opened can be looked at, goes on, and makes a link that opens. */
+/** Checks that whatever was opened can be displayed, can continue, and produces a link that opens. */
 async function expectUsable(app: App): Promise<void> {
   const timeline = currentTimeline(app.getState());
   const { cursor, seekStep } = app.getState();

@@ -6,7 +6,7 @@ import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts'
 import { toBase64url } from '../../../src/run/scenario/link.ts';
 import { GOLDEN_LINK_SOURCES } from '../../golden/links.ts';
 
-/** What somebody opens: the part of an address behind the page, or the bytes of a file. */
+/** An input to open: a URL hash or the bytes of a file. */
 export type FuzzInput = { readonly how: string } & ({ readonly link: string } | { readonly file: Uint8Array });
 
 const read = (path: string): string => readFileSync(path, 'utf8');
@@ -18,10 +18,10 @@ const LINKS = [
   ...(JSON.parse(read('test/golden/links.json')) as readonly { readonly hash: string }[]).map(({ hash }) => hash),
   ...SCENES.map(({ id, variants = [] }, nth) => `#/scene/${[id, ...variants.slice(0, 1)].join('/')}?s=${nth}&l=en`),
 ];
-/** Smaller ones, which are played soon. */
+/** Small scenarios, which are quick to simulate. */
 const SCENARIOS: readonly string[] = [...GOLDEN_LINK_SOURCES.map(({ scenario }) => JSON.stringify(scenario)), ...FILES];
 
-/** Link or file number `nth`, changed in one or several ways. The same number is always the same. */
+/** Returns the `nth` mutated link or file. The result depends only on `nth`. */
 export function createMutatedInput(nth: number): FuzzInput {
   const dice = new RandomStream(nth);
   const { kind, make } = dice.pick(KINDS);
@@ -112,7 +112,7 @@ const EXTREMES: readonly unknown[] = [
   ...[null, true, false, [], {}, [0.001, 0.001], [0, 1_000_000_000], 'sessions', 'S1.up && any(down)'],
 ];
 
-/** A value with some of its parts replaced, left out, doubled or taken from another one. */
+/** Replaces, removes or duplicates some members of a value, or copies them from another scenario. */
 function mutateValue(dice: RandomStream, value: Node): Node {
   for (let times = dice.pick([1, 1, 1, 2, 4]); times > 0; times--) {
     const members = listMembers(value);
@@ -125,7 +125,7 @@ function mutateValue(dice: RandomStream, value: Node): Node {
     };
     dice.pick([
       () => set(name, dice.pick(EXTREMES)),
-      // Of the same kind, so that it is often accepted.
+      // Values of the same type, which are more likely to pass validation.
       () => set(name, dice.pick(alike)),
       () => set(name, dice.pick(alike)),
       () => set(name, dice.pick(alike)),
@@ -138,7 +138,7 @@ function mutateValue(dice: RandomStream, value: Node): Node {
   return value;
 }
 
-/** Every member of every object and list in it. */
+/** Lists every member of every nested object and array. */
 function listMembers(value: Node): { readonly parent: Node; readonly name: string }[] {
   const members = Object.keys(value).map((name) => ({ parent: value, name }));
   for (const member of Object.values(value)) {
@@ -160,14 +160,14 @@ function createPayload(dice: RandomStream): Node {
   return dice.chance(90) ? mutateValue(dice, payload) : payload;
 }
 
-/** With a right checksum, whatever is in it. */
+/** Packs any payload into a link with a valid checksum. */
 function packLink(dice: RandomStream, payload: Node): string {
   const packed = toBase64url(deflateRawSync(JSON.stringify(payload)));
   const version = (payload['choices'] === undefined) === dice.chance(98) ? 1 : 2;
   return `#/run/v${version}.${packed}.${hash64(packed).slice(0, 8)}`;
 }
 
-/** As editors save files. */
+/** Encodes the text in one of the ways that editors save files. */
 function encodeFile(dice: RandomStream, text: string): Uint8Array {
   return dice.pick<() => Uint8Array>([
     () => Buffer.from(text),

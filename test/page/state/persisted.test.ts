@@ -13,7 +13,7 @@ afterEach(() => {
   history.replaceState(null, '', '/');
 });
 
-/** What another tab writes; the browser tells this one. */
+/** Simulates a write by another tab, including the storage event that this tab receives. */
 function writeFromOtherTab(key: string, text: string): void {
   localStorage.setItem(key, text);
   dispatchEvent(new StorageEvent('storage', { key }));

@@ -22,20 +22,20 @@ beforeEach(() => {
   app = createApp({ raftlight: 1, seed: 1, servers: 3 }, () => en.shell);
 });
 
-/** The scene and the stop on show, as `same-log 2`; a stop is -1 between two. */
+/** Returns the current scene and stop, such as `same-log 2`. The stop is -1 between two stops. */
 function describePosition(): string {
   const { source } = app.getState();
   const beat = getStopFinder(app.getState()).at(app.playhead.position());
   return `${source.kind === 'scene' ? source.id : source.kind} ${beat ?? -1}`;
 }
 
-/** One press of the clicker, and what it leads to. */
+/** Simulates one clicker press and returns the resulting position. */
 async function press(action: (app: App) => Promise<void>): Promise<string> {
   await action(app);
   return describePosition();
 }
 
-/** All stops of a scene in the order in which its run comes to them. */
+/** Returns all stops of a scene in the order in which its run reaches them. */
 async function listStops(id: string): Promise<string[]> {
   const scene = await loadScene(id);
   const alone = createApp(scene, () => en.shell);
@@ -55,7 +55,7 @@ async function lecture(): Promise<string[]> {
   return stops;
 }
 
-/** What was seen, without what was seen twice in a row and without what lies between two stops. */
+/** Removes consecutive duplicates and the positions between stops. */
 function distinctStops(seen: readonly string[]): string[] {
   return seen.filter((stop, nth) => !stop.endsWith(' -1') && stop !== seen[nth - 1]);
 }

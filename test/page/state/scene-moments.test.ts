@@ -10,7 +10,7 @@ it('tells whether the moment of a scene is the one that was sent', async () => {
   const hash = await buildLinkHash(app);
   expect(hash).toMatch(/^#\/scene\/first-election\?s=12&h=[0-9a-f]{8}$/);
   expect(await openUrlHash(app, hash)).toEqual({ kind: 'fine' });
-  // An older link to a scene whose rule was wrong then.
+  // An old link to a scene whose rule has since been corrected.
   expect(await openUrlHash(app, '#/scene/legal-logs/hole?s=3')).toEqual({ kind: 'differs', step: 3 });
   expect(await openUrlHash(app, hash.replace(/h=.*/, 'h=00000000'))).toEqual({ kind: 'differs', step: 12 });
 });
@@ -25,7 +25,7 @@ it('opens links to a run that a scene no longer plays in the variant that still 
   expect(await shown('old-term-trap?s=150&h=13c435d3')).toEqual(['stays', 150]);
   expect(await shown('figure-8?s=150')).toEqual(['stays', 150]);
   expect(await shown('figure-8')).toEqual([null, 0]);
-  // Up to here, the two runs are the same.
+  // The two runs are identical up to this step.
   expect(await shown('old-term-trap?s=75&h=1c31b355')).toEqual([null, 75]);
   expect(await shown('old-term-trap?s=75')).toEqual([null, 75]);
   await shown('old-term-trap/d1?s=150');

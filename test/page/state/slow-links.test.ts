@@ -11,7 +11,7 @@ let app: App;
 beforeEach(() => {
   localStorage.clear();
   app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
-  // A machine on which 20 ms are over whenever somebody looks at the clock.
+  // A fake clock that advances by 20 ms each time it is read.
   let nowMs = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
 });
@@ -23,7 +23,7 @@ function packed(payload: object, version: 1 | 2): string {
   return `#/run/v${version}.${text}.${hash64(text).slice(0, 8)}`;
 }
 
-/** Opens a link frame by frame, as the page does. `each` is asked after every frame. */
+/** Opens a link frame by frame, as the page does, and calls `each` after every frame. */
 async function frames(hash: string, each: (nth: number) => void = () => undefined): Promise<[OpenLinkResult, number]> {
   let isOver = false;
   const opening = openUrlHash(app, hash).finally(() => {

@@ -33,7 +33,7 @@ const factsAt = (step: number): string[] =>
     .eventsOf(step)
     .map((event) => event.fact.type);
 
-/** Plays for some virtual time in frames of `frameMs`. */
+/** Plays for the given virtual time, in frames of `frameMs`. */
 function playFor(virtualMs: number, frameMs: number): void {
   state().play();
   for (let elapsed = 0; elapsed < virtualMs / state().speed; elapsed += frameMs) app.playhead.frame(frameMs);
@@ -153,7 +153,7 @@ describe('playing', () => {
   });
 });
 
-/** A breakpoint that is on. */
+/** Creates an enabled breakpoint. */
 function at(source: string, fromHit = 1): Breakpoint {
   const parsed = parseCondition(source);
   if ('problem' in parsed) throw new Error(source);
@@ -163,7 +163,7 @@ function at(source: string, fromHit = 1): Breakpoint {
 describe('breakpoints', () => {
   beforeAll(() => loadMessages('en'));
 
-  /** So much real time passes whenever somebody looks at the clock. */
+  /** How far the fake clock advances each time it is read. */
   let tickMs = 0;
   beforeEach(() => {
     let nowMs = 0;

@@ -1,11 +1,11 @@
-/** Red, green and blue, 0 to 1, as sRGB has them. */
+/** An sRGB colour, with channels from 0 to 1. */
 export type Colour = readonly [red: number, green: number, blue: number];
 
 type Matrix = readonly [Colour, Colour, Colour];
 
 /**
- * What is seen of a colour, on linear light, by somebody who lacks one kind of cones altogether: Machado, Oliveira and
- * Fernandes, "A Physiologically-based Model for Simulation of Color Vision Deficiency" (2009), severity 1.0.
+ * Matrices on linear RGB that simulate dichromatic vision: Machado, Oliveira and Fernandes, "A Physiologically-based
+ * Model for Simulation of Color Vision Deficiency" (2009), severity 1.0.
  */
 export const COLOUR_VISION_MATRICES: Readonly<Record<'normal' | 'protanopia' | 'deuteranopia' | 'tritanopia', Matrix>> =
   {
@@ -48,7 +48,7 @@ function multiply(matrix: Matrix, [a, b, c]: Colour): Colour {
   return [row(matrix[0]), row(matrix[1]), row(matrix[2])];
 }
 
-/** Contrast as WCAG 2 defines it, from 1 to 21. */
+/** Returns the WCAG 2 contrast ratio, from 1 to 21. */
 export function contrastRatio(one: Colour, other: Colour): number {
   const luminance = ([red, green, blue]: Colour): number =>
     0.2126 * linear(red) + 0.7152 * linear(green) + 0.0722 * linear(blue);
@@ -66,13 +66,13 @@ function lab(colour: Colour, vision: Matrix): Colour {
   return [116 * fy - 16, 500 * (fx - fy), 200 * (fy - fz)];
 }
 
-/** How far apart two colours are for somebody: CIE76, where about 2 can just be told. */
+/** Returns the CIE76 distance between two colours under the given vision. About 2 is just noticeable. */
 export function colourDifference(one: Colour, other: Colour, vision: Matrix): number {
   const [a, b] = [lab(one, vision), lab(other, vision)];
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
-/** `share` of one colour over another, part by part, as `color-mix(in srgb)` and opacity do it. */
+/** Blends `weight` of one colour over another, channel by channel, like `color-mix(in srgb)` and opacity. */
 export function blendColours(one: Colour, weight: number, other: Colour): Colour {
   const mix = (channel: 0 | 1 | 2): number => one[channel] * weight + other[channel] * (1 - weight);
   return [mix(0), mix(1), mix(2)];

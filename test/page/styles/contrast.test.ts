@@ -11,7 +11,7 @@ import {
 
 type Tokens = ReturnType<typeof readPageTokens>;
 
-/** Text of these stands on any of those. */
+/** Each of these text colours can appear on any of the surfaces below. */
 const TEXTS = ['--text', '--text-2', '--text-3', '--accent-text', '--violation'];
 const SURFACES = [
   '--surface-page',
@@ -21,14 +21,14 @@ const SURFACES = [
   '--surface-region-2',
   '--lit',
 ];
-/** Text that stands on one ground alone. */
+/** Text colours that appear on only one background. */
 const PAIRS: readonly (readonly [text: string, ground: string])[] = [
   ['--surface-page', '--text'],
   ['--surface-page', '--text-2'],
   ['--surface-page', '--line-ink'],
   ['--on-violation', '--violation-surface'],
 ];
-/** Lines and areas that say something by themselves, on what they lie on. `--line` only parts what is apart anyway. */
+/** Colours of meaningful lines and areas, and their backgrounds. `--line` is only a redundant separator. */
 const MARKS = [
   '--line-strong',
   '--line-ink',
@@ -43,14 +43,14 @@ const MARKS = [
   '--applied',
 ];
 const MARK_GROUNDS = ['--surface-page', '--surface-sunken', '--surface-raised', '--surface-region'];
-/** Decoration: it may be faint. */
+/** Decorative colours, which may have low contrast. */
 const FAINT = ['--line', '--lit', '--casing', ...SURFACES];
 
-/** Of a candidate, and of the log of a server that is down. */
+/** The tint of a candidate, and of the log of a server that is down. */
 const SOFT_TINT = 0.24;
 const TERMS = Array.from({ length: 8 }, (_, term) => term);
 
-/** What is written on the colour of a term: on all of it, and on the tint of what can still vanish or of a candidate. */
+/** Returns the text and background pairs for term colours: solid, and tinted for uncommitted entries and candidates. */
 function onTerms(tokens: Tokens): [string, Colour, Colour][] {
   const page = resolveCssColour(tokens, '--surface-page');
   const text = resolveCssColour(tokens, '--text');
@@ -135,7 +135,7 @@ describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
 
 it('there is no colour in the views that these lists do not know', () => {
   const known = new Set(['--t', '--on', '--uncommitted-tint', ...TEXTS, ...MARKS, ...FAINT, ...PAIRS.flat()]);
-  // A code for phones is dark on light in either theme.
+  // A QR code is dark on light in both themes.
   const unknown = listComponentCssRules().flatMap(({ file, selector, declarations }) =>
     declarations
       .filter(([property]) => /^(color|fill|stroke|background|background-color)$/.test(property))

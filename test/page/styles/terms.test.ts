@@ -3,7 +3,7 @@ import { COLOUR_VISION_MATRICES, colourDifference } from './colour.ts';
 import { readPageTokens, readPresentationTokens, resolveCssColour, type Theme } from './tokens.ts';
 
 const HUES = 8;
-/** From term to term, and on: logs of a lecture often show three terms side by side, sometimes five. */
+/** The distances between terms to compare. Lecture logs often show three terms side by side, and sometimes five. */
 const GAPS = [1, 2, 3, 4];
 
 const palettes = (['light', 'dark'] as const).flatMap((theme: Theme) => [
@@ -13,7 +13,7 @@ const palettes = (['light', 'dark'] as const).flatMap((theme: Theme) => [
 
 it('computes differences as CIE76 does', () => {
   expect(colourDifference([1, 1, 1], [0, 0, 0], COLOUR_VISION_MATRICES.normal)).toBeCloseTo(100, 3);
-  // Red and green of one lightness are far apart, but not for who has no cones for either.
+  // Red and green of equal lightness are far apart, except with red-green colour blindness.
   const [red, green] = [resolveCssColour(new Map(), '#c95b5b'), resolveCssColour(new Map(), '#6f8a2f')];
   expect(colourDifference(red, green, COLOUR_VISION_MATRICES.normal)).toBeGreaterThan(50);
   expect(colourDifference(red, green, COLOUR_VISION_MATRICES.deuteranopia)).toBeLessThan(20);

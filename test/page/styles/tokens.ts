@@ -9,7 +9,7 @@ interface Rule {
   readonly declarations: readonly (readonly [property: string, value: string])[];
 }
 
-/** The rules of a file without nesting; those in an at-rule come like any other. */
+/** Parses the rules of a stylesheet without nesting. Rules inside an at-rule are treated like any other. */
 function parseCssRules(css: string): Rule[] {
   const plain = css.replace(/\/\*[\s\S]*?\*\//g, '');
   return [...plain.matchAll(/([^{};]+)\{([^{}]*)\}/g)].map(([, selector = '', body = '']) => ({
@@ -22,7 +22,7 @@ function parseCssRules(css: string): Rule[] {
   }));
 }
 
-/** All rules of the style sheets, except the tokens themselves. */
+/** Returns the rules of all stylesheets except those that define the tokens. */
 export function listComponentCssRules(): (Rule & { readonly file: string })[] {
   const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(
     (file) => file.endsWith('.css') && !file.startsWith('page/styles/'),
@@ -37,17 +37,17 @@ function collect(file: string, theme: Theme): [string, string][] {
     .map(([property, value]) => [property, value] as [string, string]);
 }
 
-/** The tokens of the page in a theme. */
+/** Returns the page's design tokens for a theme. */
 export function readPageTokens(theme: Theme): Tokens {
   return new Map(collect('src/page/styles/tokens.css', theme));
 }
 
-/** Those of the picture for a room: what src/page/shell/room.css says comes before what the page says. */
+/** Returns the tokens for presentation mode: the page's, overridden by src/page/shell/room.css. */
 export function readPresentationTokens(theme: Theme): Tokens {
   return new Map([...readPageTokens(theme), ...collect('src/page/shell/room.css', theme)]);
 }
 
-/** The colour that a value stands for. */
+/** Resolves a CSS value, including variables and `color-mix`, to a colour. */
 export function resolveCssColour(tokens: Tokens, value: string): Colour {
   const text = value.trim();
   const name = /^var\((--[\w-]+)\)$/.exec(text)?.[1] ?? (text.startsWith('--') ? text : undefined);
@@ -68,7 +68,7 @@ function parseChannel(hex: string | undefined): number {
   return Number.parseInt(hex ?? '', 16) / 255;
 }
 
-/** A share that a token gives in percent. */
+/** Returns a percentage token as a fraction. */
 export function readPercentToken(tokens: Tokens, name: string): number {
   return Number.parseFloat(tokens.get(name) ?? 'x') / 100;
 }

@@ -26,7 +26,7 @@ import {
 
 const CLIENT = CLIENT_ADDRESS_BASE + 1;
 
-// The panel comes when it is first asked for: how long that takes on a busy machine is not the matter here.
+// Preload the lazy panel, so that a slow import on a busy machine cannot time out the tests.
 beforeAll(() => import('../../../src/page/why-not/why-not-panel.tsx'));
 
 beforeEach(() => {
@@ -42,7 +42,7 @@ function askAbout(item: Selection, question: string): void {
   act(at(asking, 0).run);
 }
 
-/** The conditions as they are read aloud, without those that they come down to. */
+/** Returns the top-level conditions as a screen reader reads them, without their subconditions. */
 async function conditions(): Promise<readonly string[]> {
   const [list] = within(await answer()).getAllByRole('list');
   return [...(list?.children ?? [])].map((item) => item.querySelector('p')?.textContent ?? '');
@@ -95,7 +95,7 @@ it('names the voters without which an entry is not committed, and tells when it 
     `The entry at index 1, term 1, is not committed. There is no majority: 3 of 5 servers are needed.`,
   );
   const paused = others[2] ?? 0;
-  // The button moves up from its condition as soon as the repair has been tried.
+  // The button moves from its condition to the list of repairs once the repair has been simulated.
   const repairs = (await within(await answer()).findByText(en.whyNot.outlook.repairs))
     .nextElementSibling as HTMLElement;
   await userEvent.click(await within(repairs).findByRole('button', { name: `Let S${paused} run again` }));

@@ -188,7 +188,7 @@ it('asks how to read, but only when something is read', async () => {
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
   await replaceFieldText(field, 'get x');
   const modes = screen.getByRole('combobox', { name: en.dialogs.command.read });
-  // No leader keeps a lease here, so that nobody can ask for one.
+  // Leases are off in this scenario, so lease reads are not offered.
   expect(
     within(modes)
       .getAllByRole('option')

@@ -8,7 +8,7 @@ import { stubElementSize } from '../../page/stub-element-size.ts';
 
 stubElementSize(620, 460);
 
-/** S1 has the command at 315 ms, and writes until 345. */
+/** S1 receives the command at 315 ms and writes it until 345 ms. */
 const scenario: Scenario = {
   raftlight: 1,
   seed: 1,
@@ -25,11 +25,11 @@ const scenario: Scenario = {
 
 const server = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name}, `) });
 const badge = (name: string) => document.querySelector(`.disk-badge[data-of="${name.slice(1)}"]`);
-/** How many of its 12 px the first disk is filled. */
+/** Returns how many of the first disk gauge's 12 px are filled. */
 const filled = () =>
   Number(document.querySelector('.disk-fill')?.parentElement?.getAttribute('stroke-dasharray')?.split(' ')[0]);
 
-/** The disk comes later than the first picture. */
+/** The disk badge is loaded after the first render. */
 beforeEach(async () => {
   openDefaultRun(scenario);
   render(<ClusterView />);

@@ -8,7 +8,7 @@ import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 
-/** The world right after the last step up to a time. */
+/** Returns the world after the last step at or before a time. */
 function worldAt(atUs: number, actions: Parameters<Timeline['branch']>[1] = []) {
   const timeline = Timeline.of(scenarioToSpec(defaultScenario)).branch(0, actions);
   timeline.extendTo({ atUs });

@@ -5,7 +5,7 @@ import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '../../../src/picture/figure/p
 import { estimateMaxTextWidth } from '../../../src/picture/figure/subject.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
 
-/** The texts of a figure at their places. */
+/** Returns the texts of a figure with their absolute positions. */
 function collectTexts(marks: readonly FigureMark[], x = 0, y = 0): TextMark[] {
   return marks.flatMap((mark) => {
     if (mark.kind === 'group') return mark.turn === undefined ? collectTexts(mark.marks, x + mark.x, y + mark.y) : [];
@@ -19,7 +19,7 @@ function boxOf({ x, y, text, size, anchor = 'start' }: TextMark) {
   return { left, right: left + width, top: y - size * 0.7, bottom: y };
 }
 
-/** The texts that cover each other, as `one/other`. */
+/** Returns the overlapping texts, each pair formatted as `one/other`. */
 function findOverlappingTexts(marks: readonly FigureMark[]): string[] {
   const texts = collectTexts(marks).map((mark) => ({ text: mark.text, box: boxOf(mark) }));
   return texts.flatMap(({ text, box }, nth) =>
@@ -100,7 +100,7 @@ it('leads the road of a message to its word, which can stand beside it', async (
   for (const { x, y } of words) expect(ends).toContain(`${x.toFixed(1)} ${y.toFixed(1)}`);
 });
 
-/** Whether this is a message such as `PROMISE 6`. */
+/** Returns whether the marks draw a labelled message, such as `PROMISE 6`. */
 function isLabelledMessage(marks: readonly FigureMark[]): boolean {
   return collectTexts(marks).some(({ text }) => /^[A-Z]+ \d/.test(text));
 }

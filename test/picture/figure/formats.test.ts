@@ -6,7 +6,7 @@ import { resolveColour, TERM_COLOURS } from '../../../src/picture/figure/svg.ts'
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { createFigureInputAt, loadTestScene } from './moments.ts';
 
-/** What people call servers, and what each format takes for its own signs. */
+/** Server names that contain each export format's special characters. */
 const NAMES = ['a_b{1}$5', '<b>&"x";', 'end; #1 %%', '东京一号机房', '\u202eabc|\\`'];
 
 function named() {
@@ -32,7 +32,7 @@ describe('a name stays a name', () => {
     expect(tex).toContain('a\\_b\\{1\\}\\$5');
     expect(tex).toContain('end; \\#1 \\%\\%');
     expect(tex).toContain('% Compile with XeLaTeX or LuaLaTeX');
-    // Every line but comments is a whole command, and every group that opens closes.
+    // Every non-comment line is a complete command, and all braces are balanced.
     for (const line of tex.split('\n').filter((one) => !one.startsWith('%'))) {
       const bare = line.replace(/\\[{}]/g, '');
       expect(bare.split('{').length).toBe(bare.split('}').length);
@@ -46,7 +46,7 @@ describe('a name stays a name', () => {
       lines.slice(1).every((line) => line === '' || /^ {4}(participant|Note over) \w\w|^ {4}\w\w-/.test(line)),
     ).toBe(true);
     expect(FIGURE_EXPORTERS.md(named())).toContain('\\<b\\>\\&"x"; → ');
-    // A name that is written from right to left does not turn what stands beside it.
+    // A right-to-left override in a name must not affect the surrounding text.
     expect(FIGURE_EXPORTERS.md(named())).not.toContain('\u202e');
   });
 });

@@ -55,7 +55,7 @@ it('has room for every word at every stop of every scene, from the smallest box 
   expect([...troubles]).toEqual([]);
 }, 60_000);
 
-/** All servers have `equal` entries of term 1, and S1 has forty more of term 12. */
+/** All servers share `equal` entries of term 1, and S1 has forty more of term 12. */
 function longLogs(count: number, equal: number): LogViewOptions {
   const servers = Array.from({ length: count }, (_, nth) => {
     const log = Array.from({ length: equal + (nth === 0 ? 40 : 0) }, (_entry, place) => (place < equal ? 1 : 12));

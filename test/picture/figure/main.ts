@@ -6,18 +6,19 @@ import { type BrowserType, chromium, firefox, type LaunchOptions } from '@playwr
 import { FIGURE_BUILDERS, FIGURE_EXPORTERS, type FigureName } from '../../../src/picture/figure/picture.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
 
-// npm run more -- exported-pictures: opens pictures of thirty moments in the programs that people open them with.
+// npm run more -- exported-pictures: checks exported figures of thirty moments in the programs that users open them
+// with.
 //
-// SVG: Firefox and librsvg must have every word where Chromium has it. TikZ: pdfLaTeX must compile every picture and know
-// every character. A program that is not installed is named; that is no failure.
+// SVG: Firefox and librsvg must place every word where Chromium does. TikZ: pdfLaTeX must compile every figure without
+// missing characters. A program that is not installed is reported, but is not a failure.
 
 const FOLDER = resolve('.cache/pictures');
-/** Programs round differently; from this distance on a word would touch what stands beside it. */
+/** Tolerance for rounding differences between renderers. Beyond it, a word would touch its neighbour. */
 const MAX_OFFSET_PX = 3;
 
 const XML_ENTITIES = { lt: '<', gt: '>', quot: '"', amp: '&' };
 
-/** A word, and where its middle is. */
+/** A word and the position of its centre. */
 interface Word {
   readonly text: string;
   readonly x: number;
@@ -93,7 +94,9 @@ async function measureWordsInBrowser(type: BrowserType, options: LaunchOptions):
   return words;
 }
 
-/** As a PDF, whose text can be asked for its places: in points, of which an inch has 72, and 96 px. */
+/**
+ * Converts the SVG to PDF and reads the word positions from it, converting points (72 per inch) to px (96 per inch).
+ */
 function measureWordsInLibrsvg(name: string): Word[] {
   const pdf = spawnSync('rsvg-convert', ['--format=pdf', join(FOLDER, `${name}.svg`)]).stdout;
   const boxes = spawnSync('pdftotext', ['-bbox', '-', '-'], { input: pdf, encoding: 'utf8' }).stdout;
@@ -105,7 +108,7 @@ function measureWordsInLibrsvg(name: string): Word[] {
   }));
 }
 
-/** Each word must be where Chromium has it, and there may be no others. */
+/** Checks that each word is where Chromium places it, and that there are no extra words. */
 function compare(program: string, found: readonly Word[][]): void {
   let farthest = 0;
   const problems = names.flatMap((name, nth) => {
@@ -127,7 +130,7 @@ function compare(program: string, found: readonly Word[][]): void {
   else report(program, `the same words, at most ${farthest.toFixed(1)} px from their places`);
 }
 
-/** All pictures in one paper, each on a page, with what their second line asks for. */
+/** Compiles all figures in one document, one per page, with the preamble that their second line specifies. */
 function compile(): void {
   const paper = [
     '\\documentclass{article}\\usepackage{tikz}\\usetikzlibrary{patterns,svg.path}\\begin{document}',

@@ -7,7 +7,7 @@ import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../../src/texts/lessons.ts';
 
-/** Thirty moments of the library that differ in what there is to draw: a scene, and milliseconds of its run. */
+/** Thirty moments of library scenes that cover different things to draw, each as a scene id and a time in ms. */
 export const SAMPLE_SCENE_MOMENTS = [
   ['first-election', 160],
   ['first-election', 172],
@@ -41,7 +41,7 @@ export const SAMPLE_SCENE_MOMENTS = [
   ['global-state', 200],
 ] as const;
 
-/** The run of a scenario at a time; `furtherUs` more have been played, as on a page. */
+/** Returns the figure input for a scenario at a time. The run is simulated `furtherUs` beyond it, as on the page. */
 export function createFigureInputAt(scenario: Scenario, atMs: number, furtherUs = 0): FigureInput {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const atUs = atMs * 1000;

@@ -58,7 +58,7 @@ it('moves servers only where their groups lie crosswise', () => {
   ).toEqual([1, 3, 2, 4, 5]);
 });
 
-/** The scene of a partition such as `12|345`. */
+/** Returns the layout for a partition such as `12|345`. */
 function layOutPartition(partition: string) {
   const groups = partition.split('|').map((group) => Array.from(group, Number));
   const servers = groups.flat().sort((a, b) => a - b);

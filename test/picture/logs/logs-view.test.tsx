@@ -18,7 +18,7 @@ const z2 = { term: 2, command: 'set z 2' };
 const z9 = { term: 2, command: 'set z 9' };
 const progress = { nextIndex: { S2: 3, S3: 2 }, matchIndex: { S2: 2, S3: 1 } };
 
-/** S1 leads term 3; S3 holds an entry of term 2 where the leader has one of term 3. */
+/** S1 leads term 3. S3 has an entry of term 2 where the leader has one of term 3. */
 const scenario: Scenario = {
   raftlight: 1,
   seed: 1,

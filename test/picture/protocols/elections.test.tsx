@@ -8,7 +8,7 @@ import { stubElementSize } from '../../page/stub-element-size.ts';
 
 stubElementSize(620, 180);
 
-/** The numbers of the table, by the head of their column. */
+/** Returns the table's numbers, keyed by column header. */
 function counts(): Record<string, string> {
   const [heads, runs] = screen.getAllByRole('row');
   const names = within(heads as HTMLElement).getAllByRole('columnheader');

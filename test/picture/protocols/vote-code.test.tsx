@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import PicturePanel from '../../../src/picture/protocols/picture-panel.tsx';
 import { goToNextStop, openSceneAt, seekToMs } from '../../page/page.tsx';
 
-/** The lines of a listing that the request took. */
+/** Returns the lines of a listing that the request executed. */
 function executedLines(title: string): readonly string[] {
   const lines = within(screen.getByRole('region', { name: title })).getAllByRole('listitem');
   return lines

@@ -50,7 +50,7 @@ describe('the space-time diagram', () => {
     if (axis === null) throw new Error('expected an axis');
     axis.setPointerCapture = () => undefined;
     fireEvent.pointerDown(axis, { button: 0, clientX: 40 + 200, pointerId: 1 });
-    // 1000 px are 500 ms, from -10 ms on.
+    // 1000 px represent 500 ms, starting at -10 ms.
     expect(app().cursor.atUs).toBe(90_000);
   });
 

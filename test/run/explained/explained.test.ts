@@ -9,7 +9,10 @@ import { GOLDEN_LINK_SOURCES } from '../../golden/links.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { findUnexplainedChanges, type RecordedStep, visitRecordedSteps } from './walk.ts';
 
-/** Every change of state in every scenario has an explanation that names a rule, and the rule gives the decision. */
+/**
+ * Checks that every state change in every scenario has an event that names a rule, and that the rule yields the
+ * recorded decision.
+ */
 
 const AFTERWARDS_MS = 2_000;
 const SEEDS = Array.from({ length: caseCount(5, 30) }, (_, place) => place + 1);
@@ -26,7 +29,7 @@ async function sceneRun(id: string, variant: string | null): Promise<Found> {
   return { spec: scenarioToSpec(scenario), limit: { untilUs } };
 }
 
-/** All complaints, and how many decisions were evaluated again. */
+/** Returns all problems, and the number of decisions that were re-evaluated. */
 function check({ spec, limit }: Found): { complaints: string[]; decisions: number; steps: number } {
   const problems: string[] = [];
   let [decisions, steps] = [0, 0];
@@ -48,7 +51,7 @@ describe('every change is explained, and every decision follows from its values'
     const found = await sceneRun(id, variant);
     const { complaints: problems, decisions } = check(found);
     expect(problems).toEqual([]);
-    // Figure 3.6 shows states that are given, and nothing happens in it; a lesson's own protocol knows no rule of Raft.
+    // Figure 3.6 only shows given states and has no activity, and a lesson protocol uses no Raft rule.
     expect(decisions > 0).toBe(id !== 'figure-3-6' && found.spec.lesson === undefined);
   });
 
@@ -67,7 +70,7 @@ describe('every change is explained, and every decision follows from its values'
 });
 
 describe('the check itself', () => {
-  /** A scene in which much happens, step by step. */
+  /** Returns the steps of an eventful scene. */
   async function stepsOf(id: string, variant: string | null = null): Promise<readonly RecordedStep[]> {
     const known = walked.get(`${id} ${variant}`);
     if (known !== undefined) return known;
@@ -84,7 +87,7 @@ describe('the check itself', () => {
     events: taken.events.filter(({ fact }) => !types.includes(fact.type)),
   });
 
-  /** The events that no other one can stand in for, each in a scene that has it. */
+  /** The event types that no other event can replace as an explanation, each with a scene that contains it. */
   const ESSENTIAL_EVENTS: readonly (readonly [type: FactType, scene: string, variant: string | null])[] = [
     ['TermChanged', 'first-election', null],
     ['RoleChanged', 'first-election', null],

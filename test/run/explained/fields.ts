@@ -1,14 +1,17 @@
 import type { ClusterHost, Fact, FactType } from '../../../src/engine/cluster/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 
-/** Which events can have changed a field of a host, and to what: who says less than what is there does not explain it. */
+/**
+ * Lists which events can change each field of a host, and to which value. An event that does not account for the new
+ * value does not explain it.
+ */
 
 type FactOf<T extends FactType> = Extract<Fact, { readonly type: T }>;
 
-/** A change of one field, in a place of it where it has several. */
+/** A change of one field of a host, or of one element if the field is an array by server. */
 export interface FieldChange {
   readonly field: string;
-  /** The follower whose place in an array changed; null for a field without places. */
+  /** The follower whose array element changed, or null if the field is not an array by server. */
   readonly place: number | null;
   readonly before: ClusterHost;
   readonly after: ClusterHost;
@@ -16,7 +19,7 @@ export interface FieldChange {
 
 export interface ChangeExplanation {
   readonly type: FactType;
-  /** For facts that name no rule by themselves. */
+  /** The rule behind an event that does not cite one itself. */
   readonly rule?: string;
   readonly fits: (fact: Fact, change: FieldChange) => boolean;
 }
@@ -30,7 +33,7 @@ function by<T extends FactType>(
   return { type, fits: check, ...(rule !== undefined && { rule }) };
 }
 
-/** A client has none; nothing that asks for one is said of clients. */
+/** Returns the host's Raft server. A client has none, but no explanation of a client's field reads it. */
 function raftOf(host: ClusterHost): Server {
   return (host.state.kind === 'server' ? host.state.raft : null) as Server;
 }
@@ -51,7 +54,7 @@ const answered = (rule: string): ChangeExplanation =>
     rule,
   );
 
-/** What Raft keeps (src/raft/server.ts). */
+/** The fields of a Raft server (src/raft/server.ts). */
 const RAFT: { readonly [field: string]: readonly ChangeExplanation[] } = {
   currentTerm: [by('TermChanged', ({ to }, { currentTerm }) => to === currentTerm)],
   votedFor: [
@@ -187,7 +190,7 @@ function inPipeline(host: ClusterHost, follower: number | null): boolean {
   return raft.role === 'leader' && follower !== null && (raft.inFlight[follower] ?? null) !== null;
 }
 
-/** Whether messages were put behind a write: the write itself does not explain that. */
+/** Returns whether more messages are waiting for a write, which the write's own event does not explain. */
 function holdsBackMore({ before, after }: FieldChange): boolean {
   const was = (ordinal: number): number => before.writes.find((write) => write.ordinal === ordinal)?.sends.length ?? 0;
   return after.writes.some(({ ordinal, sends }) => sends.length > was(ordinal));
@@ -197,7 +200,7 @@ function at(after: Server, field: 'nextIndex' | 'matchIndex', place: number | nu
   return after.role === 'leader' && place !== null ? (after[field][place] ?? 0) : -1;
 }
 
-/** What stands beside Raft in a server: its machine, and the requests that wait for an answer. */
+/** The fields of a server outside Raft: its state machine and the requests that wait for a response. */
 const SERVER: { readonly [field: string]: readonly ChangeExplanation[] } = {
   requests: [...any('EntriesAppended', 'CopyFound', 'Applied'), by('RoleChanged', ({ from }) => from === 'leader')],
   contents: any('Applied', 'SnapshotInstalled'),
@@ -217,7 +220,7 @@ const WRITES_DISK = any(
   'LogRegained',
 );
 
-/** What a host is made of, whatever runs on it. */
+/** The fields that every host has. */
 const HOST: { readonly [field: string]: readonly ChangeExplanation[] } = {
   disk: WRITES_DISK,
   writes: [
@@ -265,7 +268,7 @@ const CLIENT: { readonly [field: string]: readonly ChangeExplanation[] } = {
   queued: [orderGiven, ...any('OperationStarted', 'OperationFinished')],
 };
 
-/** A small protocol has no rules of Raft: what a process did has a name of its own (src/engine/protocols). */
+/** A lesson protocol has no Raft rules: its processes emit their own named events (src/engine/protocols). */
 const OWN_PROTOCOL = 'the protocol of the lesson';
 const PROCESS: { readonly [field: string]: readonly ChangeExplanation[] } = {
   values: [
@@ -276,7 +279,10 @@ const PROCESS: { readonly [field: string]: readonly ChangeExplanation[] } = {
   leads: [by('Did', () => true, OWN_PROTOCOL)],
 };
 
-/** By name as `fieldsOf` gives them; a field without an entry is one that nobody has thought about. */
+/**
+ * The allowed explanations of each field, keyed by the names that `flattenFields` returns. A missing entry means that
+ * the field was overlooked.
+ */
 export const EXPLANATIONS_BY_FIELD: ReadonlyMap<string, readonly ChangeExplanation[]> = new Map(
   [
     ['raft', RAFT],
@@ -289,17 +295,17 @@ export const EXPLANATIONS_BY_FIELD: ReadonlyMap<string, readonly ChangeExplanati
   ),
 );
 
-/** What somebody did to a host explains all that is otherwise on it afterwards: memory is gone, or the disk (crashAndRestart, wipedDisk). */
+/** Faults that explain every change to a host, because its memory or disk is gone (crashAndRestart, wipedDisk). */
 export const HOST_RESET_EVENTS: ReadonlySet<FactType> = new Set(['Crashed', 'Restarted', 'DiskWiped', 'Joined']);
 
-/** Kept for the engine's own sake, and no part of what anybody decides by. */
+/** Fields for the engine's own bookkeeping, on which no decision depends. */
 export const BOOKKEEPING_FIELDS: ReadonlySet<string> = new Set([
   'server.ackSteps',
   'server.voteSteps',
   'client.urgent',
 ]);
 
-/** By timer: what sets or stops it, besides its own ringing. */
+/** The events that can set or stop a timer. */
 export const TIMER_AFFECTING_EVENTS: ReadonlySet<FactType> = new Set([
   'TimerSet',
   'Did',

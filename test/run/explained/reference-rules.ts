@@ -1,8 +1,8 @@
 import type { RuleId, RuleValue } from '../../../src/raft/rules.ts';
 
 /**
- * Every deciding rule once more, from the words of docs/raft.md and on the recorded values alone. Nothing here comes
- * from the engine: what it decides and what is decided here must be the same.
+ * An independent implementation of every decision rule, written from docs/raft.md and using only the recorded values.
+ * It shares no code with the engine, and both must decide the same.
  */
 
 type Values = { readonly [name: string]: RuleValue };
@@ -14,7 +14,7 @@ class ValueReader {
     this.values = values;
   }
 
-  /** A number that must be there. */
+  /** Returns a required number. */
   n(name: string): number {
     const value = this.values[name];
     if (typeof value !== 'number') throw new Error(`no number ${name}`);
@@ -27,7 +27,7 @@ class ValueReader {
     return value;
   }
 
-  /** A number, or null for none. */
+  /** Returns a nullable number. */
   maybe(name: string): number | null {
     const value = this.values[name];
     if (value !== null && typeof value !== 'number') throw new Error(`no number or none ${name}`);
@@ -39,7 +39,7 @@ class ValueReader {
   }
 }
 
-/** More than half of all, in each half of the configuration. */
+/** Returns whether there is a majority, in both halves of a joint configuration. */
 function hasMajority(v: ValueReader, count: string, all: string, oldCount: string, oldAll: string): boolean {
   if (2 * v.n(count) <= v.n(all)) return false;
   return !v.has(oldAll) || 2 * v.n(oldCount) > v.n(oldAll);
@@ -136,7 +136,7 @@ const REFERENCE_RULES: { readonly [R in RuleId]: (v: ValueReader) => boolean } =
   monotonicReadRule: (v) => v.n('minIndex') <= v.n('lastApplied'),
 };
 
-/** What a rule says of these values. */
+/** Evaluates the reference implementation of a rule on these values. */
 export function evaluateReferenceRule(rule: RuleId, values: Values): boolean {
   return REFERENCE_RULES[rule](new ValueReader(values));
 }

@@ -21,7 +21,7 @@ import {
 } from './fields.ts';
 import { evaluateReferenceRule } from './reference-rules.ts';
 
-/** What is on its way and when timers ring: what a step may change besides hosts. */
+/** The state outside the hosts that a step may change: in-flight messages, cut links and timers. */
 interface NetworkAndTimers {
   readonly messages: ReadonlySet<string>;
   readonly cut: string;
@@ -29,7 +29,7 @@ interface NetworkAndTimers {
   readonly hosts: number;
 }
 
-/** One step, as it is to be explained. */
+/** One step with its events and the state before and after it. */
 export interface RecordedStep {
   readonly step: number;
   readonly before: ClusterHost | null;
@@ -40,7 +40,7 @@ export interface RecordedStep {
   readonly broken: readonly string[];
 }
 
-/** Plays a spec to a time or a number of steps, and hands over every step with its events. */
+/** Simulates a spec up to a time or step limit, and passes every step with its events to `visit`. */
 export function visitRecordedSteps(
   spec: ClusterSpec,
   limit: { untilUs?: number; steps?: number },
@@ -76,7 +76,7 @@ function captureNetworkAndTimers(run: ClusterRun): NetworkAndTimers {
   };
 }
 
-/** Everything about a step that nothing explains, and every decision in it that its own values do not give. */
+/** Lists every change in a step that no event explains, and every decision that its recorded values do not yield. */
 export function findUnexplainedChanges(recorded: RecordedStep): string[] {
   const problems = [...unexplainedFields(recorded), ...checkLog(recorded), ...checkNetworkAndTimers(recorded)];
   for (const { fact } of recorded.events) problems.push(...checkDecision(fact, recorded.broken));
@@ -86,7 +86,7 @@ export function findUnexplainedChanges(recorded: RecordedStep): string[] {
 function unexplainedFields({ before, after, events }: RecordedStep): string[] {
   if (before === null || after === null || before === after) return [];
   const own = events.filter(({ server }) => server === after.address);
-  // A value that was set by hand needs no rule: that it was is what is told.
+  // A manual edit needs no rule, because its own event explains it.
   if (own.some(({ fact }) => fact.type === 'EditedByHand')) return [];
   if (own.some(({ fact }) => HOST_RESET_EVENTS.has(fact.type) && getCitedRule(fact) !== null)) return [];
   return diffHost(before, after)
@@ -113,7 +113,7 @@ const USER_ACTION_EVENTS: readonly string[] = [
   'SwitchesSet',
 ];
 
-/** What a person does to the cluster has a name of its own, and needs no rule. */
+/** A user's action is explained by its own event and needs no rule. */
 function userActionName({ type }: Fact): string | null {
   return USER_ACTION_EVENTS.includes(type) ? type : null;
 }
@@ -122,7 +122,7 @@ function listEventTypes(events: readonly TraceEvent[]): string {
   return events.map(({ fact }) => fact.type).join(' ') || 'nothing';
 }
 
-/** In the protocol of a lesson also whatever word arrives: an acknowledgement is all that is waited for. */
+/** In a lesson protocol, any incoming message can also stop a timer, because it may be the awaited acknowledgement. */
 function stopsTimer(fact: Fact): boolean {
   return (
     TIMER_AFFECTING_EVENTS.has(fact.type) ||
@@ -146,7 +146,7 @@ function diffHost(before: ClusterHost, after: ClusterHost): FieldChange[] {
   return changes;
 }
 
-/** Arrays by server id: every place of them is a field of its own. */
+/** The arrays indexed by server id. Each element is treated as a separate field. */
 const BY_SERVER: ReadonlySet<string> = new Set(
   ['nextIndex', 'matchIndex', 'awaiting', 'inFlight', 'heardUs', 'installing', 'obeysBelow'].map(
     (name) => `raft.${name}`,
@@ -158,7 +158,7 @@ function differingIndexes(one: readonly unknown[], two: readonly unknown[]): num
   return Array.from({ length }, (_, place) => place).filter((place) => !same(one[place] ?? null, two[place] ?? null));
 }
 
-/** Every field of a host, by name: its own, and those of what runs on it. */
+/** Returns every field of a host by name: its own, and those of the server, client or process that runs on it. */
 function flattenFields(host: ClusterHost): Map<string, unknown> {
   const { state, ...rest } = host;
   const { kind, ...own } = state;
@@ -186,7 +186,10 @@ function plain(value: unknown): string {
   return JSON.stringify(value, (_, inner: unknown) => (inner instanceof Map ? [...inner] : inner));
 }
 
-/** The log is what its events make of the log before: nothing appended, removed or discarded without a word. */
+/**
+ * Checks that applying the step's events to the old log gives the new one, so that nothing was appended, removed or
+ * discarded silently.
+ */
 function checkLog({ before, after, events }: RecordedStep): string[] {
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return [];
   const own = events.filter(({ server }) => server === after.address);
@@ -216,7 +219,7 @@ function applyLogEvent(made: { base: number; last: number }, fact: Fact): void {
   }
 }
 
-/** Entries that no event removed are the same as before. */
+/** Returns whether the entries that no event removed are unchanged. */
 function retainedEntriesUnchanged(was: Log, is: Log, events: readonly TraceEvent[]): boolean {
   let kept = Math.min(was.lastIndex, is.lastIndex);
   const byHand = new Map<number, Entry>();
@@ -233,7 +236,10 @@ function retainedEntriesUnchanged(was: Log, is: Log, events: readonly TraceEvent
   return true;
 }
 
-/** Messages come and go, links are cut and healed, and timers are set and stopped by something that the trace names. */
+/**
+ * Checks that an event accounts for every message that appears or disappears, every link change, and every timer that
+ * is set or stopped.
+ */
 function checkNetworkAndTimers({ around: { before, after }, events, addresses }: RecordedStep): string[] {
   const problems: string[] = [];
   const about = new Map<string, Set<string>>();
@@ -274,7 +280,7 @@ function checkNetworkAndTimers({ around: { before, after }, events, addresses }:
 function setsOrStops(fact: Fact, timer: number, isSet: boolean): boolean {
   if (fact.type === 'TimerSet' || fact.type === 'TimerFired')
     return fact.timer === timer && (fact.type === 'TimerSet') === isSet;
-  // A leader made by hand waits for nobody.
+  // Manually making a server the leader stops its election timer.
   if (fact.type === 'EditedByHand') return fact.edit.field === 'role' && !isSet;
   return (
     HOST_RESET_EVENTS.has(fact.type) ||
@@ -282,7 +288,7 @@ function setsOrStops(fact: Fact, timer: number, isSet: boolean): boolean {
   );
 }
 
-/** The rule on the recorded values gives the recorded decision, unless it is a rule that the scenario breaks. */
+/** Checks that the rule yields the recorded decision from the recorded values, unless the scenario breaks that rule. */
 function checkDecision(fact: Fact, broken: readonly string[]): string[] {
   const decision = 'decision' in fact ? fact.decision : undefined;
   if (decision === undefined) return fact.type === 'RoundAnswered' ? checkRound(fact) : [];

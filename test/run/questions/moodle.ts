@@ -1,22 +1,22 @@
-/** A question as Moodle has it after the import of a GIFT file. Its texts are HTML. */
+/** A question as Moodle stores it after importing a GIFT file. Its texts are HTML. */
 export interface MoodleQuestion {
   readonly name: string;
   readonly kind: 'choice' | 'several' | 'number' | 'essay';
   readonly stem: string;
-  /** What can be chosen, or the number that is right, each with its share of the mark. */
+  /** The choices, or the correct number, each with its fraction of the grade. */
   readonly answers: readonly { readonly html: string; readonly share: number }[];
   readonly feedback: string;
 }
 
-/** The shares of a mark that Moodle accepts, all as p/q. */
+/** The grade fractions that Moodle accepts. */
 const SHARES = [1, 9 / 10, 5 / 6, 4 / 5, 3 / 4, 7 / 10, 2 / 3, 3 / 5, 1 / 2, 2 / 5, 1 / 3, 3 / 10, 1 / 4, 1 / 5, 1 / 6]
   .concat([1 / 7, 1 / 8, 1 / 9, 1 / 10, 1 / 20, 0])
   .flatMap((share) => [share, -share]);
 
 /**
- * Reads GIFT in the way of Moodle's own importer, with the traps that it has: a line with nothing or only a 0 parts two
- * questions, one that begins with two slashes is left out, and a first answer that is only a 0 is not seen. Throws where
- * Moodle refuses the file.
+ * Parses GIFT like Moodle's own importer, including its quirks: an empty line or a lone 0 separates two questions, a
+ * line that starts with two slashes is skipped, and a first answer that is just 0 is overlooked. Throws if Moodle would
+ * reject the file.
  */
 export function importGift(file: string): { readonly category: string; readonly questions: readonly MoodleQuestion[] } {
   const blocks: string[][] = [[]];
@@ -31,7 +31,7 @@ export function importGift(file: string): { readonly category: string; readonly 
 
 const MARKS = ':#={}~';
 
-/** Escaped characters, out of the way of what looks for them. */
+/** Replaces escaped characters with private-use placeholders, so that the parser does not match them. */
 function maskEscapes(text: string): string {
   return text.replace(/\\([\\:#={}~n])/g, (_, sign: string) =>
     sign === '\\' ? '\\' : sign === 'n' ? '\uE00A' : String.fromCharCode(0xe010 + MARKS.indexOf(sign)),
@@ -81,7 +81,7 @@ function readChoice(text: string): MoodleQuestion['answers'][number] {
   return { html, share };
 }
 
-/** The mark for what was ticked, by places. */
+/** Returns the grade for the choices with these indexes. */
 export function computeMoodleGrade({ answers }: MoodleQuestion, ticked: readonly number[]): number {
   const sum = ticked.reduce((mark, index) => mark + (answers[index]?.share ?? 0), 0);
   return Math.min(1, Math.max(0, Number(sum.toFixed(4))));

@@ -68,7 +68,7 @@ describe('questions for Moodle', () => {
   });
 });
 
-/** What a browser shows of HTML in which users wrote nothing but text. */
+/** Returns the text that a browser shows for HTML whose user-written parts are plain text. */
 function htmlToText(html: string): string {
   const page = html.replaceAll('<br>', '\n').replaceAll('&nbsp;', '');
   expect(page).not.toMatch(/[<>]/);
@@ -111,7 +111,7 @@ const ASKS_INDEX: QuizItem = {
   link: '',
 };
 
-/** The cells of a table by RFC 4180. */
+/** Parses CSV according to RFC 4180. */
 function parseCsv(csv: string): readonly (readonly string[])[] {
   const rows: string[][] = [[]];
   for (const [, quoted, plain, end] of csv.matchAll(/(?:"((?:[^"]|"")*)"|([^",\r\n]*))(,|\r\n)/g)) {
@@ -126,7 +126,7 @@ function table(...items: readonly Partial<QuizItem>[]): readonly (readonly strin
     HEAD,
     items.map((item) => ({ ...ASKS_INDEX, ...item })),
   );
-  // Excel takes it for UTF-8 by this mark alone.
+  // Excel detects UTF-8 only by this byte order mark.
   expect(new TextEncoder().encode(csv).slice(0, 3)).toEqual(new Uint8Array([0xef, 0xbb, 0xbf]));
   return parseCsv(csv.slice(1));
 }

@@ -20,19 +20,22 @@ import { runTimeline } from '../../run-timeline.ts';
 import { evaluateReferenceRule } from '../explained/reference-rules.ts';
 import { type DecisionContext, EXPLANATION_CLAIMS } from './claims.ts';
 
-/** Reads what Details says of every decision of a run, and compares it with the servers and with Raft written once more. */
+/**
+ * Checks the Details panel's explanation of every decision in a run against the servers' states and an independent
+ * implementation of Raft's rules.
+ */
 
 export interface ReasonCheckResult {
   readonly decisions: number;
-  /** Those that a broken rule has changed. */
+  /** The number of decisions that a broken rule has changed. */
   readonly overruled: number;
   /** Whether the broken rule has changed anything in the run. */
   readonly departs: boolean;
-  /** Each kind of mistake once, with its first event. */
+  /** Each kind of mistake, with the step of its first occurrence. */
   readonly mistakes: ReadonlyMap<string, number>;
 }
 
-/** The switches without which a broken rule would never come into play. */
+/** Returns the switches that a broken rule needs in order to have any effect. */
 function switchesFor(rule: BrokenRuleName, random: RandomStream): Partial<Switches> {
   const isAbout = (group: keyof typeof BROKEN_RULE_GROUPS): boolean => rule in BROKEN_RULE_GROUPS[group];
   const changes = isAbout('membership') || /Outsider|outsider|OpenConf/.test(rule);
@@ -49,10 +52,10 @@ function switchesFor(rule: BrokenRuleName, random: RandomStream): Partial<Switch
   };
 }
 
-/** So many clusters are drawn to find one in which the broken rule changes something. */
+/** How many clusters are sampled to find one in which the broken rule changes something. */
 const ATTEMPTS = 8;
 
-/** A random cluster with random faults and one broken rule. Seeds in a row go through all rules. */
+/** Simulates a random cluster with random faults and one broken rule. Consecutive seeds cycle through all rules. */
 export function sampleBrokenRuleRun(seed: number): Timeline {
   const rule = BROKEN_RULE_NAMES[(37 * seed) % BROKEN_RULE_NAMES.length] ?? 'voteTwice';
   const breaking = (spec: ClusterSpec): ClusterSpec => ({
@@ -78,7 +81,7 @@ const PATTERNS = EXPLANATION_CLAIMS.map(([words, holds]) => {
   return { names, holds, pattern: new RegExp(words.replace(/\{\w+\}/g, String.raw`(S\d+|\d+\.\d+ ms|\d+)`)) };
 });
 
-/** The patterns that fit a sentence whatever its numbers are. */
+/** Caches the patterns that match a sentence regardless of its numbers. */
 const BY_SHAPE = new Map<string, typeof PATTERNS>();
 
 function statesValue(stated: string | undefined, name: string, { v, is }: DecisionContext): boolean {
@@ -88,7 +91,7 @@ function statesValue(stated: string | undefined, name: string, { v, is }: Decisi
   return stated === `${SERVERS.test(name) ? 'S' : ''}${v(name)}`;
 }
 
-/** Some claim has to fit the sentence with its values, and every claim that fits has to hold. */
+/** Returns whether at least one claim matches the sentence with its values, and every matching claim holds. */
 function isTrue(sentence: string, decided: DecisionContext): boolean {
   const shape = sentence.replace(/\d+/g, '1');
   const alike = BY_SHAPE.get(shape) ?? PATTERNS.filter(({ pattern }) => pattern.test(shape));
@@ -120,7 +123,7 @@ function buildDecisionContext(
   };
 }
 
-/** The first step in which the run goes another way than without its broken rules. */
+/** Returns the first step at which the run differs from the same run without its broken rules. */
 function findDivergenceStep({ spec, steps }: Timeline): number | null {
   const [broken, raft] = [openClusterRun(spec, null, true), openClusterRun({ ...spec, broken: [] }, null, true)];
   const serializeEvents = ({ events }: ClusterRun): string => JSON.stringify(events.map(traceEventToJson));
@@ -163,7 +166,7 @@ export function checkDecisionReasons(timeline: Timeline): ReasonCheckResult {
   const divergence = findDivergenceStep(timeline);
   const [first] = divergence === null ? [] : timeline.eventsOf(divergence);
   for (const event of toBeNamed) if (!names(event)) note('The broken rule is not named', event.step);
-  // Some rules change a server without an event. Then the step in which they do so is named, before the runs part.
+  // Some rules change a server without an event. Then an earlier step than the visible divergence names the rule.
   if (first !== undefined && !names(first) && !namedBefore(timeline, first.step, names))
     note('The first departure is not named', first.step);
   return { decisions, overruled: toBeNamed.length, departs: divergence !== null, mistakes };

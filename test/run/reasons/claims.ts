@@ -2,22 +2,22 @@ import type { Fact, WireMessage } from '../../../src/engine/cluster/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 
 /**
- * Every sentence that Details may say of a decision in a run with a broken rule, and when it is true. A sentence that is not
- * here is wrong, and so is every conclusion that only Raft may draw, such as "no other server can win this term".
- * `{name}` stands for a compared value, which the sentence has to give.
+ * Every sentence that the Details panel may show about a decision in a run with a broken rule, and the condition under
+ * which it is true. Any other sentence is an error, as is any conclusion that holds only for correct Raft, such as "no
+ * other server can win this term". `{name}` stands for a compared value that the sentence must state.
  */
 
 export interface DecisionContext {
   readonly fact: Fact;
-  /** The compared values. None and false are 0, true is 1. */
+  /** Returns a compared value as a number: null and false are 0, true is 1. */
   readonly v: (name: string) => number;
   readonly isNone: (name: string) => boolean;
-  /** What the server has decided, and what Raft says of these values. */
+  /** The server's decision. `raft` is what correct Raft decides on the same values. */
   readonly yes: boolean;
   readonly raft: boolean;
   readonly was: Server;
   readonly is: Server;
-  /** What it has just received. */
+  /** The message that the server has just received. */
   readonly message: WireMessage | null;
   /** The types of all events of the step. */
   readonly types: readonly Fact['type'][];

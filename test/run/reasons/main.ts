@@ -1,6 +1,7 @@
 import { checkDecisionReasons, sampleBrokenRuleRun } from './check-reasons.ts';
 
-// npm run more -- reasons 300 1: judges what Details says in so many runs with a broken rule, from this seed on.
+// npm run more -- reasons 300 1: checks the Details panel's explanations in this many runs with a broken rule, starting
+// at this seed.
 
 const [wanted = 300, first = 1] = process.argv.slice(2, 4).map(Number);
 const sum = { right: 0, departing: 0, decisions: 0, overruled: 0 };

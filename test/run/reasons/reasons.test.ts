@@ -7,7 +7,7 @@ import { caseCount } from '../../full-suite.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { checkDecisionReasons, sampleBrokenRuleRun } from './check-reasons.ts';
 
-/** What Details says of each such event in the first second. */
+/** Returns the Details panel's explanation of each matching event in the first second. */
 function reasons(members: object, matches: (fact: Fact) => boolean): EventExplanation[] {
   const timeline = runTimeline(
     { raftlight: 1, servers: 3, network: { latencyMs: 10 }, ...members },
@@ -64,7 +64,7 @@ describe('the reason names the broken rule', () => {
   });
 });
 
-// `npm run more -- reasons 300` judges many more.
+// `npm run more -- reasons 300` checks many more.
 it.each(Array.from({ length: caseCount(2, 40) }, (_, index) => index + 1))(
   'every sentence about a decision is true in the random run %i with a broken rule',
   (seed) => {

@@ -5,7 +5,10 @@ import { FACT_FIELDS } from '../../../src/run/scenario/facts.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 
-/** Scenarios of every shape, for properties. Their servers are S1 to S3 and their clients C1 and C2. */
+/**
+ * Arbitrary scenarios of every shape, for property-based tests. Their servers are S1 to S3, and their clients C1 and
+ * C2.
+ */
 
 const server = fc.constantFrom('S1', 'S2', 'S3');
 const target = fc.oneof(server, fc.constant('leader'));
@@ -159,7 +162,7 @@ const state = fc.record(
   { requiredKeys: ['currentTerm'] },
 );
 
-/** Makes a random state one that a server with this id can have. */
+/** Turns a random state into one that is valid for a server with this id. */
 function toValidState(
   id: string,
   raw: { role?: string; votedFor?: string; leaderId?: string; down?: boolean; currentTerm: number },

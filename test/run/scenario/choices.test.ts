@@ -33,7 +33,10 @@ const baseScenarios: readonly Scenario[] = [
   },
 ];
 
-/** A run in which somebody takes over at some step and chooses every other one; some choices are commands of a client. */
+/**
+ * Builds a run in which the user takes over at some step and chooses all following ones. Some choices are client
+ * commands.
+ */
 function scheduled(base: Scenario, picks: readonly number[]): { scenario: Scenario; hash: string; steps: number } {
   let timeline = Timeline.of(scenarioToSpec(base));
   timeline.extendTo({ steps: (picks[0] ?? 0) % 90 });
@@ -84,7 +87,7 @@ describe('a run whose steps are chosen by hand', () => {
         const opened = await parseLink(link, deflateCompression);
         expect(opened).toEqual({ ok: true, value: { kind: 'run', engine: 1, ...momentOf(run) } });
 
-        // A command is written out, so the runs compared have the same ones.
+        // Commands are stored unpacked, so both runs have the same ones.
         const others = (run.scenario.actions ?? []).filter((action) => !action.do.startsWith('take'));
         const bare = await encodeRunLink(
           { ...momentOf(run), scenario: { ...run.scenario, actions: others } },
@@ -119,7 +122,7 @@ describe('a run whose steps are chosen by hand', () => {
   });
 });
 
-/** The link with something else in it, and a right checksum. */
+/** Returns the link with a modified payload and a valid checksum. */
 function changed(link: string, change: (payload: { choices: { runs: unknown[][]; after: string } }) => void): string {
   const bytes = fromBase64url(link.split('.')[1] ?? '');
   const payload = JSON.parse(inflateRawSync(bytes.ok ? bytes.value : new Uint8Array()).toString()) as never;

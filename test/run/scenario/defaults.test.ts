@@ -8,7 +8,7 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { loadScene } from '../../scenes/support.ts';
 
-/** Who leads in which term when, up to a time. */
+/** Lists the time, leader and term of each election up to a time limit. */
 function elections(scenario: Scenario, untilUs: number): string[] {
   const run = openClusterRun(scenarioToSpec(scenario), null, true);
   const found: string[] = [];
@@ -41,7 +41,8 @@ describe('presets', () => {
 
   it('leave nothing off in "everything on" that is only on or off', () => {
     const everything = PRESETS.find(({ id }) => id === 'dissertation')?.raft;
-    // No heartbeat waits for the disk anyway, and a server that lost its disk is another server.
+    // With parallelLeaderWrite no heartbeat waits for the disk, and a server that lost its disk rejoins under a new
+    // identity.
     const without = ['heartbeatsPassDisk', 'catchUpBeforeVote'];
     const flags = SWITCH_NAMES.filter((name) => SWITCHES[name].kind === 'flag' && !without.includes(name));
     expect(flags.length).toBeGreaterThan(4);

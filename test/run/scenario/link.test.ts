@@ -24,7 +24,7 @@ const moment: Omit<RunLink, 'kind' | 'engine'> = {
   view: { panels: ['ring', 'logs'], language: 'en', mode: 'stage' },
 };
 
-/** A link around any payload, with a right checksum. */
+/** Wraps any payload in a link with a valid checksum. */
 function linkWithPayload(payload: string | Uint8Array): string {
   const packed = toBase64url(deflateRawSync(payload));
   return `#/run/v1.${packed}.${hash64(packed).slice(0, 8)}`;

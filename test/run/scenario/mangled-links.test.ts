@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { parseLink } from '../../../src/run/scenario/link.ts';
 
-/** What is read of a text behind the address: the link, or why there is none. */
+/** Parses a URL hash, and returns the link or the reason why it is invalid. */
 async function read(hash: string): Promise<unknown> {
   const outcome = await parseLink(hash, deflateCompression);
   return outcome.ok ? outcome.value : outcome.error.kind;
@@ -18,11 +18,11 @@ const SCENES = [
 ];
 const links = [...runs, ...SCENES];
 
-/** As the address bar hands it over. */
+/** Returns the hash as the browser's address bar encodes it. */
 const asAddress = (text: string): string => new URL(`https://example.org/${text}`).hash;
 const wrapped = (text: string, end: string, width = 72): string =>
   text.replace(new RegExp(`(.{${width}})(?=.)`, 'g'), `$1${end}`);
-/** A quoted-printable mail, which has lines of 76 characters at most. */
+/** Encodes a link as in a quoted-printable mail, whose lines have at most 76 characters. */
 const asMail = (hash: string): string => wrapped(hash.replace(/=/g, '=3D'), '=\n');
 
 const CHANGES: readonly (readonly [how: string, change: (hash: string) => string])[] = [

@@ -5,7 +5,7 @@ import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { parseOrThrow } from '../../run-timeline.ts';
 
-/** The problems of a scenario, as they are printed. */
+/** Returns a scenario's problems as they are printed. */
 function problemsOf(members: Record<string, unknown>): string[] {
   const outcome = parseScenario({ raftlight: 1, servers: 5, ...members });
   return outcome.ok ? [] : outcome.error.map(formatScenarioProblem);

@@ -10,7 +10,7 @@ const STEPS = 1200;
 
 const swarmTimeline = (seed: number) => runTimeline(runSwarm(seed).spec, { steps: STEPS });
 
-/** Of every step, which steps led to it: by the causes that the trace names and the order of each host, nothing else. */
+/** Returns the causal past of every step, using only the causes in the trace and the order of steps on each host. */
 function computeCausalPasts(timeline: Timeline): (ReadonlySet<number> | null)[] {
   const past: (Set<number> | null)[] = [];
   const latest = new Map<number, number>();
@@ -91,7 +91,7 @@ describe('happens-before', () => {
     );
     const { index } = timeline;
     const clocks = new LogicalClocks(index, 9);
-    // A request of a candidate reaches both others, which have not heard of each other yet.
+    // A candidate's request reaches both other servers, which have not heard from each other yet.
     const [one = 0, two = 0] = Array.from({ length: 40 }, (_, step) => step).filter(
       (step) => index.sendStep(step) !== null,
     );

@@ -14,7 +14,7 @@ import { summary } from '../../../src/texts/en/summary.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
 import { loadScene, simulateScene } from '../../scenes/support.ts';
 
-/** Counts to the end of what was played, so many steps at a time. */
+/** Advances the tally to the end of the timeline, `steps` steps at a time. */
 function finish(tally: ClauseTally, steps: number): void {
   while (!tally.isComplete) tally.extend(steps);
 }
@@ -28,7 +28,7 @@ describe('the clauses on one page', () => {
     );
     expect([...all].sort()).toEqual([...CLAUSE_IDS].sort());
     const boxes = listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3 }).raft, () => true);
-    // An election without an own vote is a case of the election timeout.
+    // An election by a non-voter is covered by the clause on the election timeout.
     expect(Object.keys(rules).filter((rule) => findClauseForRule(rule, boxes) === null)).toEqual([
       'removedServerElectionRule',
     ]);

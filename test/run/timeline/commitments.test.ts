@@ -10,7 +10,7 @@ import { loadScene } from '../../scenes/support.ts';
 const inFact = (timeline: Timeline, step = timeline.steps) =>
   timeline.commitments.getActualCommitPoint(timeline.spec, timeline.worldAt(step));
 
-/** The entry is on all disks at 220 ms, and S1 would have heard so at 230 ms. */
+/** The entry is on all disks at 220 ms, and S1 would have learnt that at 230 ms. */
 const leaderCrashes = {
   servers: 3,
   network: { latencyMs: 10 },

@@ -3,7 +3,7 @@ import { getLogicalClocks } from '../../../src/run/timeline/causality.ts';
 import { computeCausalCones, getCausalSide } from '../../../src/run/timeline/cones.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
-/** With losses, a crash and a partition, so that not everybody hears of everything. */
+/** A run with message loss, a crash and a partition, so that not every server learns of every event. */
 const groups = [
   ['S1', 'S2'],
   ['S3', 'S4', 'S5'],

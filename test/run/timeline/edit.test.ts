@@ -12,7 +12,7 @@ import { runTimeline } from '../../run-timeline.ts';
 const SPECS: readonly ClusterSpec[] = [3, 8, 12, 21].map((seed) => runSwarm(seed).spec);
 const STEPS = caseCount(500, 900);
 
-/** Every step of the edited run, against the run that is played from the start with the same list. */
+/** Compares every step of the edited run with a run simulated from the start with the same actions. */
 function expectMatchesFreshRun(timeline: Timeline): void {
   const straight = runTimeline(timeline.spec, { steps: timeline.steps });
   expect(straight.steps).toBe(timeline.steps);

@@ -16,7 +16,10 @@ import { runTimeline } from '../../run-timeline.ts';
 const STEPS = 900;
 const SPECS = longSpecs(caseCount(2, 4));
 
-/** The first clusters of the swarm that have enough to tell; which seeds those are changes with every mechanism. */
+/**
+ * Returns the first swarm clusters whose runs are long enough. Their seeds are not fixed, because every new feature
+ * changes them.
+ */
 function longSpecs(count: number): ClusterSpec[] {
   const specs: ClusterSpec[] = [];
   for (let seed = 4; specs.length < count; seed++) {

@@ -13,7 +13,7 @@ import { runTimeline } from '../../run-timeline.ts';
 const SPECS: readonly ClusterSpec[] = [5, 4, 11, 27].map((seed) => runSwarm(seed).spec);
 const STEPS = caseCount(500, 1500);
 
-/** The world after every step, by straight play. */
+/** Returns the world after every step, simulated without a timeline. */
 function simulateDirectly(spec: ClusterSpec, steps: number): World[] {
   const run = openClusterRun(spec);
   const worlds = [run.world()];
@@ -117,7 +117,7 @@ describe('the index', () => {
   });
 
   it('jumps to what the explained events say, in both directions', () => {
-    // A candidate that stands again decides anew, but its role stays.
+    // A candidate that starts another election makes a new decision, but its role does not change.
     const timeline = run(SPECS[2] as ClusterSpec, 800);
     const steps: number[] = [];
     for (let step = 1; step <= timeline.steps; step++) {
@@ -128,7 +128,7 @@ describe('the index', () => {
     for (let at = timeline.nearest(0, ['roleChanged'], 1); at !== null; at = timeline.nearest(at, ['roleChanged'], 1)) {
       found.push(at);
     }
-    // A crash ends a role, too, without a decision of its own.
+    // A crash also ends a role, without a decision of its own.
     const crashes = found.filter((step) => (timeline.index.marks(step) & StepMark.upOrDown) !== 0);
     expect(found.filter((step) => !crashes.includes(step))).toEqual(steps.filter((step) => !crashes.includes(step)));
     expect(timeline.nearest(timeline.steps + 1, ['roleChanged'], -1)).toBe(found[found.length - 1]);

@@ -16,7 +16,7 @@ const ASKED: VoteValues = {
   lastLogIndex: 1,
 };
 
-/** Every request of a run that a server decided about. */
+/** Returns every vote request in a run that a server decided on. */
 async function decided(id: string, variant: string | null, ms: number): Promise<readonly VoteDecisionStep[]> {
   const timeline = runTimeline(await loadScene(id, variant), { atUs: ms * 1000 });
   const all: VoteDecisionStep[] = [];

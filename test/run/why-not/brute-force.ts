@@ -13,21 +13,24 @@ import {
 import { ManuallyDrivenCluster } from './manual-cluster.ts';
 import { hasQuestionOutcomeHappened, listAllOpenWhyNotQuestions } from './questions.ts';
 
-/** One question in one random reachable state, answered, and the answer tried out. */
+/** The result of asking one "why not" question in a random reachable state and testing the answer. */
 export interface WhyNotTrial {
   readonly seed: number;
   readonly step: number;
   readonly question: WhyNotQuestion;
-  /** Whether the answer says that what is missing can be brought about at all. */
+  /** Whether, according to the answer, all missing conditions can be fulfilled. */
   readonly inReach: boolean;
-  /** It happened when what the answer says is missing was made true. */
+  /** Whether the outcome happened once the missing conditions were fulfilled. */
   readonly happened: boolean;
-  /** What was left out in a second try, and whether it happened all the same; null where nothing can be left out. */
+  /**
+   * The condition omitted in a second attempt, and whether the outcome happened anyway. Null if no condition can be
+   * omitted.
+   */
   readonly without: { readonly id: string; readonly happened: boolean } | null;
   readonly missing: readonly string[];
 }
 
-/** A state that a cluster of the swarm was in, some time on its way. */
+/** Returns the state at a random step of the swarm run with this seed. */
 export function sampleReachableState(seed: number): { readonly spec: ClusterSpec; readonly world: World } {
   const { spec, faultySteps } = runSwarm(seed);
   const run = openClusterRun(spec);
@@ -36,7 +39,9 @@ export function sampleReachableState(seed: number): { readonly spec: ClusterSpec
   return { spec, world: run.world() };
 }
 
-/** Asks a random question of a random state, of a kind that is as likely as any other. Null where there is none. */
+/**
+ * Asks a random question about a random state, with all question kinds equally likely. Null if there is nothing to ask.
+ */
 export function runWhyNotTrial(seed: number): WhyNotTrial | null {
   const { spec, world } = sampleReachableState(seed);
   const dice = new RandomStream(seed, 78);

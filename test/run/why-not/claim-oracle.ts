@@ -4,8 +4,8 @@ import type { Server } from '../../../src/raft/server.ts';
 import type { ConditionClaim } from '../../../src/run/why-not/condition.ts';
 
 /**
- * What a claim says, read off a state without any code of the answers. Null for claims about what would happen, which
- * `npm run more -- why-not` tries out instead.
+ * Evaluates a claim directly from a state, independently of the code that produces answers. Returns null for claims
+ * about what would happen, which `npm run more -- why-not` tests instead.
  */
 export function evaluateClaimFromState(claim: ConditionClaim, world: World): boolean | null {
   const servers = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
@@ -45,7 +45,9 @@ export function evaluateClaimFromState(claim: ConditionClaim, world: World): boo
   }
 }
 
-/** Claims that are about the state alone, and not about whoever asks: since when they hold can be read off, too. */
+/**
+ * Claims that depend only on the state and not on the question, so the step since which they hold can also be verified.
+ */
 export const STATE_ONLY_CLAIM_KEYS: readonly ConditionClaim['key'][] = [
   'running',
   'linked',

@@ -8,7 +8,7 @@ import type { ManuallyDrivenCluster } from './manual-cluster.ts';
 
 type ClaimOfKind<K extends ConditionClaim['key']> = Extract<ConditionClaim, { readonly key: K }>;
 
-/** Nothing that can be done makes such a condition true by itself. */
+/** Conditions that no action can fulfill directly. */
 const UNFULFILLABLE: readonly ConditionClaim['key'][] = [
   'holdsEntry',
   'upToDate',
@@ -19,24 +19,26 @@ const UNFULFILLABLE: readonly ConditionClaim['key'][] = [
   'hasSession',
   'waiting',
 ];
-/** A write is durable when time has passed, and all are: it cannot be left out. */
+/** Pending writes all become durable as time passes, so these conditions cannot be omitted. */
 const SELF_FULFILLING: readonly ConditionClaim['key'][] = ['ownVote', 'written'];
 
-/** The conditions that stand for nothing but themselves, of those that an answer says are missing. */
+/** Returns the missing conditions of an answer that have no sub-conditions. */
 export function listMissingLeafConditions(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return filterUnmetConditions(conditions).flatMap((one) =>
     one.parts.length === 0 ? [one] : listMissingLeafConditions(getRequiredParts(one)),
   );
 }
 
-/** Of a majority those voters that the answer says would do. */
+/**
+ * Returns the sub-conditions to fulfill. For a majority, these are only the voters that the answer names as sufficient.
+ */
 function getRequiredParts({ claim, parts }: WhyNotCondition): readonly WhyNotCondition[] {
   if (!('chosen' in claim)) return claim.key === 'leads' ? parts.filter((part) => !isLost(part)) : parts;
   const { chosen } = claim;
   return parts.filter(({ claim: part }) => chosen?.includes(getClaimServer(part)) === true);
 }
 
-/** What a leader has lost comes back with the next one. */
+/** Whether this is a condition that a leader has lost. The next leader regains it. */
 function isLost({ claim: { key } }: WhyNotCondition): boolean {
   return key === 'undisputed' || key === 'quorumContact';
 }
@@ -45,7 +47,7 @@ function getClaimServer(claim: ConditionClaim): number {
   return claim.key === 'ballot' ? claim.voter : 'server' in claim && claim.server !== null ? claim.server : 0;
 }
 
-/** Whether all that is missing can be brought about, as far as the answer says. */
+/** Whether, according to the answer, all missing conditions can be fulfilled. */
 export function areConditionsFulfillable(conditions: readonly WhyNotCondition[]): boolean {
   return filterUnmetConditions(conditions).every((one) => {
     const { claim } = one;
@@ -63,7 +65,7 @@ export function canOmitCondition({ claim }: WhyNotCondition): boolean {
   return !SELF_FULFILLING.includes(claim.key) && !UNFULFILLABLE.includes(claim.key);
 }
 
-/** Makes true what an answer says is missing, in its order, and nothing else; `without` is left as it is. */
+/** Fulfills exactly the conditions that an answer lists as missing, in order, except for `without`. */
 export class ConditionFulfiller {
   private readonly lab: ManuallyDrivenCluster;
   private readonly without: WhyNotCondition | null;
@@ -77,7 +79,10 @@ export class ConditionFulfiller {
     for (const one of filterUnmetConditions(conditions)) if (!this.isOmitted(one)) this.fulfill(one);
   }
 
-  /** Time that passes for one passes for all; what is said to one about an entry says all that came before. */
+  /**
+   * Omitting one condition also omits related ones: time passes for all servers at once, and replicating an entry also
+   * replicates all earlier ones.
+   */
   private isOmitted(one: WhyNotCondition): boolean {
     const { without } = this;
     if (without === null) return false;
@@ -141,7 +146,7 @@ export class ConditionFulfiller {
     }
   }
 
-  /** For as long as it says, and as long as it takes after a restart in the meantime. */
+  /** Waits as long as the answer says, and longer if the voter restarted in the meantime. */
   private wait({ next }: WhyNotCondition, { voter, electionTimeoutUs }: ClaimOfKind<'noContact'>): void {
     for (const step of next) if (step.kind === 'wait') this.lab.waitUntil(step.untilUs);
     this.lab.waitForSilence(voter, electionTimeoutUs);
@@ -152,7 +157,10 @@ export class ConditionFulfiller {
     return index <= log.baseIndex || log.termAt(index) === this.lab.server(leader).log.termAt(index);
   }
 
-  /** Whoever asks in an older term learns the newer one from the refusal, and stands again before it asks anybody else. */
+  /**
+   * A candidate in an older term learns the newer term from the rejection, and starts a new election before it asks
+   * other voters.
+   */
   private collectVotes(one: WhyNotCondition, { server }: ClaimOfKind<'majority'>): void {
     const needed = getRequiredParts(one);
     const rest = (ballot: WhyNotCondition): readonly WhyNotCondition[] => ballot.parts;

@@ -58,9 +58,9 @@ describe('who leads if everybody waits', () => {
 });
 
 describe('in random outages', () => {
-  // `npm run more -- outages 300` judges many more.
+  // `npm run more -- outages 300` checks many more outages.
   test('every sentence comes true, and every repair brings a leader and a commit', () => {
-    // In 5141, a leader still commits before a removed server deposes it.
+    // With seed 5141, a leader still commits before a removed server deposes it.
     const seeds = [5141, ...Array.from({ length: caseCount(9, 60) }, (_, place) => place + 1)];
     const misses = seeds.flatMap((seed) => {
       const { timeline } = generateRandomOutage(seed);

@@ -21,18 +21,23 @@ import {
 import { listAllOpenWhyNotQuestions } from './questions.ts';
 import { AnswerGroundTruth, findFalseSentences } from './sentences.ts';
 
-/** Judges an answer as a person reads it: each sentence and each repair is compared with what the run then does. */
+/**
+ * Checks an answer as a user reads it: each sentence and each suggested repair is compared with what the run then does.
+ */
 
 const formatter = createTextFormatters(texts);
 
 export interface AnswerVerdict {
   readonly answer: string;
   readonly repairs: number;
-  /** What is wrong with the answer. Empty if it is right. */
+  /** The errors in the answer. Empty if it is correct. */
   readonly misses: readonly string[];
 }
 
-/** Why nobody leads, and, where something is open, one question about an entry and one about a client. */
+/**
+ * Returns the question why there is no leader, plus one about an uncommitted entry and one about a waiting client, if
+ * any.
+ */
 export function pickQuestionsToJudge(timeline: Timeline, seed: number): WhyNotQuestion[] {
   const open = listAllOpenWhyNotQuestions(getMomentAtStep(timeline).world);
   const oneOf = (kind: WhyNotQuestion['kind']): WhyNotQuestion[] => {
@@ -64,7 +69,7 @@ export function judgeWhyNotAnswer(timeline: Timeline, question: WhyNotQuestion):
   return { answer, repairs: outlook.repairs.length, misses };
 }
 
-/** What the lines below the answer claim, and what the answer should have said. */
+/** Checks the advice shown below the answer, and reports anything that the answer should have mentioned. */
 function findOmissions(
   timeline: Timeline,
   question: WhyNotQuestion,
@@ -96,13 +101,17 @@ function repairHelps(moment: RunMoment, question: WhyNotQuestion, { aim }: WhyNo
     observeRunContinuation(moment, forUs).reigns.some(
       ({ fromUs, untilUs }) => fromUs <= moment.world.nowUs + forUs / 2 && untilUs === Infinity,
     );
-  // Commands that are sent at once can change who may be elected, so they are also sent only after half of the time.
+  // Commands sent immediately can change which servers are electable, so also try sending them only after half the
+  // time.
   const commitsLater = () =>
     probeForNewCommits({ ...moment, world: observeRunContinuation(moment, forUs / 2).world }, forUs / 2);
   return (probeForNewCommits(moment, forUs).length > 0 || commitsLater().length > 0) && (aim !== 'stays' || stays());
 }
 
-/** When the entry is committed, or the client stops waiting, and how. */
+/**
+ * Returns the time and outcome when the entry is committed or the client stops waiting. Null if that does not happen
+ * within `forUs`.
+ */
 function whenItHappens({ spec, world }: RunMoment, question: WhyNotQuestion, forUs: number) {
   const run = openClusterRun(spec, world);
   while (run.advance(world.nowUs + forUs)) {
@@ -126,7 +135,9 @@ function outcomeIn(run: ClusterRun, question: WhyNotQuestion): string | null {
   return state.finished.toArray().find(({ request }) => request === question.request)?.outcome ?? null;
 }
 
-/** Everything that one person can mend at once: a server, a disk, or both directions of a connection. */
+/**
+ * Lists every single repair: restarting or resuming a server, fixing a disk, or restoring both directions of a link.
+ */
 function listSingleRepairs({ hosts, links }: World): ClusterAction[][] {
   const repairs: ClusterAction[][] = hosts.flatMap(({ address: server, up, paused, diskSpeed }) => [
     ...(up ? [] : [[{ do: 'restart', server } as const]]),

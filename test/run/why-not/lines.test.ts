@@ -17,13 +17,13 @@ function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.flatMap((one) => [one, ...all(one.parts)]);
 }
 
-/** The lines of all answers at a step that are not as the states say; with how many were compared. */
+/** Returns the lines of all answers at a step that contradict the actual state, and the number of lines compared. */
 function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wrong: string[]; compared: number } {
   const worlds = Array.from({ length: withSince ? step + 1 : 0 }, (_, before) => timeline.worldAt(before));
   const world = timeline.worldAt(step);
   const wrong: string[] = [];
   let compared = 0;
-  // Every kind of question, but not about every entry.
+  // Covers every kind of question, but only a sample of the entries.
   const questions = listAllOpenWhyNotQuestions(world).filter((_, place, { length }) => length < 40 || place % 7 === 0);
   for (const question of questions) {
     const answer = answerWhyNotQuestion(timeline.spec, world, question);
@@ -50,7 +50,7 @@ it('every line of every answer is as the state says, at the stops of scenes', as
   for (const [place, { id, variant, name }] of ALL_SCENES.entries()) {
     if (!isFullSuite && place % 12 !== 0) continue;
     const scenario = await loadScene(id, variant);
-    // With a broken rule, what counts as up to date is another matter.
+    // A broken rule can change what counts as an up-to-date log.
     if (scenario.lesson !== undefined || scenario.broken !== undefined) continue;
     const timeline = Timeline.of(scenarioToSpec(scenario));
     timeline.extendTo({ atUs: 10_000_000, steps: 3000 });

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { runWhyNotTrial, type WhyNotTrial } from './brute-force.ts';
 
-// npm run more -- why-not --states 1000: asks "why not" in random reachable states, and tries the answers out.
+// npm run more -- why-not --states 1000: asks "why not" questions in random reachable states and tests the answers.
 
 const { values } = parseArgs({
   options: {

@@ -20,8 +20,8 @@ type MessageFilter = (message: WireMessage) => boolean;
 const ANY_MESSAGE: MessageFilter = () => true;
 
 /**
- * A world in which nothing happens but what is done to it: all messages are held, all timers frozen. What is done are
- * actions that anybody can take, so whatever comes about here can come about in the run.
+ * A cluster in which nothing happens unless the test triggers it: all messages are held and all timers are frozen. It
+ * uses only actions available to a user, so any state reached here is also reachable in the real run.
  */
 export class ManuallyDrivenCluster {
   run: ClusterRun;
@@ -51,7 +51,7 @@ export class ManuallyDrivenCluster {
     return this.run.links[this.run.linkIndex(from, to)]?.cut === true;
   }
 
-  /** Everything that moves by itself stands still: writes alone go on. */
+  /** Holds all in-flight messages and freezes all timers. Only disk writes continue. */
   private holdMessagesAndTimers(): void {
     for (const item of this.run.queue.sorted()) {
       if (item.kind === 'envelope') this.act({ do: 'hold', message: item });
@@ -64,7 +64,7 @@ export class ManuallyDrivenCluster {
     }
   }
 
-  /** All writes come to their end. */
+  /** Runs until all pending disk writes have completed. */
   settle(): void {
     while (this.run.advance());
   }
@@ -82,17 +82,17 @@ export class ManuallyDrivenCluster {
     this.settle();
   }
 
-  /** So much time goes by that a server has heard from no leader for an election timeout. */
+  /** Advances time until the server has not heard from a leader for one election timeout. */
   waitForSilence(id: number, electionTimeoutUs: number): void {
     const { clock } = this.run.host(id);
     const { heardLeaderUs } = this.server(id);
     if (heardLeaderUs !== null) this.waitUntil(localToVirtualTime(clock, heardLeaderUs + electionTimeoutUs));
   }
 
-  /** Time goes by, and nothing else. */
+  /** Advances time to `atUs` without triggering any timer or message. */
   waitUntil(atUs: number): void {
     if (atUs <= this.run.nowUs) return;
-    // An action that is ignored, as its server is there already: a step at that time, and no more.
+    // A no-op action (the server has already joined), which only forces a step at that time.
     const nothing = { place: { atUs }, action: { do: 'join', server: 1 } as const };
     this.run = openClusterRun(
       { ...this.spec, actions: [nothing] },
@@ -102,7 +102,7 @@ export class ManuallyDrivenCluster {
     this.run = openClusterRun(this.spec, { ...this.run.world(), actionsDone: INITIAL_PLAN_PROGRESS });
   }
 
-  /** What is on its way there arrives, in the order of sending, unless the link is cut. Tells how much that was. */
+  /** Delivers the matching held messages in sending order, unless the link is cut. Returns how many were delivered. */
   deliver(
     from: Address,
     to: Address,
@@ -119,7 +119,7 @@ export class ManuallyDrivenCluster {
     return matching.length;
   }
 
-  /** A leader and a follower talk, until `done` or for so long. */
+  /** Exchanges replication messages between a leader and a follower until `done`, for at most 200 rounds. */
   replicate(leader: number, follower: number, done: () => boolean): void {
     const { currentTerm } = this.server(leader);
     const request: MessageFilter = ({ type, ...message }) =>
@@ -135,7 +135,7 @@ export class ManuallyDrivenCluster {
     }
   }
 
-  /** A candidate, or pre-candidate, asks a voter and hears from it. */
+  /** Delivers a candidate's or pre-candidate's vote request to a voter, and the response back. */
   askForVote(candidate: number, voter: number): void {
     const { role, currentTerm } = this.server(candidate);
     if (role !== 'candidate' && role !== 'pre-candidate') return;
@@ -150,7 +150,7 @@ export class ManuallyDrivenCluster {
     );
     const is = this.server(candidate);
     if (is.role !== role || is.currentTerm !== currentTerm) return;
-    // What the voter said when it was asked before is not what it says now.
+    // Exclude responses to earlier requests, because the voter may answer differently this time.
     const old = this.run.held.slice();
     if (this.deliver(candidate, voter, asks) === 0) {
       this.fireTimer(candidate, HEARTBEAT_TIMER);
@@ -159,7 +159,7 @@ export class ManuallyDrivenCluster {
     this.deliver(voter, candidate, isVoteResponse, old);
   }
 
-  /** A client's question gets where it goes, and so do the answers that send it on. */
+  /** Delivers a client's request and any responses that redirect it, until it reaches its destination. */
   routeClientRequest(client: Address, request: number): void {
     const asks: MessageFilter = (message) => message.type === 'ClientRequest' && message.request === request;
     const isRedirect: MessageFilter = (message) =>
@@ -174,7 +174,7 @@ export class ManuallyDrivenCluster {
     }
   }
 
-  /** A command for a leader, from the first client that reaches it. */
+  /** Submits a command to the leader from the first client that can reach it. */
   command(leader: number): void {
     for (const { address } of this.run.hosts) {
       if (address <= CLIENT_ADDRESS_BASE || this.isCut(address, leader)) continue;

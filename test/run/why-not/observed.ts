@@ -5,7 +5,10 @@ import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 
-/** What happens when a run goes on, read from the servers after every step. Nothing here comes from src/run/why-not. */
+/**
+ * Observes how a run continues by reading the server states after every step. Deliberately independent of
+ * src/run/why-not.
+ */
 
 export interface RunMoment {
   readonly spec: ClusterSpec;
@@ -16,7 +19,7 @@ export function getMomentAtStep(timeline: Timeline, step = timeline.steps): RunM
   return { spec: timeline.spec, world: timeline.worldAt(step) };
 }
 
-/** As on the page when somebody presses a button with these actions. */
+/** Returns the moment after branching with these actions, as when a user clicks a repair button on the page. */
 export function getMomentAfterActions(timeline: Timeline, actions: readonly ClusterAction[]): RunMoment {
   const { steps } = timeline;
   const placed = actions.map((action) => ({ place: { afterStep: steps }, action }));
@@ -43,9 +46,9 @@ export interface ObservedLeaderPeriod {
   server: Server;
   readonly fromUs: number;
   untilUs: number;
-  /** Who told it of a success, itself included. */
+  /** The sender of each successful AppendEntries response, plus the leader itself. */
   readonly followers: number[];
-  /** The candidates of the term that ended it. */
+  /** The candidates of the term that ended this leadership. */
   deposedBy: readonly number[];
   isEndedByAction: boolean;
 }
@@ -53,7 +56,7 @@ export interface ObservedLeaderPeriod {
 export interface ObservedRunContinuation {
   readonly reigns: readonly ObservedLeaderPeriod[];
   readonly actions: readonly { readonly atUs: number; readonly action: ClusterAction }[];
-  /** By connection, as `1–2`: when one of its directions was cut or restored. */
+  /** The times at which either direction of a link was cut or restored, keyed by link, such as `1–2`. */
   readonly changes: ReadonlyMap<string, ReadonlySet<number>>;
   readonly world: World;
 }
@@ -112,8 +115,8 @@ function listChangedLinks({ links, hosts }: ClusterRun, before: World['links']):
 }
 
 /**
- * When commands are committed that did not exist at this moment, and by whom. A client with sound connections sends one to
- * every leader, ten times in each election timeout.
+ * Returns when, and by which leader, entries created after this moment are committed. A client with healthy links sends
+ * a command to every leader ten times per election timeout.
  */
 export function probeForNewCommits(
   moment: RunMoment,

@@ -11,7 +11,7 @@ import {
   type RunMoment,
 } from './observed.ts';
 
-/** A run whose last step is the moment that is asked about. */
+/** A run whose last step is the moment to ask about. */
 export interface RandomOutage {
   readonly kind: 'swarm' | 'plain' | 'removed' | 'lossy' | 'flapping';
   readonly timeline: Timeline;
@@ -23,7 +23,10 @@ const KINDS: readonly RandomOutage['kind'][] = [
   ...(['swarm', 'plain', 'flapping'] as const),
 ];
 
-/** A random cluster on which so much has befallen that it has no leader that keeps its majority. Every third has an odd fault. */
+/**
+ * Generates a random cluster with enough faults that no leader keeps its majority. Every third one has an unusual
+ * fault: a removed server, lossy links or flapping links.
+ */
 export function generateRandomOutage(seed: number): RandomOutage {
   const kind = KINDS[seed % KINDS.length] ?? 'plain';
   for (let attempt = 0; ; attempt++) {
@@ -36,16 +39,16 @@ export function generateRandomOutage(seed: number): RandomOutage {
   }
 }
 
-/** A cluster whose leader has a majority and keeps it is no outage. */
+/** False if the cluster has a leader that keeps its majority. */
 function isOutage(moment: RunMoment): boolean {
   const { reigns, changes } = observeRunContinuation(moment, electionTimeoutsToUs(moment, 5));
   const [first] = reigns;
   if (first?.fromUs !== moment.world.nowUs || reigns.length > 1 || changes.size > 0) return true;
-  // Some answers may have been on their way.
+  // Count only the later responses, because the first ones may already have been in flight.
   return !isMajorityOfVoters(first.server, [first.server.id, ...first.followers.slice(first.followers.length / 2)]);
 }
 
-/** A cluster with any settings, some time on its way through random faults, and some more of them just now. */
+/** Takes a swarm run with random settings partway through its faults, and injects more faults at that step. */
 function swarmOutage(seed: number, dice: RandomStream): Timeline {
   const { spec, world } = sampleReachableState(seed);
   const servers = world.hosts.filter(({ state }) => state.kind === 'server').map(({ address }) => address);
@@ -72,7 +75,10 @@ function sampleFault(dice: RandomStream, servers: readonly number[]): ClusterAct
   ]);
 }
 
-/** A file as a person writes it: faults at about one second, often a busy client, and sometimes more to come. */
+/**
+ * Generates a scenario like a handwritten one: faults at about one second, often a busy client, and sometimes later
+ * actions.
+ */
 function generateScenario(seed: number, kind: RandomOutage['kind'], dice: RandomStream): object {
   const servers = Array.from({ length: dice.pick([3, 3, 4, 5, 5, 7]) }, (_, place) => `S${place + 1}`);
   const flags = ['preVote', 'stickiness', 'checkQuorum'].map((flag) => [flag, dice.chance(25)] as const);

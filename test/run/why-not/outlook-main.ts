@@ -1,7 +1,8 @@
 import { judgeWhyNotAnswer, pickQuestionsToJudge } from './judge.ts';
 import { generateRandomOutage } from './outages.ts';
 
-// npm run more -- outages 300 1: judges what is said of random outages, by playing on. A third argument prints every answer.
+// npm run more -- outages 300 1: checks the explanations of random outages by continuing each run. A third argument
+// prints every answer.
 
 const [wanted = 300, first = 1] = process.argv.slice(2, 4).map(Number);
 const counts = new Map<string, { outages: number; answers: number; wrong: number; repairs: number }>();

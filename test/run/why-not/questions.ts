@@ -3,7 +3,7 @@ import { peersOf, type Server } from '../../../src/raft/server.ts';
 import type { WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import type { ManuallyDrivenCluster } from './manual-cluster.ts';
 
-/** Everything in a world that somebody can point at and ask why it has not happened. */
+/** Returns every "why not" question that a user could ask about this world. */
 export function listAllOpenWhyNotQuestions(world: World): WhyNotQuestion[] {
   const servers = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
   const clients = world.hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []));
@@ -22,7 +22,7 @@ export function listAllOpenWhyNotQuestions(world: World): WhyNotQuestion[] {
   ];
 }
 
-/** Whom of those that it asked a candidate has no vote from. */
+/** Returns a question for each peer that has not voted for this candidate in its term. */
 function voteQuestions(candidate: Server, servers: readonly Server[]): WhyNotQuestion[] {
   if (candidate.role !== 'candidate') return [];
   const peers = peersOf(candidate);
@@ -34,7 +34,7 @@ function voteQuestions(candidate: Server, servers: readonly Server[]): WhyNotQue
     .map(({ id: voter }) => ({ kind: 'vote', voter, candidate: candidate.id }));
 }
 
-/** Of every entry that somebody has: not committed, not there, not applied. */
+/** For every entry in any log, returns the applicable questions: why it is not committed, not stored or not applied. */
 function entryQuestions(servers: readonly Server[]): WhyNotQuestion[] {
   const questions: WhyNotQuestion[] = [];
   const seen = new Set<string>();
@@ -56,7 +56,7 @@ function entryQuestions(servers: readonly Server[]): WhyNotQuestion[] {
   return questions;
 }
 
-/** Whether it has happened by now, told from the state alone. */
+/** Whether the outcome that the question asks about has happened, judged from the state alone. */
 export function hasQuestionOutcomeHappened(lab: ManuallyDrivenCluster, question: WhyNotQuestion): boolean {
   const has = ({ log }: Server, index: number, term: number): boolean =>
     index < log.baseIndex || log.termAt(index) === term;
@@ -84,7 +84,7 @@ export function hasQuestionOutcomeHappened(lab: ManuallyDrivenCluster, question:
       if (state.kind !== 'client') return false;
       for (let place = 0; place < state.finished.length; place++) {
         const finished = state.finished.get(place);
-        // That its session has expired is an answer, too, though not the one that it hoped for (sessionRule).
+        // An expired session also counts as an answer, although not the one the client wanted (sessionRule).
         if (finished?.request === question.request) return ['applied', 'sessionExpired'].includes(finished.reason);
       }
       return false;

@@ -17,7 +17,7 @@ import {
 
 type OutcomeFinder = (forUs: number) => { readonly atUs: number; readonly outcome: string } | null;
 
-/** What is true of a moment, and of the 20 election timeouts after it. */
+/** The observed facts about a moment and the 20 election timeouts after it, against which an answer is checked. */
 export class AnswerGroundTruth {
   readonly timeline: Timeline;
   readonly answer: string;
@@ -26,7 +26,9 @@ export class AnswerGroundTruth {
   readonly forUs: number;
   readonly seen: ObservedRunContinuation;
   readonly commits: ReturnType<typeof probeForNewCommits>;
-  /** The run that causes speak of: with no further fault or repair, unless the answer says "after them". */
+  /**
+   * The moment that the stated causes refer to: without further faults or repairs, unless the answer says "after them".
+   */
   readonly lasting: RunMoment;
   readonly ahead: ObservedRunContinuation;
   readonly isLossy: boolean;
@@ -61,13 +63,13 @@ export class AnswerGroundTruth {
     return links[(from - 1) * hosts.length + to - 1];
   }
 
-  /** At least at times. */
+  /** Whether the link works at least some of the time. */
   reaches(from: number, to: number): boolean {
     const changes = this.ahead.changes.get(`${Math.min(from, to)}–${Math.max(from, to)}`)?.size ?? 0;
     return from !== to && (this.link(from, to)?.cut === false || changes > 2);
   }
 
-  /** As they are when everybody has waited. */
+  /** The server states at the end of the observation period. */
   get servers(): Server[] {
     return listRaftServerStates(this.ahead.world);
   }
@@ -77,12 +79,12 @@ export class AnswerGroundTruth {
     return ids.filter((one) => this.isOperational(one) && this.reaches(id, one) && this.reaches(one, id));
   }
 
-  /** Nothing is committed any more, once what is under way has ended. */
+  /** Whether nothing more is committed once the work in progress has finished. */
   get isStalled(): boolean {
     return probeForNewCommits({ ...this.lasting, world: this.ahead.world }, this.forUs).length === 0;
   }
 
-  /** The times as a leader of this server, up to a time that may be far ahead. */
+  /** Returns this server's periods as leader. `untilUs` extends the observation to a time that may be far ahead. */
   listLeaderPeriods(id: number, untilUs = 0): ObservedLeaderPeriod[] {
     const forUs = untilUs - this.now.world.nowUs + this.forUs;
     const { reigns } = untilUs === 0 ? this.seen : observeRunContinuation(this.now, forUs);
@@ -94,14 +96,14 @@ export class AnswerGroundTruth {
     return observeRunContinuation(this.now, atUs - nowUs).reigns.some(({ fromUs }) => fromUs > nowUs && fromUs < atUs);
   }
 
-  /** "If nobody does anything" is right only if the scenario does nothing either. */
+  /** A sentence starting with "If nobody" is correct only if the scenario has no actions before `atUs` either. */
   isPremiseTrue(sentence: string, atUs: number): boolean {
     const { actions } = observeRunContinuation(this.now, atUs - this.now.world.nowUs);
     return !sentence.startsWith('If nobody') || actions.every((one) => one.atUs >= atUs);
   }
 }
 
-/** The servers and the numbers that a sentence names. Times are in microseconds. */
+/** The servers and numbers mentioned in a sentence. Times are in microseconds. */
 interface SentenceFacts {
   readonly sentence: string;
   readonly id: number;
@@ -130,7 +132,7 @@ const happens =
     return found?.atUs === us && found.outcome === outcome && truth.isPremiseTrue(sentence, us);
   };
 
-/** An end that comes soon has to be told, unless the scenario brings it. */
+/** If a leadership ends soon, the answer must say so, unless a scenario action ends it. */
 function isEndMentioned(truth: AnswerGroundTruth, { untilUs, isEndedByAction, server }: ObservedLeaderPeriod): boolean {
   return (
     untilUs > truth.now.world.nowUs + truth.forUs ||
@@ -152,7 +154,7 @@ function deposes(truth: AnswerGroundTruth, id: number, isApart: (leader: Server)
 
 const isOutside = (id: number) => (leader: Server) => !JSON.stringify(leader.configuration).includes(String(id));
 
-/** In percent, between all servers that run, or on one connection. */
+/** Returns the loss rates in percent on one link, or on all links between running servers. */
 function listLossPercents(truth: AnswerGroundTruth, pair?: string): number[] {
   const running = truth.servers
     .map(({ id }) => id)
@@ -173,7 +175,7 @@ function flaps(truth: AnswerGroundTruth, named: SentenceFacts): boolean {
   return areNamed && (named.us === 0 || isEvery);
 }
 
-/** Loss is to blame only if leaders change or answer less than they would without it. */
+/** Message loss is to blame only if leaders last longer or get more responses without it. */
 function isLossToBlame(truth: AnswerGroundTruth): boolean {
   const { spec, world } = truth.lasting;
   const lossless = observeRunContinuation(
@@ -188,7 +190,7 @@ function isLossToBlame(truth: AnswerGroundTruth): boolean {
   );
 }
 
-/** Every sentence that an answer about the leader may have, and when it is true. */
+/** A pattern for every sentence that an answer about the leader can contain, and the check for whether it is true. */
 const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
   [/^No server leads\./, (truth) => listRunningLeaders(truth.now.world).length === 0],
   [/but it can commit nothing/, (truth, { id }) => leadsNow(truth, id) && truth.commits.length === 0],
@@ -199,7 +201,8 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
       if (!leadsNow(truth, id)) return false;
       if (!truth.isLossy)
         return !truth.commits.some(({ server, atUs }) => server === id && atUs < truth.now.world.nowUs + soonUs);
-      // A command would change which messages are lost. So answers are counted, of which two may have been on their way.
+      // Sending a command would change which messages are lost, so count responses instead. Two of them may already
+      // have been in flight.
       const { server, followers = [] } =
         observeRunContinuation(truth.now, soonUs).reigns.find((one) => one.server.id === id) ?? {};
       const often = followers.filter((one) => one === id || followers.filter((other) => other === one).length > 2);
@@ -361,7 +364,10 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
   ],
 ];
 
-/** Of an answer about an entry or a client, sentences about single conditions are left to `npm run more -- why-not`. */
+/**
+ * Returns the false sentences of an answer. In answers about an entry or a client, sentences about individual
+ * conditions are skipped; `npm run more -- why-not` checks those.
+ */
 export function findFalseSentences(answer: string, evidence: AnswerGroundTruth, isAllJudged: boolean): string[] {
   return answer.split(/(?<=\.) /).filter((sentence) => {
     const [id = 0, ...others] = [...sentence.matchAll(/S(\d+)/g)].map(([, one]) => Number(one));

@@ -9,7 +9,7 @@ function run(actions: readonly object[], members: object = {}): Timeline {
   return runTimeline({ raftlight: 1, servers: 3, timers: s1First, ...members, actions }, { atUs: 2_000_000 });
 }
 
-/** The first event after a time that has this type, at a server if one is named. */
+/** Returns the first event after the given time that matches the predicate. */
 function eventAfter(timeline: Timeline, ms: number, matches: (event: TraceEvent) => boolean): TraceEvent {
   for (let step = timeline.index.stepAt(ms * 1000); step <= timeline.steps; step++) {
     const event = timeline.eventsOf(step).find(matches);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { caseCount } from '../../full-suite.ts';
 import { runWhyNotTrial, type WhyNotTrial } from './brute-force.ts';
 
-// `npm run more -- why-not --states N` tries more (docs/figures.md).
+// `npm run more -- why-not --states N` checks more states (docs/figures.md).
 const STATES = caseCount(40, 150);
 const SHARE = caseCount(0.9, 0.95);
 
@@ -20,7 +20,7 @@ test(`of ${STATES} random states: what an answer says is missing is what is miss
   console.log(`one of them left out, it did not in ${needed.length} of ${tried.length}`);
   expect(happened.length).toBeGreaterThanOrEqual(SHARE * inReach.length);
   expect(needed.length).toBeGreaterThanOrEqual(SHARE * tried.length);
-  // What is out of reach does not come about by all the rest.
+  // An outcome declared unreachable must not happen when all other conditions are fulfilled.
   expect(trials.filter((trial) => !trial.inReach && trial.happened)).toEqual([]);
   // Every kind of question was asked.
   expect(new Set(inReach.map(({ question }) => question.kind)).size).toBe(8);

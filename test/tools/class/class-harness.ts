@@ -9,11 +9,14 @@ import { pathToFileURL } from 'node:url';
 import { PhoneClient, type PhoneSession, type PostPhoneRequest } from '../../../src/tools/class/command/phone.ts';
 import { PHONE_POLL_INTERVAL_MS } from '../../../src/tools/class/model/protocol.ts';
 
-/** A lecture hall on this machine: the real command on 127.0.0.1, and phones that run the real program without a page. */
+/**
+ * Test harness for a class: runs the real `class` command on 127.0.0.1, with simulated phones that use the real client
+ * code without a page.
+ */
 
 const REQUEST_TIMEOUT_MS = 5_000;
 
-/** A text is sent as it is. */
+/** Sends a POST request. A string body is sent unchanged; anything else is serialized as JSON. */
 export function postJson(url: string, body: unknown, agent?: Agent): Promise<{ status: number; body: unknown }> {
   return new Promise((onResponse, onError) => {
     const options = {
@@ -36,7 +39,7 @@ export function postJson(url: string, body: unknown, agent?: Agent): Promise<{ s
   });
 }
 
-/** What a phone must not get through with. `poll` is open, and has three options. */
+/** Returns phone request bodies that the server must reject. `poll` must be an open poll with three options. */
 export function createInvalidRequestBodies(code: string, token: string, poll: string): string[] {
   const own = { class: code, token };
   const values = [3, -1, 0.5, '0', null, 1e308, [0]];
@@ -57,7 +60,7 @@ export function createInvalidRequestBodies(code: string, token: string, poll: st
   return ['', '{', 'x'.repeat(5_000), ...bodies.map((body) => JSON.stringify(body))];
 }
 
-/** `raftlight class`, in an empty folder that is also its home and its folder for temporary files. */
+/** Runs `raftlight class` as a child process in an empty folder, which is also its HOME and TMPDIR. */
 export class ClassServerProcess {
   page = '';
   phones = '';
@@ -67,7 +70,7 @@ export class ClassServerProcess {
 
   private readonly program: string | null;
 
-  /** Without a `program` it runs the sources. */
+  /** `program` is the path of a built CLI. If it is null, the CLI is bundled from the sources. */
   constructor(program: string | null = null) {
     this.program = program;
   }
@@ -76,7 +79,7 @@ export class ClassServerProcess {
     return this.child?.pid ?? 0;
   }
 
-  /** It takes free ports at first, and the same ones when it starts again. */
+  /** Starts the server on free ports. A restart reuses the same ports. */
   async start(): Promise<this> {
     const { bundleForNode } = (await import(/* @vite-ignore */ pathToFileURL('scripts/lib/bundle.mjs').href)) as {
       bundleForNode: (entry: string) => Promise<string>;
@@ -108,7 +111,7 @@ export class ClassServerProcess {
     if (child?.kill('SIGKILL') === true) await once(child, 'exit');
   }
 
-  /** Returns the files that it has written. */
+  /** Kills the server, removes its folder and returns the names of the files it wrote there. */
   async stop(): Promise<string[]> {
     await this.kill();
     const files = readdirSync(this.folder);
@@ -117,14 +120,14 @@ export class ClassServerProcess {
   }
 }
 
-/** A phone with a connection of its own, which asks as often as the page of a phone does. */
+/** A simulated phone with its own HTTP connection, which polls as often as the real phone page. */
 export class SimulatedPhone {
   readonly line: PhoneClient;
   readonly refusals: string[] = [];
   readonly answerTimesMs: number[] = [];
-  /** An offline phone asks in vain, and one that sleeps does not ask. */
+  /** An offline phone keeps polling, but its requests fail. A sleeping phone does not poll. */
   state: 'awake' | 'asleep' | 'offline' | 'gone' = 'awake';
-  /** Called when another poll is on show. */
+  /** Called when the phone receives a different poll. */
   onPoll: (line: PhoneClient) => unknown = () => undefined;
   private readonly agent = new Agent({ keepAlive: true, maxSockets: 1 });
 
@@ -155,7 +158,7 @@ export class SimulatedPhone {
   }
 }
 
-/** They arrive one after the other, all within the time between two requests. */
+/** Creates phones whose first requests are spread evenly over one polling interval. */
 export function createSimulatedPhones(server: ClassServerProcess, code: string, count: number): SimulatedPhone[] {
   return Array.from(
     { length: count },

@@ -4,7 +4,7 @@ import { PhoneClient, type PhoneSession } from '../../../src/tools/class/command
 import { CLASS_SERVER_LIMITS, type ClassScreen } from '../../../src/tools/class/model/protocol.ts';
 import { createPollScreen, createQuestionView, LECTURER_KEY, OTHER_LECTURER_KEY } from './support.ts';
 
-/** A server in virtual time, with the program of real phones on the other end. */
+/** A class server running in virtual time, connected to the real phone client code. */
 class ClassFixture {
   nowMs = 1_000_000;
   classes = new ClassRegistry(() => this.nowMs);

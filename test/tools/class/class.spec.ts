@@ -26,7 +26,7 @@ import {
   simulateClassRounds,
 } from './support.ts';
 
-/** `npm run more -- class-lecture` sets this. Its screenshots are in .cache/class. */
+/** Set by `npm run more -- class-lecture`, which writes its screenshots to .cache/class. */
 const IS_FULL_LECTURE = process.env['WHOLE_CLASS'] !== undefined;
 const words = en.theClass;
 const PHONE = { width: 390, height: 844 };
@@ -74,7 +74,7 @@ async function answer(phone: Page, ...places: readonly number[]): Promise<void> 
   await expect(status(phone)).toHaveText(words.phone.counted);
 }
 
-/** Presses the clicker as a lecturer does, who reads each stop on the way. */
+/** Presses the presentation clicker until `isThere` is true, pausing at each stop as a lecturer would. */
 async function advanceUntil(clicked: Page, isThere: () => Promise<boolean>): Promise<void> {
   for (let press = 0; press < 40 && !(await isThere()); press++) {
     const before = await headline(clicked).innerText();
@@ -95,7 +95,7 @@ async function expectSameRun(page: Page, link: string, hash: string): Promise<vo
   await expect.poll(() => getStateHash(page), 'the state that the link opens').toBe(hash);
 }
 
-/** A browser under test never hides a page, so the page is told what a phone would tell it, and loses its network. */
+/** A browser under test never hides a page, so this fakes a sleeping phone's visibility change and takes it offline. */
 async function setAsleep(phone: Page, isAsleep: boolean): Promise<void> {
   await phone.context().setOffline(isAsleep);
   await phone.evaluate((value) => {
@@ -114,7 +114,7 @@ function launchFirefox(): Promise<Browser> {
   return firefox.launch({ ...found.firefox, args: [] });
 }
 
-/** The link on the phone follows the room within a few seconds. */
+/** The link on the phone catches up with the lecturer's run within a few seconds. */
 async function expectSameRunEverywhere(browser: Browser, phone: Page, hash: string): Promise<void> {
   const fox = await launchFirefox();
   for (const other of [browser, fox]) {
@@ -128,7 +128,10 @@ async function expectSameRunEverywhere(browser: Browser, phone: Page, hash: stri
   await fox.close();
 }
 
-/** Goes to the next round, in which the groups mean what Raft says, or the opposite. One phone in ten answers at random. */
+/**
+ * Advances to the next round and has each group answer as Raft would, or the opposite. One phone in ten answers at
+ * random.
+ */
 async function answerInGroups(
   room: Page,
   phones: readonly SimulatedPhone[],
@@ -230,7 +233,7 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   await phone.locator('#option0').waitFor();
   if (IS_FULL_LECTURE)
     console.log(`At 400 kbit/s the answers were there after ${Math.round(performance.now() - startMs)} ms.`);
-  // The room hears of a changed answer a moment later, and shows no sign of that to wait for.
+  // A changed answer reaches the lecturer's page shortly afterwards, with no visible signal to wait for.
   await answer(phone, 0);
   for (const option of await phone.getByRole('button').all())
     expect((await option.boundingBox())?.height).toBeGreaterThanOrEqual(44);
@@ -359,7 +362,7 @@ if (IS_FULL_LECTURE) {
           if ((round[0]?.step ?? 0) > (broken?.step ?? Infinity)) break;
           await answerInGroups(room, phones, dice, round, wrong);
           await takeScreenshots(`${name} ${nth}-asked`, room, seen);
-          // Once, the lecturer waits until the time is up.
+          // In one round, the lecturer lets the timer run out instead of advancing.
           if (mistake !== null || nth > 0) await room.keyboard.press('PageDown');
           const isLikeRaft = round.every((choice) => !wrong.includes(formatServerDecision(choice)));
           await expect(headline(room)).toContainText(isLikeRaft ? words.likeRaft : words.unlikeRaft);

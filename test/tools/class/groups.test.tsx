@@ -34,7 +34,7 @@ function toNextRound() {
   return getPendingDecisions(appStore.getState(), classroomStore.getState());
 }
 
-/** The answers of the groups of S1, S2 and so on. */
+/** Submits the answer counts of the student groups that play S1, S2 and so on. */
 function decide(...groups: readonly AnswerCounts[]): void {
   const round = toNextRound();
   classroomStore.setState({

@@ -1,5 +1,5 @@
-// npm run more -- class-load [PHONES]: what a class server has to bear, on 127.0.0.1, in about two minutes. Processor time
-// and memory are read from /proc, so this runs on Linux.
+// npm run more -- class-load [PHONES]: load test of the class server on 127.0.0.1. Takes about two minutes. CPU time
+// and memory are read from /proc, so it requires Linux.
 import { readFileSync } from 'node:fs';
 import { Agent } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -30,7 +30,7 @@ const VIEWS = [
 ];
 
 const dice = new RandomStream(1);
-// The program of the package: the sources come with a source map, which takes 37 MB of memory.
+// Uses the packaged CLI, because a bundle of the sources includes a source map that takes 37 MB of memory.
 const server = await new ClassServerProcess('lib/raftlight.js').start();
 const allPhones: SimulatedPhone[] = [];
 
@@ -43,7 +43,9 @@ async function sendAsLecturer(screen: ClassScreen | null, key = LECTURER_KEY): P
   return (await postJson(`${server.page}class`, { key, isDoorOpen: true, screen })).body as LecturerResponse;
 }
 
-/** Asks once a second as the lecturer's window does. Returns how many seconds it took, or Infinity. */
+/**
+ * Polls once a second, like the lecturer's page, until `isDone`. Returns the elapsed seconds, or Infinity on timeout.
+ */
 async function pollAsLecturerUntil(
   screen: ClassScreen,
   isDone: (heard: LecturerResponse) => boolean,
@@ -153,7 +155,7 @@ async function checkPhoneInterruptions(phones: SimulatedPhone[]): Promise<void> 
   ];
   await checkInvalidRequests(code, sleeping.line.remembered.token ?? '', screen);
   await Promise.all(waking);
-  // A full class has no place for one more.
+  // A full class rejects new phones, so in that case the late phone reuses its earlier token.
   const arriving = new SimulatedPhone(server, PHONES < 1_000 ? { class: code } : late.line.remembered, 0);
   arriving.onPoll = (line) => line.choose(0);
   allPhones.push(arriving);

@@ -31,12 +31,12 @@ export async function loadClassScene(): Promise<Scenario> {
   return scene.value;
 }
 
-/** The scene of the class ends before this time. */
+/** The class scene ends before this simulated time. */
 export const CLASS_SCENE_END_US = 560_000;
 
 type AnswerRound = (round: readonly ServerDecision[]) => Promise<readonly boolean[]> | readonly boolean[];
 
-/** Plays a run round by round, as the page does. */
+/** Simulates a run round by round, as the page does, taking each round's decisions from `answer`. */
 export async function simulateClassRounds(scenario: Scenario, answer: AnswerRound) {
   let timeline = Timeline.of(scenarioToSpec(scenario));
   const rounds: (readonly ServerDecision[])[] = [];
@@ -52,12 +52,15 @@ export async function simulateClassRounds(scenario: Scenario, answer: AnswerRoun
   return { timeline, rounds, lastStep: timeline.index.stepAt(CLASS_SCENE_END_US) };
 }
 
-/** `S3 vote S5 at 30`: who decides what, on whose message, and when. */
+/** Formats a decision as `S3 vote S5 at 30`: deciding server, kind of decision, sender of the message, time in ms. */
 export function formatServerDecision({ message, kind, atUs }: ServerDecision): string {
   return `S${message.to} ${kind} S${message.from} at ${atUs / 1000}`;
 }
 
-/** Mistakes in the scene of the class: the decisions against Raft, a safety rule that breaks, and the decisions that did it. */
+/**
+ * Mistakes in the class scene. Each lists the decisions that go against Raft, the invariant they violate, and the
+ * decisions to blame.
+ */
 export const CLASS_SCENE_MISTAKES = {
   'two votes in a term': createMistake('electionSafety', 'S2 vote S5 at 30', 'S3 vote S5 at 30'),
   'a vote for an older log': createMistake(
@@ -70,7 +73,7 @@ export const CLASS_SCENE_MISTAKES = {
   'entries that do not fit': createMistake('stateMachineSafety', 'S4 entries S2 at 462'),
 };
 
-/** A candidate needs two votes beside its own, so a third one is not to blame. */
+/** A candidate needs only two votes besides its own, so a third wrong vote is not blamed. */
 function createMistake(breaks: InvariantName, ...wrong: readonly string[]) {
   return { wrong, breaks, by: wrong.slice(0, 2) };
 }

@@ -21,7 +21,7 @@ import {
 
 const LOGS = loadSampleLogs('hashicorp-cluster');
 
-/** A block that describes a file, and its content, filled up to whole blocks. */
+/** Returns a tar header block and the file's content, padded to whole blocks. */
 function createTarEntry(name: string, data: string | Uint8Array, type = '0'): Uint8Array[] {
   const content = typeof data === 'string' ? encodeUtf8(data) : data;
   const header = new Uint8Array(512);
@@ -36,7 +36,7 @@ function textOf({ lines }: SampleLogFile): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** What `tar` makes of a folder with logs, on a Mac, too. */
+/** A tar archive of a log folder, including the extra entries that `tar` adds on macOS. */
 const ARCHIVE = new Uint8Array(
   await new Blob([
     ...createTarEntry('logs/', '', '5'),

@@ -21,17 +21,19 @@ import {
   isTimeInRange,
 } from './reference-report.ts';
 
-/** How exactly a report says by how much a clock is ahead. */
+/** Tolerance for the clock offset that a report gives. */
 const CLOCK_OFFSET_TOLERANCE_US = 600_000;
 
-/** What a report about fewer lines says, and what the report about all lines shows to be false. */
+/** A claim in a report on partial logs that the report on the complete logs contradicts. */
 export interface FalseReportClaim {
   readonly kind: string;
-  /** Which finding says it; -1: the summary does. */
+  /** Index of the finding that makes the claim, or -1 for the summary. */
   readonly nth: number;
 }
 
-/** Compares a report about some lines with the one about all of them: it may say less, but nothing else. */
+/**
+ * Compares a report on partial logs with the report on the complete logs. It may say less, but must not contradict it.
+ */
 export function findFalseReportClaims(less: ClusterLogReport, whole: FullLogReport): FalseReportClaim[] {
   const truth = alignLogReports(less, whole);
   const summary = checkSummary(truth).map((kind) => ({ kind, nth: -1 }));
@@ -73,7 +75,7 @@ function checkFinding(finding: LogFinding, truth: AlignedLogReports): string | n
       return whole.findings.some((other) => isSameFinding(finding, other, truth)) ? null : finding.type;
     case 'clocksDiffer':
       return clockDifferenceUs(finding, whole) > finding.byUs - 100_000 ? null : 'clocksDiffer';
-    // These say only what stands in the logs at hand.
+    // These findings only restate lines of the available logs.
     case 'neverLed':
     case 'complaint':
     case 'clockMeasured':
@@ -100,7 +102,7 @@ function isSameFinding(one: LogFinding, other: LogFinding, truth: AlignedLogRepo
   return isClose && named.every((name) => memberOf(one, name) === memberOf(other, name));
 }
 
-/** When the server started; `isAgain`: only where it had run before. */
+/** Returns the times at which the server started. With `isAgain`, returns only restarts. */
 function listStartTimes({ findings, troubles }: ClusterLogReport, server: ServerKey, isAgain = false): number[] {
   const firsts = findings.flatMap((finding) =>
     finding.type === 'started' && finding.servers.includes(server) ? [finding.fromUs, finding.toUs ?? 0] : [],
@@ -141,13 +143,13 @@ function checkLeaderChange(finding: LeaderChange, truth: AlignedLogReports): str
   const gaps = listLeaderChanges(truth.whole).filter(
     (gap) => finding.fromUs > gap.fromUs - truth.nearUs && endUs < (gap.toUs ?? Infinity) + truth.nearUs,
   );
-  // The report names no time without a leader that is shorter.
+  // The report omits leaderless periods shorter than 100 ms.
   if (gaps.length === 0 && endUs - finding.fromUs >= 100_000) return 'gap';
   if (finding.before !== null && !hasEndedBefore(finding, endUs, truth)) return 'leader before';
   return isCauseConfirmed(finding, gaps, truth) ? null : `cause ${finding.cause.kind}`;
 }
 
-/** Whether the server that is said to lead no longer had led until then. */
+/** Whether the full report confirms that the previous leader's leadership had ended by `endUs`. */
 function hasEndedBefore({ before }: LeaderChange, endUs: number, { whole, nearUs }: AlignedLogReports): boolean {
   const isOver = whole.reigns.some(({ leader }, nth) => {
     const next = whole.reigns[nth + 1];
@@ -179,11 +181,11 @@ function isCauseConfirmed(
         cause.ended.every((peer) => isMissing(peer, isProcessExit)) &&
         gaps.some((gap) => gap.before === before && ['majorityGone', 'shutdown', 'cutOff'].includes(gap.cause.kind))
       );
-    // The leader was silent, so nobody had deposed it, and it had not handed over.
+    // The leader went silent, so it was not deposed and did not transfer leadership.
     case 'unheard':
       return gaps.some((gap) => gap.before === before && ('peers' in gap.cause || gap.cause.kind === 'slow'));
     case 'cutOff':
-      // A leader also loses contact with servers that do not run.
+      // A leader also loses contact with servers that are down.
       if (
         cause.peers.every((peer) => isMissing(peer, isProcessExit)) &&
         gaps.some((gap) => ['majorityGone', 'shutdown'].includes(gap.cause.kind))
@@ -209,11 +211,11 @@ function isCauseConfirmed(
   }
 }
 
-/** Whether the server started an election just before this time, and so ended the reign of another one. */
+/** Whether the server started an election just before this time, ending another server's leadership. */
 function hasStartedElection(server: ServerKey, us: number, truth: AlignedLogReports): boolean {
   const { reigns, findings } = truth.whole;
   return (
-    // The leader before may learn of it late.
+    // The previous leader may learn of the election late.
     reigns.findLast(({ fromUs }) => fromUs < us + truth.nearUs)?.leader === server ||
     findings.some(
       (other) => other.type === 'electionsLost' && other.lost.server === server && isTimeInRange(us, other.lost, truth),
@@ -252,7 +254,7 @@ function checkLostElections(lost: LostElectionStreak, truth: AlignedLogReports):
     : `why ${why}`;
 }
 
-/** Whether the elections were lost for this reason, too, besides the one that the report about all lines names. */
+/** Whether `why` is also a valid reason for the lost elections, besides the one that the full report gives. */
 function isReasonConfirmed(
   why: NonNullable<LostElectionStreak['why']>,
   lost: LostElectionStreak,
@@ -287,7 +289,7 @@ type FaultFinding = Extract<LogFinding, { readonly servers: unknown; readonly pe
 
 function isFaultConfirmed(server: ServerKey, finding: FaultFinding, truth: AlignedLogReports): boolean {
   const { troubles } = truth.whole;
-  // Contact is also lost to a server that does not run.
+  // Contact is also lost with a server that is down.
   const isGone = (peer: ServerKey): boolean =>
     troubles.some(
       (fault) =>
@@ -300,7 +302,7 @@ function isFaultConfirmed(server: ServerKey, finding: FaultFinding, truth: Align
   return troubles.some((fault) => matchesFinding(fault, server, finding, truth));
 }
 
-/** Whether the trouble is what the finding says of this server. */
+/** Whether the fault matches what the finding says about this server. */
 function matchesFinding(
   fault: ServerFault,
   server: ServerKey,
@@ -309,7 +311,7 @@ function matchesFinding(
 ): boolean {
   const { type, fromUs, peers } = finding;
   const isMeant = fault.server === server;
-  // Whoever others could not reach was in trouble, or the one that missed it. Only its own log tells why.
+  // Either the unreachable server or the one that reported it had a fault. Only that server's own log shows which kind.
   if (type === 'neverSeen') return (isMeant || peers.includes(fault.server)) && overlaps(fault, finding, truth.nearUs);
   const hasBegun = fromUs > fault.fromUs - truth.nearUs && fromUs < (fault.toUs ?? Infinity) + truth.nearUs;
   if (!hasBegun || !hasMatchingEnd(fault, finding, truth)) return false;
@@ -320,11 +322,11 @@ function matchesFinding(
 
 function hasLostContact({ kind, ...fault }: ServerFault, server: ServerKey, peers: readonly ServerKey[]): boolean {
   const isMeant = fault.server === server;
-  // Nobody had contact with a frozen server, either.
+  // A frozen server also has no contact with any peer.
   if (kind === 'frozen') return isMeant;
   const isTold = isMeant
     ? peers.every((peer) => fault.peers.includes(peer))
-    : // from the other side
+    : // Reported by the other side of the link.
       peers.includes(fault.server) && fault.peers.includes(server);
   return kind === 'cutOff' && isTold;
 }
@@ -337,16 +339,16 @@ function hasMatchingEnd(
   const endUs = fault.toUs ?? Infinity;
   if (isEndUnknown === true) return true;
   if (toUs === null) return isProcessExit(fault) || endUs > (less.toUs ?? 0) - nearUs;
-  // Messages of one direction may have arrived before.
+  // With a one-way fault, messages in the working direction may have arrived before the fault ended.
   return Math.abs(toUs - endUs) < nearUs || (fault.isOneWay === true && toUs < endUs);
 }
 
-/** A process has ended for whatever reason if its log does not say why. */
+/** If the log does not say why a process ended, the finding matches any kind of exit. */
 function isSameEnd({ kind }: ServerFault, type: ServerFaultKind): boolean {
   return kind === type || type === 'ended' || type === 'vanished';
 }
 
-/** What the sentences above the findings say wrongly. */
+/** Returns the false claims in the summary above the findings. */
 function checkSummary({ less, whole, nearUs }: AlignedLogReports): string[] {
   const wrong: string[] = [];
   const [fromUs, toUs] = [less.fromUs ?? 0, less.toUs ?? 0];

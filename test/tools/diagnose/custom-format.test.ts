@@ -15,7 +15,7 @@ import { encodeUtf8, listFindingSentences } from './samples.ts';
 
 const ELECTED: LogLineRuleSource = { line: 'S{server} became leader in T{term}', means: 'became leader' };
 
-/** The recording of files in memory, with a description that went through its file. */
+/** Parses in-memory files with a custom format that has been round-tripped through its file representation. */
 function read(described: readonly LogLineRuleSource[], files: Readonly<Record<string, string>>): ParsedClusterLogs {
   const format = parseCustomLogFormat(JSON.parse(serializeCustomLogFormat('ms', described)));
   if (!format.ok) throw new Error(JSON.stringify(format.error));

@@ -1,7 +1,7 @@
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import type { SampleLogFile } from './samples.ts';
 
-/** Draws a number from the first to the second, both included. */
+/** Returns a random integer from `low` to `high`, inclusive. */
 type RandomInt = (low: number, high: number) => number;
 
 function mapLogs(
@@ -16,7 +16,7 @@ function dropLines(tenths: number) {
     mapLogs(logs, (lines) => lines.filter(() => randomInt(0, 9) >= tenths));
 }
 
-/** What can happen to logs before somebody opens them. */
+/** Ways in which log files can be damaged before they are analyzed. */
 const DAMAGES = {
   'each log begins and ends at any line': (logs, randomInt) =>
     mapLogs(logs, (lines) => {
@@ -56,7 +56,7 @@ const DAMAGES = {
 export type LogDamageKind = keyof typeof DAMAGES;
 export const LOG_DAMAGE_KINDS = Object.keys(DAMAGES) as LogDamageKind[];
 
-/** The same seed does the same to the same logs. */
+/** Applies the damage to the logs. The result is deterministic for a given seed. */
 export function damageLogs(logs: readonly SampleLogFile[], damage: LogDamageKind, seed: number): SampleLogFile[] {
   let nth = 0;
   return DAMAGES[damage](logs, (low, high) =>

@@ -20,7 +20,7 @@ type DroppedFiles = readonly (readonly [name: string, text: string])[];
 async function openWith(page: Page, files: DroppedFiles, url = './'): Promise<void> {
   await page.goto(`${url}#/scene/split-vote`);
   await page.waitForFunction(() => 'raftlight' in window);
-  // The page listens to drops a little after its first picture.
+  // The page attaches its drop listener shortly after the first render, so retry.
   await expect(async () => {
     await page.evaluate((all) => {
       const dataTransfer = new DataTransfer();
@@ -34,24 +34,24 @@ async function openWith(page: Page, files: DroppedFiles, url = './'): Promise<vo
 test('a person describes the lines of an own program, reads the report and saves the description', async ({
   browser,
 }) => {
-  // The page in one file, as this may be where there is no network.
+  // Uses the single-file build, because this feature may be used offline.
   const url = pathToFileURL('dist/raftlight.html').href;
   const page = await browser.newPage();
   await openWith(page, [['out.log', LOG]], url);
   const status = page.locator('.describe').getByRole('status');
   const line = page.getByLabel(form.line, { exact: true });
 
-  // The parts that are easy to guess are marked already.
+  // Fields that are easy to guess are already marked.
   await page.getByRole('button', { name: 'S1 is candidate' }).click();
   await expect(line).toHaveValue('{time} VOTE S{server} is candidate, term {term}');
   await expect(status).toHaveText('2 of 5 lines fit.');
   await page.getByRole('button', { name: form.add }).click();
 
-  // The others are selected, here with the keyboard, or typed.
+  // The remaining fields are selected (here with the keyboard) or typed in.
   await page.getByRole('button', { name: 'S1 now leads' }).click();
   await line.fill('{time} LEAD S1 now leads term ');
   await line.press('End');
-  // What is pasted into the field is no log.
+  // Text pasted into the field must not be opened as a log.
   await page.evaluate(() => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', '{term}');
@@ -76,11 +76,11 @@ test('a person describes the lines of an own program, reads the report and saves
   const finding = page.getByRole('button', { name: 'S2 was elected leader in term 2' });
   await expect(finding).toContainText('00:00:02.4');
 
-  // The description is still there when more lines are to be described.
+  // The format description is preserved when the form is reopened to describe more lines.
   await page.getByRole('button', { name: form.open }).click();
   await expect(page.getByRole('list', { name: form.known }).getByRole('listitem')).toHaveCount(2);
 
-  // The saved file serves for other logs, whoever has it.
+  // The saved format file can be reused for other logs in a fresh session.
   await page.reload();
   const both = [
     ['lab.json', description],

@@ -17,12 +17,12 @@ import {
   toEnglishReportText,
 } from './samples.ts';
 
-/** Which damages are tried. `SEEDS=1000..1399` tries others. */
+/** Seed range for the random log damage. Override it with `SEEDS=1000..1399`. */
 const [FIRST = 0, LAST = caseCount(4, 60) - 1] = (process.env['SEEDS']?.split('..') ?? []).map(Number);
 
 const ESCAPE = String.fromCharCode(27);
 
-/** The same logs as people save them. */
+/** Transformations that reproduce the ways in which people save the same logs. */
 const SAVED_VARIANTS: Readonly<Record<string, (logs: SampleLogFile[]) => SampleLogFile[]>> = {
   'in another order': (logs) => logs.toReversed(),
   'with the colours of a terminal': (logs) => mapLines(logs, (line) => `${ESCAPE}[32m${line}${ESCAPE}[0m`),
@@ -38,7 +38,7 @@ function mapLines(logs: readonly SampleLogFile[], change: (line: string, nth: nu
   return logs.map(({ name, lines }) => ({ name, lines: lines.map(change) }));
 }
 
-/** As log services export what a whole cluster has written. */
+/** Merges the logs of all servers into one file, as log services export them. */
 function mergeLogs(logs: readonly SampleLogFile[]): SampleLogFile {
   const lines = logs.flatMap((log) => {
     let at = '';
@@ -103,7 +103,7 @@ describe.each(SAMPLE_CLUSTERS)('the report about %s', (cluster) => {
   });
 });
 
-// Servers that never reached each other say nothing about their clocks.
+// Logs of servers that never reached each other reveal nothing about their clock offsets.
 it.each(SAMPLE_CLUSTERS.filter((cluster) => cluster !== 'etcd-certificates'))(
   'the report about %s has no doubts, as nothing is missing',
   (cluster) => {

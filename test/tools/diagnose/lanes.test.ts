@@ -21,7 +21,7 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
     expect(report.reigns.length > 0).toBe(!/alone|certificates/.test(cluster));
     for (const { leader, fromUs, term } of report.reigns) {
       const standing = getLaneStatesAt(lanes, fromUs - startUs).get(addresses.get(leader) ?? 0);
-      // Of a leader without a log of its own nothing is drawn.
+      // Nothing is drawn for a leader whose own log is missing.
       if (standing !== undefined) expect(standing).toMatchObject({ role: 'leader', ...(term !== null && { term }) });
     }
   });
@@ -29,7 +29,7 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
   it('become a scenario that plays, at every moment of the report', () => {
     for (const { fromUs } of report.findings) {
       const scenario = createScenarioFromLogsAt(incident, fromUs - startUs, 'A moment');
-      // Nothing happens where no server runs.
+      // No events occur while no server is running.
       const { servers } = scenario;
       const isRunning = typeof servers === 'number' || servers.some(({ state }) => state?.down !== true);
       expect(runTimeline(scenario, { atUs: 1_000_000 }).steps > 0).toBe(isRunning);

@@ -7,7 +7,7 @@ import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
 import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import { analyzeSampleLogs, encodeUtf8, loadSampleLogs, SAMPLE_CLUSTERS } from './samples.ts';
 
-/** Carries out `logs` with files in memory. */
+/** Runs the `logs` command on in-memory files. */
 async function logs(line: string, files: Readonly<Record<string, string>> = {}) {
   let [output, errors] = ['', ''];
   const read = (path: string): Uint8Array => {
@@ -24,7 +24,7 @@ async function logs(line: string, files: Readonly<Record<string, string>> = {}) 
     },
     read,
     async *readChunks(path) {
-      // Parts end anywhere, also inside of a line.
+      // Chunks can end anywhere, including in the middle of a line.
       const bytes = await Promise.resolve(read(path));
       for (let at = 0; at < bytes.length; at += 1000) yield bytes.subarray(at, at + 1000);
     },

@@ -10,7 +10,7 @@ const { logsWindow } = en;
 const FOLDER = 'test/tools/diagnose/logs/etcd-cluster';
 const FILES = readdirSync(FOLDER).map((name) => `${FOLDER}/${name}`);
 
-// The page in one file is what an operator has where there is no network.
+// Also tests the single-file build, which operators use offline.
 for (const [where, urlOf] of [
   ['served', (baseURL: string) => baseURL],
   ['from a disk', () => pathToFileURL('dist/raftlight.html').href],
@@ -40,7 +40,7 @@ for (const [where, urlOf] of [
 
 test('the report is copied with a picture, both without names if the person wants it', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  // What the picture is made from is text, so a name in it can be found.
+  // The image is rendered from text, so the test can search that text for a name.
   await page.addInitScript(() => {
     const source = Object.getOwnPropertyDescriptor(HTMLImageElement.prototype, 'src');
     Object.defineProperty(HTMLImageElement.prototype, 'src', {
@@ -87,7 +87,7 @@ test('files that are dropped on the page are opened, and others are told apart',
       },
       [name, text] as const,
     );
-  // The page listens to drops a little after its first picture.
+  // The page attaches its drop listener shortly after the first render, so retry.
   await expect(async () => {
     await drop('notes.txt', 'Buy milk.');
     await expect(page.getByRole('alert')).toContainText('notes.txt', { timeout: 1_000 });

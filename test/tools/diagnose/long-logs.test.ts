@@ -6,11 +6,11 @@ import { parseSampleLogs, toEnglishReportText } from './samples.ts';
 
 const IDS = ['aa01', 'bb02', 'cc03'];
 const ELECTIONS = 45_000;
-/** Before this election, nobody wins for an hour. */
+/** Index of the election that is preceded by an hour without a winner. */
 const LATE_ELECTION = 20_000;
 const LOST = 2400;
 
-/** A leader leads for five seconds, again and again. */
+/** Generates logs in which each leader lasts five seconds before the next election. */
 function flappingLogs() {
   const lines = IDS.map((): string[] => []);
   let [ms, term] = [Date.parse('2026-03-01T00:00:00Z'), 1];

@@ -11,7 +11,7 @@ import {
 
 type Line = readonly [second: number, text: string];
 
-/** As `journalctl -u etcd` has them on a machine that is an hour ahead of UTC. */
+/** Formats lines as `journalctl -u etcd` prints them on a machine that is one hour ahead of UTC. */
 function journal(host: string, ...lines: Line[]): SampleLogFile {
   const written = ([second, text]: Line): string => {
     const ts = new Date(Date.UTC(2026, 2, 1, 8) + second * 1000).toISOString();

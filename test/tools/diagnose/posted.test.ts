@@ -5,8 +5,8 @@ const each = (count: number, lines: (nth: number) => string[]): string[] =>
   Array.from({ length: count }, (_, nth) => lines(nth)).flat();
 
 /**
- * Public reports on github.com, what was found out there, and made-up lines in the layout of those that were posted. A model
- * wrote the lines and the expected words.
+ * Public bug reports on github.com, the diagnosis reached there, and synthetic log lines in the layout of the posted
+ * ones. A model wrote the lines and the expected text.
  */
 const REPORTS: readonly (readonly [address: string, says: RegExp, lines: readonly string[]])[] = [
   [

@@ -4,10 +4,10 @@ import { isProcessExit } from '../../../src/tools/diagnose/model/conclusions/ser
 import type { LogLineLocation, LogObservation } from '../../../src/tools/diagnose/model/recording.ts';
 import { parseSampleLogs, type SampleLogFile } from './samples.ts';
 
-/** Times that are known to a second, and some lines that are missing. */
+/** Allows for timestamps with one-second resolution and for some missing lines. */
 const TIME_TOLERANCE_US = 1_700_000;
 
-/** What happened to a cluster, from logs that lack nothing. */
+/** The report on a cluster's complete logs, used as ground truth. */
 export interface FullLogReport extends ClusterLogReport {
   readonly refusals: readonly LogObservation[];
 }
@@ -18,11 +18,14 @@ export function createFullLogReport(logs: readonly SampleLogFile[]): FullLogRepo
   return { ...diagnoseClusterLogs(recording), refusals };
 }
 
-/** A report about fewer lines, and the one about all of them, with the same names and by the same clock. */
+/**
+ * A report on partial logs (`less`) and the report on the complete logs (`whole`), aligned to the same server keys and
+ * clock.
+ */
 export interface AlignedLogReports {
   readonly less: ClusterLogReport;
   readonly whole: FullLogReport;
-  /** How far times of the two may be from each other. */
+  /** Tolerance for comparing times between the two reports. */
   readonly nearUs: number;
 }
 
@@ -32,7 +35,8 @@ export function alignLogReports(less: ClusterLogReport, whole: FullLogReport): A
   const shifts = less.servers
     .filter(({ hasLog }) => hasLog)
     .map(({ key }) => (whole.clocksAheadUs.get(keyOf(key)) ?? 0) - (aheadUs.get(keyOf(key)) ?? 0));
-  // One log alone tells times by its own clock. Where there are several, they must agree, or the report must say so.
+  // A single log gives times by its own clock. With several logs, the clocks must agree or the report must mark them as
+  // unknown.
   const [least, most] = shifts.length === 0 ? [0, 0] : [Math.min(...shifts), Math.max(...shifts)];
   const shiftUs = (least + most) / 2;
   const unknownUs = less.areClocksKnown ? 0 : (most - least) / 2;
@@ -46,7 +50,10 @@ export function alignLogReports(less: ClusterLogReport, whole: FullLogReport): A
   return { less: { ...plain, clocksAheadUs: aheadUs }, whole, nearUs: TIME_TOLERANCE_US + unknownUs };
 }
 
-/** Fewer lines may know a server only by its address, by its name, or by the file of its log. */
+/**
+ * Maps server names to the full report's keys. Partial logs may identify a server only by its address, name or log
+ * file.
+ */
 function createServerKeyMapper(less: ClusterLogReport, whole: ClusterLogReport): (name: string) => string {
   const keys = new Map(
     whole.servers.flatMap(({ key, label, addresses }) => [label, ...addresses].map((name) => [name, key])),
@@ -59,7 +66,7 @@ function createServerKeyMapper(less: ClusterLogReport, whole: ClusterLogReport):
   return (name) => keys.get(name) ?? name;
 }
 
-/** Who started, stopped or led, and the file that tells it. */
+/** Returns each server that started, stopped or led, with the name of the file that records it. */
 function listServerFiles({
   findings,
   files,

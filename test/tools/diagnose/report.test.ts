@@ -9,7 +9,7 @@ import {
   toEnglishReportText,
 } from './samples.ts';
 
-/** What a script did to the clusters, when by the clock of the machine, and what the report has to say about it. */
+/** For each cluster, the machine time of each scripted fault and what the report must say about it. */
 const INJECTED_FAULTS: { readonly [C in SampleClusterName]: readonly (readonly [time: string, says: string])[] } = {
   'etcd-cluster': [
     ['03:41:27.3', 'n1, n2, n3, n4 and n5 started.'],
@@ -54,10 +54,10 @@ const INJECTED_FAULTS: { readonly [C in SampleClusterName]: readonly (readonly [
   ],
   'etcd-one-way': [
     ['14:01:18.6', 'n1, n2 and n3 started.'],
-    // What n1, the leader, sent to n2 was lost, and nothing else.
+    // Only the messages from n1, the leader, to n2 were dropped.
     ['14:01:30.8', 'n2 had no contact with n1 until 14:01:40.3.'],
     ['14:01:40.1', 'n2 came back with a higher term, so n1 had to step down.'],
-    // All that n2, the leader, sent was lost, and nothing else.
+    // Only the outgoing messages of n2, the leader, were dropped.
     ['14:01:58.3', 'n2, the leader, had lost contact with n1 and n3. n3 was elected leader in term 10'],
     ['14:01:58.3', 'n2 had no contact with n1 and n3 until 14:02:07.7.'],
     ['14:02:07.4', 'n2 came back with a higher term, so n3 had to step down.'],
@@ -114,13 +114,13 @@ const INJECTED_FAULTS: { readonly [C in SampleClusterName]: readonly (readonly [
   'hashicorp-one-way': [
     ['13:45:59.2', 'server-1, server-2 and server-3 started.'],
     ['13:45:59.2', 'The clock of server-2 is about 3 s ahead of the others.'],
-    // What server-1, the leader, sent to server-2 was lost, and nothing else.
+    // Only the messages from server-1, the leader, to server-2 were dropped.
     [
       '13:46:06.9',
       'server-2 had no contact with server-1 until 13:46:22.7. Some messages still arrived, but only in one',
     ],
     ['13:46:21.5', 'server-2 came back with a higher term, so server-1 had to step down.'],
-    // All that server-1, the leader, sent was lost, and nothing else.
+    // Only the outgoing messages of server-1, the leader, were dropped.
     ['13:46:30.3', 'server-1, the leader, had lost contact with server-2 and server-3. server-2 was elected leader'],
     ['13:46:30.3', 'server-1 had no contact with server-2 and server-3 until 13:46:40.9. Some messages still arrived'],
   ],
@@ -138,7 +138,7 @@ const INJECTED_FAULTS: { readonly [C in SampleClusterName]: readonly (readonly [
   ],
 };
 
-/** How often a server could not take part, besides processes that were told to stop. */
+/** The expected number of server faults per cluster, not counting deliberate stops. */
 const FAULT_COUNTS: { readonly [C in SampleClusterName]: number } = {
   'etcd-cluster': 5,
   'etcd-journald': 3,
@@ -203,7 +203,7 @@ it.each([
     'hashicorp-cluster',
     'There was no leader 3 times, for 7 s in all. The longest failure lasted 3.2 s, from 03:45:20.6 on. server-1, the leader, had lost contact with server-2 and server-3.',
   ],
-  // At the end it was shut down, which is no outage.
+  // The final shutdown does not count as an outage.
   [
     'etcd-cluster',
     'There was no leader 2 times, for 1.9 s in all. The longest failure lasted 1 to 1.9 s, from 03:41:36.0 on. n1, the leader, did nothing: its process was paused, or its machine was. When the logs end, no server leads, because n1, n2, n3 and n6 were told to stop.',
@@ -229,7 +229,7 @@ it.each([
   expect(toEnglishReportText(analyzeSampleLogs(loadSampleLogs(cluster))).summary.slice(0, says.length)).toBe(says);
 });
 
-/** What the servers of `etcd-shutdown` wrote until a time, and only those lines that are wanted. */
+/** Uses the `etcd-shutdown` logs up to a given time, keeping only the lines that pass `isWanted`. */
 function shutdownUntil(time: string, isWanted: (line: string) => boolean = () => true) {
   const isBefore = (line: string): boolean => (/T([\d:.]+)Z/.exec(line)?.[1] ?? '') < time;
   const logs = loadSampleLogs('etcd-shutdown').map(({ name, lines }) => ({
@@ -253,7 +253,7 @@ it('the report calls it a failure if a server crashed while a cluster was shut d
 });
 
 it('the report begins with the failure that has not ended, if there is one', () => {
-  // `Dec 18 04:47:23 ...`
+  // Lines start with a timestamp such as `Dec 18 04:47:23`.
   const isBefore = (line: string): boolean => line.slice(7, 15) < '04:47:49';
   const logs = loadSampleLogs('etcd-journald').map(({ name, lines }) => ({ name, lines: lines.filter(isBefore) }));
   expect(toEnglishReportText(analyzeSampleLogs(logs)).summary).toContain(

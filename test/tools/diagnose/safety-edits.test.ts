@@ -29,7 +29,7 @@ const STATE_EDITS: Readonly<Record<string, Edit>> = {
   role: (event) => (event.role = event.role === 'StateLeader' ? 'StateFollower' : 'StateLeader'),
 };
 
-/** The members that mean something in a message of each type. */
+/** The fields that are meaningful for each message type. */
 const MESSAGE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   MsgApp: ['term', 'from', 'to', 'index', 'logTerm', 'entries', 'commit'],
   MsgAppResp: ['term', 'from', 'to', 'index', 'reject'],
@@ -58,7 +58,7 @@ function editRandomLine(seed: number) {
   const { event } = line;
   const members = event.msg === undefined ? [] : (MESSAGE_FIELDS[String(event.msg['type'])] ?? []);
   const names = [...Object.keys(STATE_EDITS), ...members.map((member) => `msg.${member}`)];
-  // Only then does the line show that it is not from this server.
+  // Only these lines reveal a wrong server id.
   if (event.msg !== undefined || event.name === 'BecomeLeader') names.push('nid');
   const what = names[draw(names.length)] ?? '';
   if (what === 'nid') event.nid = pickOtherServer(event.nid, draw);
@@ -69,8 +69,8 @@ function editRandomLine(seed: number) {
 }
 
 /**
- * Whether the changed line tells something that can happen, too. If every message that arrived was sent, the change made a
- * message that was lost on its way or arrived twice. And a state may change a line earlier, or after the last line.
+ * Whether the edited line still describes a valid execution. If every received message was sent, the edit only produced
+ * a lost or duplicated message. A state change may also move one line earlier, or past the last line.
  */
 function isPossible(what: string, line: number, event: TracedEvent): boolean {
   if (what.startsWith('msg.')) return true;
@@ -88,7 +88,7 @@ it('finds a single changed value of a legal trace, or nobody can', () => {
   for (const seed of seeds) {
     const { recording, line, what, event } = editRandomLine(seed);
     const { violations, mismatches: gaps } = checkLogsForViolations(recording);
-    // What a changed message breaks shows where it arrives, or in the next line of the server.
+    // An edited message is detected where it is received, or in the server's next line.
     const isHere = ({ evidence }: { readonly evidence: readonly { readonly line: number }[] }): boolean =>
       evidence.some((place) => place.line >= line);
     if (violations.some(isHere)) found.asViolation++;

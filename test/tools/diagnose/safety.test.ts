@@ -15,7 +15,7 @@ function violationsOf(logs: readonly SampleLogFile[]) {
   return checkLogsForViolations(parseSampleLogs(logs)).violations;
 }
 
-/** Leaves out lines, writes some twice, and cuts off an end. */
+/** Drops some lines, duplicates others and truncates one end of the logs. */
 function damaged(logs: readonly SampleLogFile[], seed: number): SampleLogFile[] {
   let nth = 0;
   const draw = (count: number): number => bitsToRange(randomBits(seed, RandomPurpose.swarm, 1, 0, nth++), 0, count - 1);
@@ -44,7 +44,7 @@ describe.each([
   });
 });
 
-/** Lines of etcd, in which the servers a, b and c know each other. */
+/** Builds an etcd log for a cluster of the servers a, b and c. */
 function etcd(...texts: string[]): SampleLogFile {
   const lines = ['a switched to configuration voters=(10 11 12)', ...texts].map((text, second) =>
     JSON.stringify({ level: 'info', ts: `2026-01-02T03:04:${String(second + 10)}.000Z`, msg: text }),

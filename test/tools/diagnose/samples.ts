@@ -22,11 +22,11 @@ export const SAMPLE_CLUSTERS = [
 ] as const;
 export type SampleClusterName = (typeof SAMPLE_CLUSTERS)[number];
 
-/** A log with its lines. */
+/** An in-memory log file. */
 export interface SampleLogFile {
   readonly name: string;
   readonly lines: readonly string[];
-  /** Its last line has no end. */
+  /** True if the last line is truncated, so it has no trailing newline. */
   readonly isCut?: boolean;
 }
 
@@ -60,7 +60,7 @@ export function toEnglishReportText(report: ClusterLogReport): LocalizedLogRepor
   return localizeLogReport(report, texts);
 }
 
-/** `03:41:36.1 n1 started again.` for each finding. */
+/** Returns one line per finding, such as `03:41:36.1 n1 started again.` */
 export function listFindingSentences(report: ClusterLogReport): string[] {
   return toEnglishReportText(report).findings.map(({ time, text }) => `${time} ${text}`);
 }
@@ -71,10 +71,10 @@ export function encodeUtf8(text: string): Uint8Array {
 
 const FOLDER = new URL('etcd-raft/', import.meta.url);
 
-/** The interaction tests of etcd's Raft library. */
+/** File names of the interaction tests of etcd's Raft library. */
 export const ETCD_INTERACTION_FILES = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
 
-/** A file of `etcd-raft/`. */
+/** Reads a file from the `etcd-raft/` fixture folder. */
 export function loadEtcdRaftTrace(name: string): SampleLogFile {
   return { name, lines: readFileSync(new URL(name, FOLDER), 'utf8').trimEnd().split('\n') };
 }

@@ -3,7 +3,10 @@ import type { LogObservation } from '../../../src/tools/diagnose/model/recording
 import { matchReceivesToSends } from '../../../src/tools/diagnose/model/traces/messages.ts';
 import { ETCD_INTERACTION_FILES, loadEtcdRaftTrace, parseSampleLogs } from './samples.ts';
 
-/** Where the log of each server ends, by what was appended and removed, beside what the server itself says. */
+/**
+ * Returns each server's log length as computed from appends and truncations, next to the length that the server
+ * reports.
+ */
 function lengthsOf(observations: readonly LogObservation[]) {
   const known = new Map<string, number>();
   return observations.flatMap(({ server, fact, own }) => {
@@ -53,7 +56,7 @@ describe.each(ETCD_INTERACTION_FILES)('the interaction test %s', (name) => {
     const { files, observations } = parseSampleLogs([loadEtcdRaftTrace(name)]);
     expect(files[0]).toMatchObject({ format: 'interaction' });
     const received = observations.filter(({ fact }) => fact.type === 'received');
-    // One of them does not show what was sent at first.
+    // One trace does not include the sends of its first messages.
     expect(received.length - matchReceivesToSends(observations).size).toBe(name === 'lagging_commit.txt' ? 4 : 0);
     expect(received.length).toBeGreaterThan(5);
   });

@@ -8,7 +8,7 @@ import {
   toEnglishReportText,
 } from './samples.ts';
 
-/** What a server of etcd writes, each line with its second. */
+/** Log lines of an etcd server, each with its time in seconds. */
 type Lines = readonly (readonly [second: number, text: string])[];
 
 function logOf(name: string, lines: Lines): SampleLogFile {
@@ -21,7 +21,7 @@ function logOf(name: string, lines: Lines): SampleLogFile {
   };
 }
 
-/** The same with whole seconds only, as journald writes them. */
+/** Returns the log with timestamps in whole seconds, as journald writes them. */
 function withWholeSeconds({ name, lines }: SampleLogFile): SampleLogFile {
   return { name, lines: lines.map((line) => line.replace(/\.\d{3} I/, ' I')) };
 }
@@ -55,7 +55,7 @@ it('lets nobody lead who has lost its majority in the last line', () => {
 });
 
 it('does not call an election lost because the next one comes long after it', () => {
-  // The votes that the server counted are missing, so the line in which it became leader may be, too.
+  // The lines with the vote counts are missing, so the line in which the server became leader may be missing too.
   const tries = (second: number): Lines => [
     ...START,
     [3, 'raft: a1 is starting a new election at term 1'],
@@ -68,7 +68,7 @@ it('does not call an election lost because the next one comes long after it', ()
   expect(textOf(logOf('n1', tries(4.5)))).toContain(
     'a1 started two elections, for term 2 and for term 3, and lost both.',
   );
-  // Meanwhile it may have won, lost its majority, and missed a leader.
+  // In the gap it may have won, lost its majority and missed another leader.
   expect(textOf(logOf('n1', tries(7)))).toContain('a1 started an election for term 3 and lost it.');
 });
 
@@ -185,7 +185,7 @@ it('does not say that a server came back with a higher term if it may have follo
   const textWith = (...last: Lines): string =>
     textOf(logOf('n1', [...START, ...tries, ...last]), logOf('n2', [...LEADS, ...DEPOSED]));
   expect(textWith(reason, ...election)).toContain('a1 came back with a higher term');
-  // The line that is missing may say that b2 asked a1 to take over.
+  // The missing line could be a leadership transfer from b2 to a1.
   expect(textWith(...election)).not.toContain('a1 came back with a higher term');
 });
 
@@ -197,7 +197,7 @@ it('does not say that a server never ran if a log may be its own', () => {
   expect(textOf(other, { name: 's3.log', lines: [ran] })).not.toContain('no line shows that it ran');
 });
 
-/** What b2 says until a1 leads in term 2. */
+/** The log lines of b2 up to the point where a1 leads in term 2. */
 const FOLLOWER: Lines = [
   [2, 'rafthttp: peer a1 became active'],
   [3, 'raft: b2 [logterm: 1, index: 3, vote: 0] cast MsgVote for a1 [logterm: 1, index: 3] at term 2'],
@@ -260,7 +260,8 @@ it('says nothing about the majority of a leader that no configuration names', ()
 });
 
 it('takes losses of contact for one cut only if the log of the server would show its end', () => {
-  // The log of n2 ends in a first cut from one server. Another one misses it in a second cut, half a minute later.
+  // The log of n2 ends during a first partition from one server. Half a minute later, another server loses contact with
+  // n2 in a second partition.
   const logs = damageLogs(loadSampleLogs('etcd-one-way'), 'each log begins and ends at any line', 20_223);
   expect(textOf(...logs)).not.toMatch(/n2 lost contact with \S+ and/);
 });

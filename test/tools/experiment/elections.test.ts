@@ -14,7 +14,7 @@ function numbersOf(experiment: Omit<Experiment, 'runs'>): readonly (readonly num
   return combinations.value.map((combination) => [...measureRuns(combination, experiment.measure, 0, RUNS)]);
 }
 
-/** How many standard errors lie between what was counted and what a formula says. */
+/** Returns the distance, in standard errors, between the observed count and the theoretical probability. */
 function countStandardErrors(hits: number, chance: number): number {
   return Math.abs(hits / RUNS - chance) / Math.sqrt((chance * (1 - chance)) / RUNS);
 }
@@ -40,7 +40,8 @@ it.each([
   { servers: 5, crashed: 2 },
   { servers: 9, crashed: 4 },
 ])('splits votes as often as the dissertation computes it: $crashed of $servers crashed', ({ servers, crashed }) => {
-  // A range of 1000 ms. The shortest timeout is so long that no second election begins before the first one is decided.
+  // The timeout range is 1000 ms. The minimum is long enough that the first election is decided before a second one
+  // starts.
   const raft = { electionTimeoutMs: [5000, 6000], heartbeatMs: 2500 } as const;
   const latencies = [100, 200, 500];
   const vary = [

@@ -29,7 +29,7 @@ test.each(['returningServer', 'cutConnection'])('says how often PreVote saves an
   expect(output).toMatch(
     /^PreVote would have saved 100 % of these elections\.\n.* in \d+ of 60 runs, and with PreVote in 0\./,
   );
-  // A short cut is over before any election timer runs out, and a long one always costs the leader its leadership.
+  // A short partition ends before any election timer expires, and a long one always deposes the leader.
   expect(output).toMatch(/off +0\.5 +0 /);
   expect(output).toMatch(/off +5 +1 /);
 });

@@ -9,7 +9,7 @@ beforeEach(() => openDefaultRun({}, 0));
 it('recommends an election timeout for the cluster on show', async () => {
   const place = await renderRoute('experiment');
   await waitFor(() => expect(place).toHaveTextContent(/Recommended: election timeouts from \d+ to \d+ ms/));
-  // A first look after some runs is not the last word.
+  // A recommendation based on only some of the runs is marked as preliminary.
   expect(place).toHaveTextContent('this recommendation may still change');
   await userEvent.click(screen.getByRole('button', { name: 'Stop' }));
   expect(place).not.toHaveTextContent('this recommendation may still change');

@@ -66,7 +66,7 @@ it.each([0, 1, 2])('elects leaders across a continent as fast as the dissertatio
   const combination = ready(experiment)[crashed] as SettingCombination;
   const times = measureRuns(combination, experiment.measure, 0, 1000).sort();
   for (const { x, y } of published[crashed] ?? []) {
-    // The tail of a curve rests on few runs.
+    // The tail of a curve is based on too few runs to compare.
     if (y <= 0.6) expect(Math.abs(quantile(times, y) - x) / x).toBeLessThan(0.03);
   }
 });
@@ -74,7 +74,7 @@ it.each([0, 1, 2])('elects leaders across a continent as fast as the dissertatio
 it.each(['9.8a', '9.8b'] as const)('elects leaders as fast as the servers of figure %s did', (name) => {
   const { experiment, published } = DISSERTATION_FIGURES[name];
   for (const [place, combination] of ready(experiment).entries()) {
-    // With equal timeouts, small delays inside a server decide.
+    // With equal timeouts, the result depends on small delays inside a server.
     if (combination.values[0] === 150 && name === '9.8a') continue;
     const times = measureRuns(combination, experiment.measure, 0, 500).sort();
     const curve = (published[place] ?? []).filter(({ y }) => y <= 0.9);

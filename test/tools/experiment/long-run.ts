@@ -7,18 +7,18 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import type { ElectionTimeoutCost } from '../../../src/tools/experiment/model/timeout-advice.ts';
 
-/** What happened to a cluster while somebody watched it. */
+/** Statistics from a long simulation with periodic leader crashes. */
 export interface LeaderCrashStats {
   readonly crashes: number;
-  /** Elections of a leader though the one before had not crashed. */
+  /** Number of leaders elected although the previous leader had not crashed. */
   readonly needless: number;
-  /** For how long nobody led after each crash, in ms. */
+  /** Time without a leader after each crash, in ms. */
   readonly outages: readonly number[];
 }
 
 const SECOND_US = 1_000_000;
 
-/** The cluster with the timeouts that were recommended for it. */
+/** Returns the scenario's cluster spec with the recommended timeouts applied. */
 export function createSpecWithTimeouts(
   scenario: Scenario,
   { timeoutMs, longestMs, heartbeatMs }: ElectionTimeoutCost,
@@ -27,7 +27,10 @@ export function createSpecWithTimeouts(
   return scenarioToSpec({ ...scenario, raft });
 }
 
-/** Plays a cluster for so long. Its leader crashes at a random time of each stretch, and comes back after ten seconds. */
+/**
+ * Simulates a cluster for `seconds`. The leader crashes at a random time in each `crashEvery` interval and restarts ten
+ * seconds later.
+ */
 export function simulateLeaderCrashes(
   spec: ClusterSpec,
   seed: number,
@@ -45,7 +48,7 @@ export function simulateLeaderCrashes(
       if (state?.kind !== 'server' || state.raft.role !== 'leader' || state.raft.currentTerm <= term) continue;
       term = state.raft.currentTerm;
       if (crashedUs === null) needless++;
-      // The first leader replaces nobody.
+      // The initial election does not end an outage.
       else if (crashedUs > 0) outages.push((run.nowUs - crashedUs) / 1000);
       crashedUs = null;
     }

@@ -8,8 +8,8 @@ import {
 import { createSpecWithTimeouts, simulateLeaderCrashes } from './long-run.ts';
 
 /**
- * `npm run more -- timeouts [NETWORK] [FIRST..LAST]`: recommends an election timeout for a network, and then plays the
- * cluster with it for these days of a month, with other random delays. The leader crashes once an hour.
+ * `npm run more -- timeouts [NETWORK] [FIRST..LAST]`: recommends an election timeout for a network, then simulates the
+ * cluster with it for the given days of a month, using different random delays. The leader crashes once an hour.
  */
 const DAY = 24 * 3600;
 const [wanted, days = '1..30'] = process.argv.slice(2);

@@ -16,7 +16,7 @@ beforeEach(() => {
 
 const openLibrary = () => renderRoute('learn', 'other-protocols');
 
-/** The scenes of the person's own list as it stands there. */
+/** Returns the scenes currently displayed in the user's own playlist. */
 function getListedScenes(): (string | null)[] {
   const removers = screen.queryAllByRole('button', { name: /^Remove / });
   return removers.map((button) => button.closest('li')?.querySelector('button')?.textContent ?? null);
@@ -40,7 +40,7 @@ it('is put together in the library, put in order, and kept', async () => {
 });
 
 it('is sent as a link', async () => {
-  userEvent.setup(); // which gives jsdom a clipboard
+  userEvent.setup(); // Also installs a clipboard stub in jsdom.
   const written = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   const library = await openLibrary();
   await userEvent.click(within(library).getByRole('button', { name: 'Copy link: A 90-minute lecture' }));

@@ -82,7 +82,7 @@ it('asks for an answer in the picture, and replies to a wrong one', async () => 
     replies: [{ to: ['S2', 'S3'], says: { en: 'Look again.' } }],
   });
 
-  // Whoever goes back finds what was written before.
+  // Going back restores the text entered earlier.
   const ways = screen.getByRole('combobox', { name: 'People answer by' });
   await userEvent.selectOptions(ways, 'choices');
   expect(app().scenario.beats?.[0]?.choices?.[1]).toMatchObject({ reply: { en: 'No.' } });

@@ -19,9 +19,9 @@ async function stripOf(id: string) {
 
 it.each([
   ['first-election', ['cluster', 'cluster', 'cluster', 'cluster', 'cluster']],
-  // A ring of nodes that know each other is drawn as such.
+  // A ring of nodes that know each other is drawn in the cluster view.
   ['chord-crash', ['cluster', 'cluster', 'cluster']],
-  // Messages that have just been sent are on their way in the cluster. In a diagram nobody sees them yet.
+  // Messages that were just sent are visible in flight in the cluster view, but not yet in a diagram.
   ['bully', ['cluster', 'cluster', 'diagram', 'diagram', 'diagram', 'diagram']],
   ['vector-clocks', ['diagram', 'diagram', 'diagram', 'diagram', 'diagram']],
 ])('prints for each stop of %s what it is about', async (id, views) => {
@@ -29,7 +29,7 @@ it.each([
 });
 
 it('does not tell a long story again at each stop', async () => {
-  // The stop before is at 240 ms.
+  // The previous stop is at 240 ms.
   expect((await stripOf('two-proposers')).at(-1)?.svg).toContain('>240 ms</text>');
 });
 

@@ -5,7 +5,7 @@ import { computeAnimationLayout, renderAnimationFrame } from '../../../src/tools
 import { expect, test } from '../../browser/fixture.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
 
-/** The frames of the recording that are looked at, and the time that each has to show: 10 ms pass from one to the next. */
+/** Indexes of the recorded frames to check. Consecutive frames are 10 ms of simulated time apart. */
 const FRAMES = [0, 3, 6, 9];
 const timeOf = (frame: number): number => 85_000 + frame * 10_000;
 

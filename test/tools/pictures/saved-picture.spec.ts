@@ -47,7 +47,7 @@ test('a picture that only the page has is saved as it is on show', async ({ page
   await page.getByLabel('Picture of').selectOption('How long until somebody leads');
   const svg = String((await save(page, 'SVG')).bytes);
   expect(svg).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg"/);
-  // Nothing in it depends on the page any more.
+  // The saved SVG must not depend on the page's CSS variables or classes.
   expect(svg).not.toMatch(/var\(--|class=/);
 });
 
@@ -90,9 +90,9 @@ test('a lecture is taken into a course: its questions, a handout without answers
   expect(reasons.filter((reason) => reason !== '' && handout.includes(reason))).toEqual([]);
   expect(handout, 'a link that others cannot open').not.toContain('127.0.0.1');
   await page.emulateMedia({ media: 'print' });
-  // The page's own looks would make the words in dark cells dark, too.
+  // The page's styles must not darken the text in dark cells.
   await expect(page.locator('.printed-logs text[fill="#ffffff"]').first()).toHaveCSS('fill', 'rgb(255, 255, 255)');
   const heights = await page.locator('.printed-stops > li').evaluateAll((all) => all.map((one) => one.clientHeight));
-  // A page of Letter is 940 px high inside its margins: nothing is cut.
+  // A US Letter page is 940 px high inside its margins, so nothing is clipped.
   expect(Math.max(...heights)).toBeLessThan(940);
 });

@@ -36,7 +36,7 @@ beforeEach(() => {
   );
 });
 
-/** Everything that the events of the run say, as the page and the trace have it. */
+/** Returns the text of all events of the run, as shown on the page and in the trace. */
 function allEvents(): string {
   const steps = Array.from({ length: timeline().steps + 1 }, (_, step) => step);
   return JSON.stringify(steps.flatMap((step) => timeline().eventsOf(step)));

@@ -22,7 +22,7 @@ function items() {
   return buildQuizItems(app(), { ...words, name: getHostNamer(app().scenario) });
 }
 
-/** Opens the link of a question, and tells which one is asked there. */
+/** Opens a quiz item's link and returns the question asked there. */
 async function openQuestionLink({ link }: Pick<QuizItem, 'link'>): Promise<ReturnType<typeof getActiveQuestion>> {
   expect(await openUrlHash(appStore, new URL(link).hash)).toEqual({ kind: 'fine' });
   return getActiveQuestion(app());

@@ -9,12 +9,12 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 
-/** Random runs of a few acts, for whoever looks for a short way to something. */
+/** Generates random runs with a few moves, to search for shorter solutions to tasks. */
 
-/** After its last act, a run goes on for so long: a client gives up after a second. */
+/** How long a run continues after its last move. It exceeds the one second after which a client gives up. */
 const SETTLE_MS = 1300;
 
-/** An act that can be done now, as a link writes it. */
+/** Returns a random move that is possible in this world, in link notation. */
 function sampleMove(dice: RandomStream, world: World, servers: number, value: number): string {
   const server = (): string => `S${dice.between(1, servers)}`;
   const some = (): string => [...new Set([server(), server()])].join('-');
@@ -36,7 +36,7 @@ function sampleMove(dice: RandomStream, world: World, servers: number, value: nu
   ])();
 }
 
-/** A run with so many acts. Half of them come within a round trip of the act before. */
+/** Simulates a run with `count` random moves. About half of them follow the previous move within one round trip. */
 export function simulateRandomMoves(
   start: Scenario,
   count: number,

@@ -147,7 +147,7 @@ interface LogHistory {
   readonly leader: number;
 }
 
-/** Every way in which three servers can go through so many terms, with up to three entries a term. */
+/** Enumerates every history of three servers over the given number of terms, with up to three entries per term. */
 function allHistories(terms: number, longest: number): readonly LogHistory[] {
   let pasts = new Map<string, LogHistory>([['', { logs: ['', '', ''], leader: 0 }]]);
   for (let term = 1; term <= terms; term++) {

@@ -28,7 +28,7 @@ function logsOf({ hosts }: Pick<ClusterRun, 'hosts'>): string[] {
   );
 }
 
-/** Plays the run to the end of its actions. No safety rule may fall on the way. */
+/** Simulates the run until its last action and asserts that no invariant is violated. */
 function simulateActions(spec: ClusterSpec): ClusterRun {
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());

@@ -14,7 +14,10 @@ function getCpuSeconds(): number {
   return (user + system) / 1e6;
 }
 
-/** Each solution that is found sets the length to beat. Whether the file of the task is right as it is. */
+/**
+ * Searches for a shorter solution; each one found becomes the length to beat. Returns true if the task's stored
+ * solution works and no shorter one was found.
+ */
 function search(task: PractiseTask): boolean {
   const isSolved = simulateAndJudgeMoves(task, task.solution).state === 'solved';
   const known = isSolved ? countMovesInBestSolution(task) : task.acts + 1;

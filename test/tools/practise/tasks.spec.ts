@@ -9,7 +9,7 @@ import { serverTarget } from '../../browser/targets.ts';
 const { tasks, menus } = en;
 const { crash, pause: freeze, timeOut, cutOff } = menus;
 
-/** A server, and what is chosen from its menu. */
+/** A sequence of moves, each a server and the item to choose from its menu. */
 type Solution = readonly (readonly [server: number, item: string])[];
 
 const SOLUTIONS: { readonly [task: string]: readonly Solution[] } = {

@@ -60,9 +60,9 @@ describe('the judge', () => {
     ['two-leaders-without-a-cut', 'cut-off-S1@10ms', 'forbidden'],
     ['take-over', 'wipe-S1@10ms', 'forbidden'],
     ['new-leader', 'crash-S5@5ms,time-out-S3@10ms', 'tooMany'],
-    // What is done after the goal was reached does not count.
+    // Moves made after the goal is reached do not count.
     ['new-leader', 'time-out-S3@10ms,crash-S5@200ms', 'solved'],
-    // The parts of a goal come true in their order.
+    // The parts of a goal must be reached in order.
     ['three-are-enough', 'set-x-1@10ms,crash-S4@200ms,crash-S5@200ms', 'open'],
   ])('%s with %s is %s', (name, acts, state) => {
     expect(simulateAndJudgeMoves(task(name), acts, 1).state).toBe(state);

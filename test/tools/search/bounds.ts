@@ -1,6 +1,6 @@
 import type { ExhaustiveSearchBounds } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 
-/** One election and nothing else. */
+/** Search bounds that allow one election and nothing else. */
 export const SINGLE_ELECTION_BOUNDS: ExhaustiveSearchBounds = {
   elections: 1,
   commands: 0,

@@ -8,7 +8,9 @@ import { SCRIPTED_CLIENT_ADDRESS } from '../../../src/tools/search/model/leader-
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
 import { createRandomHarmSearch } from './harm.ts';
 
-/** The first run with harm that is short enough. `npm run more -- broken-rules` lets each search come to its end. */
+/**
+ * Returns the first harmful run that is short enough. `npm run more -- broken-rules` runs each search to completion.
+ */
 function findHarmfulRun(scenario: Scenario, maxEvents: number): FoundRun {
   const search = createRandomHarmSearch(scenario, 2);
   for (;;) {

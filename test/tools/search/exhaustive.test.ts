@@ -33,7 +33,7 @@ test.each([[3, 1, 0], [2, 2, 2], ...(isFullSuite ? [[3, 1, 1]] : [])] as [number
   },
 );
 
-/** The shortest runs: how many events the page shows until the safety rule falls. */
+/** The shortest violating runs, with the number of events that the page shows until the invariant is violated. */
 const SHORTEST: readonly (readonly [
   BrokenRuleName,
   InvariantName,
@@ -52,7 +52,7 @@ const SHORTEST: readonly (readonly [
   ['alwaysTruncate', 'leaderCompleteness', 11, 3, { elections: 2, commands: 2 }],
   ['trustHeartbeats', 'matchIndexIsTrue', 11, 3, { elections: 2, commands: 2 }],
   ['forgetTailOnRestart', 'leaderCompleteness', 12, 3, { elections: 2, commands: 1, restarts: 1 }],
-  // This one takes as long as all others together.
+  // This case takes as long as all the others together.
   ...(isFullSuite ? [['longerLogWins', 'leaderCompleteness', 16, 3, { elections: 3, commands: 2 }] as const] : []),
 ];
 
@@ -62,7 +62,7 @@ test.each(SHORTEST)('%s: %s falls after %i events at the earliest', (name, falls
   search.advance(Infinity);
   const { foundRun } = search.progress;
   expect(foundRun?.moves).toHaveLength(events);
-  // It is an ordinary run: opened anew, it breaks the rule in its last event and not before.
+  // The result is an ordinary run: replayed from the start, it violates the invariant in its last event and not before.
   const run = openClusterRun(foundRun?.spec ?? spec);
   const monitor = createInvariantMonitor(foundRun?.spec ?? spec, run.world());
   const fell: number[] = [];

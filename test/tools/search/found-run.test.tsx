@@ -17,7 +17,7 @@ import { describeNonDefaultSettings, openFoundRun } from '../../../src/tools/sea
 const cluster: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
 const newApp = (scenario: Scenario) => createApp(scenario, () => en.shell);
 
-/** Shows a run from this moment on in which a term comes. */
+/** Searches from the current step for a run that reaches the given term, and shows it. */
 function showRunTo(app: App, term: number): Promise<FoundScenario> {
   return show(
     app,
@@ -25,7 +25,7 @@ function showRunTo(app: App, term: number): Promise<FoundScenario> {
   );
 }
 
-/** A worker sends what it has found as a copy. */
+/** Passes the result as a copy, as a worker would. */
 async function show(app: App, task: SearchTask): Promise<FoundScenario> {
   const found = await new Promise<FoundScenario>((resolve) => {
     const work = runSearchInSlices({ ...task, way: 'random' }, 5, (report) => {

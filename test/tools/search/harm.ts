@@ -8,19 +8,23 @@ import { SEARCH_METHODS } from '../../../src/tools/search/model/methods.ts';
 import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
 import type { IncrementalSearch } from '../../../src/tools/search/model/search.ts';
 
-/** The random search of the page for what goes wrong in this cluster, or in a new one without this rule. */
+/**
+ * Creates the page's random search for a harmful run, in the given scenario or in a new cluster with the given rule
+ * broken.
+ */
 export function createRandomHarmSearch(where: BrokenRuleName | Scenario, seed: number): IncrementalSearch {
   const [breaking, scenario] = typeof where === 'string' ? [where, emptyClusterScenario(3)] : [null, where];
   const wanted = (_: ClusterRun, { length }: readonly unknown[]): boolean => length > 0;
   return SEARCH_METHODS.random({ spec: scenarioToSpec(scenario), step: 0, breaking, seed, wanted, goesOn: true });
 }
 
-/** How many election timeouts a cluster is watched after a command. */
+/** How many election timeouts to observe a cluster for after the last command. */
 const OBSERVED_TIMEOUTS = 40;
 
 /**
- * Checks a standstill, or that servers are left out, as somebody would who doubts it: in the saved scenario, with one command
- * at each of many times and with many commands, and with the same faults in Raft. Returns what speaks against it.
+ * Independently checks a reported stall, or a report that servers are left out. Replays the saved scenario with a
+ * single command at many different times, with many commands, and with the same faults under correct Raft. Returns the
+ * contradictions found.
  */
 export function crossCheckFoundStall({ spec, step, harm, later = 0 }: FoundRun, times: number): readonly string[] {
   const saved = mergeSpecIntoScenario(emptyClusterScenario(3), {
@@ -59,7 +63,7 @@ function getMaxCommitIndex({ hosts }: ClusterRun): number {
   return Math.max(...hosts.map(({ state }) => (state.kind === 'server' ? state.raft.commitIndex : 0)));
 }
 
-/** The servers that have applied the command. */
+/** Returns the servers that have applied the probe command. */
 function listServersWithProbe({ hosts }: ClusterRun): readonly number[] {
   return hosts.flatMap(({ address, state }) =>
     state.kind === 'server' && state.machine.contents.has('probe') ? [address] : [],

@@ -4,7 +4,8 @@ import {
 } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 
-// npm run more -- all-runs: tries every run of small clusters that follow Raft. None may break a safety rule (docs/figures.md).
+// npm run more -- all-runs: exhaustively explores small clusters that run correct Raft. No run may violate an invariant
+// (docs/figures.md).
 
 const DEFAULT_BOUNDS: ExhaustiveSearchBounds = {
   elections: 2,

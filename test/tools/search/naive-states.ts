@@ -26,8 +26,8 @@ import {
 import { resolveMoveToAction, type SearchMove } from '../../../src/tools/search/model/moves.ts';
 
 /**
- * Counts the states that a small cluster can reach as simply as that can be done: each event is a step of the page's own
- * simulation, and a state is a text. Nothing is remembered but these texts.
+ * Counts the reachable states of a small cluster in the simplest possible way: each event is a step of the regular
+ * simulation, and each state is serialized to a string. Nothing is cached except these strings.
  */
 export function countReachableStatesNaively(spec: ClusterSpec, elections: number, commands: number): number {
   const engine = createEngine(spec);
@@ -75,7 +75,10 @@ function serversOf(hosts: ClusterRun['hosts'] | World['hosts']): Server[] {
 
 type Delivery = Extract<SearchMove, { readonly do: 'deliver' | 'duplicate' }>;
 
-/** The messages that can still matter, each once. They never leave the network, so each can arrive late, twice or never. */
+/**
+ * Returns the distinct messages that can still have an effect. They stay in the network, so each can arrive late, twice
+ * or never.
+ */
 function listRelevantMessages({ world }: State): Delivery[] {
   const servers = serversOf(world.hosts);
   const found = new Map<string, Delivery>();
@@ -109,7 +112,7 @@ function listPossibleEvents(state: State, elections: number, commands: number): 
   return events;
 }
 
-/** The least of the texts that a state has under all names of its servers. */
+/** Returns the smallest serialization of the state over all permutations of the server names. */
 function getCanonicalKey(state: State, orders: readonly (readonly number[])[]): string {
   const data = {
     servers: serversOf(state.world.hosts).map((server) => encodeServerForHashing({ server, up: true }, false)),
@@ -121,7 +124,10 @@ function getCanonicalKey(state: State, orders: readonly (readonly number[])[]): 
   return texts.reduce((least, text) => (text < least ? text : least));
 }
 
-/** The data under other names. Lists of names, and those of servers and messages, are sets, so they are sorted. */
+/**
+ * Renames the servers in the data according to `order`. Arrays of names, servers and messages represent sets, so they
+ * are sorted.
+ */
 function renameAndSort(value: Json, order: readonly number[], key = ''): Json {
   const name = typeof value === 'string' ? /^S(\d)$/.exec(value) : null;
   if (name !== null) return `S${order[Number(name[1]) - 1]}`;

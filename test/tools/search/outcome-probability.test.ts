@@ -24,7 +24,7 @@ test('the nearer a run is to its harm, the more of its random futures end with i
   const { chances = [] } = futures.progress;
   const shares = chances.map(getRolloutHitRate);
   expect(chances.map(({ step }) => step)).toEqual([0, 1, 2, 3, 4, 5]);
-  // S2 has been asked for its second vote.
+  // At this step, S2 has been asked for its second vote.
   expect(shares[5]).toBeGreaterThan(2 * (shares[0] ?? 1));
   expect(findDecisiveStep(chances)?.after.step).toBeGreaterThan(3);
 });

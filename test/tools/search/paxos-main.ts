@@ -1,9 +1,9 @@
 import { simulateRandomPaxos } from '../../engine/protocols/paxos-runs.ts';
 import { searchForTwoChosenValues } from './two-values.ts';
 
-// npm run more -- paxos             plays 1,000,000 random runs of Paxos; none may choose two values
-// npm run more -- paxos 1..1000     only these seeds
-// In the end it shows the shortest run that chooses two values where S2 forgets what it has promised and accepted.
+// npm run more -- paxos: simulates 1,000,000 random Paxos runs. None may choose two values.
+// npm run more -- paxos 1..1000: uses only these seeds.
+// Finally prints the shortest run that chooses two values when S2 forgets what it promised and accepted.
 
 const [range = '1..1000000'] = process.argv.slice(2);
 const [, first = '', last = ''] = /^(\d+)\.\.(\d+)$/.exec(range) ?? [];

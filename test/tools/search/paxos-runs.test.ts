@@ -12,7 +12,7 @@ it('Paxos chooses one value at most, whatever happens', () => {
     if (size > 1) two.push(seed);
   }
   expect(two).toEqual([]);
-  // Runs that choose nothing would say nothing.
+  // The test would be vacuous if the runs chose no value.
   expect(chosen).toBeGreaterThan(caseCount(180, 12_000));
 });
 

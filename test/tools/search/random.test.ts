@@ -15,12 +15,12 @@ import { caseCount } from '../../full-suite.ts';
 
 function find(name: BrokenRuleName, seed: number): FoundRun {
   const search = createBrokenRuleSearch(name, createTestSpec({ servers: 3 }), seed);
-  // The first one that was made short is enough.
+  // The first minimized run is sufficient.
   while (search.shortest === null) search.advance(1000);
   return search.shortest.foundRun;
 }
 
-/** What an ordinary run of this scenario breaks, up to this step. */
+/** Returns the violations that an ordinary run of this spec produces up to the given step. */
 function getViolationsUntil(spec: ClusterSpec, step: number): readonly Violation[] {
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());
@@ -61,7 +61,7 @@ test.each([
   const { isReached } = createGoalChecker({ kind: 'always', source: 'always count(role == "leader") <= 1' });
   const search = createRandomSearch({ spec: scenarioToSpec({ raftlight: 1, servers }), step: 0 }, isReached, 1);
   while (!search.progress.isComplete) search.advance(10_000);
-  // Each of the two elections takes a timeout, and a request and an answer for each vote but the own one.
+  // Each of the two elections needs a timeout, plus a request and a response for every vote except the candidate's own.
   expect(search.progress.foundRun?.moves).toHaveLength(needed);
 });
 
@@ -69,7 +69,7 @@ test('the same seed finds the same run', () => {
   expect(find('countStaleVotes', 7)).toEqual(find('countStaleVotes', 7));
 });
 
-// `npm run more -- broken-rules kept` plays ten million events.
+// `npm run more -- broken-rules kept` runs the same check over ten million events.
 test('with all rules kept, no random run breaks a safety rule', () => {
   for (const { spec } of listStartPointsForBrokenRule('voteTwice', createTestSpec({ servers: 3 }))) {
     const search = createRandomSearch({ spec: { ...spec, broken: [] }, step: 0 }, (_, { length }) => length > 0, 1);

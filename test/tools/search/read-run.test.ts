@@ -3,7 +3,9 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { minimizeRunForGoal, minimizeRunPreserving } from '../../../src/tools/search/model/minimize-run.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from '../../engine/safety/spec.ts';
 
-/** S1 .. S3 work for a second, a server is out of reach for a while, another one crashes, and a client asks twice. */
+/**
+ * S1 to S3 run for a second. One server is unreachable for a while, another crashes, and a client sends two requests.
+ */
 const spec = createTestSpec({
   servers: 3,
   actions: [
@@ -45,7 +47,7 @@ test('only what matters for a condition is left', () => {
     hosts.some(({ state }) => state.kind === 'server' && state.raft.commitIndex > 0),
   );
   search.advance(Infinity);
-  // An election with one vote, and a command with one copy and its answer.
+  // Expects an election with one vote, then a command replicated to one follower and acknowledged.
   expect(search.progress.foundRun?.moves.map((move) => move.do)).toEqual([
     'timer',
     'deliver',

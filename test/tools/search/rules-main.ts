@@ -12,20 +12,23 @@ import { listStartPointsForBrokenRule } from '../../../src/tools/search/model/st
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
 
 // npm run more -- broken-rules
-//   finds for each broken rule a run in which it does harm, and none for those without which a cluster always recovers;
-//   each standstill is played again with other commands, and with the same faults in Raft
+// Finds a harmful run for each broken rule, and none for rules from which a cluster always recovers. Each stall is
+// replayed with other commands, and with the same faults under correct Raft.
+//
 // npm run more -- broken-rules 60 voteTwice
-//   at most 60 seconds of computing for each rule, and only these rules
+// Spends at most 60 seconds of CPU time per rule, and checks only the listed rules.
+//
 // SEED=2 npm run more -- broken-rules
-//   the same with other random runs
+// Uses different random runs.
+//
 // npm run more -- broken-rules kept 10000000
-//   plays so many random events with all rules kept; none may break a safety rule
+// Simulates that many random events with no broken rule. None may violate an invariant.
 
 const [first = '60', ...rest] = process.argv.slice(2);
-/** Where the search on the page begins, too. */
+/** The cluster from which the search on the page also starts. */
 const defaultSpec = scenarioToSpec(emptyClusterScenario(3));
 
-/** Seconds of computing, which do not depend on what else the machine does. */
+/** Returns a function that gives the elapsed CPU seconds, which do not depend on other load on the machine. */
 function startCpuTimer(): () => number {
   const start = process.cpuUsage();
   return () => process.cpuUsage(start).user / 1e6;
@@ -40,7 +43,7 @@ function find(name: BrokenRuleName, limit: number): void {
   const { foundRun, events } = search.progress;
   if (foundRun === null) {
     console.log(`${name} | nothing in ${events} events | ${foundAfter}`);
-    // Where no safety rule falls, a rule may only cost time.
+    // A rule that violates no invariant may only cost time, so finding nothing is not a failure for it.
     if (getBrokenRule(name).falls !== undefined) process.exitCode = 1;
     return;
   }

@@ -6,7 +6,7 @@ import { en } from '../../../src/texts/en/index.ts';
 import { openSearchPage, type SearchPageRequest } from '../../../src/tools/search/state/search-store.ts';
 import { app, getFirstPaletteResult, getRaftState, openDefaultRun, renderRoute, timeline } from '../../page/page.tsx';
 
-/** Where no worker can start, as here, the page searches by itself. */
+/** No worker can start in this environment, so the search runs on the main thread. */
 beforeEach(() => openDefaultRun({}, 300));
 
 async function searchFor(request: SearchPageRequest, name: string): Promise<HTMLElement> {
@@ -39,7 +39,7 @@ it('goes on to what else the broken rule does', async () => {
   const request = { aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
   await searchFor(request, 'What goes wrong without this rule?');
   await userEvent.click(await screen.findByRole('button', { name: 'Election Safety' }));
-  // A found run is soon there again, so only what it breaks tells the two searches apart.
+  // The second search finds a run almost immediately, so only the violated invariant distinguishes the two results.
   expect(await screen.findByText(/Its last event breaks .*“Election Safety”/)).toBeVisible();
 });
 

@@ -16,7 +16,7 @@ test('figure 8 is found beside the page, and opens right before a committed entr
   await runPaletteCommand(page, words.titles.anyRule);
   const show = page.getByRole('button', { name: words.show });
   await expect(show).toBeFocused();
-  // A busy machine needs longer than the usual 30 seconds.
+  // A busy machine needs longer than the default 30 seconds.
   await page.getByRole('button', { name: words.lengths[120] }).click();
   await expect(page.getByRole('button', { name: words.stop })).toBeHidden({ timeout: 120_000 });
   await expect(page.getByRole('main')).toContainText('overwrites a committed entry');
@@ -38,7 +38,7 @@ test('a broken rule that stops the cluster: the run opens right before its stand
   await page.getByRole('button', { name: words.show }).click();
   await expect(page.locator('.headline').filter({ hasText: words.next.standstill })).toBeVisible();
   await page.getByRole('button', { name: words.showLasting.standstill }).click();
-  // Twenty election timeouts later the page says for how long the cluster has had no leader, and why.
+  // After twenty election timeouts, the page reports how long the cluster has had no leader, and why.
   const strip = page.getByRole('region', { name: en.narration.region });
   await expect(strip).toContainText(new RegExp(en.narration.standstill.leader('[\\d.]+')));
 });
@@ -57,7 +57,7 @@ test('a property: the run that breaks it is a branch from the moment on show', a
   const from = await getCursorPosition(page);
   await runPaletteCommand(page, menus.properties);
   const source = 'always all(currentTerm < 3)';
-  // The window may still be on its way, and would not hear the first keys.
+  // The dialog may still be loading and would miss the first keystrokes.
   await page.getByRole('dialog').getByRole('textbox').fill(source);
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: words.buttonFor(source) }).click();

@@ -10,7 +10,9 @@ import { describeDecisiveEvent } from '../../../src/tools/search/say.ts';
 import { caseCount } from '../../full-suite.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
 
-/** Each event right after the one before it: `S1` starts an election, `S1!` sends heartbeats, `S1>S2#1` arrives. */
+/**
+ * Builds actions for consecutive events: `S1` starts an election, `S1!` sends heartbeats, `S1>S2#1` delivers a message.
+ */
 function events(...written: readonly (string | object)[]): ScheduledActionJson[] {
   const actionsOf = (one: string | object): readonly object[] =>
     typeof one === 'object'
@@ -81,7 +83,7 @@ test('the standstill that is found lasts whenever commands come, and Raft does b
   expect(crossCheckFoundStall(foundRun, 3)).toEqual([]);
 });
 
-// `npm run more -- broken-rules` tries each of them for a minute.
+// `npm run more -- broken-rules` searches each of these rules for a minute.
 test.each(BROKEN_RULE_NAMES.filter(preservesLiveness))('%s: every cluster recovers', (name) => {
   expect(getBrokenRule(name).falls).toBeUndefined();
   const search = createRandomHarmSearch(name, 1);

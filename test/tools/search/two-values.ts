@@ -2,7 +2,10 @@ import { createRandomSearch } from '../../../src/tools/search/model/random.ts';
 import type { IncrementalSearch } from '../../../src/tools/search/model/search.ts';
 import { type LessonParameters, listChosenValues, paxosSpec, processOrder } from '../../engine/protocols/paxos-runs.ts';
 
-/** Looks for the shortest run in which three servers choose two values, after S1 and S3 have proposed different ones. */
+/**
+ * Searches for the shortest run in which three Paxos servers choose two values, after S1 and S3 have proposed different
+ * ones.
+ */
 export function searchForTwoChosenValues(numbers: LessonParameters, seed: number): IncrementalSearch {
   const proposals = [processOrder(1, 'propose x=1'), processOrder(3, 'propose x=2')];
   const actions = proposals.map((action, step) => ({ place: { afterStep: step }, action }));

@@ -8,8 +8,8 @@ import { checkTraceLines } from './trace-writer.ts';
 import { createRandomTrace, runBrokenRuleTraceTrial } from './trials.ts';
 
 // npm run more -- own-raft [RUNS] [FIRST SEED]
-// Writes random runs of the engine as traces, and checks them: so many without a broken rule, and so many in which a
-// broken rule leaves a mark in the trace.
+// Writes random runs of the engine as traces and checks them: RUNS runs without a broken rule, and RUNS runs in which a
+// broken rule visibly changes the trace.
 
 const [runs = 100, firstSeed = 1] = process.argv.slice(2).map(Number);
 const { reads, clients } = BROKEN_RULE_GROUPS;

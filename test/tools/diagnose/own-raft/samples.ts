@@ -2,7 +2,10 @@ import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import { simulateToTraceLines, type WrittenTraceLine } from './trace-writer.ts';
 
-/** S1 leads, commits, crashes and comes back. Each line has the whole log, so that a test can take lines away. */
+/**
+ * Returns a trace in which S1 leads, commits, crashes and restarts. Each line carries the full log, so tests can remove
+ * lines.
+ */
 export function createSampleTrace(broken: readonly BrokenRuleName[] = [], servers = 3): WrittenTraceLine[] {
   const spec = scenarioToSpec({
     raftlight: 1,

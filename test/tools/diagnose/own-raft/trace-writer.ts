@@ -15,7 +15,7 @@ import { checkTraces, TraceFileReader } from '../../../../src/tools/diagnose/mod
 
 export type TraceJsonObject = { [member: string]: unknown };
 
-/** A line of a trace. `event` is the step of the run that wrote it, which the reader does not look at. */
+/** A line of a trace. `event` is the simulation step that wrote it; the trace parser ignores it. */
 export interface WrittenTraceLine extends TraceJsonObject {
   type: string;
   event: number;
@@ -30,7 +30,7 @@ function entryJson({ term, command }: Entry): TraceJsonObject {
   return { term, voters, learners, oldVoters };
 }
 
-/** Undefined for messages that the format does not have. */
+/** Returns undefined for message types that the trace format does not support. */
 function messageJson(message: WireMessage | undefined): TraceJsonObject | undefined {
   if (message === undefined || !/^(RequestVote|PreVote|AppendEntries|InstallSnapshot)/.test(message.type))
     return undefined;
@@ -41,7 +41,7 @@ function messageJson(message: WireMessage | undefined): TraceJsonObject | undefi
   return { type, term, lastIncludedIndex: lastIndex, lastIncludedTerm: lastTerm, done };
 }
 
-/** Writes a run of the engine as somebody's own Raft would. */
+/** Writes a run of the engine as a trace, the way a user's own Raft implementation would. */
 class TraceWriter {
   readonly lines: WrittenTraceLine[] = [];
   private readonly run: ClusterRun;
@@ -49,7 +49,7 @@ class TraceWriter {
   private readonly requests: WeakMap<WireMessage, WireMessage>;
   private readonly timers: Map<number, number>;
 
-  /** It goes on from what `other` has written. */
+  /** If `other` is given, continues from that writer's state. */
   constructor(run: ClusterRun, other?: TraceWriter) {
     this.run = run;
     this.logs = new Map(other?.logs);
@@ -153,7 +153,9 @@ export function simulateToTraceLines(spec: ClusterSpec, steps: number): WrittenT
   return writer.lines;
 }
 
-/** For each event from `first` on: its lines, and the lines that unbroken Raft writes from the same state. */
+/**
+ * For each event from `first` on, yields its trace lines and the lines that correct Raft writes from the same state.
+ */
 export function* traceAlongsideCorrectRaft(spec: ClusterSpec, first: number, steps: number) {
   const raft = createEngine({ ...spec, broken: [] });
   const { run, writer } = startTracedRun(spec);
@@ -186,7 +188,7 @@ export async function createTraceSources(
   return sources;
 }
 
-/** What is found in the first cluster of these files. */
+/** Runs the trace checker on these files and returns the result for the first cluster. */
 export async function checkTraceLines(...files: readonly (readonly TraceJsonObject[])[]) {
   const [cluster] = await checkTraces(await createTraceSources(...files));
   if (cluster === undefined) throw new Error('the files have no cluster');

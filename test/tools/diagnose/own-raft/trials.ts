@@ -8,13 +8,13 @@ import {
   type WrittenTraceLine,
 } from './trace-writer.ts';
 
-/** A random cluster with faults, as a trace. */
+/** Simulates a random cluster with faults and returns its trace. */
 export function createRandomTrace(seed: number, broken: readonly BrokenRuleName[] = []) {
   const { spec, faultySteps: steps } = runSwarm(seed, (drawn) => ({ ...drawn, broken }));
   return { spec, steps, lines: simulateToTraceLines(spec, steps) };
 }
 
-/** The engine's messages have these members, and the format of traces has not. */
+/** Message fields that the engine has but the trace format does not. */
 const ENGINE_ONLY_FIELDS = new Set(['offset', 'received', 'round', 'conflict', 'byTransfer']);
 
 function serializeLines(lines: readonly WrittenTraceLine[]): string {
@@ -34,15 +34,15 @@ function serializeState({
 }
 
 /**
- * The first event at which a server writes other lines than unbroken Raft does from the same state. Null if there is none:
- * then the rule has changed nothing, or only what no line tells, such as the length of a timeout.
+ * Returns the first event at which a server writes different trace lines than correct Raft would from the same state.
+ * Null if the rule changed nothing, or only something that traces do not record, such as the length of a timeout.
  */
 function findFirstDivergence(spec: ClusterSpec, steps: number, lines: readonly WrittenTraceLine[]) {
   const right = simulateToTraceLines({ ...spec, broken: [] }, steps);
   const place = lines.findIndex((line, nth) => JSON.stringify(line) !== JSON.stringify(right[nth]));
   if (place < 0) return null;
   const first = Math.min(...[lines, right].map((all) => all[place]?.event ?? Infinity));
-  // The engine notes more about a server than a trace shows, so some of its lines repeat the state.
+  // The engine tracks more state than a trace shows, so some lines only repeat the previous state.
   const changesState = (line: WrittenTraceLine): boolean => {
     if (line.type !== 'StateChanged') return true;
     const last = lines.findLast(
@@ -60,7 +60,10 @@ function findFirstDivergence(spec: ClusterSpec, steps: number, lines: readonly W
   return null;
 }
 
-/** Plays a run with a broken rule, and says where the check names it. Null if the rule leaves no mark in the trace. */
+/**
+ * Simulates a run with a broken rule and returns where the trace checker reports it. Null if the rule does not change
+ * the trace.
+ */
 export async function runBrokenRuleTraceTrial(seed: number, rule: BrokenRuleName) {
   const { spec, steps, lines } = createRandomTrace(seed, [rule]);
   const divergence = findFirstDivergence(spec, steps, lines);
@@ -77,7 +80,7 @@ export async function runBrokenRuleTraceTrial(seed: number, rule: BrokenRuleName
   const countOf = (kind: string): number => rafts.harmless.find((one) => one.kind === kind)?.count ?? 0;
   const more =
     owns.harmless.find(({ kind, count }) => count > countOf(kind)) ??
-    // Some differences show only in later lines, and are then named at their first.
+    // Some differences are only detected in later lines, but are then reported at the first line involved.
     harmless.find(({ kind, place }) => lines[place.line - 1]?.event === event && countOf(kind) === 0);
   if (more !== undefined) return { outcome: 'at its event, as harmless', said: more.kind, ...divergence };
   return { outcome: first === undefined ? 'not named' : 'named later', said, ...divergence };
