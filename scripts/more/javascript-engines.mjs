@@ -50,7 +50,8 @@ const engines = [
 /** Describes the first line in which two reports differ. Returns undefined if they are equal. */
 function difference(expected, actual) {
   if (expected === actual) return undefined;
-  const [ours, theirs] = [expected.split('\n'), actual.split('\n')];
+  const ours = expected.split('\n');
+  const theirs = actual.split('\n');
   const at = ours.findIndex((line, i) => line !== theirs[i]);
   if (at < 0) return `it has ${theirs.length - ours.length} more lines than Node's report`;
   return `line ${at + 1} differs\n    node: ${ours[at]}\n    here: ${theirs[at] ?? '(nothing)'}`;

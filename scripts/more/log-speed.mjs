@@ -51,7 +51,8 @@ const IDS = ['b71f75320dc06a6c', 'cc4a03f30001902d', '23284278a2d8a0e6'];
 
 /** Generates the lines of servers that cannot reach each other and keep starting elections. */
 function lostElections(server, round) {
-  const [id, ts] = [IDS[server], new Date(START_MS + round * 1500 + server * 300).toISOString()];
+  const id = IDS[server];
+  const ts = new Date(START_MS + round * 1500 + server * 300).toISOString();
   const asks = (peer) => `[logterm: 1, index: 3] sent MsgVote request to ${peer} at term ${round + 2}`;
   return [
     `is starting a new election at term ${round + 1}`,

@@ -78,7 +78,8 @@ const [ours, theirs] = run('warm');
 console.log(`warm:  ${perSecond(ours)}, theirs ${perSecond(theirs)}: ${(theirs / ours).toFixed(1)} times`);
 const cold = { ours: [], theirs: [] };
 for (let nth = 0; nth < COLD_PROCESSES; nth++) for (const whose of ['ours', 'theirs']) cold[whose].push(run(whose));
-const [first, theirFirst] = [median(cold.ours), median(cold.theirs)];
+const first = median(cold.ours);
+const theirFirst = median(cold.theirs);
 console.log(
   `first run of a process: ${first.toFixed(0)} ms, theirs ${theirFirst.toFixed(0)} ms: ${(theirFirst / first).toFixed(1)} times`,
 );

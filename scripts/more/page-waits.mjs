@@ -15,7 +15,9 @@ import { gzipSync } from 'node:zlib';
 import { startChromium } from '../lib/chromium.mjs';
 
 const DIST = process.env.PAGE_DIST ?? 'dist';
-const [BYTES_PER_MS, LATENCY_MS, PACKET] = [200, 150, 4000];
+const BYTES_PER_MS = 200;
+const LATENCY_MS = 150;
+const PACKET = 4000;
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' };
 
 /**
@@ -29,7 +31,8 @@ async function slowHost() {
   let freeAtMs = 0;
   const answer = async (url, response) => {
     const name = url === '/' ? '/index.html' : url;
-    const [body, file] = [files.get(name), { name, bytes: 0 }];
+    const body = files.get(name);
+    const file = { name, bytes: 0 };
     sent.push(file);
     await rest(LATENCY_MS);
     if (body === undefined) return response.writeHead(404).end();
@@ -86,7 +89,8 @@ async function firstVisit() {
   await page.goto(host.url, { waitUntil: 'commit' });
   await page.mouse.click(...JSON.parse((await aim).text()));
   const [sentence, picture, answered] = await page.evaluate(() => window.times);
-  const [bytes, files] = [host.sent.reduce((sum, file) => sum + file.bytes, 0), host.sent.length];
+  const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
+  const files = host.sent.length;
   if (process.env.FILES) console.log(host.sent.map((file) => `${file.name} ${file.bytes}`).join('\n'));
   await page.close();
   return { sentence, picture, answered, bytes, files };

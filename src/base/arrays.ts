@@ -18,7 +18,8 @@ export function appended<T>(array: readonly T[], value: T): readonly T[] {
 
 /** Binary search: returns the first index in [low, high) for which `isBefore` is false, or `high` if there is none. */
 export function lowerBound(low: number, high: number, isBefore: (index: number) => boolean): number {
-  let [first, end] = [low, high];
+  let first = low;
+  let end = high;
   while (first < end) {
     const middle = (first + end) >> 1;
     if (isBefore(middle)) first = middle + 1;

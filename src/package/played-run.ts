@@ -50,7 +50,8 @@ export function createPlayedRun(
     },
     state(step = timeline.steps) {
       const world = timeline.worldAt(step);
-      const [servers, messages] = [serversToJson(world), messagesToJson(world)];
+      const servers = serversToJson(world);
+      const messages = messagesToJson(world);
       return { servers, messages, hash: stateHash(world) } as unknown as ClusterState;
     },
     events: (step = timeline.steps) =>

@@ -122,7 +122,8 @@ testWithEachInputMethod('copying a link that opens elsewhere at the same state',
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 230));
   await input.choose(serverTarget(2), menus.crash);
   await expect.poll(() => actionsOf(page)).toHaveLength(THREE_CLIENT_COMMANDS.length + 1);
-  const [hash, position] = [await getStateHash(page), await getCursorPosition(page)];
+  const hash = await getStateHash(page);
+  const position = await getCursorPosition(page);
   await input.press(page.getByRole('button', { name: topbar.share, exact: true }));
   await input.press(inDialog(page, dialogs.share.copy));
   await expect(page.getByText(dialogs.share.copied)).toBeVisible();

@@ -160,7 +160,8 @@ function findInwardBadges({ discs, letters }: DrawnCluster): string[] {
     .filter(({ thing, box }) => {
       const disc = discs.find((other) => other.thing === thing);
       if (disc === undefined || discs.length < 2) return false;
-      const [dx, dy] = [(box.left + box.right) / 2 - disc.x, (box.top + box.bottom) / 2 - disc.y];
+      const dx = (box.left + box.right) / 2 - disc.x;
+      const dy = (box.top + box.bottom) / 2 - disc.y;
       return dx * (disc.x - middle.x) + dy * (disc.y - middle.y) <= 0;
     })
     .map(({ said }) => `${said} is on the inner side`);

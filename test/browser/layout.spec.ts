@@ -86,7 +86,8 @@ function findSmallTouchTargets(): string[] {
     if (element.closest('[popover]:not(:popover-open), .visually-hidden') !== null) continue;
     const { width, height } = element.getBoundingClientRect();
     const label = element.closest('label')?.getBoundingClientRect();
-    const [w, h] = [Math.max(width, label?.width ?? 0), Math.max(height, label?.height ?? 0)];
+    const w = Math.max(width, label?.width ?? 0);
+    const h = Math.max(height, label?.height ?? 0);
     if (width > 0 && (w < 43.5 || h < 43.5))
       found.push(
         `${Math.round(w)}x${Math.round(h)}: ${element.getAttribute('class') ?? ''} “${(element.getAttribute('aria-label') ?? element.textContent).trim().slice(0, 40)}”`,

@@ -56,7 +56,8 @@ function contrastRatio(one: Colour, other: Colour): number {
     part <= 0.04045 * 255 ? part / 255 / 12.92 : ((part / 255 + 0.055) / 1.055) ** 2.4;
   const light = (colour: Colour): number =>
     0.2126 * linear(colour[0]) + 0.7152 * linear(colour[1]) + 0.0722 * linear(colour[2]);
-  const [a, b] = [light(one), light(other)];
+  const a = light(one);
+  const b = light(other);
   return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
 }
 
@@ -104,7 +105,8 @@ function collectVisibleText(): VisibleText[] {
   const pieceOf = (node: Node, element: Element): VisibleText | null => {
     const box = startOf(node);
     if (box === null || isOff(element)) return null;
-    const [x, y] = [box[0] + box[2] / 2, box[1] + box[3] / 2];
+    const x = box[0] + box[2] / 2;
+    const y = box[1] + box[3] / 2;
     if (x < 0 || y < 0 || x > innerWidth || y > innerHeight || isCovered(element, x, y)) return null;
     const { fill, color, fontSize } = getComputedStyle(element);
     const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;

@@ -108,7 +108,8 @@ it('keeps thousands of reads waiting at a leader without a majority, and answers
 });
 
 it('goes to the far stops of a scene, and to where its question is decided, in slices', () => {
-  const [text, choices] = [{ en: 'Commands come.' }, [{ en: 'Yes' }, { en: 'No' }]];
+  const text = { en: 'Commands come.' };
+  const choices = [{ en: 'Yes' }, { en: 'No' }];
   const asked = { at: 4000, text, question: { en: 'Does the leader stay?' }, choices, reveal: { at: 8000 } };
   open({ actions: [LOAD], beats: [{ at: 0, text }, asked] });
   seekToStop(appStore, 1);

@@ -259,7 +259,8 @@ test('majoritiesOverlap: is about neighbours in a log: an open change and the co
   const stage = manualWithVoters(4, 5, { raft }).change(1, { kind: 'addServer', server: 5 });
   stage.exchange(1, 5).exchange(1, 5).dropAll().elect(2, 3, 4).settle(2, 3, 4);
   stage.change(2, { kind: 'removeServer', server: 1 }).settle(2, 3, 4);
-  const [open, committed] = [stage.raft(1), stage.raft(2)];
+  const open = stage.raft(1);
+  const committed = stage.raft(2);
   expect(committed.commitIndex).toBe(committed.configurationIndex);
   expect(haveDisjointQuorums(open.configuration, committed.configuration)).toBe(true);
   // The votes decide: S3 and S4 have a no-op that S1 lacks, so only S5 can vote for it.

@@ -33,7 +33,8 @@ export function computeAnswer(scenario: Scenario, beat: number, untilUs: number)
   const asked = new StopFinder(timeline, [triggerFromJson(json)]);
   const decided = new StopFinder(timeline, [triggerFromJson(json.reveal ?? json)]);
   for (;;) {
-    const [from, to] = [asked.all()[0], decided.all()[0]];
+    const from = asked.all()[0];
+    const to = decided.all()[0];
     if (from !== undefined && to !== undefined) return evaluateQuestion(timeline, question, from.step, to.step);
     if (timeline.extendTo({ atUs: untilUs, maxSteps: STEPS_PER_BATCH }) === 0) return null;
   }

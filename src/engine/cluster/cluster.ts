@@ -197,7 +197,8 @@ export function getSpecLink(spec: ClusterSpec, from: number, to: number): Networ
     if (address > CLIENT_ADDRESS_BASE) return spec.servers + address - CLIENT_ADDRESS_BASE - 1;
     return address <= spec.servers ? address - 1 : null;
   };
-  const [a, b] = [hostIndex(from), hostIndex(to)];
+  const a = hostIndex(from);
+  const b = hostIndex(to);
   return a === null || b === null ? spec.newcomer.link : at(spec.links, a * (spec.servers + spec.clients) + b);
 }
 

@@ -25,9 +25,11 @@ const IGNORED_TIME_FIELDS = ['timers', 'heardUs', 'heardLeaderUs', 'clock'];
 
 /** Lists every difference between two worlds except times: first the hosts, then in-flight messages and cut links. */
 export function diffWorlds(one: World, other: World): WorldDifference[] {
-  const [a, b] = [encodeWorldLazily(one), encodeWorldLazily(other)];
+  const a = encodeWorldLazily(one);
+  const b = encodeWorldLazily(other);
   const found: WorldDifference[] = [];
-  const [hostsOfA, hostsOfB] = [a['hosts'] as LazyRecord, b['hosts'] as LazyRecord];
+  const hostsOfA = a['hosts'] as LazyRecord;
+  const hostsOfB = b['hosts'] as LazyRecord;
   for (const address of new Set([...one.hosts, ...other.hosts].map((host) => host.address))) {
     const where = formatAddress(address);
     const differing: WorldDifference[] = [];
@@ -83,7 +85,8 @@ function diffHostLists(one: ClusterHost, other: ClusterHost): WorldDifference[] 
       formatOperation,
     );
   if (one.state.kind !== 'server' || other.state.kind !== 'server' || !one.disk || !other.disk) return [];
-  const [own, theirs] = [one.state.raft.log, other.state.raft.log];
+  const own = one.state.raft.log;
+  const theirs = other.state.raft.log;
   const isSaved = own === one.disk.log && theirs === other.disk.log;
   return [...logs('disk.log', one.disk.log, other.disk.log), ...(isSaved ? [] : logs('memory.log', own, theirs))];
 }
@@ -131,8 +134,10 @@ function compareLists<T>(
       .map((texts) => texts.join(' … ') || null);
     return { where, path: `${path}[${first === last ? first : `${first}..${last}`}]`, one: a, other: b };
   };
-  let [low, high] = [Math.min(one.first, other.first), Math.max(one.last, other.last)];
-  const [head, tail]: [WorldDifference[], WorldDifference[]] = [[], []];
+  let low = Math.min(one.first, other.first);
+  let high = Math.max(one.last, other.last);
+  const head: WorldDifference[] = [];
+  const tail: WorldDifference[] = [];
   for (; low <= high && head.length < MAX_LISTED_PER_END; low++) if (differs(low)) head.push(rangeDifference(low));
   for (; low <= high && tail.length < MAX_LISTED_PER_END; high--)
     if (differs(high)) tail.unshift(rangeDifference(high));

@@ -55,7 +55,8 @@ function insertHostIntoMatrix<T>(table: readonly T[], hosts: number, position: n
   const wider: T[] = [];
   for (let from = 0; from <= hosts; from++) {
     for (let to = 0; to <= hosts; to++) {
-      const [a, b] = [old(from), old(to)];
+      const a = old(from);
+      const b = old(to);
       wider.push(a === null || b === null ? value : (table[a * hosts + b] as T));
     }
   }

@@ -81,10 +81,8 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
     outlook.advance();
     io.progress?.('Trying what would help');
   }
-  const [leader, committed] = [
-    findCurrentLeader(world)?.raft.id ?? null,
-    commitments.getActualCommitPoint(spec, world),
-  ];
+  const leader = findCurrentLeader(world)?.raft.id ?? null;
+  const committed = commitments.getActualCommitPoint(spec, world);
   const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);
   // A leader may exist without reaching a majority, so still suggest repairs in that case.
   const isOpen = !answer.happened || question.value.kind === 'anyLeader';

@@ -343,7 +343,8 @@ function parseEdit(field: ServerEdit['field'], of: number, draft: EditDraft, { e
 }
 
 function parseLogEdit({ index, term, value, removes }: EditDraft, wrongNumber: string): ServerEdit | string {
-  const [entryIndex, entryTerm] = [parseWholeNumber(index), parseWholeNumber(term)];
+  const entryIndex = parseWholeNumber(index);
+  const entryTerm = parseWholeNumber(term);
   if (entryIndex === null) return wrongNumber;
   if (removes) return { field: 'log', index: entryIndex, value: null };
   if (entryTerm === null || entryTerm < 1) return wrongNumber;

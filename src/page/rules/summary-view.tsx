@@ -159,7 +159,8 @@ function useScrollIntoView(page: RefObject<HTMLElement | null>, clause: ClauseId
     const view = page.current;
     const item = view?.querySelector(`[data-clause="${open ?? clause ?? ''}"]`);
     if (view === null || item === null || item === undefined) return;
-    const [viewRect, itemRect] = [view.getBoundingClientRect(), item.getBoundingClientRect()];
+    const viewRect = view.getBoundingClientRect();
+    const itemRect = item.getBoundingClientRect();
     if (itemRect.bottom > viewRect.bottom) view.scrollBy(0, itemRect.bottom - viewRect.bottom + SCROLL_MARGIN_PX);
     else if (itemRect.top < viewRect.top) view.scrollBy(0, itemRect.top - viewRect.top - SCROLL_MARGIN_PX);
   }, [page, clause, open]);

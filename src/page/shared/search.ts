@@ -46,7 +46,8 @@ export function searchItems<T extends SearchableItem>(
   const phrase = ` ${tokens.join(' ')}`;
   const spaced = (text = ''): string => ` ${tokenize(text).join(' ')} `;
   const indexed = items.map((item) => {
-    const [label, aliasText] = [spaced(item.label), spaced(item.also)];
+    const label = spaced(item.label);
+    const aliasText = spaced(item.also);
     const fits = [label === `${phrase} `, label.includes(phrase) || aliasText.includes(`${phrase} `)];
     return {
       item,

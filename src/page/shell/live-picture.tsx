@@ -121,7 +121,8 @@ function useSwipe() {
       start.current = isFree ? (touches[0] ?? null) : null;
     },
     onTouchEndCapture: ({ changedTouches }: TouchEvent): void => {
-      const [from, to] = [start.current, changedTouches[0]];
+      const from = start.current;
+      const to = changedTouches[0];
       if (from === null || to === undefined) return;
       const deltaX = from.clientX - to.clientX;
       if (Math.abs(deltaX) > Math.max(MIN_SWIPE_PX, 2 * Math.abs(from.clientY - to.clientY)))

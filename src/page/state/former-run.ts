@@ -18,7 +18,8 @@ export async function resolveLinkVariant(link: SceneLink): Promise<string | null
   const entry = findSceneByName(scene);
   const step = position?.step ?? 0;
   if (entry?.former === undefined || variant !== null || step === 0 || step > MAX_STEP) return variant;
-  const [currentHash, formerHash] = [await hashAt(entry, null, step), await hashAt(entry, entry.former, step)];
+  const currentHash = await hashAt(entry, null, step);
+  const formerHash = await hashAt(entry, entry.former, step);
   const expectedHash = fingerprint ?? formerHash;
   return formerHash.startsWith(expectedHash) && !currentHash.startsWith(expectedHash) ? entry.former : null;
 }

@@ -231,7 +231,8 @@ export function searchRunAhead<T>(
   const search = simulateUntilFound(currentTimeline(app.getState()), find, searchLimit, app.playhead.settle().step);
   let next = search.next();
   const runSlice = (): number | null => {
-    const [wasFound, beginMs] = [next.done === true, performance.now()];
+    const wasFound = next.done === true;
+    const beginMs = performance.now();
     while (next.done !== true && performance.now() < beginMs + SIMULATION_BUDGET_PER_FRAME_MS) next = search.next();
     if (next.done !== true) return next.value;
     // If this slice did substantial work, render the result in the next frame.
@@ -244,7 +245,8 @@ export function searchRunAhead<T>(
 
 /** Seeks to the next or previous stop of a scene, if there is one. Extends the run when searching forward. */
 function seekToAdjacentStop(app: App, direction: 1 | -1, moveTo: (cursor: RunCursor) => void): void {
-  const [from, beats] = [app.playhead.settle(), getStopFinderFromEngine(app.getState())];
+  const from = app.playhead.settle();
+  const beats = getStopFinderFromEngine(app.getState());
   const find = (): SceneStop | null => beats.nearest(from, direction);
   const onDone = (stop: SceneStop | null): void => {
     if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });

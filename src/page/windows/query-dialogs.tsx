@@ -82,7 +82,8 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   const [caret, setCaret] = useState(0);
   const input = useRef<HTMLInputElement>(null);
   const id = useId();
-  const [{ recorded }, name] = [useCurrentTimeline().spec, useHostNamer()];
+  const { recorded } = useCurrentTimeline().spec;
+  const name = useHostNamer();
   const renamed = Array.from({ length: servers }, (_, nth) => nth + 1).flatMap((one) =>
     name(one) === `S${one}` ? [] : `${name(one)} = S${one}`,
   );

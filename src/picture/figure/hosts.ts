@@ -57,7 +57,9 @@ export function createArcGauge(
   fractionAt: TimeGauge['fractionAt'],
 ): TimeGauge {
   // Approximate the circle with four Bézier curves, because TikZ renders SVG arcs imprecisely.
-  const [round, near, far] = [roundToTenth(radius), roundToTenth(0.448 * radius), roundToTenth(0.552 * radius)];
+  const round = roundToTenth(radius);
+  const near = roundToTenth(0.448 * radius);
+  const far = roundToTenth(0.552 * radius);
   const half = [
     [far, 0, round, near, round, round],
     [0, far, -near, round, -round, round],

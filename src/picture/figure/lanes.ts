@@ -32,8 +32,10 @@ export function drawLanes(
   history: LaneHistory,
   text: LaneTexts,
 ): [lanes: FigureMark[], signs: FigureMark[]] {
-  const [lanes, symbols]: [FigureMark[], FigureMark[]] = [cutMarks(frame, history, text), []];
-  const [from, to] = [Math.max(frame.left, timeToX(frame, 0)), Math.min(frame.right, timeToX(frame, history.endUs))];
+  const lanes: FigureMark[] = cutMarks(frame, history, text);
+  const symbols: FigureMark[] = [];
+  const from = Math.max(frame.left, timeToX(frame, 0));
+  const to = Math.min(frame.right, timeToX(frame, history.endUs));
   const crowded: FigureMark[] = [];
   for (const address of frame.addresses) {
     const y = getLaneY(frame, address);

@@ -166,7 +166,8 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
   // A pre-vote can also be refused because a leader exists.
   if (compared === undefined || (!granted && compared.weight !== 'decides')) return null;
   const verdict = decision.brokenBy !== undefined ? labels.overruled : granted ? labels.grant : labels.refuse;
-  const [theirs, own] = [Number(compared.theirs), Number(compared.own)];
+  const theirs = Number(compared.theirs);
+  const own = Number(compared.own);
   const byTerm = compared.comparison === 'lastEntryIsOfNewerTerm';
   return {
     theirs: { address: candidate, index: Number(decision.values['candidateLastLogIndex']) },

@@ -111,7 +111,8 @@ export function drawLogSummaryCards(
   if (baseIndex === 0) return marks;
   const end = getLogCellBox(grid, row, baseIndex);
   const contents = snapshot === null ? '' : formatStateMachine(machineFromSnapshotData(snapshot.data));
-  const [long, short] = [text.logs.snapshot(baseIndex, baseTerm), text.logs.snapshotShort(baseIndex)];
+  const long = text.logs.snapshot(baseIndex, baseTerm);
+  const short = text.logs.snapshotShort(baseIndex);
   const titles = contents === '' ? [] : [long, short].map((title) => title + text.common.signs.colon + contents);
   const inside = drawCard(
     { ...start, width: end.x + end.width - start.x },
@@ -125,7 +126,8 @@ export function drawLogSummaryCards(
 /** Draws a card labelled with the first title that fits. */
 function drawCard(box: Box, titles: readonly string[], isHatched: boolean): FigureMark[] {
   const title = titles.find((one) => estimateMaxTextWidth(one, 12) <= box.width) ?? '';
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const x = box.x + box.width / 2;
+  const y = box.y + box.height / 2;
   const width = Math.min(box.width - 2, estimateMaxTextWidth(title, 12) + 4);
   const background: FigureMark = { kind: 'rect', x: x - width / 2, y: y - 7, width, height: 14, fill: 'paper' };
   const frame: FigureMark = { kind: 'rect', ...box, radius: 4, stroke: 'line-strong' };
@@ -137,7 +139,8 @@ function drawCard(box: Box, titles: readonly string[], isHatched: boolean): Figu
 export function drawCommitRail(grid: LogGrid, row: number, { commitIndex, lastApplied }: Server): FigureMark[] {
   if (commitIndex === 0 || grid.rowHeight - grid.cellHeight < 5) return [];
   const { x, y, height } = getLogCellBox(grid, row, 1);
-  const [below, end] = [y + height + 3, getColumnEndX(grid, commitIndex) - 3];
+  const below = y + height + 3;
+  const end = getColumnEndX(grid, commitIndex) - 3;
   return [
     horizontalLine(x, end, below, { className: 'rail' }),
     horizontalLine(x, Math.max(x, getColumnEndX(grid, lastApplied) - 3), below, { thickness: 3 }),

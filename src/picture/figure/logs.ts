@@ -237,7 +237,8 @@ function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
   const size = width < NARROW_WIDTH ? 12 : 14;
   // These labels consist mostly of narrow letters.
   const measure = (value: string): number => estimateMaxTextWidth(value, size) * 0.9;
-  const [x, y] = [getColumnEndX(grid, index), grid.bottom + CAPTION_LINE_HEIGHT / 2];
+  const x = getColumnEndX(grid, index);
+  const y = grid.bottom + CAPTION_LINE_HEIGHT / 2;
   const open = hasOpen ? text.logs.mayBeOverwritten : '';
   if (committed === null || index === 0) return hasOpen ? [captionAt(x + 3, y, open, { size })] : [];
   const long = committedText(committed, table);
@@ -269,7 +270,8 @@ function rowMarks(table: Table, { address, member: { raft } }: LogRowData, row: 
 /** Draws the leader's view of a follower's progress and its flow-control state. */
 function followerMarks(table: Table, leader: Leader, address: number, row: number): FigureMark[] {
   const { grid, name, text, width } = table;
-  const [match = 0, next = 0] = [leader.matchIndex[address], leader.nextIndex[address]];
+  const match = leader.matchIndex[address] ?? 0;
+  const next = leader.nextIndex[address] ?? 0;
   if (next === 0) return [];
   const marks: FigureMark[] = [];
   if (hasRoomForProgress(grid)) {

@@ -221,7 +221,8 @@ export function buildPolylinePath(points: readonly Point[], hasArrow: boolean): 
   if (!hasArrow || before === undefined || end === undefined) return path;
   const length = Math.hypot(end.x - before.x, end.y - before.y);
   if (length < 8) return path;
-  const [ux, uy] = [(end.x - before.x) / length, (end.y - before.y) / length];
+  const ux = (end.x - before.x) / length;
+  const uy = (end.y - before.y) / length;
   const wing = (side: number) =>
     `${roundToTenth(end.x - ux * 6 - uy * side * 2.8)} ${roundToTenth(end.y - uy * 6 + ux * side * 2.8)}`;
   return `${path}M${wing(1)}L${roundToTenth(end.x)} ${roundToTenth(end.y)}L${wing(-1)}`;

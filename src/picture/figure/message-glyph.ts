@@ -23,7 +23,8 @@ export function getGlyphEdgeDistance(appearance: MessageAppearance, angle: numbe
   const { width, height } = getGlyphHalfSize(appearance);
   if (width === height) return width;
   // A diagonal arrow needs extra clearance, or one of its barbs would overlap the glyph.
-  const [across, down] = [Math.abs(Math.cos(angle)), Math.abs(Math.sin(angle))];
+  const across = Math.abs(Math.cos(angle));
+  const down = Math.abs(Math.sin(angle));
   return Math.min((width + 4 * down) / across, (height + 4 * across) / down);
 }
 

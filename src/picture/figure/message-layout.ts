@@ -108,7 +108,8 @@ function getCountHalfWidth({ envelopes }: PlacedMessage): number {
 /** Positions the count clear of the arrow: above or below a glyph that moves horizontally, and otherwise beside it. */
 export function getCountLabelOffset(mark: PlacedMessage): Point {
   const { width, height } = getGlyphHalfSize(mark.look);
-  const [dx, dy] = [mark.target.x - mark.at.x, mark.target.y - mark.at.y];
+  const dx = mark.target.x - mark.at.x;
+  const dy = mark.target.y - mark.at.y;
   if (Math.abs(dx) > Math.abs(dy)) return { x: 0, y: (dy > 0 ? -1 : 1) * (height + 9) };
   return { x: (dx > 0 ? -1 : 1) * (width + getCountHalfWidth(mark) + 2), y: 0 };
 }
@@ -156,7 +157,8 @@ function placeAtIdealPosition(
   const look = getMessageAppearance(envelope.message);
   const isStopped = getLinkBetween(world, scene, from, to)?.cut === true;
   const pointer = held ? 'held' : isStopped ? 'stopped' : 'moves';
-  const [at, target] = [getHostPosition(scene, from), getHostPosition(scene, to)];
+  const at = getHostPosition(scene, from);
+  const target = getHostPosition(scene, to);
   const mark: PlacedMessage = { envelopes: [envelope], look, pointer, way: null, at, source: at, target };
   if (atUs === null) return mark;
   const half = getGlyphEdgeDistance(look, angleTo(at, target)) + 3;

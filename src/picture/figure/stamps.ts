@@ -7,8 +7,10 @@ import { getLaneY, type SpaceTimeFrame, timeToX, type VisibleStepRange } from '.
 /** If more events than this are visible, they get no individual dots or timestamps. */
 const MAX_LABELLED_EVENTS = 600;
 const LETTER_WIDTH = 7.8;
-/** Vertical offsets from a lane to the baseline of its labels. */
-const [ABOVE, BELOW] = [-12, 23];
+/** Vertical offset from a lane to the baseline of a label above it. */
+const ABOVE = -12;
+/** Vertical offset from a lane to the baseline of a label below it. */
+const BELOW = 23;
 
 export interface DiagramEventDot {
   readonly step: number;

@@ -17,7 +17,8 @@ const CODE_FONTS = "'IBM Plex Mono', Menlo, Consolas, 'Noto Sans Mono', 'Noto Sa
 
 /** Serializes a figure as a standalone SVG. Text stays text, and the output is deterministic. */
 export function figureToSvg(figure: Figure, theme: FigureTheme): string {
-  const [width, height] = [Math.ceil(figure.width), Math.ceil(figure.height)];
+  const width = Math.ceil(figure.width);
+  const height = Math.ceil(figure.height);
   const used = [...new Set(collectPatterns(figure.marks))].sort();
   const paint: SvgPaintResolver = {
     colour: (ink) => resolveColour(theme, ink),

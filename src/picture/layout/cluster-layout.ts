@@ -81,7 +81,8 @@ export function getPathBetweenHosts(
   { half, ahead, aside }: PathClearance = PLAIN_LINE,
 ): MessagePath {
   const { ring } = layout;
-  const [a, b] = [getHostPosition(layout, from), getHostPosition(layout, to)];
+  const a = getHostPosition(layout, from);
+  const b = getHostPosition(layout, to);
   const options = {
     trimStart: getHostClearance(from, ring) + half,
     trimEnd: getHostClearance(to, ring) + half + ahead,

@@ -44,7 +44,8 @@ export function layOutElectionHistogram(
   fontSize: number,
 ): ElectionHistogram {
   const none = outcomes.filter(({ tookUs }) => tookUs === null).length;
-  const [left, right] = [LEFT_MARGIN * fontSize, size.width - RIGHT_MARGIN * fontSize];
+  const left = LEFT_MARGIN * fontSize;
+  const right = size.width - RIGHT_MARGIN * fontSize;
   const base = size.height - BOTTOM_MARGIN * fontSize;
   const x = scaleLinear([0, limitUs], [left, right]);
   const bars = groupIntoBars(outcomes, limitUs);

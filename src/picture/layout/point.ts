@@ -28,7 +28,8 @@ export function polarToPoint(center: Point, radius: number, angle: number): Poin
 
 /** Returns the fraction (0 to 1) of the segment from `a` to `b` at which it is closest to `point`. */
 export function getNearestFractionOnSegment(a: Point, b: Point, point: Point): number {
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
   const fraction = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
   return Math.max(0, Math.min(1, fraction));
 }

@@ -51,7 +51,8 @@ export interface RingLayout extends Size {
  * server.
  */
 export function getOutwardAngle({ center }: Pick<RingLayout, 'center'>, { x, y }: Point): number {
-  const [dx, dy] = [Math.round(x - center.x), Math.round(y - center.y)];
+  const dx = Math.round(x - center.x);
+  const dy = Math.round(y - center.y);
   return dx === 0 && dy === 0 ? -Math.PI / 2 : Math.atan2(dy, dx);
 }
 

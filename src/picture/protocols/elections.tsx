@@ -149,7 +149,8 @@ function ElectionPlotView({ outcomes, times, limitUs }: PlotProps) {
   const [box, size] = useElementSize<HTMLDivElement>({ width: 600, height: 180 });
   useSvgPatterns();
   const plot = layOutElectionHistogram(outcomes, limitUs, size, fontSize);
-  const [from, to] = [plot.xOf(times.timeoutUs), plot.xOf(2 * times.timeoutUs)];
+  const from = plot.xOf(times.timeoutUs);
+  const to = plot.xOf(2 * times.timeoutUs);
   return (
     <div ref={box} className="elections-plot">
       <svg {...size} role="img" aria-label={labels.plot} style={{ fontSize }}>

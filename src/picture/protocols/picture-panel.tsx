@@ -43,7 +43,8 @@ export default function SceneDiagramPanel() {
 
 /** In presentation mode the code listings replace the cluster, so the servers are listed below them as text. */
 function Servers() {
-  const [{ common, cluster }, name] = [useText(), useHostNamer()];
+  const { common, cluster } = useText();
+  const name = useHostNamer();
   return (
     <p className="picture-servers">
       {listLogRows(useWorldAtCursor().world).map(({ address, isUp, member: { raft } }) => {
@@ -91,7 +92,8 @@ export function AutoFitBox({ className, children }: { readonly className: string
         if (box.scrollHeight <= box.clientHeight && box.scrollWidth <= box.clientWidth) return;
       }
     };
-    const [sizes, contents] = [new ResizeObserver(() => requestAnimationFrame(fit)), new MutationObserver(fit)];
+    const sizes = new ResizeObserver(() => requestAnimationFrame(fit));
+    const contents = new MutationObserver(fit);
     sizes.observe(box, { box: 'border-box' });
     contents.observe(box, { subtree: true, childList: true, characterData: true });
     return () => {

@@ -19,13 +19,12 @@ const FileSystemComparison = lazyComponent(() => import('./file-systems.tsx'));
 
 /** Table of each lesson process's state, shown in place of the logs. */
 export default function ProcessesView() {
-  const [text, name] = [useText(), useHostNamer()];
+  const text = useText();
+  const name = useHostNamer();
   const { timeline, step, world } = useLogsRenderedStep();
-  const [isCompared, asking, isPresenting] = [
-    useAppState(shouldShowFileSystemComparison),
-    useAppState(isAwaitingAnswer),
-    useAppState(isPresentationMode),
-  ];
+  const isCompared = useAppState(shouldShowFileSystemComparison);
+  const asking = useAppState(isAwaitingAnswer);
+  const isPresenting = useAppState(isPresentationMode);
   // Clocks keep running between events.
   const atUs = useAppState((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
   const { hosts, clocks, columns } = buildProcessTable({ timeline, step, atUs, name, text });
@@ -81,12 +80,14 @@ function Accepted(props: {
   readonly label: string;
 }) {
   const { host, hosts, label } = props;
-  const [asking, height] = [useAppState(isAwaitingAnswer), useAppState(isPresentationMode) ? 20 : 30];
+  const asking = useAppState(isAwaitingAnswer);
+  const height = useAppState(isPresentationMode) ? 20 : 30;
   const getProposal = ({ state }: ClusterHost) => (state.kind === 'process' ? state.values['accepted'] : null);
   const own = getProposal(host);
   if (typeof own !== 'object' || own === null) return label;
   const copies = hosts.filter((other) => String(getProposal(other)) === String(own)).length;
-  const [term, command] = [Number(own[0]), String(own[1])];
+  const term = Number(own[0]);
+  const command = String(own[1]);
   const size = { width: 48 + command.length * 9, height };
   const state = asking ? 'plain' : 2 * copies > hosts.length ? 'committed' : 'open';
   return (

@@ -79,7 +79,8 @@ export default function RequestVoteComparison({ isAsking }: SceneDiagramProps) {
 type Labels = Messages['voteCode'];
 
 function describeVerdict({ asked, voter }: VoteDecisionStep, labels: Labels, name: HostNamer): string {
-  const [slide, raft] = [traceSlideVoteCode(asked).granted, traceRaftVoteCode(asked).granted];
+  const slide = traceSlideVoteCode(asked).granted;
+  const raft = traceRaftVoteCode(asked).granted;
   if (slide === raft) return slide ? labels.bothGrant : labels.bothRefuse;
   return slide ? labels.slideAlone(name(voter)) : labels.part(name(voter));
 }

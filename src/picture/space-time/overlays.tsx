@@ -60,7 +60,8 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
     return <path className={className} d={paths.join('')} />;
   };
   const ring = (className: string, at: number) => {
-    const [address, x] = [index.server(at), timeToX(frame, index.atUs(at))];
+    const address = index.server(at);
+    const x = timeToX(frame, index.atUs(at));
     const isVisible = address !== null && x >= frame.left && x <= frame.right;
     return isVisible && <circle className={className} cx={x} cy={getLaneY(frame, address)} r="9" />;
   };
@@ -143,7 +144,8 @@ export function CausalOrderVerdict({ timeline, step, comparedStep }: TimelineSte
   const nameOf = (other: number): string => nameOfStep(timeline, other);
   const { spacetime } = useText();
   const clocks = getLogicalClocks(timeline);
-  const [one, other] = [clocks.getTimestamp(comparedStep), clocks.getTimestamp(step)];
+  const one = clocks.getTimestamp(comparedStep);
+  const other = clocks.getTimestamp(step);
   const verdict = clocks.compare(comparedStep, step);
   if (one === null || other === null || verdict === null || verdict === 'same') return null;
   const servers = timeline

@@ -60,13 +60,16 @@ function hidesFuture(state: AppState): boolean {
 }
 
 function useDiagram(size: Size) {
-  const [text, name, stamps] = [useText(), useHostNamer(), useTimestampMode()];
+  const text = useText();
+  const name = useHostNamer();
+  const stamps = useTimestampMode();
   const paced = useThrottledStep();
   // During playback, an overlay hides the future instead, because it can move on every frame.
   const nowUs = useAppState((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
   const svg = useRef<SVGSVGElement>(null);
   const addresses = listLaneAddresses(paced);
-  const [lanes, left] = [addresses.join(), computeLaneStartX(addresses.map((address) => name(address)))];
+  const lanes = addresses.join();
+  const left = computeLaneStartX(addresses.map((address) => name(address)));
   const right = Math.max(left + 40, size.width - 10);
   const claims = useClaims().length;
   const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right });
@@ -101,11 +104,9 @@ function Diagram() {
   const [box, size] = useElementSize<HTMLDivElement>();
   const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size);
   const { slants } = picture;
-  const [playing, asking, isPresenting] = [
-    useAppState((state) => state.playing),
-    useAppState(isAwaitingAnswer),
-    useAppState(isPresentationMode),
-  ];
+  const playing = useAppState((state) => state.playing);
+  const asking = useAppState(isAwaitingAnswer);
+  const isPresenting = useAppState(isPresentationMode);
   const {
     selected,
     cones,

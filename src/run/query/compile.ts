@@ -374,8 +374,10 @@ class QueryCompiler {
   }
 
   private compare(node: Extract<QueryNode, { readonly type: 'compare' }>, inside: boolean): CompiledExpression {
-    const [left, right] = [this.compile(node.left, inside), this.compile(node.right, inside)];
-    const [one, other] = [comparableKind(left.kind), comparableKind(right.kind)];
+    const left = this.compile(node.left, inside);
+    const right = this.compile(node.right, inside);
+    const one = comparableKind(left.kind);
+    const other = comparableKind(right.kind);
     const { at, length, sign } = node;
     const isOrder = sign !== '==' && sign !== '!=';
     const nothing = [node.left, node.right].some((side) => side.type === 'literal' && side.value === null);
@@ -384,10 +386,8 @@ class QueryCompiler {
     if (!COMPARABLE.includes(one) || !COMPARABLE.includes(other) || !fits || (isOrder && !orders)) {
       throw new QueryError({ type: 'notComparable', left: left.kind, right: right.kind, at, length });
     }
-    const [readLeft, readRight] = [
-      resolveEnumLiteral(left.read, node.left, right),
-      resolveEnumLiteral(right.read, node.right, left),
-    ];
+    const readLeft = resolveEnumLiteral(left.read, node.left, right);
+    const readRight = resolveEnumLiteral(right.read, node.right, left);
     return {
       kind: 'flag',
       read: (scope, self) =>

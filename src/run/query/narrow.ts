@@ -24,7 +24,8 @@ const STEP_KINDS_BY_EVENT: { readonly [type: string]: readonly number[] } = {
 /** Derives the prefilter from a condition. Only operands joined by `&&` are considered. */
 export function deriveStepPrefilter(node: QueryNode): StepPrefilter {
   if (node.type === 'both') {
-    const [left, right] = [deriveStepPrefilter(node.left), deriveStepPrefilter(node.right)];
+    const left = deriveStepPrefilter(node.left);
+    const right = deriveStepPrefilter(node.right);
     return { server: left.server ?? right.server, kinds: left.kinds ?? right.kinds };
   }
   if (node.type !== 'compare' || node.sign !== '==') return { server: null, kinds: null };

@@ -16,7 +16,8 @@ const getStepCategories = weakMemoize((_: Timeline) => ({
 
 /** Returns the first steps of each category, rarest category first, because users mostly search for rare events. */
 function rareSteps(timeline: Timeline): number[] {
-  const [known, { index }] = [getStepCategories(timeline), timeline];
+  const known = getStepCategories(timeline);
+  const { index } = timeline;
   while (known.seen < index.steps) {
     const step = ++known.seen;
     const key = index.marks(step) * 16 + index.kind(step);

@@ -154,7 +154,8 @@ class QueryParser {
   private sum(): QueryNode {
     let left = this.product();
     for (let sign = this.acceptSign('+', '-'); sign !== null; sign = this.acceptSign('+', '-')) {
-      const [first, by] = [left, sign];
+      const first = left;
+      const by = sign;
       left = spanning(first, this.product(), (right) => ({ type: 'reckon', sign: by, left: first, right }));
     }
     return left;

@@ -83,7 +83,8 @@ export function countServers(
   hosts: readonly ClusterHost[],
   holds: (server: ServerHost) => boolean,
 ): { readonly holding: number; readonly all: number } {
-  let [holding, all] = [0, 0];
+  let holding = 0;
+  let all = 0;
   for (const host of hosts) {
     if (host.state.kind !== 'server') continue;
     all++;

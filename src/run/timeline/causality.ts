@@ -58,7 +58,8 @@ export class LogicalClocks {
 
   /** Compares `step` with `other` by their vector clocks. Null if either step has no host. */
   compare(step: number, other: number): CausalOrder | null {
-    const [a, b] = [this.rowOf(step), this.rowOf(other)];
+    const a = this.rowOf(step);
+    const b = this.rowOf(other);
     if (a[0] === 0 || b[0] === 0) return null;
     if (step === other) return 'same';
     return isDominatedBy(a, b) ? 'before' : isDominatedBy(b, a) ? 'after' : 'concurrent';

@@ -22,7 +22,8 @@ export function listActionsInRunOrder(timeline: Timeline): PlannedAction[] {
   const all = timeline.spec.actions.map((placed) => ({ placed, step: stepOf.get(placed.action) ?? null }));
   const sortKey = ({ placed, step }: PlannedAction): number => step ?? getInsertionStep(timeline, placed) ?? Infinity;
   return all.sort((a, b) => {
-    const [one, other] = [sortKey(a), sortKey(b)];
+    const one = sortKey(a);
+    const other = sortKey(b);
     return one === other ? 0 : one - other;
   });
 }
@@ -116,7 +117,8 @@ export function previewActionEvents(timeline: Timeline, step: number, action: Cl
  * runs that are identical so far can diverge only by an action, or by a step's time, host or kind.
  */
 export function findDivergenceStep(one: Timeline, other: Timeline): number | null {
-  const [own, facing] = [one.index, other.index];
+  const own = one.index;
+  const facing = other.index;
   const nth = one.appliedActions.findIndex(
     (applied, index) => !isSameAppliedAction(applied, other.appliedActions[index]),
   );

@@ -20,7 +20,8 @@ function getMessageKey({ from, to, ordinal, copy }: ClusterEnvelope): string {
 
 /** Orders by send time, then end time, then identity, so that the order does not depend on how they were collected. */
 function byTime(a: MessageTransit, b: MessageTransit): number {
-  const [one, other] = [a.envelope, b.envelope];
+  const one = a.envelope;
+  const other = b.envelope;
   return one.sentAtUs - other.sentAtUs || a.endAtUs - b.endAtUs || byName(one, other);
 }
 

@@ -91,7 +91,8 @@ function isEqualAtTail(one: LazyJson | undefined, other: LazyJson | undefined): 
     );
     return one.length === other.length && indexes.every((index) => isEqualAtTail(one.at(index), other.at(index)));
   }
-  const [own, facing] = [one, other] as [LazyRecord, LazyRecord];
+  const own = one as LazyRecord;
+  const facing = other as LazyRecord;
   for (const key in own) if (!isEqualAtTail(own[key], facing[key])) return false;
   for (const key in facing) if (own[key] === undefined && facing[key] !== undefined) return false;
   return true;

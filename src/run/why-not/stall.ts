@@ -251,7 +251,8 @@ function connects(view: ClusterView, one: ServerId, other: ServerId): boolean {
 }
 
 function isAtLeastAsNew(view: ClusterView, candidate: ServerId, voter: ServerId): boolean {
-  const [theirs, own] = [view.server(candidate)?.log, view.server(voter)?.log];
+  const theirs = view.server(candidate)?.log;
+  const own = view.server(voter)?.log;
   if (theirs === undefined || own === undefined) return false;
   return logIsUpToDate({
     candidateLastLogTerm: theirs.lastTerm,

@@ -102,7 +102,8 @@ function hasHappened(view: ClusterView, question: WhyNotQuestion): boolean {
 }
 
 function hasVoted(view: ClusterView, voter: ServerId, candidate: ServerId): boolean {
-  const [its, theirs] = [view.server(voter), view.server(candidate)];
+  const its = view.server(voter);
+  const theirs = view.server(candidate);
   return its !== null && theirs !== null && its.votedFor === candidate && its.currentTerm === theirs.currentTerm;
 }
 

@@ -277,7 +277,8 @@ function connectionsText(pairs: readonly ServerPair[], { name, texts }: FormatCo
 /** Returns the button label of a repair. Healing both directions of a link counts as one repair. */
 export function getRepairLabel(actions: readonly ClusterAction[], context: FormatContext): string {
   const labels = actions.flatMap((action, index) => {
-    const [before, after] = [actions[index - 1], actions[index + 1]];
+    const before = actions[index - 1];
+    const after = actions[index + 1];
     if (isReverseHeal(action, before)) return [];
     return isReverseHeal(action, after) ? [connectionText(action, context)] : [getActionLabel(action, context)];
   });

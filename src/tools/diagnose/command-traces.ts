@@ -94,7 +94,8 @@ function toJsonReport(results: readonly ClusterTraceResult[]) {
     const mistakes = cluster.mistakes.map(({ place, ...flaw }) => {
       return { file: place.file, line: place.line, ...flaw, text: describeTraceDefect({ place, ...flaw }, texts) };
     });
-    const [dangers, harmless] = [cluster.dangers.map(differenceToJson), cluster.harmless.map(differenceToJson)];
+    const dangers = cluster.dangers.map(differenceToJson);
+    const harmless = cluster.harmless.map(differenceToJson);
     return { name, servers, lines, outlived, isJudged, dangers, harmless, mistakes };
   });
   return { first: clusters.flatMap(({ dangers }) => dangers)[0] ?? null, clusters };

@@ -22,7 +22,8 @@ export function createNumericAxis(
   maxTicks: number,
 ): PlotAxis {
   const found = values.filter((value) => Number.isFinite(value));
-  const [low, high] = [Math.min(...found), Math.max(...found)];
+  const low = Math.min(...found);
+  const high = Math.max(...found);
   if (low > 0 && high / low >= LOG_SCALE_RATIO) {
     const scale = scaleLog([low, high], [from, to]);
     const format = scale.tickFormat(maxTicks, ',~r');
@@ -44,7 +45,8 @@ export function createAxisWithTicksAt(
   edges: readonly [number, number],
   logScaleRatio = LOG_SCALE_RATIO,
 ): PlotAxis {
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   const isWide = low > 0 && high / low >= logScaleRatio;
   const scale = (isWide ? scaleLog : scaleLinear)([low, high === low ? low + 1 : high], edges);
   return { toPixel: scale, ticks: values.map((value) => ({ at: scale(value), text: String(value) })) };

@@ -156,7 +156,8 @@ function zoneMarks({ zones = [] }: LinePlot, x: PlotAxis, left: number, [top, bo
     return { kind: 'rect', x: begin, y: top, width: end - begin, height: bottom - top, fill };
   });
   const labels = zones.flatMap(({ labels: forms }, nth) => {
-    const [begin, end] = [ends[nth - 1] ?? left, ends[nth] ?? left];
+    const begin = ends[nth - 1] ?? left;
+    const end = ends[nth] ?? left;
     const fits = (lines: readonly string[]): boolean =>
       lines.length <= MAX_LABEL_LINES && lines.every((one) => estimateMaxTextWidth(one, FONT_SIZE) <= end - begin - 8);
     const lines = forms.map((form) => wrapText(form, end - begin - 8)).find(fits) ?? [];
@@ -215,7 +216,8 @@ function markerMarks(
 function clickTargetMarks({ marked, values = [] }: LinePlot, x: PlotAxis, [top, bottom]: Span): FigureMark[] {
   return (marked === undefined ? [] : values).map((value, nth): FigureMark => {
     const halfwayTo = (other = value): number => (x.toPixel(value) + x.toPixel(other)) / 2;
-    const [from, to] = [halfwayTo(values[nth - 1]), halfwayTo(values[nth + 1])];
+    const from = halfwayTo(values[nth - 1]);
+    const to = halfwayTo(values[nth + 1]);
     const attributes = { 'data-value': value, pointerEvents: 'all', cursor: 'pointer' };
     return { kind: 'rect', x: from, y: top, width: to - from, height: bottom - top + LINE_HEIGHT, attributes };
   });
@@ -228,7 +230,8 @@ function clipToTop(points: readonly Point[], top: number): readonly (readonly Po
   const parts: Point[][] = [[]];
   for (const [nth, point] of points.entries()) {
     const before = points[nth - 1] ?? point;
-    const [isSeen, wasSeen] = [point.y >= top - 1, before.y >= top - 1];
+    const isSeen = point.y >= top - 1;
+    const wasSeen = before.y >= top - 1;
     if (isSeen && !wasSeen) parts.push([]);
     if (isSeen !== wasSeen) parts.at(-1)?.push({ x: (before.x + point.x) / 2, y: top });
     if (isSeen) parts.at(-1)?.push(point);
@@ -262,7 +265,8 @@ function layOutLegend(
   width: number,
 ): { readonly height: number; readonly marks: readonly FigureMark[] } {
   const marks: FigureMark[] = [];
-  let [x, y] = [MARGIN, LINE_HEIGHT];
+  let x = MARGIN;
+  let y = LINE_HEIGHT;
   if (legend !== undefined) {
     marks.push(text({ x, y }, legend, 'start', 'text-2'));
     x += estimateMaxTextWidth(legend, FONT_SIZE) + 12;
@@ -273,13 +277,19 @@ function layOutLegend(
   ];
   for (const { label, ...style } of samples) {
     const wide = LEGEND_SAMPLE_WIDTH + 6 + estimateMaxTextWidth(label, FONT_SIZE) + 18;
-    if (x > MARGIN && x + wide > width) [x, y] = [MARGIN, y + LINE_HEIGHT];
+    if (x > MARGIN && x + wide > width) {
+      x = MARGIN;
+      y = y + LINE_HEIGHT;
+    }
     marks.push(line([x, y - 5], [x + LEGEND_SAMPLE_WIDTH, y - 5], style));
     marks.push(text({ x: x + LEGEND_SAMPLE_WIDTH + 6, y }, label, 'start'));
     x += wide;
   }
   if (note !== undefined) {
-    if (x + estimateMaxTextWidth(note, FONT_SIZE) > width) [x, y] = [MARGIN, y + LINE_HEIGHT];
+    if (x + estimateMaxTextWidth(note, FONT_SIZE) > width) {
+      x = MARGIN;
+      y = y + LINE_HEIGHT;
+    }
     marks.push(text({ x, y }, note, 'start', 'text-2'));
   }
   return { height: y + 8, marks };

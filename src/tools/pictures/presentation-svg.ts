@@ -69,7 +69,8 @@ function convertStageToSvg(stage: HTMLElement, faces: string): SVGSVGElement {
     viewBox: `${x} ${y} ${width} ${height}`,
     role: 'img',
   }) as SVGSVGElement;
-  const [title, fonts] = [createSvgElement('title'), createSvgElement('style')];
+  const title = createSvgElement('title');
+  const fonts = createSvgElement('style');
   title.textContent = stage.querySelector('.headline-main')?.textContent ?? '';
   fonts.textContent = faces;
   const patterns = document.querySelector<SVGSVGElement>('#mark-patterns');
@@ -130,7 +131,8 @@ function convertBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration
     const frame = { x: x + inset, y: y + inset, width: width - 2 * inset, height: height - 2 * inset };
     return [...background, createSvgElement('rect', { ...frame, rx: Math.max(0, rx - inset), fill: 'none', ...top })];
   }
-  const [right, bottom] = [x + width, y + height];
+  const right = x + width;
+  const bottom = y + height;
   const edges = [`M${x} ${y}H${right}`, `M${right} ${y}V${bottom}`, `M${x} ${bottom}H${right}`, `M${x} ${y}V${bottom}`];
   const lines = borders.flatMap((border, side) =>
     border['stroke-width'] > 0 ? createSvgElement('path', { d: edges[side] ?? '', ...border }) : [],

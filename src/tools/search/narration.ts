@@ -38,7 +38,8 @@ export function narrateSteps(timeline: Timeline, step: number, length: number): 
   );
   return Array.from({ length }, (_, nth) => step - length + 1 + nth).map((one) => {
     const events = timeline.eventsOf(one);
-    const [before, after] = [timeline.worldAt(one - 1), timeline.worldAt(one)];
+    const before = timeline.worldAt(one - 1);
+    const after = timeline.worldAt(one);
     return {
       step: one,
       event: pickPrincipalEvent(events),
@@ -67,7 +68,8 @@ function collectRemarks({ fact, server: id }: TraceEvent, before: World, after: 
 function describeMembershipChanges({ id: server, configuration: old }: Server, next: Configuration): readonly Remark[] {
   // A joining server has no previous configuration, so all members would appear new.
   if (old.voters.length === 0) return [];
-  const [members, voters] = [membersOf({ ...next, old: null }), next.voters];
+  const members = membersOf({ ...next, old: null });
+  const voters = next.voters;
   const remarks: readonly Remark[] = [
     { kind: 'removed', server, others: membersOf({ ...old, old: null }).filter((id) => !members.includes(id)) },
     { kind: 'added', server, others: voters.filter((id) => !old.voters.includes(id)) },

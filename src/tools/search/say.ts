@@ -51,7 +51,8 @@ export function getLostValuePlaceholders(
   name: HostNamer,
   { results }: SearchTexts,
 ) {
-  const [value, instead] = [harm.value ?? results.nothing, harm.instead ?? results.nothing];
+  const value = harm.value ?? results.nothing;
+  const instead = harm.instead ?? results.nothing;
   return { client: name(harm.client), key: harm.key, value, instead };
 }
 

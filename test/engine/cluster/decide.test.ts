@@ -31,7 +31,8 @@ function serverAt(timeline: Timeline, step: number, id: number) {
 
 describe('the action decide', () => {
   it('changes nothing if it says what Raft says', () => {
-    const [raft, told] = [simulate(), simulate(decide(20, 'S1>S2#1', true))];
+    const raft = simulate();
+    const told = simulate(decide(20, 'S1>S2#1', true));
     expect(stateHash(told.worldAt(told.steps))).toBe(stateHash(raft.worldAt(raft.steps)));
     expect([told.steps, listOverruledSteps(told, told.steps)]).toEqual([raft.steps, []]);
   });

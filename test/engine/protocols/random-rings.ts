@@ -55,13 +55,15 @@ export function simulateRandomChordRing(seed: number): ChordRingResult {
     true,
   );
   const ring = new RingSimulation(run, size, successors);
-  let [joins, crashes] = [0, 0];
+  let joins = 0;
+  let crashes = 0;
   for (let nth = random.between(1, 12); nth > 0; nth--) {
     ring.runFor(random.between(0, 300) * MS);
     const live = ring.members();
     const outside = addresses.filter((address) => !live.has(address));
     if (random.chance(50) && outside.length > 0) {
-      const [address, to] = [random.pick(outside), random.pick([...live.keys()])];
+      const address = random.pick(outside);
+      const to = random.pick([...live.keys()]);
       const isUp = run.world().hosts[address - 1]?.up === true;
       runActionNow(
         run,
@@ -144,7 +146,8 @@ class RingSimulation {
   ): Pick<ChordRingResult, 'lookups' | 'steps' | 'wrong'> {
     const live = [...this.members().keys()];
     const wrong: string[] = [];
-    let [lookups, steps] = [0, 0];
+    let lookups = 0;
+    let steps = 0;
     for (const asker of live) {
       for (const key of keys) {
         runActionNow(this.run, { do: 'tell', address: asker, order: { type: 'Act', what: `get ${key}`, to: null } });

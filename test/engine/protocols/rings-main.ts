@@ -8,7 +8,8 @@ if (range === null) {
   console.error(`${process.argv[2]}: write a range of seeds, such as 1..500`);
   process.exit(2);
 }
-const [first, last] = [Number(range[1]), Number(range[2])];
+const first = Number(range[1]);
+const last = Number(range[2]);
 const start = performance.now();
 const results: ChordRingResult[] = [];
 for (let seed = first; seed <= last; seed++) {

@@ -43,7 +43,8 @@ describe('a disk that hangs', () => {
   });
 
   test('is in the state of the run, and only while it hangs', () => {
-    const [before, during] = [simulateUntil(299, alone), simulateUntil(301, alone)];
+    const before = simulateUntil(299, alone);
+    const during = simulateUntil(301, alone);
     expect([before, during].map((run) => lastWorld(run).hosts[1]?.diskSpeed)).toEqual([null, 'hangs']);
   });
 
@@ -58,7 +59,8 @@ describe('a disk that hangs', () => {
 
 test('a clock that jumps takes its timers along, and says something else from then on', () => {
   const jump = { at: 300, do: 'setClock', server: 'S1', jumpMs: -5000 };
-  const [plain, jumped] = [simulateUntil(1000, []), simulateUntil(1000, [jump])];
+  const plain = simulateUntil(1000, []);
+  const jumped = simulateUntil(1000, [jump]);
   const beats = (timeline: Timeline): number => factsOf(timeline, 'TimerFired').length;
   expect(beats(jumped)).toBe(beats(plain));
   expect(lastWorld(jumped).hosts[0]?.clock).toEqual({ ratePpm: 1_000_000, sinceUs: 300_000, localUs: -4_700_000 });

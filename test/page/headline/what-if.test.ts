@@ -48,7 +48,8 @@ function isMajorityFor(id: number, group = [id, ...near(id)]): boolean {
 }
 
 function hasNewerLog(id: number, than: number): boolean {
-  const [one, other] = [getRaftState(id).log, getRaftState(than).log];
+  const one = getRaftState(id).log;
+  const other = getRaftState(than).log;
   return (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0;
 }
 

@@ -44,7 +44,9 @@ function mutateText(dice: RandomStream, text: string, others: readonly string[])
   for (let times = dice.between(1, 3); times > 0; times--) {
     const from = dice.between(0, changed.length);
     const to = Math.min(changed.length, from + dice.between(0, dice.chance(80) ? 12 : 2_000));
-    const [before, part, after] = [changed.slice(0, from), changed.slice(from, to), changed.slice(to)];
+    const before = changed.slice(0, from);
+    const part = changed.slice(from, to);
+    const after = changed.slice(to);
     changed = dice.pick<() => string>([
       () => before,
       () => before + after,

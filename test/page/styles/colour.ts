@@ -62,13 +62,16 @@ function lab(colour: Colour, vision: Matrix): Colour {
   const [x, y, z] = multiply(TO_XYZ, [clamp(red), clamp(green), clamp(blue)]);
   const f = (channel: number): number =>
     channel > 216 / 24389 ? Math.cbrt(channel) : ((24389 / 27) * channel + 16) / 116;
-  const [fx, fy, fz] = [f(x / WHITE[0]), f(y / WHITE[1]), f(z / WHITE[2])];
+  const fx = f(x / WHITE[0]);
+  const fy = f(y / WHITE[1]);
+  const fz = f(z / WHITE[2]);
   return [116 * fy - 16, 500 * (fx - fy), 200 * (fy - fz)];
 }
 
 /** Returns the CIE76 distance between two colours under the given vision. About 2 is just noticeable. */
 export function colourDifference(one: Colour, other: Colour, vision: Matrix): number {
-  const [a, b] = [lab(one, vision), lab(other, vision)];
+  const a = lab(one, vision);
+  const b = lab(other, vision);
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 

@@ -14,7 +14,8 @@ const palettes = (['light', 'dark'] as const).flatMap((theme: Theme) => [
 it('computes differences as CIE76 does', () => {
   expect(colourDifference([1, 1, 1], [0, 0, 0], COLOUR_VISION_MATRICES.normal)).toBeCloseTo(100, 3);
   // Red and green of equal lightness are far apart, except with red-green colour blindness.
-  const [red, green] = [resolveCssColour(new Map(), '#c95b5b'), resolveCssColour(new Map(), '#6f8a2f')];
+  const red = resolveCssColour(new Map(), '#c95b5b');
+  const green = resolveCssColour(new Map(), '#6f8a2f');
   expect(colourDifference(red, green, COLOUR_VISION_MATRICES.normal)).toBeGreaterThan(50);
   expect(colourDifference(red, green, COLOUR_VISION_MATRICES.deuteranopia)).toBeLessThan(20);
 });
@@ -24,7 +25,8 @@ describe.each(palettes)('$where, $theme', ({ tokens }) => {
     const near = GAPS.flatMap((gap) =>
       Array.from({ length: HUES }, (_none, term) => {
         const other = (term + gap) % HUES;
-        const [one, two] = [resolveCssColour(tokens, `--term-${term}`), resolveCssColour(tokens, `--term-${other}`)];
+        const one = resolveCssColour(tokens, `--term-${term}`);
+        const two = resolveCssColour(tokens, `--term-${other}`);
         return { terms: `${term} and ${other}`, apart: colourDifference(one, two, sight) };
       }),
     );

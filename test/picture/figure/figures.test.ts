@@ -35,7 +35,8 @@ function findOverlappingTexts(marks: readonly FigureMark[]): string[] {
 describe.each(SAMPLE_SCENE_MOMENTS)('%s at %i ms', (id, atMs) => {
   it('gives the same bytes whether the run was played further or not', async () => {
     const scenario = await loadTestScene(id);
-    const [alone, played] = [createFigureInputAt(scenario, atMs), createFigureInputAt(scenario, atMs, 700_000)];
+    const alone = createFigureInputAt(scenario, atMs);
+    const played = createFigureInputAt(scenario, atMs, 700_000);
     for (const view of ['cluster', 'diagram', 'logs'] as const) {
       const look = { view, theme: 'light' } as const;
       expect(FIGURE_EXPORTERS.svg(played, look)).toBe(FIGURE_EXPORTERS.svg(alone, look));

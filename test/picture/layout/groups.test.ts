@@ -88,7 +88,8 @@ it.each([
 it('has each group on its own side of the line', () => {
   const scene = layOutPartition('15|234');
   const { points } = at(buildPartitionLines(scene), 0);
-  const [from, to] = [at(points, 0), at(points, points.length - 1)];
+  const from = at(points, 0);
+  const to = at(points, points.length - 1);
   const sides = scene.ring.places.map(({ x, y }) => (to.x - from.x) * (y - from.y) > (to.y - from.y) * (x - from.x));
   expect(sides.map((side) => side === sides[0])).toEqual([true, false, false, false, true]);
 });

@@ -32,7 +32,8 @@ async function sceneRun(id: string, variant: string | null): Promise<Found> {
 /** Returns all problems, and the number of decisions that were re-evaluated. */
 function check({ spec, limit }: Found): { complaints: string[]; decisions: number; steps: number } {
   const problems: string[] = [];
-  let [decisions, steps] = [0, 0];
+  let decisions = 0;
+  let steps = 0;
   visitRecordedSteps(spec, limit, (taken) => {
     problems.push(...findUnexplainedChanges(taken));
     decisions += taken.events.filter(({ fact }) => 'decision' in fact).length;

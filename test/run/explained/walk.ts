@@ -137,7 +137,8 @@ function diffHost(before: ClusterHost, after: ClusterHost): FieldChange[] {
   const is = flattenFields(after);
   const changes: FieldChange[] = [];
   for (const field of new Set([...was.keys(), ...is.keys()])) {
-    const [one, two] = [was.get(field), is.get(field)];
+    const one = was.get(field);
+    const two = is.get(field);
     if (BOOKKEEPING_FIELDS.has(field) || same(one, two)) continue;
     const places =
       Array.isArray(one) && Array.isArray(two) && BY_SERVER.has(field) ? differingIndexes(one, two) : [null];
@@ -194,7 +195,8 @@ function checkLog({ before, after, events }: RecordedStep): string[] {
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server') return [];
   const own = events.filter(({ server }) => server === after.address);
   if (own.some(({ fact }) => HOST_RESET_EVENTS.has(fact.type))) return [];
-  const [was, is] = [before.state.raft.log, after.state.raft.log];
+  const was = before.state.raft.log;
+  const is = after.state.raft.log;
   const made = { base: was.baseIndex, last: was.lastIndex };
   for (const { fact } of own) applyLogEvent(made, fact);
   const fits =

@@ -125,7 +125,8 @@ function buildDecisionContext(
 
 /** Returns the first step at which the run differs from the same run without its broken rules. */
 function findDivergenceStep({ spec, steps }: Timeline): number | null {
-  const [broken, raft] = [openClusterRun(spec, null, true), openClusterRun({ ...spec, broken: [] }, null, true)];
+  const broken = openClusterRun(spec, null, true);
+  const raft = openClusterRun({ ...spec, broken: [] }, null, true);
   const serializeEvents = ({ events }: ClusterRun): string => JSON.stringify(events.map(traceEventToJson));
   while (broken.step < steps && broken.advance()) {
     if (!raft.advance() || serializeEvents(broken) !== serializeEvents(raft)) return broken.step;

@@ -44,7 +44,8 @@ describe('happens-before', () => {
       for (let nth = 0; nth < 2500; nth++) {
         const a = 1 + (randomBits(seed, 8, 1, 0, nth) % timeline.steps);
         const b = nth === 0 ? a : 1 + (randomBits(seed, 8, 2, 0, nth) % timeline.steps);
-        const [pastOfA, pastOfB] = [past[a], past[b]];
+        const pastOfA = past[a];
+        const pastOfB = past[b];
         const verdict = clocks.compare(a, b);
         if (!pastOfA || !pastOfB) {
           expect(verdict).toBeNull();
@@ -54,7 +55,8 @@ describe('happens-before', () => {
         expect(verdict, `seed ${seed}, steps ${a} and ${b}`).toBe(graph);
         seen[graph]++;
         pairs++;
-        const [lamportA, lamportB] = [clocks.getTimestamp(a)?.lamport ?? 0, clocks.getTimestamp(b)?.lamport ?? 0];
+        const lamportA = clocks.getTimestamp(a)?.lamport ?? 0;
+        const lamportB = clocks.getTimestamp(b)?.lamport ?? 0;
         if (graph === 'before') expect(lamportA).toBeLessThan(lamportB);
       }
     }
@@ -101,7 +103,8 @@ describe('happens-before', () => {
     expect(clocks.compare(two, sent)).toBe('after');
     expect(clocks.compare(one, two)).toBe('concurrent');
     expect(findShortestCausalChain(index, sent, two)).toEqual([{ from: sent, to: two, by: 'message' }]);
-    const [candidate, other] = [index.server(sent) ?? 0, index.server(two) ?? 0];
+    const candidate = index.server(sent) ?? 0;
+    const other = index.server(two) ?? 0;
     expect(clocks.getTimestamp(one)?.vector.get(candidate)).toBe(clocks.getTimestamp(sent)?.vector.get(candidate));
     expect(clocks.getTimestamp(one)?.vector.get(other)).toBe(0);
   });

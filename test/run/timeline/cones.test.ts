@@ -25,7 +25,9 @@ it('says of every step what the clocks say, whichever event it is asked of', () 
   const timeline = runTimeline(TROUBLED, { atUs: 1_500_000 });
   const { index, steps } = timeline;
   const clocks = getLogicalClocks(timeline);
-  let [before, after, apart] = [0, 0, 0];
+  let before = 0;
+  let after = 0;
+  let apart = 0;
   for (let step = 1; step <= steps; step += 7) {
     const cones = computeCausalCones(index, step, 6);
     if (cones === null) {

@@ -8,7 +8,9 @@ it('counts what happened to a host in each part of a stretch, also of steps that
   getHostEventTimes(timeline);
   timeline.extendTo({ steps: 700 });
   const { index } = timeline;
-  const [fromUs, spanUs, parts] = [150_000, 700_000, 7];
+  const fromUs = 150_000;
+  const spanUs = 700_000;
+  const parts = 7;
   for (const host of [1, 2, 5]) {
     const expected = Array.from({ length: parts }, () => 0);
     for (let step = 1; step <= timeline.steps; step++) {

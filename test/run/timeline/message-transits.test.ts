@@ -59,7 +59,8 @@ it('leaves out what a server had not sent when it crashed', () => {
 describe('the passages of a stretch', () => {
   it.each(SPECS)('are the messages that its events tell of, with their ends', (spec) => {
     const timeline = run(spec);
-    const [from, to] = [200, 700];
+    const from = 200;
+    const to = 700;
     const ends = new Map<string, string>();
     timeline.visitEvents(from + 1, to, (step, events) => {
       for (const { fact } of events) {
@@ -87,7 +88,8 @@ describe('the passages of a stretch that moves', () => {
     fc.assert(
       fc.property(fc.array(move, { minLength: 1, maxLength: 12 }), (moves) => {
         const timeline = Timeline.of(spec);
-        let [from, to] = [0, 60];
+        let from = 0;
+        let to = 60;
         for (const by of moves) {
           from = Math.min(STEPS, Math.max(0, from + by.from));
           to = Math.min(STEPS, Math.max(from, to + by.to));

@@ -86,7 +86,8 @@ export class ConditionFulfiller {
   private isOmitted(one: WhyNotCondition): boolean {
     const { without } = this;
     if (without === null) return false;
-    const [claim, other] = [one.claim, without.claim];
+    const claim = one.claim;
+    const other = without.claim;
     if (claim.key === 'noContact') return other.key === 'noContact';
     if (claim.key !== 'arrived' || other.key !== 'arrived') return getConditionId(one) === getConditionId(without);
     return claim.server === other.server && claim.leader === other.leader;

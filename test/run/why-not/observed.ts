@@ -69,7 +69,8 @@ export function observeRunContinuation({ spec, world }: RunMoment, forUs: number
   const changes = new Map<string, Set<number>>();
   let { links } = world;
   const recordLeaders = (action: ClusterAction | null): void => {
-    const [servers, leaders] = [listRaftServerStates(run), listRunningLeaders(run)];
+    const servers = listRaftServerStates(run);
+    const leaders = listRunningLeaders(run);
     for (const { id, role, currentTerm } of servers) {
       const known = candidates.get(currentTerm) ?? [];
       if (role === 'candidate' && !known.includes(id)) candidates.set(currentTerm, [...known, id]);

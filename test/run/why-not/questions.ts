@@ -72,7 +72,8 @@ export function hasQuestionOutcomeHappened(lab: ManuallyDrivenCluster, question:
     case 'stand':
       return ['candidate', 'leader'].includes(lab.server(question.server).role);
     case 'vote': {
-      const [voter, candidate] = [lab.server(question.voter), lab.server(question.candidate)];
+      const voter = lab.server(question.voter);
+      const candidate = lab.server(question.candidate);
       return voter.votedFor === candidate.id && voter.currentTerm === candidate.currentTerm;
     }
     case 'store':

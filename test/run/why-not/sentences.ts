@@ -142,7 +142,8 @@ function isEndMentioned(truth: AnswerGroundTruth, { untilUs, isEndedByAction, se
 }
 
 function hasNewerLog(truth: AnswerGroundTruth, id: number, than: number): boolean {
-  const [one, other] = [truth.servers[id - 1]?.log, truth.servers[than - 1]?.log];
+  const one = truth.servers[id - 1]?.log;
+  const other = truth.servers[than - 1]?.log;
   return (
     one !== undefined && other !== undefined && (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0
   );

@@ -372,7 +372,8 @@ if (IS_FULL_LECTURE) {
           const { atUs, step } = await getCursorPosition(room);
           return broken === undefined ? atUs >= CLASS_SCENE_END_US : step >= broken.step;
         });
-        const [hash, { step }] = [await getStateHash(room), await getCursorPosition(room)];
+        const hash = await getStateHash(room);
+        const { step } = await getCursorPosition(room);
         const expected = mistake === null ? Timeline.of(scenarioToSpec(scene)) : planned.timeline;
         expected.extendTo({ steps: step });
         expect(hash).toBe(stateHash(expected.worldAt(step)));

@@ -99,7 +99,8 @@ async function join(count: number, key: string): Promise<SimulatedPhone[]> {
 }
 
 async function checkFiveQuestions(phones: readonly SimulatedPhone[]) {
-  const [before, startMs] = [readResourceUsage(), performance.now()];
+  const before = readResourceUsage();
+  const startMs = performance.now();
   const asked = [];
   for (const [nth, view] of VIEWS.entries()) asked.push(await ask(phones, `question ${nth}`, view));
   const { seconds, peakMb } = readResourceUsage();
@@ -145,7 +146,9 @@ async function checkPhoneInterruptions(phones: SimulatedPhone[]): Promise<void> 
   };
   add(offline.line.chosen ?? 0, -1);
   add(changed, 1);
-  [reloading.state, sleeping.state, offline.state] = ['gone', 'asleep', 'offline'];
+  reloading.state = 'gone';
+  sleeping.state = 'asleep';
+  offline.state = 'offline';
   await offline.line.choose(changed);
   const reloaded = new SimulatedPhone(server, reloading.line.remembered, 0);
   allPhones.push(reloaded);

@@ -351,7 +351,8 @@ function isSameEnd({ kind }: ServerFault, type: ServerFaultKind): boolean {
 /** Returns the false claims in the summary above the findings. */
 function checkSummary({ less, whole, nearUs }: AlignedLogReports): string[] {
   const wrong: string[] = [];
-  const [fromUs, toUs] = [less.fromUs ?? 0, less.toUs ?? 0];
+  const fromUs = less.fromUs ?? 0;
+  const toUs = less.toUs ?? 0;
   if (less.safety.violations.length > 0) wrong.push('violations');
   const told = listOutages(less);
   const all = listLeaderlessPeriods(whole).filter((gap) => gap.toUs > fromUs - nearUs && gap.fromUs < toUs + nearUs);

@@ -9,7 +9,8 @@ import { analyzeSampleLogs, encodeUtf8, loadSampleLogs, SAMPLE_CLUSTERS } from '
 
 /** Runs the `logs` command on in-memory files. */
 async function logs(line: string, files: Readonly<Record<string, string>> = {}) {
-  let [output, errors] = ['', ''];
+  let output = '';
+  let errors = '';
   const read = (path: string): Uint8Array => {
     const text = files[path];
     if (text === undefined) throw Object.assign(new Error(path), { code: 'ENOENT' });
@@ -150,7 +151,8 @@ it.each(SAMPLE_CLUSTERS)('tells everything about %s in Chinese, too', (cluster) 
 describe('logs of a program that somebody describes', () => {
   const manual = readFileSync('docs/cluster-logs.md', 'utf8');
   const blockOf = (kind: string): string => new RegExp(`^\`\`\`${kind}\n(.*?)^\`\`\``, 'ms').exec(manual)?.[1] ?? '';
-  const [format, log] = [blockOf('json'), blockOf('log')];
+  const format = blockOf('json');
+  const log = blockOf('log');
 
   it('are told as the manual says', async () => {
     const { exit, output, errors } = await logs('--format lab.json out.log', { 'lab.json': format, 'out.log': log });

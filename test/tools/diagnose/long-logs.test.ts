@@ -13,7 +13,8 @@ const LOST = 2400;
 /** Generates logs in which each leader lasts five seconds before the next election. */
 function flappingLogs() {
   const lines = IDS.map((): string[] => []);
-  let [ms, term] = [Date.parse('2026-03-01T00:00:00Z'), 1];
+  let ms = Date.parse('2026-03-01T00:00:00Z');
+  let term = 1;
   const write = (server: number, text: string): void =>
     void lines[server]?.push(`${new Date(ms).toISOString()} ${IDS[server]} ${text}`);
   const ask = (server: number): void => {
@@ -23,10 +24,12 @@ function flappingLogs() {
   };
   for (let nth = 0; nth < ELECTIONS; nth++) {
     for (let lost = 0; nth === LATE_ELECTION && lost < LOST; lost++) {
-      [ms, term] = [ms + 1500, term + 1];
+      ms = ms + 1500;
+      term = term + 1;
       for (const server of IDS.keys()) ask(server);
     }
-    [ms, term] = [ms + (nth === LATE_ELECTION ? 1500 : 5000), term + 1];
+    ms = ms + (nth === LATE_ELECTION ? 1500 : 5000);
+    term = term + 1;
     const leader = nth % IDS.length;
     ask(leader);
     for (const server of IDS.keys()) {

@@ -61,7 +61,8 @@ it('says on the path what is at stake, hands over at the last stop, and ends at 
     await act(() => openPlaylist(appStore, NAMED_PLAYLISTS.path, place));
     expect(getStopAtCursor(app())).toBeNull();
     expect(getLearningPathHeadline(app())).toMatchObject({ above: before, main: stake });
-    const [first, last] = [0, (app().scenario.beats?.length ?? 0) - 1];
+    const first = 0;
+    const last = (app().scenario.beats?.length ?? 0) - 1;
     act(() => seekToStop(appStore, first));
     expect(getLearningPathHeadline(app())).toBeNull();
     act(() => seekToStop(appStore, last));

@@ -2,10 +2,8 @@ import { expect, it } from 'vitest';
 import { quantizePixels } from '../../../src/tools/pictures/gif.ts';
 
 it('gives the ground its exact colour back where a message was, also beside edges of almost that colour', () => {
-  const [paper, ground] = [
-    [251, 251, 249],
-    [242, 242, 238],
-  ];
+  const paper = [251, 251, 249];
+  const ground = [242, 242, 238];
   const edges = Array.from({ length: 900 }, (_, nth) => [
     255 - (nth % 30),
     254 - Math.floor(nth / 30),

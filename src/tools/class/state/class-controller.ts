@@ -36,7 +36,8 @@ const DECISION_TIMEOUT_MS = 20_000;
 const AUTO_RESUME_DELAY_MS = 4_000;
 
 function handleArrowKey(direction: 1 | -1): boolean {
-  const [state, classState] = [appStore.getState(), classroomStore.getState()];
+  const state = appStore.getState();
+  const classState = classroomStore.getState();
   if (classState.isCodeLarge && isPresentationMode(state)) {
     updateClassroomState({ isCodeLarge: false });
     return true;
@@ -76,7 +77,8 @@ let isSettling = false;
 
 /** Starts a round of decisions when the run reaches it, and ends the round when it is over or has timed out. */
 async function updateDecisionRound(): Promise<void> {
-  const [state, classState] = [appStore.getState(), classroomStore.getState()];
+  const state = appStore.getState();
+  const classState = classroomStore.getState();
   if (isSettling || overlayStore.getState().frozen) return;
   // The lecturer has gone back, so the groups decide again.
   if (classState.decided !== null && compareCursors(state.cursor, classState.decided.at) < 0)

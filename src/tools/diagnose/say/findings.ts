@@ -159,7 +159,8 @@ const NEGLIGIBLE_RANGE_US = 500_000;
 export function formatOutageDuration(change: LeaderChangeFinding, endUs: number, texts: TextTemplates): string {
   const { fromUs, toUs, earliestUs, latestUs, before } = change;
   const { lengths } = texts.clusterLogs;
-  const [minUs, maxUs] = [(toUs ?? endUs) - fromUs, (latestUs ?? Infinity) - earliestUs];
+  const minUs = (toUs ?? endUs) - fromUs;
+  const maxUs = (latestUs ?? Infinity) - earliestUs;
   const least = formatReportDuration(minUs);
   if (latestUs === null || (before === null && earliestUs === fromUs))
     return minUs < MIN_OUTAGE_US ? lengths.unknown : fillTemplate(lengths.atLeast, { least });
@@ -212,7 +213,8 @@ export function describeElectionObstacles(
     .filter(({ server }) => lacksMajority || cause.kind === 'cutOff' || server === before)
     .slice(0, 9)
     .flatMap((fault) => {
-      const [servers, reason] = [name(fault.server), fault.server === before ? null : describeExitReason(fault, texts)];
+      const servers = name(fault.server);
+      const reason = fault.server === before ? null : describeExitReason(fault, texts);
       const paused =
         fault.kind === 'frozen' && fault.server !== before ? [fillTemplate(found.paused, { servers })] : [];
       return [
@@ -303,7 +305,8 @@ function describeLostElections(
 ): string {
   const { elections, losses } = texts.clusterLogs;
   const server = name(key);
-  const [term, last] = [terms[0], terms.at(-1)];
+  const term = terms[0];
+  const last = terms.at(-1);
   const isNumbered = term !== undefined && last !== undefined && terms.length === count;
   const head = isPre
     ? fillTemplate(elections.pre, { server, count })

@@ -169,7 +169,8 @@ function listCutChanges({ servers, troubles }: ClusterLogReport, startUs: number
     .map((us, step): CutChange => {
       const pairs = times.at(us).flatMap(({ server, peers }) =>
         (peers.length > 0 ? peers : servers.map(({ key }) => key)).flatMap((peer) => {
-          const [one = 0, other = 0] = [addresses.get(server), addresses.get(peer)];
+          const one = addresses.get(server) ?? 0;
+          const other = addresses.get(peer) ?? 0;
           return one === other ? [] : [getServerPairKey(Math.min(one, other), Math.max(one, other))];
         }),
       );

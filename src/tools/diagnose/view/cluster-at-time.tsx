@@ -20,7 +20,8 @@ interface Props {
 export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
   const { cluster, common, logsWindow } = useText();
   const [box, size] = useElementSize<HTMLDivElement>();
-  const [laneStates, members] = [getLaneStatesAt(lanes, atUs), getClusterMembersAt(report, atUs)];
+  const laneStates = getLaneStatesAt(lanes, atUs);
+  const members = getClusterMembersAt(report, atUs);
   const { rows, isCut } = splitMembersIntoRows(
     members,
     getCutLinksAt(lanes, atUs),

@@ -247,10 +247,8 @@ function layOutHeadings<T extends LogTimeRange>(
 ) {
   const placed: { x: number; half: number; text: string }[] = [];
   for (const range of ranges) {
-    const [from, to] = [
-      Math.max(frame.left, timeToX(frame, range.fromUs)),
-      Math.min(frame.right, timeToX(frame, range.toUs)),
-    ];
+    const from = Math.max(frame.left, timeToX(frame, range.fromUs));
+    const to = Math.min(frame.right, timeToX(frame, range.toUs));
     if (to < from) continue;
     const text = getText(range);
     const half = ((text.length + 1) * LETTER_WIDTH_PX) / 2;

@@ -147,10 +147,8 @@ function useReportSelection({ report, lanes }: LogAnalysisResult) {
   const createView = (chosen: ReportSelection, window = getFullTimeWindow(lanes.endUs)) => {
     const us = typeof chosen === 'number' ? report.safety.violations[chosen]?.atUs : chosen?.fromUs;
     if (us === undefined || us === null) return { chosen, window, atUs: lanes.endUs };
-    const [fromUs, toUs] = [
-      us - startUs,
-      (typeof chosen === 'number' ? us : (chosen?.toUs ?? report.toUs ?? us)) - startUs,
-    ];
+    const fromUs = us - startUs;
+    const toUs = (typeof chosen === 'number' ? us : (chosen?.toUs ?? report.toUs ?? us)) - startUs;
     // Servers that fail together do so slightly apart, so pick a time just after the start. For an unobserved exit,
     // keep the start, as the first server is about to restart.
     const isUnseen = typeof chosen === 'object' && chosen?.type === 'leaderChange' && chosen.cause.kind === 'ended';
@@ -204,7 +202,8 @@ function buildHeader(
       }
     );
   }
-  const [time, { evidence }] = [context.clock(chosen.fromUs), chosen];
+  const time = context.clock(chosen.fromUs);
+  const { evidence } = chosen;
   if (chosen.type !== 'leaderChange' || !inTime.includes(chosen))
     return { time, text: describeLogFinding(chosen, context), evidence };
   const { found } = texts.clusterLogs;

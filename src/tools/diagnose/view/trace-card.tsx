@@ -32,11 +32,9 @@ function getCurrentLineLocation(state: AppState) {
 }
 
 export function getTraceHeadline(state: AppState) {
-  const [cluster, location, text] = [
-    getOpenedTrace(state)?.cluster,
-    getCurrentLineLocation(state),
-    getMessages(state.language),
-  ];
+  const cluster = getOpenedTrace(state)?.cluster;
+  const location = getCurrentLineLocation(state);
+  const text = getMessages(state.language);
   if (cluster === undefined) return null;
   const { ownRaft: messages } = text;
   if (currentTimeline(state).appliedActions.length === 1) return { above: messages.takesOver };
@@ -56,7 +54,8 @@ export function getTraceHeadline(state: AppState) {
 export function TraceCard() {
   const text = useText();
   const { ownRaft: messages } = text;
-  const [trace, location] = [useAppState(getOpenedTrace), useAppState(getCurrentLineLocation)];
+  const trace = useAppState(getOpenedTrace);
+  const location = useAppState(getCurrentLineLocation);
   if (useAppState(hasRaftTakenOver) || trace === undefined) return null;
   const { cluster, played, part } = trace;
   const here = [...cluster.dangers, ...cluster.harmless].find((one) => one.place.nth === location?.nth);
@@ -138,7 +137,8 @@ function Outcome({
   readonly side: 'own' | 'raft';
   readonly title?: string;
 }) {
-  const [{ ownRaft: messages, roleNames, decisions }, name] = [useText(), useHostNamer()];
+  const { ownRaft: messages, roleNames, decisions } = useText();
+  const name = useHostNamer();
   const { role, currentTerm: term, votedFor, commitIndex, log, id } = of[side];
   const last = of.values.index ?? (of.own.commitIndex === of.raft.commitIndex ? log.lastIndex : of.own.commitIndex);
   const indexes = Array.from({ length: CELL_COUNT }, (_, nth) => Math.max(1, last - CELL_COUNT + 1) + nth);
@@ -148,7 +148,8 @@ function Outcome({
       <b>{title ?? fillTemplate(messages.yours, { who: name(id) })}</b>
       <SvgCanvas viewBox={`0 0 ${CELL_COUNT * (CELL.width + 3)} 42`} aria-hidden="true">
         {indexes.map((index, nth) => {
-          const [entry, state] = [log.entryAt(index), index > commitIndex ? 'open' : 'committed'] as const;
+          const entry = log.entryAt(index);
+          const state = index > commitIndex ? 'open' : 'committed';
           return (
             <g key={index} transform={`translate(${nth * (CELL.width + 3)} 15)`}>
               <text x={CELL.width / 2} y={-4}>
@@ -189,7 +190,8 @@ export function PlayOn() {
 }
 
 export function ClusterChoice() {
-  const [text, trace] = [useText(), useAppState(getOpenedTrace)];
+  const text = useText();
+  const trace = useAppState(getOpenedTrace);
   if (trace === undefined || trace.clusters.length < 2) return null;
   const { clusters, cluster } = trace;
   const choose = (nth: string): void => void openTraceAtLine(trace, clusters[Number(nth)] ?? cluster);

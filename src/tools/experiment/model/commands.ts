@@ -16,7 +16,8 @@ function submitCommand(run: ClusterRun, spec: ClusterSpec, nth: number, atUs: nu
 /** Returns the client operations that finished in the last step. */
 function getJustFinishedOperations({ record: { before, after } }: ClusterRun): readonly FinishedOperation[] {
   if (before?.state.kind !== 'client' || after?.state.kind !== 'client') return [];
-  const [was, is] = [before.state.finished.length, after.state.finished];
+  const was = before.state.finished.length;
+  const is = after.state.finished;
   return Array.from({ length: is.length - was }, (_, nth) => is.get(was + nth) as FinishedOperation);
 }
 

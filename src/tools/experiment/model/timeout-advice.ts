@@ -46,7 +46,8 @@ function getMaxRequestDelayMs(scenario: Scenario): number {
   const { links, servers, clients, writeLatency } = scenarioToSpec(scenario);
   const hosts = servers + clients;
   const latencies = links.filter((_, index) => {
-    const [from, to] = [Math.floor(index / hosts), index % hosts];
+    const from = Math.floor(index / hosts);
+    const to = index % hosts;
     return from < servers && to < servers && from !== to;
   });
   const max = (times: readonly number[]): number => Math.max(0, ...times);

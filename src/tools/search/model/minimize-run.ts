@@ -65,7 +65,8 @@ function createSameEventGoal({ record }: ClusterRun, violations: readonly Violat
 function areHostsEquivalent(a: ClusterHost, b: ClusterHost | null | undefined): boolean {
   if (a.state.kind !== 'server') return a.state.kind === b?.state.kind;
   if (b?.state.kind !== 'server' || a.up !== b.up) return false;
-  const [one, other] = [a.state.raft, b.state.raft];
+  const one = a.state.raft;
+  const other = b.state.raft;
   if (one.role !== other.role || one.currentTerm !== other.currentTerm || one.votedFor !== other.votedFor) return false;
   if (one.commitIndex !== other.commitIndex || one.log.lastIndex !== other.log.lastIndex) return false;
   const encodeLog = ({ log }: typeof one): string => canonicalJson(log.toArray().map(encodeEntry));

@@ -147,7 +147,8 @@ function hasOutdatedAcknowledgement(run: ClusterRun): boolean {
     if (item.kind !== 'envelope' || item.message.type !== 'AppendEntriesResponse' || !item.message.success)
       return false;
     const { matchIndex } = item.message;
-    const [sender, receiver] = [run.host(item.from).state, run.host(item.to).state];
+    const sender = run.host(item.from).state;
+    const receiver = run.host(item.to).state;
     if (sender.kind !== 'server' || receiver.kind !== 'server' || matchIndex <= receiver.raft.log.baseIndex)
       return false;
     return sender.raft.log.termAt(matchIndex) !== receiver.raft.log.termAt(matchIndex);

@@ -26,7 +26,7 @@ for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
 console.log(`${alarms} alarms in ${runs} runs without a broken rule`);
 
 const outcomes = new Map<string, string[]>();
-for (let [seed, done] = [firstSeed, 0]; done < runs; seed++) {
+for (let seed = firstSeed, done = 0; done < runs; seed++) {
   const rule = new RandomStream(seed, 99).pick(rules);
   const result = await runBrokenRuleTraceTrial(seed, rule);
   if (result === null) continue;

@@ -17,7 +17,8 @@ import {
   type WrittenTraceLine,
 } from './trace-writer.ts';
 
-const [right, wrong] = [createSampleTrace(), createSampleTrace(['forgetTailOnRestart'])];
+const right = createSampleTrace();
+const wrong = createSampleTrace(['forgetTailOnRestart']);
 
 async function logs(content: string | Uint8Array, ...flags: string[]) {
   let output = '';

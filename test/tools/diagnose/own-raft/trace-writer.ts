@@ -66,7 +66,8 @@ class TraceWriter {
     server: Server,
     { currentTerm, votedFor, log, baseConfiguration: base }: Durable = server,
   ): TraceJsonObject {
-    const [previous, entries] = [this.logs.get(`${address} ${life}`) ?? [], log.toArray()];
+    const previous = this.logs.get(`${address} ${life}`) ?? [];
+    const entries = log.toArray();
     this.logs.set(`${address} ${life}`, entries);
     let same = 0;
     while (same < previous.length && previous[same] === entries[same]) same++;
@@ -105,7 +106,8 @@ class TraceWriter {
 
   private writeStep(before: ClusterHost, host: ClusterHost, was: Server, raft: Server): void {
     const { record, events } = this.run;
-    const [{ sent }, facts] = [record, events.map(({ fact }) => fact)];
+    const { sent } = record;
+    const facts = events.map(({ fact }) => fact);
     const arrived = facts.find((fact) => fact.type === 'MessageReceived')?.envelope;
     const message = messageJson(arrived?.message);
     if (arrived !== undefined && message !== undefined) {

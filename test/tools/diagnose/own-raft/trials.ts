@@ -76,7 +76,8 @@ export async function runBrokenRuleTraceTrial(seed: number, rule: BrokenRuleName
   if (namedAt <= event) return { outcome: namedAt === event ? 'at its event' : 'too early', said, ...divergence };
 
   const before = lines.filter((line) => line.event < event);
-  const [owns, rafts] = [await checkTraceLines([...before, ...own]), await checkTraceLines([...before, ...raft])];
+  const owns = await checkTraceLines([...before, ...own]);
+  const rafts = await checkTraceLines([...before, ...raft]);
   const countOf = (kind: string): number => rafts.harmless.find((one) => one.kind === kind)?.count ?? 0;
   const more =
     owns.harmless.find(({ kind, count }) => count > countOf(kind)) ??

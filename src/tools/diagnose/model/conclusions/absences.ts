@@ -51,7 +51,8 @@ export function findProcessDowntimes(serverEvidence: ServerEvidence): ServerFaul
     );
   });
   for (const end of ends) {
-    const [before, { kind, why = null, fromUs, toUs }] = [stops.at(-1), end];
+    const before = stops.at(-1);
+    const { kind, why = null, fromUs, toUs } = end;
     if (before?.toUs && kind === 'failed' && why !== 'killed' && fromUs - before.toUs < SHUTDOWN_GRACE_US) {
       const failedStarts = { count: (before.failedStarts?.count ?? 0) + 1, why };
       stops.splice(-1, 1, {
@@ -318,7 +319,9 @@ function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): Ser
  * logging server itself stops or is frozen.
  */
 function isPermanentClose(event: ClusterLogEvent, serverEvidence: ServerEvidence): boolean {
-  const [{ us }, { server, logs }, log = []] = [event, serverEvidence, serverEvidence.logs.get(event.server)];
+  const { us } = event;
+  const { server, logs } = serverEvidence;
+  const log = serverEvidence.logs.get(event.server) ?? [];
   const isAtEdge = !hasItemInTimeRange(log, 0, us - US_PER_SECOND)
     ? !sliceByTime(log, us, us + SHUTDOWN_GRACE_US).some(showsLossOrTimeout)
     : !hasItemInTimeRange(log, us + US_PER_SECOND / 4, Infinity) && !logs.has(server);
@@ -346,7 +349,8 @@ export function findProcessFreezes(
   const { server, log, mentions, doClocksDiffer } = serverEvidence;
   if (doClocksDiffer) return [];
   return log.flatMap((after, nth): ServerFault[] => {
-    const [beforeUs, toUs] = [log[nth - 1]?.us ?? 0, after.us];
+    const beforeUs = log[nth - 1]?.us ?? 0;
+    const toUs = after.us;
     if (toUs - beforeUs < MIN_FREEZE_US || isEventType(after, 'started', 'stopped', 'ran')) return [];
     const woken = sliceByTime(log, toUs, toUs + US_PER_SECOND);
     const own = findSelfReportedSilence(woken, beforeUs, toUs - 2 * getElectionTimeoutEstimate(server, serverEvidence));
@@ -415,16 +419,15 @@ function wouldHaveLogged(
   serverEvidence: ServerEvidence,
 ): boolean {
   const { server, log, mentions, timeoutUs, missing, voters } = serverEvidence;
-  const [woken, isComplete] = [sliceByTime(log, toUs, toUs + US_PER_SECOND), missing.noGapsNear(fromUs, toUs)];
+  const woken = sliceByTime(log, toUs, toUs + US_PER_SECOND);
+  const isComplete = missing.noGapsNear(fromUs, toUs);
   // The lines of its elections may be among the missing lines.
   const first = woken.find((event) => isEventType(event, 'newerTerm', 'electionTimeout', 'role'));
   if (!isComplete && !isEventType(first, 'newerTerm')) return false;
   if (toUs - fromUs <= Math.max(MIN_FREEZE_US, (isComplete ? 2.5 : 5) * timeoutUs)) return false;
   const misses = sliceByTime(mentions, fromUs, toUs - US_PER_SECOND / 10).filter(showsLossOrTimeout);
-  const [missedBy, [leaderPeriod, next]] = [
-    new Set(misses.map((event) => event.server)).size,
-    findItemsAroundTime(leaderPeriods, fromUs),
-  ];
+  const missedBy = new Set(misses.map((event) => event.server)).size;
+  const [leaderPeriod, next] = findItemsAroundTime(leaderPeriods, fromUs);
   if (2 * missedBy >= voters(fromUs).length) return true;
   const nextUs = next ? next.fromUs : Infinity;
   if (leaderPeriod?.leader !== server)
@@ -441,7 +444,8 @@ export function findNeverSeenFaults({ server, log, mentions, spans, voters }: Se
   const losses = mentions.filter(
     (event) => isEventType(event, 'contactLost') && !(isDelayedLossReport(event) && isEarly(event)),
   );
-  const [first, last] = [losses[0], losses.at(-1)];
+  const first = losses[0];
+  const last = losses.at(-1);
   if (log.length > 0 || first === undefined || last === undefined || mentions.some(showsLife)) return [];
   if (!voters(last.us).includes(server)) return [];
   // If only one peer cannot reach the server, that peer may have lost its own network.

@@ -77,10 +77,8 @@ function findEndByDowntime(
     (one) => isProcessExit(one) && one.fromUs >= leaderPeriod.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
   );
   const endUs = Math.min(died?.earliestUs ?? died?.fromUs ?? untilUs, context.endUs);
-  const [gone, leaderFault] = [
-    findEndByMajorityDown(leaderPeriod, endUs, context),
-    findLeaderFault('frozen', leaderPeriod, endUs, context) ?? died,
-  ];
+  const gone = findEndByMajorityDown(leaderPeriod, endUs, context);
+  const leaderFault = findLeaderFault('frozen', leaderPeriod, endUs, context) ?? died;
   const end = leaderFault && endFromLeaderFault(leaderFault);
   return end && (gone === null || end.us < gone.us + SLOW_US) ? end : gone;
 }
@@ -117,7 +115,8 @@ function findEndByRemoval(
  * followers.
  */
 function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: DiagnosisContext) {
-  const [{ logs, voters }, timeoutUs] = [context, getElectionTimeoutEstimate(leader, context)];
+  const { logs, voters } = context;
+  const timeoutUs = getElectionTimeoutEstimate(leader, context);
   const log =
     toUs === null
       ? []
@@ -149,7 +148,8 @@ function findEndByMajorityDown(
   context: DiagnosisContext,
 ): LeadershipEnd | null {
   const { troubles, timeoutUs } = context;
-  const [voters, loss] = [context.voters(endUs), findQuorumLoss(leaderPeriod, context)];
+  const voters = context.voters(endUs);
+  const loss = findQuorumLoss(leaderPeriod, context);
   // If the leader logged a quorum loss, it is enough that a process may have exited by then.
   const gone = troubles
     .during(loss === null ? endUs : endUs - timeoutUs, loss === null ? endUs : endUs + MAX_SLOW_US)

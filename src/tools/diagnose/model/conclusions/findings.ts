@@ -168,9 +168,11 @@ function findSlowness({ logs, missing }: LogEvidence): LogFinding[] {
   return [...logs].flatMap(([server, log]) =>
     groupByKind(log.filter((event) => isEventType(event, 'slow'))).map(([what, lines]): LogFinding => {
       const worst = lines.reduce((a, b) => ((b.fact.worstUs ?? 0) > (a.fact.worstUs ?? 0) ? b : a));
-      const [first = worst, count] = [lines[0], lines.reduce((sum, { fact }) => sum + fact.count, 0)];
+      const first = lines[0] ?? worst;
+      const count = lines.reduce((sum, { fact }) => sum + fact.count, 0);
       // A slow operation is logged when it completes.
-      const [fromUs, toUs] = [first.us - (first.fact.worstUs ?? 0), (lines.at(-1) ?? worst).us];
+      const fromUs = first.us - (first.fact.worstUs ?? 0);
+      const toUs = (lines.at(-1) ?? worst).us;
       const finding = {
         ...worst.fact,
         what,
@@ -219,14 +221,16 @@ function isImpliedStart(start: ClusterLogEvent, next: ClusterLogEvent | undefine
 function findClockSkew({ clockBounds: bounds, logs, clocksAheadUs, areClocksKnown }: LogEvidence): LogFinding[] {
   return [...clocksAheadUs].flatMap(([server, byUs]) => {
     const pairs = [...logs.keys()].map((peer) => {
-      const [there, back] = [getClockSkewBound(bounds, server, peer), getClockSkewBound(bounds, peer, server)];
+      const there = getClockSkewBound(bounds, server, peer);
+      const back = getClockSkewBound(bounds, peer, server);
       return {
         peer,
         byUs: -Math.min(there, back),
         isMeasured: !clocksAheadUs.has(peer) && there + back < NEGLIGIBLE_CLOCK_SKEW_US,
       };
     });
-    const [[first], [largest]] = [logs.get(server) ?? [], pairs.sort((a, b) => b.byUs - a.byUs)];
+    const [first] = logs.get(server) ?? [];
+    const [largest] = pairs.sort((a, b) => b.byUs - a.byUs);
     if (areClocksKnown && logs.size > 2 && pairs.some(({ isMeasured }) => isMeasured))
       return createFinding({ type: 'clockAhead', server, byUs }, first);
     return largest && largest.byUs > 0
@@ -256,6 +260,7 @@ export function findNeverHadLeader({ recording: { files }, logs, events }: LogEv
     ...tries.slice(0, 3),
     events.find((event) => isEventType(event, 'noLeader')),
   );
-  const [fromUs, hasElections] = [events[0]?.us ?? 0, tries.length > 0];
+  const fromUs = events[0]?.us ?? 0;
+  const hasElections = tries.length > 0;
   return evidence.length === 0 ? [] : [{ type: 'neverLed', hasElections, fromUs, toUs: null, evidence }];
 }

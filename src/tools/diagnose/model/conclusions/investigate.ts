@@ -46,7 +46,8 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
   const voters = (us: number): readonly ServerKey[] => votersAt(us) ?? likelyVotersAt(us);
   const leaderPeriods = findLoggedLeaderPeriods(evidence);
   const evidenceFor = (server: ServerKey): ServerEvidence => {
-    const [log = [], mentions = []] = [evidence.logs.get(server), evidence.allMentions.get(server)];
+    const log = evidence.logs.get(server) ?? [];
+    const mentions = evidence.allMentions.get(server) ?? [];
     return { ...evidence, server, log, mentions, voters };
   };
   const serverFaults = correlateSimultaneousExits(

@@ -46,7 +46,8 @@ export function findLeaderChanges(
   const { events } = context;
   return [undefined, ...leaderPeriods].flatMap((reign, nth): LogFinding[] => {
     const next = leaderPeriods[nth];
-    const [fromUs, toUs] = [reign?.fromUs ?? events[0]?.us ?? 0, next?.fromUs ?? context.endUs];
+    const fromUs = reign?.fromUs ?? events[0]?.us ?? 0;
+    const toUs = next?.fromUs ?? context.endUs;
     const succession = {
       reign,
       next,
@@ -291,8 +292,10 @@ function buildLeaderChange(
 /** Determines which leader's loss began this leaderless interval, and its cause. */
 function attributeEnd(interval: TimeIntervalUs, succession: Succession, context: DiagnosisContext) {
   const { reign, end, fromUs, toUs } = succession;
-  const [heard, before] = [inferEndFromFollowers(interval, succession, context), reign?.leader ?? null];
-  const [isUnheard, isFirst] = [['unheard', 'ended'].includes(heard.cause.kind), fromUs === reign?.fromUs];
+  const heard = inferEndFromFollowers(interval, succession, context);
+  const before = reign?.leader ?? null;
+  const isUnheard = ['unheard', 'ended'].includes(heard.cause.kind);
+  const isFirst = fromUs === reign?.fromUs;
   if (end === null || Math.min(end.us, toUs) > interval.toUs || (end.us <= fromUs && !isFirst))
     return { ...heard, before: isUnheard || isFirst ? before : null };
   // If the leader sees a higher term long after its followers lost contact, that term was not the cause.
@@ -306,7 +309,8 @@ function findElectionObstacles(
   before: string | null,
   context: DiagnosisContext,
 ) {
-  const [voters, near] = [context.voters(fromUs), context.troubles.during(fromUs, toUs + SHUTDOWN_GRACE_US)];
+  const voters = context.voters(fromUs);
+  const near = context.troubles.during(fromUs, toUs + SHUTDOWN_GRACE_US);
   const absent = near.filter(
     (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs,
   );
@@ -453,7 +457,8 @@ export function findLeaderAtEndOfLogs(
   const { endUs, logs, spans, missing, followersLogLeader } = context;
   if (last?.toUs === null) return 'nobody';
   if (last === undefined || !('after' in last) || last.after === null) return null;
-  const [{ leader, term }, us] = [last.after, ('latestUs' in last && last.latestUs) || last.toUs];
+  const { leader, term } = last.after;
+  const us = ('latestUs' in last && last.latestUs) || last.toUs;
   const isCalm = ({ server }: ServerLogTimeSpan): boolean =>
     (server === leader || followersLogLeader) &&
     !sliceByTime(logs.get(server) ?? [], us + 1, endUs).some(
@@ -474,7 +479,8 @@ export function logsCoverAllOutages(
 ): boolean {
   const { events, endUs, spans, missing, voters, troubles, followersLogLeader, lost } = context;
   const isNext = ({ isHearsay, term, fromUs }: LoggedLeaderPeriod, nth: number): boolean => {
-    const [before, last] = [leaderPeriods[nth - 1], (term ?? 0) - 1];
+    const before = leaderPeriods[nth - 1];
+    const last = (term ?? 0) - 1;
     if (isHearsay || before === undefined) return !isHearsay && (isEventType(events[0], 'started') || last < 2);
     return before.term === last || lost.during(before.fromUs, fromUs).some(({ terms }) => terms.includes(last));
   };

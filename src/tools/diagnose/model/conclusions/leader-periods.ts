@@ -89,11 +89,9 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
     (a, b) => a.fromUs - b.fromUs || (a.term ?? 0) - (b.term ?? a.term ?? 0),
   );
   for (const line of events) {
-    const [event, leader, own = []] = [
-      backdateBeforeFirstLeader(line, sorted[0]),
-      getImpliedLeader(line),
-      roles.get(line.server),
-    ];
+    const event = backdateBeforeFirstLeader(line, sorted[0]);
+    const leader = getImpliedLeader(line);
+    const own = roles.get(line.server) ?? [];
     if (
       leader === null ||
       !revealsUnknownLeader(event, findItemsAroundTime(own, event.us - MIN_ELECTION_GAP_US)[0], sorted, evidence)
@@ -155,11 +153,10 @@ function revealsUnknownLeader(
   periods: readonly LoggedLeaderPeriod[],
   evidence: LogEvidence,
 ) {
-  const [{ us, server }, leader] = [event, getImpliedLeader(event) ?? ''];
-  const [[last, next], isNews] = [
-    findItemsAroundTime(periods, showsLeaderOrQuorumTimeout(event) ? us - 1 : us),
-    isEventType(event, 'leaderKnown'),
-  ];
+  const { us, server } = event;
+  const leader = getImpliedLeader(event) ?? '';
+  const [last, next] = findItemsAroundTime(periods, showsLeaderOrQuorumTimeout(event) ? us - 1 : us);
+  const isNews = isEventType(event, 'leaderKnown');
   // A leader may log some lines after the one in which it steps down.
   if (server === leader && (since ? !entersRole(since, 'candidate') : last)) return false;
   // Just after a leader change, lines still name the previous leader, both on servers that know the new one and on
@@ -199,11 +196,10 @@ function estimateLeadershipStart(
   last: LoggedLeaderPeriod | undefined,
   evidence: LogEvidence,
 ): number {
-  const [{ missing, timeoutUs, followersLogLeader, logs }, [since]] = [
-    evidence,
-    findItemsAroundTime(roles, event.us - MIN_ELECTION_GAP_US),
-  ];
-  const [sinceUs, lastUs] = [since ? since.us : -Infinity, last ? last.fromUs : -Infinity];
+  const { missing, timeoutUs, followersLogLeader, logs } = evidence;
+  const [since] = findItemsAroundTime(roles, event.us - MIN_ELECTION_GAP_US);
+  const sinceUs = since ? since.us : -Infinity;
+  const lastUs = last ? last.fromUs : -Infinity;
   const hasFound = entersRole(findItemsAroundTime(roles, sinceUs - 1)[0], 'candidate') && entersRole(since, 'follower');
   if (isEventType(event, 'leaderKnown')) return event.us;
   if (hasFound && lastUs < sinceUs && missing.noGapsNear(sinceUs, event.us)) return sinceUs;

@@ -87,7 +87,8 @@ export function findLeaderSearches(
  * searching.
  */
 function hasFoundLeader(first: ClusterLogEvent, log: LogEventList, nth: number): boolean {
-  const [before, last] = [log[nth - 1], log[nth]];
+  const before = log[nth - 1];
+  const last = log[nth];
   if (!entersRole(last, 'follower') || last.fact.term !== null) return isEventType(last, 'leaderKnown');
   // Every server starts as a follower, and a candidate also becomes one when it merely learns of a higher term.
   const isBehind = isEventType(before, 'newerTerm') ? before.fact.isAnswer : entersRole(before, 'candidate');

@@ -46,7 +46,8 @@ export function findLostElections(
   const { logs, areDistinct, missing, timeoutUs } = evidence;
   const winners = new Map(leaderPeriods.flatMap(({ term, leader }) => (term === null ? [] : [[term, leader]])));
   const isAlone = (server: ServerKey, us: number): boolean => {
-    const [activeFaults, voters] = [faults.at(us).filter((fault) => isUnresponsiveAt(fault, us)), votersAt(us)];
+    const activeFaults = faults.at(us).filter((fault) => isUnresponsiveAt(fault, us));
+    const voters = votersAt(us);
     const gone =
       voters?.filter((voter) => voter !== server && activeFaults.some((fault) => fault.server === voter)) ?? [];
     return (
@@ -72,7 +73,8 @@ export function findLostElections(
   return [...logs].flatMap(([server, log]) => {
     const rows: { readonly why: LossReason | null; readonly attempts: [ElectionAttempt, ...ElectionAttempt[]] }[] = [];
     for (const attempt of findFailedAttempts(log)) {
-      const [[start], row] = [attempt, rows.at(-1)];
+      const [start] = attempt;
+      const row = rows.at(-1);
       const why = isAlone(server, start.us) ? 'noAnswer' : findLossReason(attempt, leaderPeriods, evidence);
       if (!isLost(attempt, why)) continue;
       const [before, end] = row?.attempts.at(-1) ?? attempt;
@@ -84,7 +86,8 @@ export function findLostElections(
     }
     return rows.map(({ why, attempts }) => {
       const [[{ us: fromUs, fact }]] = attempts;
-      const [isPre, toUs] = [fact.role === 'pre-candidate', attempts.at(-1)?.[1].us ?? fromUs];
+      const isPre = fact.role === 'pre-candidate';
+      const toUs = attempts.at(-1)?.[1].us ?? fromUs;
       const terms = isPre ? [] : attempts.flatMap(([start]) => start.fact.term ?? []);
       const lines = attempts.slice(0, 4).map(([start]) => toLineLocation(start));
       return { server, count: attempts.length, fromUs, toUs, terms, isPre, why, evidence: lines };
@@ -132,7 +135,8 @@ function findLossReason(
   leaderPeriods: readonly LoggedLeaderPeriod[],
   evidence: LogEvidence,
 ): LossReason | null {
-  const [{ server, us }, { term }] = [start, start.fact];
+  const { server, us } = start;
+  const { term } = start.fact;
   const rival = sliceByTime(leaderPeriods, us, end.us).find(
     ({ leader, term: known }) => leader !== server && known !== null,
   );

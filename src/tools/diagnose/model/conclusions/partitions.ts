@@ -225,11 +225,9 @@ const LOG_TAIL_US = 5_000_000;
  * seem to last until the next contact, or two partitions would look like one.
  */
 export function flagUncertainPartitionEnd(fault: ServerFault, serverEvidence: ServerEvidence): ServerFault {
-  const [{ isOneWay, ...cut }, { fromUs, toUs }, { log, mentions, missing, timeoutUs }] = [
-    fault,
-    fault,
-    serverEvidence,
-  ];
+  const { isOneWay, ...cut } = fault;
+  const { fromUs, toUs } = fault;
+  const { log, mentions, missing, timeoutUs } = serverEvidence;
   const untilUs = toUs ?? Infinity;
   const signs = [
     ...sliceByTime(log, fromUs, untilUs).filter(showsIsolation),
@@ -304,10 +302,8 @@ export function findPartialPartitions(
       let untilUs = -Infinity;
       return log.flatMap((missed): ServerFault[] => {
         if (missed.fact.type !== 'electionTimeout' || missed.us < untilUs) return [];
-        const [[leaderPeriod, next], [last, back]] = [
-          findItemsAroundTime(leaderPeriods, missed.us),
-          findItemsAroundTime(heard, missed.us),
-        ];
+        const [leaderPeriod, next] = findItemsAroundTime(leaderPeriods, missed.us);
+        const [last, back] = findItemsAroundTime(heard, missed.us);
         const nextUs = next ? next.fromUs : Infinity;
         // If a new leader is elected right afterwards, the old leader did not stay in office.
         if (leaderPeriod?.leader !== leader || missed.us > Math.min(leaderPeriod.toUs ?? nextUs, nextUs) - ELECTION_US)

@@ -44,7 +44,8 @@ export function estimateClockOffsets(recording: ParsedClusterLogs, bounds: Clock
  */
 function pickMedianOffset(times: readonly number[]): number {
   const sorted = [...times].sort((a, b) => a - b);
-  const [low = 0, high = 0] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
+  const low = sorted[(sorted.length - 1) >> 1] ?? 0;
+  const high = sorted[sorted.length >> 1] ?? 0;
   return Math.abs(low) < Math.abs(high) ? low : high;
 }
 
@@ -240,7 +241,9 @@ function addTo<Value>(lists: Map<ServerKey, Value[]>, server: ServerKey, value: 
 /** Returns the delay after which requests follow most elections, or null if another delay fits almost as well. */
 function findTypicalDelay(delays: { readonly us: number; readonly start: number }[]): number | null {
   delays.sort((a, b) => a.us - b.us);
-  let [best, bestUs, next] = [0, 0, 0];
+  let best = 0;
+  let bestUs = 0;
+  let next = 0;
   let first = 0;
   for (const [last, { us }] of delays.entries()) {
     while ((delays[first]?.us ?? us) < us - DELAY_JITTER_US) first++;
@@ -248,7 +251,8 @@ function findTypicalDelay(delays: { readonly us: number; readonly start: number 
     const isNear = us - bestUs <= 2 * DELAY_JITTER_US;
     if (fitting > best) {
       if (!isNear) next = best;
-      [best, bestUs] = [fitting, delays[first]?.us ?? us];
+      best = fitting;
+      bestUs = delays[first]?.us ?? us;
     } else if (!isNear) next = Math.max(next, fitting);
   }
   return best >= MIN_ELECTIONS && best > 2 * next ? bestUs : null;

@@ -143,7 +143,8 @@ export function findItemsAroundTime<T extends Timed>(
 }
 
 function countBefore(list: readonly Timed[], isBefore: (us: number) => boolean): number {
-  let [low, high] = [0, list.length];
+  let low = 0;
+  let high = list.length;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     const item = list[middle];

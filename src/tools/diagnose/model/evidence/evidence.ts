@@ -106,7 +106,8 @@ function estimateElectionTimeouts(
       isEventType(event, 'role', 'leaderKnown', 'started', 'electionTimeout', 'newerTerm'),
     );
     const waits = steps.flatMap((event, nth) => {
-      const [before, next] = [steps[nth - 1], steps[nth + 1]];
+      const before = steps[nth - 1];
+      const next = steps[nth + 1];
       if (!isEventType(event, 'electionTimeout') || event.fact.lastLeader !== null || !isEventType(before, 'role'))
         return [];
       // etcd shortens its first wait as a follower.

@@ -58,10 +58,12 @@ function findGaps(log: LogEventList, isEtcd: boolean): ClusterLogEvent[] {
   let role: ClusterLogEvent<'role'> | undefined;
   let since: ClusterLogEvent[] = [];
   return log.filter((event) => {
-    const [before, lines] = [role, since];
-    if (isEventType(event, 'role', 'started', 'stateRead', 'stopped'))
-      [role, since] = [isEventType(event, 'role') ? event : undefined, []];
-    else since.push(event);
+    const before = role;
+    const lines = since;
+    if (isEventType(event, 'role', 'started', 'stateRead', 'stopped')) {
+      role = isEventType(event, 'role') ? event : undefined;
+      since = [];
+    } else since.push(event);
     if (before === undefined) return false;
     if (!isEventType(event, 'role')) return !fitsRole(event, before);
     return !isValidTransition(event, before, lines) || (isEtcd && lacksMandatoryEtcdLines(event, before, lines));

@@ -58,10 +58,8 @@ const ETCD_RULES: readonly MessageRule[] = [
     /failed to send out heartbeat on time(?: \((?:exceeded the (?<every>\S+) timeout|deadline exceeded) for (?<by>[^,)\s]+))?/,
     (value, notes) => {
       // etcd logs by how much the pause exceeded two heartbeat intervals.
-      const [byUs, everyUs] = [
-        parseGoDurationUs(value('by', 'exceeded-duration')),
-        parseGoDurationUs(value('every', 'heartbeat-interval')),
-      ];
+      const byUs = parseGoDurationUs(value('by', 'exceeded-duration'));
+      const everyUs = parseGoDurationUs(value('every', 'heartbeat-interval'));
       notes.recordSlowness('heartbeat', byUs === null ? null : byUs + 2 * (everyUs ?? 0));
     },
   ],
@@ -330,16 +328,15 @@ function recordSettings(value: LogFieldGetter, notes: LogObservationCollector): 
 function parseMemberChange(value: LogFieldGetter, { names }: LogObservationCollector): LogFact {
   const peer = value('id', 'added-peer-id', 'removed-remote-peer-id', 'promoted-member-id');
   if (peer !== '') names.registerId(peer, { address: value('url', 'added-peer-peer-urls') });
-  const [verb, added] = [
-    value('verb'),
-    value('added-peer-is-learner') === 'true' ? 'addedAsLearner' : 'added',
-  ] as const;
+  const verb = value('verb');
+  const added = value('added-peer-is-learner') === 'true' ? 'addedAsLearner' : 'added';
   return { type: 'memberChanged', change: verb === 'removed' ? verb : verb === 'promote' ? 'promoted' : added, peer };
 }
 
 /** Parses a server list such as `[{Suffrage:Voter ID:server-1 Address:10.77.0.1:8300} ...]`. */
 function parseConfiguration(value: LogFieldGetter, { names }: LogObservationCollector): LogFact | true {
-  const [voters, learners]: [string[], string[]] = [[], []];
+  const voters: string[] = [];
+  const learners: string[] = [];
   const servers = value('servers').matchAll(/\{(?:Suffrage:)?(\w+) (?:ID:)?(\S+) (?:Address:)?([^}\s]*)\}/g);
   for (const [, suffrage, id = '', address = ''] of servers) {
     names.registerId(id, { address });
@@ -358,7 +355,8 @@ function recordRole(value: LogFieldGetter, notes: LogObservationCollector): void
 }
 
 function parseVoteRefusal(value: LogFieldGetter, notes: LogObservationCollector): LogFact {
-  const [why, leader] = [value('why'), value('leader')];
+  const why = value('why');
+  const leader = value('leader');
   if (leader !== '') notes.record({ type: 'hasLed', peer: leader });
   return {
     type: 'voteRefused',

@@ -88,7 +88,8 @@ function createSegment(
   nth: number,
   { length }: { readonly length: number },
 ): PatternSegment {
-  const [first, last] = [all[0], all.at(-1)];
+  const first = all[0];
+  const last = all.at(-1);
   const pieces = all.flatMap((piece): PatternPiece[] => {
     if (!('text' in piece)) return [piece];
     const begun = piece === first ? piece.text.trimStart() : piece.text;

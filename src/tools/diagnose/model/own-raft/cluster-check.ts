@@ -129,8 +129,10 @@ export class ClusterTraceChecker {
       return null;
     }
     if (line.run < server.run || server.stoppedUs !== null) return this.handleLineAfterStop(server, line);
-    if (type === 'Crashed') [server.stoppedUs, server.wasStopped] = [line.atUs, true];
-    else if (state === null) this.checkOrDefer(server, line);
+    if (type === 'Crashed') {
+      server.stoppedUs = line.atUs;
+      server.wasStopped = true;
+    } else if (state === null) this.checkOrDefer(server, line);
     else if (type === 'WriteCompleted') this.write(server, line, state);
     else this.step(server, line, state);
     return server.now;
@@ -280,7 +282,8 @@ export class ClusterTraceChecker {
 
   private checkLeadersDisk(server: TracedServerTracker, step: TraceStepComparison): void {
     const { line, before, own, rights } = step;
-    const [wins, commits] = [before.role !== 'leader', own.commitIndex > before.commitIndex];
+    const wins = before.role !== 'leader';
+    const commits = own.commitIndex > before.commitIndex;
     if (!wins && !commits) return;
     if (!this.calls.seen.has('WriteCompleted')) return server.recordWrite(own, line.atUs);
     // A server that is a quorum on its own may persist shortly after logging the line.

@@ -231,7 +231,8 @@ function checkFollowerLog(
     return 'refusesEntries';
   if (own.log.baseIndex > before.log.baseIndex && index <= prevLogIndex) return ['retainsOther', { index }];
   if (term < before.currentTerm) return 'obeysOldTerm';
-  const [old, has] = [before.log.entryAt(index), own.log.entryAt(index)];
+  const old = before.log.entryAt(index);
+  const has = own.log.entryAt(index);
   if (has === undefined && !isPositiveResponse(raftAnswer) && index >= prevLogIndex) return 'cutsEarly';
   if (has === undefined && areLogEntriesEqual(old, raft.log.entryAt(index))) return ['cutsLog', { index }];
   return [old !== undefined && areLogEntriesEqual(old, has) ? 'keepsConflict' : 'storesOther', { index }];
@@ -252,7 +253,8 @@ function checkLeaderAppends({ before, own, had }: TraceStepComparison, from: num
     if (differing > 1 && index > 1) return ['changesTooMany', { index }];
     if (differing === 1 && index > 1 && own.log.termAt(own.commitIndex) !== entryTerm)
       return ['changesTooEarly', { index }];
-    [last, configurationIndex] = [next, index];
+    last = next;
+    configurationIndex = index;
   }
   return null;
 }

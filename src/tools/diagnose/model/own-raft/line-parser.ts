@@ -184,16 +184,12 @@ export class TraceLineParser {
     const { shift, commitShift } = this.counting;
     if ('success' in fields || 'votegranted' in fields) return null;
     if ('prevlogindex' in fields || 'entries' in fields) {
-      const [prevLogIndex, prevLogTerm] = [
-        readIntegerField(fields, 'prevLogIndex', shift),
-        readIntegerField(fields, 'prevLogTerm'),
-      ];
+      const prevLogIndex = readIntegerField(fields, 'prevLogIndex', shift);
+      const prevLogTerm = readIntegerField(fields, 'prevLogTerm');
       const items = toArrayOrEmpty(fields['entries']).map((entry) => this.parseEntry(entry));
       const entries = Log.after(prevLogIndex, prevLogTerm, items).range(prevLogIndex + 1, items.length);
-      const [term, leaderCommit] = [
-        readIntegerField(fields, 'term'),
-        readIntegerField(fields, 'leaderCommit', commitShift),
-      ];
+      const term = readIntegerField(fields, 'term');
+      const leaderCommit = readIntegerField(fields, 'leaderCommit', commitShift);
       return { type: 'AppendEntriesRequest', term, leaderId: sender, prevLogIndex, prevLogTerm, entries, leaderCommit };
     }
     if ('snapshotterm' in fields) {

@@ -89,7 +89,8 @@ export class TraceFileReader {
   async readMore(): Promise<void> {
     await this.pause?.();
     if (this.head !== undefined) return;
-    [this.lines, this.next] = [[], 0];
+    this.lines = [];
+    this.next = 0;
     while (this.lines.length === 0 && !this.isOver) await this.readPart();
   }
 

@@ -48,7 +48,8 @@ export async function buildRunFromTrace(
     },
   } satisfies ClusterSpec;
   const isPart = nth - CONTEXT_LINES > cluster.place.nth || end < cluster.place.nth + cluster.lines;
-  const [from = 0, to = 0] = [frames[0]?.line.place.line, frames.at(-1)?.line.place.line];
+  const from = frames[0]?.line.place.line ?? 0;
+  const to = frames.at(-1)?.line.place.line ?? 0;
   return { spec, played, part: isPart ? { from, to } : null };
 }
 

@@ -194,7 +194,8 @@ export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireM
         createServerMember(server),
         line.type === 'Started' ? server : restoreFromDisk(id, server),
       );
-      [host.up, host.life] = [line.type === 'Started', host.life + Number(line.type === 'Started')];
+      host.up = line.type === 'Started';
+      host.life = host.life + Number(line.type === 'Started');
       this.emit(id, host.up ? { type: 'Restarted' } : { type: 'Crashed', lostWrites: 0 }, []);
     } else if (line.type !== 'MessageSent') this.setServerState(this.emitExplanations(event), server);
     for (const flight of event.sends) {

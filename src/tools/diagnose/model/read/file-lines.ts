@@ -10,7 +10,9 @@ export interface ByteSink {
 const TAR_BLOCK_SIZE = 512;
 const TAR_MAGIC = 'ustar';
 const TAR_MAGIC_OFFSET = 257;
-const [SIZE_OFFSET, SIZE_END, TYPE_OFFSET] = [124, 136, 156];
+const SIZE_OFFSET = 124;
+const SIZE_END = 136;
+const TYPE_OFFSET = 156;
 /** Prefix of the metadata files that macOS adds next to each file in an archive. */
 const APPLE_DOUBLE_PREFIX = '._';
 

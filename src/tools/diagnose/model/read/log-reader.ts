@@ -131,8 +131,10 @@ export class ClusterLogReader {
 
 /** Matches the start of a log line: a timestamp or JSON. */
 const LINE_START = /^.{0,200}?\d\d:\d\d:\d\d|^[^"]{0,200}\{"|^-- /;
-/** No terminal or mail program wraps at a smaller width, or into more fragments. */
-const [MIN_WRAP_WIDTH, MAX_FRAGMENTS] = [50, 40];
+/** No terminal or mail program wraps at a smaller width. */
+const MIN_WRAP_WIDTH = 50;
+/** Maximum number of fragments into which one line is assumed to be wrapped. */
+const MAX_FRAGMENTS = 40;
 
 /** Rejoins lines that a terminal, a mail program or Kubernetes has wrapped. */
 class LineUnwrapper {

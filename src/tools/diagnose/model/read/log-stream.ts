@@ -111,7 +111,8 @@ export function hasInterleavedServers({ returns, steps, rising, falling }: LogSt
  * whole-second timestamp inherits the fraction of the previous line in that second.
  */
 export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
-  const [us, { isCoarse }] = [withYear(stream, time), time];
+  const us = withYear(stream, time);
+  const { isCoarse } = time;
   if (!isCoarse && stream.early !== null) {
     for (const draft of stream.early)
       if (draft.atUs !== null && draft.atUs > us - US_PER_SECOND && draft.atUs < us) draft.atUs = us;
@@ -204,7 +205,8 @@ export function attributeInterleavedLines(
  * a leader's next action identifies their author.
  */
 function findSameStepIndexes(drafts: readonly PendingObservation[], nth: number): number[] {
-  const [draft, next] = [drafts[nth], drafts[nth + 1]];
+  const draft = drafts[nth];
+  const next = drafts[nth + 1];
   const isAnswered = next?.fact.type === 'transferStarted' || next?.own?.role === 'follower';
   const offsets = !['slow', 'stopped'].includes(draft?.fact.type ?? '') ? [-2, -1, 1, 2, 3] : isAnswered ? [1] : [];
   const isNear = (at: number): boolean => Math.abs((drafts[at]?.atUs ?? Infinity) - (draft?.atUs ?? 0)) < ONE_STEP_US;

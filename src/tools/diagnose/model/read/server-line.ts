@@ -117,7 +117,8 @@ function readText(raw: string, outer: Wrapping, onLine: LineCallback): void {
   const parts = line.split(/<br ?\/?>|[\r\n]|(?<=\}),? ?(?=\{")/);
   if (parts.length > 1) return readValue(parts, outer, onLine);
   const head = parseLinePrefix(line);
-  const [times, source] = [[...outer.times, ...head.times], head.source || outer.source];
+  const times = [...outer.times, ...head.times];
+  const source = head.source || outer.source;
   const text = line.slice(head.end);
   const at = text.search(/\{ ?"|^"[\w@]+" ?:/);
   const fields = at < 0 ? null : parseObjectLeniently(text.slice(at));

@@ -69,6 +69,7 @@ function deduplicateViolations(violations: readonly LoggedViolation[]): readonly
 }
 
 function compareByLocation(one: LoggedViolation, other: LoggedViolation): number {
-  const [a, b] = [one.evidence.at(-1), other.evidence.at(-1)];
+  const a = one.evidence.at(-1);
+  const b = other.evidence.at(-1);
   return (a?.file ?? 0) - (b?.file ?? 0) || (a?.line ?? 0) - (b?.line ?? 0);
 }

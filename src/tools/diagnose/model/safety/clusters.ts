@@ -17,7 +17,8 @@ export class ServerClusterIndex {
     for (const { server, fact } of observations) {
       for (const peer of listMentionedServers(fact)) {
         this.named.add(peer);
-        const [a, b] = [this.numbers.get(server), this.numbers.get(peer)];
+        const a = this.numbers.get(server);
+        const b = this.numbers.get(peer);
         if (a !== undefined && b !== undefined) this.parents[this.findRoot(a)] = this.findRoot(b);
       }
     }

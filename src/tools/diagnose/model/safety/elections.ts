@@ -64,7 +64,8 @@ export function* checkOneVotePerTerm(
   for (const by of recording.observations) {
     if (by.fact.type === 'started') starts.set(by.server, (starts.get(by.server) ?? 0) + 1);
     for (const [server, term, candidate, isCounted] of extractBindingVotes(by)) {
-      const [termKey, count] = [clusters.getTermKey(server, term), starts.get(server) ?? 0];
+      const termKey = clusters.getTermKey(server, term);
+      const count = starts.get(server) ?? 0;
       if (termKey === null || clusters.getCluster(candidate) === null) continue;
       const start = isCounted ? null : count;
       const before = getOrCreate(votes, `${termKey} ${server}`, () => ({ candidate, by, start }));

@@ -25,7 +25,8 @@ export function* checkLogMatchingInLogs(
   for (const by of observations) {
     const appended = by.fact.type === 'appended' ? by.fact.entries : [];
     for (const [nth, { index, term, content }] of appended.entries()) {
-      const [key, before] = [clusters.getTermKey(by.server, term ?? 0), appended[nth - 1]];
+      const key = clusters.getTermKey(by.server, term ?? 0);
+      const before = appended[nth - 1];
       if (key === null || term === null) continue;
       const termBefore = before?.index === index - 1 ? (before.term ?? undefined) : undefined;
       const known = getOrCreate(entries, `${key} ${index}`, () => ({ content, termBefore, by }));
@@ -130,7 +131,8 @@ function summarizeTerms(lines: readonly LogObservation[]) {
   // For each term and leader, its first commit index and the line where that first rose.
   const leaders = new Map<string, { first?: IndexLine; rise?: IndexLine }>();
   for (const by of lines) {
-    const [log, { term, role, commitIndex: index } = {}] = [extractCandidateLog(by), by.own];
+    const log = extractCandidateLog(by);
+    const { term, role, commitIndex: index } = by.own ?? {};
     if (log !== null) getOrCreate(candidates, `${log.term} ${log.server}`, () => log);
     const led = role === 'leader' ? getOrCreate(leaders, `${term} ${by.server}`, () => ({})) : {};
     if (term === undefined || index === undefined) continue;
@@ -183,10 +185,8 @@ export function* checkOneConfigChangeAtATime({ observations }: ParsedClusterLogs
   for (const by of observations) {
     const { server, own } = by;
     if (own?.role !== 'leader' || own.term === undefined) continue;
-    const [index, known] = [
-      getAppendedConfigurationIndex(by),
-      getOrCreate(appended, `${own.term} ${server}`, () => []),
-    ];
+    const index = getAppendedConfigurationIndex(by);
+    const known = getOrCreate(appended, `${own.term} ${server}`, () => []);
     if (index !== null && index !== known[0]?.index) known.unshift({ index, by });
     const [last, before] = known;
     // The commit index never decreases, so an entry that is uncommitted here was uncommitted earlier too.

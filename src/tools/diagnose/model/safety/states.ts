@@ -154,11 +154,9 @@ export function checkStateTransitions(
   strays: readonly TraceInconsistency[],
 ): LogSafetyReport {
   const states = new Map<ServerKey, LastState>();
-  const [violations, falls, mismatches]: [LoggedViolation[], LoggedViolation[], TraceInconsistency[]] = [
-    [],
-    [],
-    [...strays],
-  ];
+  const violations: LoggedViolation[] = [];
+  const falls: LoggedViolation[] = [];
+  const mismatches: TraceInconsistency[] = [...strays];
   for (const by of observations) {
     const { server, fact, own, file } = by;
     if (fact.type === 'started') states.delete(server);
@@ -190,8 +188,10 @@ function findRegressions(
   server: ServerKey,
 ): LoggedViolationDetail[] {
   const falls: LoggedViolationDetail[] = [];
-  const [term = 0, termAfter = term] = [before.term, after.term];
-  const [commit = 0, commitAfter = commit] = [before.commitIndex, after.commitIndex];
+  const term = before.term ?? 0;
+  const termAfter = after.term ?? term;
+  const commit = before.commitIndex ?? 0;
+  const commitAfter = after.commitIndex ?? commit;
   if (termAfter < term) falls.push({ type: 'termFell', server, from: term, to: termAfter });
   if (commitAfter < commit) falls.push({ type: 'commitFell', server, from: commit, to: commitAfter });
   if (termAfter === term && typeof before.votedFor === 'string' && after.votedFor === null)

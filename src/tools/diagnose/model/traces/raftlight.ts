@@ -97,7 +97,8 @@ const EVENT_HANDLERS: {
     record({ type: 'stateTold' }, { term });
   },
   RoleChanged: (event, before, record) => {
-    const [term, role] = [asNumber(event['term']), ROLES.find((known) => known === event['to'])];
+    const term = asNumber(event['term']);
+    const role = ROLES.find((known) => known === event['to']);
     if (term === null || role === undefined) return;
     if (event['edge'] === 'timesOut') record({ type: 'electionTimeout', lastLeader: null });
     Object.assign(before, { term, role });
@@ -112,7 +113,8 @@ const EVENT_HANDLERS: {
     record({ type: 'voteCounted', term, isPre: false, ...vote });
   },
   EntriesAppended: (event, before, record) => {
-    const [first, count] = [asNumber(event['firstIndex']), asNumber(event['count'])];
+    const first = asNumber(event['firstIndex']);
+    const count = asNumber(event['count']);
     if (first === null || count === null) return;
     const brought = before.entries?.filter(({ index }) => index >= first && index < first + count);
     const term = before.role === 'leader' ? (before.term ?? null) : null;
@@ -122,14 +124,16 @@ const EVENT_HANDLERS: {
   LogTruncated: (event, before, record) =>
     record({ type: 'truncated', fromIndex: Number(event['fromIndex']) }, toOwnState(before)),
   CommitDecided: (event, before, record) => {
-    const [from, index] = [asNumber(event['from']), asNumber(event['to'])];
+    const from = asNumber(event['from']);
+    const index = asNumber(event['to']);
     const own = toOwnState(before);
     if (from === null || index === null || from === index) return;
     record({ type: 'stateTold' }, { ...own, commitIndex: from });
     record(index > from ? { type: 'committed', index } : { type: 'stateTold' }, { ...own, commitIndex: index });
   },
   Applied: (event, _, record) => {
-    const [index, term] = [asNumber(event['index']), asNumber(event['term'])];
+    const index = asNumber(event['index']);
+    const term = asNumber(event['term']);
     if (index !== null && term !== null) record({ type: 'committed', index, term });
   },
   SnapshotTaken: (_, __, record) => record({ type: 'stateTold' }),
@@ -175,12 +179,10 @@ function recordVote(event: UnknownJsonObject, isPre: boolean, record: RecordFact
     lastIndex: value('candidateLastLogIndex'),
     lastTerm: value('candidateLastLogTerm'),
   };
-  const [term, lastIndex, lastTerm, votedFor] = [
-    value('currentTerm'),
-    value('lastLogIndex'),
-    value('lastLogTerm'),
-    value('votedFor'),
-  ];
+  const term = value('currentTerm');
+  const lastIndex = value('lastLogIndex');
+  const lastTerm = value('lastLogTerm');
+  const votedFor = value('votedFor');
   const own: SelfReportedState = {
     ...(term !== null && { term }),
     ...(lastIndex !== null && { lastIndex }),
@@ -205,7 +207,8 @@ function recordConfiguration(event: UnknownJsonObject, before: ServerContext, re
 function parseMessage(message: unknown): TracedMessage | null {
   if (!isRecord(message)) return null;
   const { name, type } = message;
-  const [from, to] = [String(message['from']), String(message['to'])];
+  const from = String(message['from']);
+  const to = String(message['to']);
   if (typeof name !== 'string' || !from.startsWith('S') || !to.startsWith('S')) return null;
   const kind = KIND_BY_MESSAGE_TYPE[String(type)] ?? 'other';
   // Copies of a duplicated message have its name with a numeric suffix.

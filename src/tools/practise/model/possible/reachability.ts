@@ -298,7 +298,8 @@ class TermPlanner {
 
   /** Whether the first log is more up to date than the second, so that its server refuses that candidate. */
   private isNewer(log: number, other: number): boolean {
-    const [a, b] = [this.nodes[log] as LogTreeNode, this.nodes[other] as LogTreeNode];
+    const a = this.nodes[log] as LogTreeNode;
+    const b = this.nodes[other] as LogTreeNode;
     return a.term > b.term || (a.term === b.term && a.index > b.index);
   }
 

@@ -22,7 +22,8 @@ export interface RandomHistorySize {
 
 /** Whether Raft's vote rule lets a server with the log `own` vote for a candidate with the log `theirs`. */
 export function wouldVoteForLog(own: LogEntryTerms, theirs: LogEntryTerms): boolean {
-  const [ownTerm, theirTerm] = [own.at(-1) ?? 0, theirs.at(-1) ?? 0];
+  const ownTerm = own.at(-1) ?? 0;
+  const theirTerm = theirs.at(-1) ?? 0;
   return theirTerm > ownTerm || (theirTerm === ownTerm && theirs.length >= own.length);
 }
 
