@@ -1,7 +1,7 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, vi } from 'vitest';
-import { appStore } from '../src/page/state/hooks.ts';
+import { appStore } from '../src/page/state/store.ts';
 import { loadMessages } from '../src/texts/index.ts';
 import '../src/page/state/whole-engine.ts';
 import { closeDialog } from '../src/page/state/open-dialog.ts';

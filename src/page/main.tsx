@@ -8,18 +8,17 @@ import { AppShell } from './shell/shell.tsx';
 import { handOverToEngine, startFirstVisitRun, waitForFirstClickWindow } from './start/first-visit.ts';
 import { startFrameLoop } from './start/frame-loop.ts';
 import { applyPreferencesToDocument, retryFailedStylesheets } from './start/theme.ts';
-import { appStore } from './state/hooks.ts';
 import { deferLowPriorityLoads, loadWithRetry } from './state/resource-loading.ts';
-import { isEmbedded } from './state/store.ts';
+import { appStore, isEmbedded } from './state/store.ts';
 import { registerTools } from './state/tool.ts';
 
 const LINK_RENDER_TIMEOUT_MS = 500;
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
-applyPreferencesToDocument(appStore);
+applyPreferencesToDocument();
 retryFailedStylesheets();
-startFrameLoop(appStore);
+startFrameLoop();
 
 /**
  * Loads what the first render does not need: the engine, tools, shortcuts, link and file handling, and the console API.
@@ -29,7 +28,7 @@ async function loadDeferredModules(isStarted: boolean): Promise<void> {
   const isFrame = location.hash.includes('m=embed');
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
   const { hash } = location;
-  const hasEngine = handOverToEngine(appStore);
+  const hasEngine = handOverToEngine();
   if (isStarted) deferLowPriorityLoads(waitForFirstClickWindow(hasEngine));
   const [deferred, { TOOLS }] = await Promise.all([
     loadWithRetry('rest', () => import('./start/deferred.ts')),
@@ -37,13 +36,13 @@ async function loadDeferredModules(isStarted: boolean): Promise<void> {
     hasEngine,
   ]);
   registerTools(TOOLS);
-  deferred.installKeyboardShortcuts(appStore);
-  deferred.listenToFileDrops(appStore);
-  deferred.installConsoleApi(appStore);
-  deferred.reportFailedLoads(appStore);
-  deferred.syncPreferencesAcrossTabs(appStore);
-  await deferred.startUrlSync(appStore, () => startFirstVisitRun(appStore), isStarted && location.hash === hash);
-  if (isFrame || isEmbedded(appStore.getState())) deferred.listenToEmbeddingPage(appStore);
+  deferred.installKeyboardShortcuts();
+  deferred.listenToFileDrops();
+  deferred.installConsoleApi();
+  deferred.reportFailedLoads();
+  deferred.syncPreferencesAcrossTabs();
+  await deferred.startUrlSync(() => startFirstVisitRun(), isStarted && location.hash === hash);
+  if (isFrame || isEmbedded(appStore.getState())) deferred.listenToEmbeddingPage();
   else void preloadAll().then(deferred.registerServiceWorker);
 }
 
@@ -68,7 +67,7 @@ function fallBackToEnglish(): void {
 async function start(container: HTMLElement): Promise<void> {
   await loadInitialMessages(appStore.getState().language).catch(fallBackToEnglish);
   const isHome = ['', '#', '#/'].includes(location.hash) && history.state === null;
-  if (isHome) startFirstVisitRun(appStore);
+  if (isHome) startFirstVisitRun();
   const rest = loadDeferredModules(isHome);
   // For a deep link, wait briefly for its run to load, so that the default run does not flash first.
   if (!isHome) await Promise.race([rest, new Promise((resolve) => setTimeout(resolve, LINK_RENDER_TIMEOUT_MS))]);

@@ -4,9 +4,9 @@ import type { TraceEvent } from '../../src/engine/cluster/types.ts';
 import BranchesWindow from '../../src/page/branches/branches-dialog.tsx';
 import Inspector from '../../src/page/details/inspector.tsx';
 import { parseEventSearch } from '../../src/page/events/event-search.tsx';
-import { appStore } from '../../src/page/state/hooks.ts';
 import { seekToStop } from '../../src/page/state/presenting.ts';
 import { submitGuess } from '../../src/page/state/quiz.ts';
+import { appStore } from '../../src/page/state/store.ts';
 import { getHostNamer } from '../../src/page/state/text.ts';
 import { PlaybackBar } from '../../src/page/timeline-bar/timeline-bar.tsx';
 import { drawLanes } from '../../src/picture/figure/lanes.ts';
@@ -112,11 +112,11 @@ it('goes to the far stops of a scene, and to where its question is decided, in s
   const choices = [{ en: 'Yes' }, { en: 'No' }];
   const asked = { at: 4000, text, question: { en: 'Does the leader stay?' }, choices, reveal: { at: 8000 } };
   open({ actions: [LOAD], beats: [{ at: 0, text }, asked] });
-  seekToStop(appStore, 1);
+  seekToStop(1);
   expect([app().progress, timeline().steps < 8000]).toEqual([0, true]);
   finishSeek();
   expect(app().cursor.atUs).toBe(4_000_000);
-  submitGuess(appStore, 1, 0);
+  submitGuess(1, 0);
   expect([app().progress, app().guesses]).toEqual([0, {}]);
   finishSeek();
   expect([app().guesses, app().playUntil?.atUs]).toEqual([{ 1: 0 }, 8_000_000]);
@@ -124,7 +124,7 @@ it('goes to the far stops of a scene, and to where its question is decided, in s
 
 it('goes to a stop that comes minutes after the start', () => {
   open({ servers: 1, beats: [50_000, 100_000, 150_000].map((at) => ({ at, text: { en: 'Nothing happens.' } })) });
-  finishSeek(() => seekToStop(appStore, 2));
+  finishSeek(() => seekToStop(2));
   expect(app().cursor.atUs).toBe(150_000_000);
 });
 

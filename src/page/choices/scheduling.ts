@@ -1,10 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { StepChoice } from '../../engine/simulation/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { appStore } from '../state/hooks.ts';
 import { restoreFocusTo } from '../state/open-menu.ts';
 import { openPanel } from '../state/panels.ts';
-import { currentTimeline } from '../state/store.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 
 /** True while the user picks each next event by hand. This is UI state only: a choice is an ordinary action. */
 export const manualSchedulingStore = createStore<boolean>()(() => false);

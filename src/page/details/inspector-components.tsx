@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
 import type { WorldDifference } from '../../engine/cluster/differences.ts';
 import { Button } from '../shared/button.tsx';
-import { appStore } from '../state/hooks.ts';
+import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { ServerValueTable } from './changes.ts';
 

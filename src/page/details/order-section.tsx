@@ -17,7 +17,8 @@ import {
   useDeferredMount,
 } from '../shared/throttled-step.ts';
 import { type TimeSlicedWork, useTimeSlicedResult } from '../shared/time-slicing.ts';
-import { appStore, useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
 import { DifferenceTable, EventLinkList, InspectorSection } from './inspector-components.tsx';

@@ -15,9 +15,10 @@ import { copyStateToClipboard, JUMP_EVENT_KINDS } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
 import { type ScanProgress, ScanProgressBar } from '../shared/scan-progress.tsx';
 import { createCommandContext } from '../state/command.ts';
-import { appStore, getWorldAtCursor, useAppState } from '../state/hooks.ts';
+import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { searchFocusRequestStore } from '../state/panels.ts';
+import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { EventListFilter, EventSearchHit } from './event-list.ts';
 

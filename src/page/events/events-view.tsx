@@ -14,7 +14,7 @@ import { useScans } from '../shared/scan-progress.tsx';
 import { useThrottledStep } from '../shared/throttled-step.ts';
 import { useTimeSlicedWork } from '../shared/time-slicing.ts';
 import { useElementSize } from '../shared/use-size.ts';
-import { appStore } from '../state/hooks.ts';
+import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import {
   EventList,

@@ -3,7 +3,7 @@ import { interceptSelectionClicks } from '../../picture/gestures/pointing.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
 import { Button } from '../shared/button.tsx';
-import { appStore, useAppState, useAppStateShallow, useWorldAtCursor } from '../state/hooks.ts';
+import { useAppState, useAppStateShallow, useWorldAtCursor } from '../state/hooks.ts';
 import {
   computeCorrectAnswer,
   type DisplayedQuestion,
@@ -13,6 +13,7 @@ import {
   revealAnswerWithoutGuess,
   submitGuess,
 } from '../state/quiz.ts';
+import { appStore } from '../state/store.ts';
 import { formatGuess, listWrongGuessFeedback, toCorrectGuess, useTextContext } from './headline-content.ts';
 
 /** Answer options for the headline's question. One click submits a guess, and the run then reveals the answer. */
@@ -25,7 +26,7 @@ export function QuestionAnswers() {
   // An open-ended question has no options to choose from.
   return (
     stage === 'asked' && (
-      <Button className="way primary" onClick={() => revealAnswerWithoutGuess(appStore, beat)}>
+      <Button className="way primary" onClick={() => revealAnswerWithoutGuess(beat)}>
         {quiz.show}
       </Button>
     )
@@ -55,7 +56,7 @@ function AnswerForm(question: DisplayedQuestion) {
       {stage === 'resolved' && (
         <p className="answers-reply">
           {isWrong && listWrongGuessFeedback(texts, json, guessed).join(' ')}{' '}
-          <Button className="quiet" onClick={() => resetQuestion(appStore, beat)}>
+          <Button className="quiet" onClick={() => resetQuestion(beat)}>
             {quiz.again}
           </Button>
         </p>
@@ -85,7 +86,7 @@ function Choices({
       aria-pressed={guessed === index}
       aria-disabled={stage !== 'asked'}
       aria-keyshortcuts={`${text.stage.letter(index)} ${index + 1}`}
-      onClick={() => stage === 'asked' && submitGuess(appStore, beat, index)}
+      onClick={() => stage === 'asked' && submitGuess(beat, index)}
     >
       <b aria-hidden="true">{right === index ? '✓' : text.stage.letter(index)}</b>
       <span>{localize(getChoiceText(choice))}</span>
@@ -142,7 +143,7 @@ function TargetPicker({ beat, isIndex }: { readonly beat: number; readonly isInd
         <Button
           className="way primary"
           disabled={guessed === undefined}
-          onClick={() => guessed !== undefined && submitGuess(appStore, beat, guessed)}
+          onClick={() => guessed !== undefined && submitGuess(beat, guessed)}
         >
           {quiz.commit}
         </Button>

@@ -7,14 +7,14 @@ import { useSceneTitle } from '../shared/playlist-schedule.ts';
 import { useThrottledStep } from '../shared/throttled-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { findOriginalSceneBranch } from '../state/branching.ts';
-import { appStore, getWorldAtCursor, useAppState, useAppStateShallow, useCurrentTimeline } from '../state/hooks.ts';
+import { getWorldAtCursor, useAppState, useAppStateShallow, useCurrentTimeline } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { openPanel } from '../state/panels.ts';
 import { getNextSceneForReader, openSceneByRef } from '../state/playlist.ts';
 import { advanceScene, isAtSceneEnd, returnToOriginalScene } from '../state/presenting.ts';
 import { getDisplayedQuestion } from '../state/quiz.ts';
 import { sceneHasQuestions } from '../state/scene-stops.ts';
-import { currentTimeline, isEmbedded } from '../state/store.ts';
+import { appStore, currentTimeline, isEmbedded } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
 import { askWhyNot } from '../why-not/questions.ts';
@@ -88,7 +88,7 @@ function NextButton() {
   }));
   const scene = useAppStateShallow((state) => (isEnd && !isEmbedded(state) ? getNextSceneForReader(state) : null));
   if (!hasStops || (isEnd && scene === null)) return null;
-  const advance = (): Promise<void> => (scene === null ? advanceScene(appStore) : openSceneByRef(appStore, scene));
+  const advance = (): Promise<void> => (scene === null ? advanceScene() : openSceneByRef(scene));
   const label = isAsked ? beat.skip : isStart ? beat.start : beat.goOn;
   return (
     <Button className={isAsked ? 'quiet headline-next' : 'way primary headline-next'} onClick={() => void advance()}>
@@ -118,7 +118,7 @@ export function SceneBranchActions() {
     <>
       {stallKey !== null && <RepairSuggestions key={stallKey} />}
       <div className="ways what-if">
-        <Button className="way primary" aria-keyshortcuts="R" onClick={() => returnToOriginalScene(appStore)}>
+        <Button className="way primary" aria-keyshortcuts="R" onClick={() => returnToOriginalScene()}>
           {recorded === undefined ? beat.toScene : beat.toRecord}{' '}
           <span aria-hidden="true">
             <kbd>R</kbd>

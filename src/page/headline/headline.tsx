@@ -8,9 +8,10 @@ import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
 import { useScreenReaderStep, useThrottledStep } from '../shared/throttled-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { growFromClickedCard, useEnterAnimation } from '../shell/motion.ts';
-import { appStore, useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../state/quiz.ts';
 import { getStopAtCursor } from '../state/scene-stops.ts';
+import { appStore } from '../state/store.ts';
 import { useTools } from '../state/tool.ts';
 import type { AppStore, Selection } from '../state/types.ts';
 import {

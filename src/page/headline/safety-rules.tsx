@@ -2,8 +2,8 @@ import { useId } from 'react';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
 import { Button } from '../shared/button.tsx';
 import { ToolSlot } from '../shared/tool-slot.tsx';
-import { appStore, useAppState, useAppStateShallow } from '../state/hooks.ts';
-import { currentTimeline } from '../state/store.ts';
+import { useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppState } from '../state/types.ts';
 

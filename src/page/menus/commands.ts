@@ -23,7 +23,6 @@ import {
   replayBlockedReason,
 } from '../state/command.ts';
 import { getSceneDiagram, getTimestampMode, setSceneDiagram, setTimestampMode } from '../state/diagram-options.ts';
-import { appStore } from '../state/hooks.ts';
 import { openDialog, type ParameterlessDialogKind } from '../state/open-dialog.ts';
 import { isSelection, type MenuTarget } from '../state/open-menu.ts';
 import { openEventSearch, openPanel } from '../state/panels.ts';
@@ -279,8 +278,8 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     item('healAll', () => store.act({ do: 'healAll' }), world.links.some((link) => link.cut) ? null : why.notCut),
     ...listAddServerCommands(context),
     open('branches'),
-    item('undo', () => store.undo(), store.canUndo ? null : why.nothingToUndo, 'Ctrl Z'),
-    item('redo', () => store.redo(), store.canRedo ? null : why.nothingToRedo, 'Ctrl Y'),
+    item('undo', () => store.undo(), store.undoStack.length > 0 ? null : why.nothingToUndo, 'Ctrl Z'),
+    item('redo', () => store.redo(), store.redoStack.length > 0 ? null : why.nothingToRedo, 'Ctrl Y'),
     item('startAgain', () => store.openScenario(store.scenario, store.source), replayBlockedReason(context)),
     // The settings, like the variables in watches and properties, apply only to Raft and not to lessons.
     ...(isLesson ? [] : [open('settings', replayBlockedReason(context))]),
@@ -303,10 +302,10 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     ...pictureCommands(context),
     ...jumpCommands(context),
     item('copyState', () => void copyStateToClipboard(context)),
-    item('runOn', () => runToBreakpointHit(appStore, 1), stops, 'F8'),
-    item('runBack', () => runToBreakpointHit(appStore, -1), stops, 'Shift F8'),
-    item('stepOver', () => stepOver(appStore), null, 'F10'),
-    item('stepOut', () => stepOut(appStore), null, 'Shift F11'),
+    item('runOn', () => runToBreakpointHit(1), stops, 'F8'),
+    item('runBack', () => runToBreakpointHit(-1), stops, 'Shift F8'),
+    item('stepOver', () => stepOver(), null, 'F10'),
+    item('stepOut', () => stepOut(), null, 'Shift F11'),
     open('help', null, '?'),
     item('theme', () =>
       store.setPreferences({ theme: document.documentElement.dataset['theme'] === 'dark' ? 'light' : 'dark' }),
@@ -324,7 +323,7 @@ function jumpCommands({ store, text: { transport, logs } }: CommandContext): rea
     createMenuCommand(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
   ]);
   if (store.scenario.lesson !== undefined) return jumps;
-  return [...jumps, createMenuCommand('jump.logsDiffer', logs.toDifference, () => runToFirstLogDivergence(appStore))];
+  return [...jumps, createMenuCommand('jump.logsDiffer', logs.toDifference, () => runToFirstLogDivergence())];
 }
 
 /** Commands for navigating and leaving a playlist. */
@@ -334,12 +333,7 @@ function playlistCommands({ store, text }: CommandContext): readonly MenuCommand
   const navigate = (direction: 1 | -1, label: string, atEnd: string): MenuCommand => {
     const ref = isIn ? getAdjacentScene(store, direction) : null;
     const reason = ref === null ? (isIn ? atEnd : playlists.notIn) : null;
-    return createMenuCommand(
-      `playlist.${direction}`,
-      label,
-      () => ref !== null && void openSceneByRef(appStore, ref),
-      reason,
-    );
+    return createMenuCommand(`playlist.${direction}`, label, () => ref !== null && void openSceneByRef(ref), reason);
   };
   return [
     navigate(1, playlists.nextScene, playlists.noNext),
@@ -347,7 +341,7 @@ function playlistCommands({ store, text }: CommandContext): readonly MenuCommand
     createMenuCommand(
       'playlist.leave',
       playlists.leave,
-      () => leavePlaylist(appStore),
+      () => leavePlaylist(),
       store.view.list === undefined ? playlists.notIn : null,
     ),
   ];

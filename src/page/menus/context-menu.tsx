@@ -5,10 +5,10 @@ import { SELECTABLE_ELEMENT_SELECTOR } from '../../picture/gestures/pointing.ts'
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
 import { createCommandContext } from '../state/command.ts';
-import { appStore, getWorldAtCursor, useAppState } from '../state/hooks.ts';
+import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
 import { openDialogStore } from '../state/open-dialog.ts';
 import { closeMenu, dismissMenu, type MenuRequest, openMenuStore } from '../state/open-menu.ts';
-import { currentTimeline } from '../state/store.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { describeMenuTarget } from './commands.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './entries.ts';

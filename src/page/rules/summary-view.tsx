@@ -22,8 +22,9 @@ import { Button } from '../shared/button.tsx';
 import { useThrottledStep } from '../shared/throttled-step.ts';
 import { useTimeSlicedWork } from '../shared/time-slicing.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
-import { appStore, useAppState, useCurrentTimeline } from '../state/hooks.ts';
+import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { openPanel, requestedRuleStore } from '../state/panels.ts';
+import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 
 /**

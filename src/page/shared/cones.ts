@@ -1,7 +1,7 @@
 import { type CausalCones, computeCausalCones } from '../../run/timeline/cones.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { appStore, useAppState } from '../state/hooks.ts';
-import { currentTimeline } from '../state/store.ts';
+import { useAppState } from '../state/hooks.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import type { AppStore } from '../state/types.ts';
 
 interface CacheEntry {

@@ -1,8 +1,8 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
 import { loadMessages } from '../../texts/index.ts';
-import { loadEngine } from '../state/engine.ts';
-import { appStore } from '../state/hooks.ts';
+import { loadEngine } from '../state/load-engine.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../state/resource-loading.ts';
+import { appStore } from '../state/store.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, SvgLoadingPlaceholder } from './error-boundary.tsx';
 
 /**

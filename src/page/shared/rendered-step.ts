@@ -2,8 +2,7 @@ import { useSyncExternalStore } from 'react';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore } from '../state/hooks.ts';
-import { currentTimeline } from '../state/store.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import { isRenderQueueBusy } from './throttled-step.ts';
 
 /** The step of a run that a view renders, with the world state after that step. */

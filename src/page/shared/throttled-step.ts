@@ -3,8 +3,8 @@ import { flushSync } from 'react-dom';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore, useAppState } from '../state/hooks.ts';
-import { currentTimeline } from '../state/store.ts';
+import { useAppState } from '../state/hooks.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import type { AnimationFrameState, AppStore } from '../state/types.ts';
 
 /** A step within a timeline. */

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useReducer } from 'react';
-import { appStore } from '../state/hooks.ts';
+import { appStore } from '../state/store.ts';
 
 /** Length of a time slice and of the pause after it, in wall-clock ms. The pause is longer during playback. */
 const SLICE_MS = 10;

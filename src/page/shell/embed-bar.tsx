@@ -2,7 +2,7 @@ import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'reac
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
 import { enableSandboxedFormSubmit, getPageBaseUrl, isSandboxed } from '../shared/page-url.ts';
-import { appStore, useAppState } from '../state/hooks.ts';
+import { useAppState } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { toggleFullScreen } from '../state/presenting.ts';
 import { buildShareUrl } from '../state/share.ts';
@@ -41,7 +41,7 @@ function OpenFullPageLink() {
   const [url, setUrl] = useState(() => getPageBaseUrl().url);
   const cursor = useAppState((state) => (state.playing ? null : state.cursor));
   const branch = useAppState((state) => state.branchId);
-  const refresh = (): void => void buildShareUrl(appStore, getPageBaseUrl().url).then((made) => setUrl(made.url));
+  const refresh = (): void => void buildShareUrl(getPageBaseUrl().url).then((made) => setUrl(made.url));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the URL depends on the cursor and the branch.
   useEffect(refresh, [cursor, branch]);
   const open = (event: MouseEvent): void => {

@@ -18,10 +18,10 @@ import { fillTemplate } from '../../texts/text.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from '../menus/topology.ts';
 import { Button } from '../shared/button.tsx';
 import { lazyComponent } from '../shared/lazy-component.ts';
-import { appStore, useAppState, useCurrentTimeline } from '../state/hooks.ts';
+import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { openPanel } from '../state/panels.ts';
 import { withLoadError } from '../state/resource-loading.ts';
-import { currentTimeline } from '../state/store.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 
 const LogsView = lazyComponent(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
@@ -134,7 +134,7 @@ async function openPath(): Promise<void> {
     'scene',
     Promise.all([import('../state/playlist.ts'), import('../../run/scenario/playlist.ts')]),
   );
-  await openPlaylist(appStore, NAMED_PLAYLISTS.path);
+  await openPlaylist(NAMED_PLAYLISTS.path);
 }
 
 /** Starts a new bet. Restarts the crashed server first, so that repeated bets never exhaust the cluster. */

@@ -16,13 +16,13 @@ import {
 import { getAnswerKeyHandler } from '../state/quiz.ts';
 import { closeRoute, routeStore } from '../state/route.ts';
 import { runToBreakpointHit, stepOut, stepOver } from '../state/stepping.ts';
-import { type App, isPresentationMode } from '../state/store.ts';
+import { appStore, isPresentationMode } from '../state/store.ts';
 import { PLAYBACK_SPEEDS } from '../timeline-bar/timeline-bar.tsx';
 import { askWhyNotAboutSelection, closeWhyNotPanel, whyNotStore } from '../why-not/questions.ts';
 import { togglePanels } from './panels.tsx';
 
 type Help = Messages['dialogs']['help'];
-type Handler = (app: App) => void;
+type Handler = () => void;
 
 /** One row of the shortcut list: the keys that trigger one action. */
 interface ShortcutRow {
@@ -39,9 +39,9 @@ const row = (group: ShortcutRow['group'], what: ShortcutRow['what'], keys: Short
   keys,
 });
 
-const forward: Handler = (app) => navigateByArrowKey(app, 1);
-const back: Handler = (app) => navigateByArrowKey(app, -1);
-const redo: Handler = (app) => app.getState().redo();
+const forward: Handler = () => navigateByArrowKey(1);
+const back: Handler = () => navigateByArrowKey(-1);
+const redo: Handler = () => appStore.getState().redo();
 const toggleBlank: Handler = () => overlayStore.setState(({ blank }) => ({ blank: !blank }));
 
 /** All global keyboard shortcuts, in the order in which the help dialog lists them. */
@@ -50,14 +50,14 @@ export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
   row('time', 'forward', { '→': forward, PageDown: forward }),
   row('time', 'back', { '←': back, PageUp: back }),
   row('time', 'event', {
-    'Shift →': (app) => app.getState().stepForward(),
-    'Shift ←': (app) => app.getState().stepBack(),
+    'Shift →': () => appStore.getState().stepForward(),
+    'Shift ←': () => appStore.getState().stepBack(),
   }),
   row('time', 'answer', { 'A … E': null, '1 … 5': null }),
   row('time', 'toScene', { R: returnToOriginalScene }),
   row('time', 'branch', { O: switchToOtherBranch }),
-  row('time', 'start', { Home: (app) => app.getState().seekStep(0) }),
-  row('time', 'end', { End: (app) => app.getState().seekStep(Number.MAX_SAFE_INTEGER) }),
+  row('time', 'start', { Home: () => appStore.getState().seekStep(0) }),
+  row('time', 'end', { End: () => appStore.getState().seekStep(Number.MAX_SAFE_INTEGER) }),
   row('time', 'speed', { '[': changeSpeed(-1), ']': changeSpeed(1) }),
   row('time', 'breakpoint', { F8: runToBreakpoint(1), 'Shift F8': runToBreakpoint(-1) }),
   row('time', 'over', { F10: stepOver }),
@@ -67,7 +67,7 @@ export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
   row('page', 'blank', { B: toggleBlank, '.': toggleBlank }),
   row('page', 'around', { Tab: null, '← ↑ → ↓': null }),
   row('page', 'menu', { 'Shift F10': null }),
-  row('page', 'undo', { 'Ctrl Z': (app) => app.getState().undo(), 'Ctrl Y': redo, 'Ctrl Shift Z': redo }),
+  row('page', 'undo', { 'Ctrl Z': () => appStore.getState().undo(), 'Ctrl Y': redo, 'Ctrl Shift Z': redo }),
   row('page', 'palette', { 'Ctrl K': () => openDialog({ kind: 'palette' }) }),
   row('page', 'help', { '?': () => openDialog({ kind: 'help' }) }),
   row('page', 'escape', { Esc: closeOrLeave }),
@@ -75,13 +75,13 @@ export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
   row('panels', 'panels', { P: () => togglePanels(DEBUGGER_PANELS) }),
   row('panels', 'summary', { S: () => togglePanels(['rules']) }),
   row('panels', 'whyNot', {
-    W: (app) => void loadMessages(app.getState().language).then(() => askWhyNotAboutSelection(app.getState())),
+    W: () => void loadMessages(appStore.getState().language).then(() => askWhyNotAboutSelection(appStore.getState())),
   }),
   row('panels', 'searchEvents', { E: openEventSearch }),
   row('panels', 'choose', {
     N: () => (manualSchedulingStore.getState() ? stopManualScheduling() : startManualScheduling()),
   }),
-  row('panels', 'lightCones', { L: (app) => toggleCurrentEventSelection(app.getState()) }),
+  row('panels', 'lightCones', { L: () => toggleCurrentEventSelection(appStore.getState()) }),
   row('panels', 'compare', { '=': toggleComparedEvent }),
 
   row('room', 'clicker', { Enter: forward, Backspace: back }),
@@ -93,16 +93,16 @@ export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
  * Installs the global shortcuts and returns a cleanup function. A view that handles a key itself (such as the arrow
  * keys in the cluster, the logs or the timeline) opts out by calling preventDefault.
  */
-export function installKeyboardShortcuts(app: App): () => void {
+export function installKeyboardShortcuts(): () => void {
   const onKeyDown = (event: KeyboardEvent): void => {
     const key = formatKey(event);
     const handle =
-      event.defaultPrevented || event.altKey || isHandledByTarget(key, event.target) ? null : findHandler(key, app);
+      event.defaultPrevented || event.altKey || isHandledByTarget(key, event.target) ? null : findHandler(key);
     if (handle === null) return;
     // Keep the default action of Esc, so that the browser can close its own popups.
     if (key !== 'Esc') event.preventDefault();
     // In presentation mode, ignore auto-repeat from a clicker button that is held down.
-    if (!event.repeat || !isPresentationMode(app.getState())) handle(app);
+    if (!event.repeat || !isPresentationMode(appStore.getState())) handle();
   };
   document.addEventListener('keydown', onKeyDown);
   return () => document.removeEventListener('keydown', onKeyDown);
@@ -134,8 +134,8 @@ function isHandledByTarget(key: string, target: EventTarget | null): boolean {
   return (key === 'Space' || key === 'Enter') && isIn('button, [role="button"], a, summary, input');
 }
 
-function findHandler(key: string, app: App): Handler | null {
-  const state = app.getState();
+function findHandler(key: string): Handler | null {
+  const state = appStore.getState();
   const isPresenting = isPresentationMode(state);
   // Single-character shortcuts can be disabled (WCAG 2.1.4).
   if (isCharacter(key) && !state.preferences.singleKeys) return null;
@@ -143,7 +143,7 @@ function findHandler(key: string, app: App): Handler | null {
   // A clicker's start button sends F5, which must not reload a full-screen presentation.
   if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
   if (isAudienceWindow(state) && overlayStore.getState().frozen && key !== 'F') return null;
-  const answer = getAnswerKeyHandler(app, isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
+  const answer = getAnswerKeyHandler(isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
   const found = KEYBOARD_SHORTCUTS.find(
     ({ group, keys }) => group !== (isPresenting ? 'panels' : 'room') && key in keys,
   );
@@ -151,16 +151,16 @@ function findHandler(key: string, app: App): Handler | null {
 }
 
 /** Toggles playback. In a paused scene, advances like the right arrow key, so that no answer is skipped. */
-function togglePlay(app: App): void {
-  const state = app.getState();
+function togglePlay(): void {
+  const state = appStore.getState();
   if (state.playing) state.pause();
   else if (isPresentationMode(state) ? state.scenario.beats === undefined : isAtSceneEnd(state)) state.play();
-  else navigateByArrowKey(app, 1);
+  else navigateByArrowKey(1);
 }
 
 function changeSpeed(direction: 1 | -1) {
-  return (app: App): void => {
-    const { speed, setSpeed } = app.getState();
+  return (): void => {
+    const { speed, setSpeed } = appStore.getState();
     const next =
       PLAYBACK_SPEEDS[
         Math.max(
@@ -173,28 +173,28 @@ function changeSpeed(direction: 1 | -1) {
 }
 
 function runToBreakpoint(direction: 1 | -1) {
-  return (app: App): void => void loadMessages(app.getState().language).then(() => runToBreakpointHit(app, direction));
+  return (): void => void loadMessages(appStore.getState().language).then(() => runToBreakpointHit(direction));
 }
 
 /** Switches to the parent branch or, from the root branch, to the newest one. */
-function switchToOtherBranch(app: App): void {
-  const { branches, branchId, switchBranch } = app.getState();
+function switchToOtherBranch(): void {
+  const { branches, branchId, switchBranch } = appStore.getState();
   const current = branches.find((branch) => branch.id === branchId);
   const target = current?.parent ?? branches.at(-1)?.id;
   if (target !== undefined) switchBranch(target);
 }
 
 /** Makes the current event the comparison reference, or clears the reference if it already is. */
-export function toggleComparedEvent(app: App): void {
-  const { compared, branchId, cursor, setCompared } = app.getState();
+export function toggleComparedEvent(): void {
+  const { compared, branchId, cursor, setCompared } = appStore.getState();
   const isCurrent = compared?.branchId === branchId && compared.step === cursor.step;
   setCompared(isCurrent ? null : { branchId, step: cursor.step });
 }
 
-function closeOrLeave(app: App): void {
+function closeOrLeave(): void {
   if (routeStore.getState() !== null) closeRoute();
-  else if (overlayStore.getState().blank) toggleBlank(app);
-  else if (isPresentationMode(app.getState())) exitPresentationMode(app);
-  else app.getState().select(null);
+  else if (overlayStore.getState().blank) toggleBlank();
+  else if (isPresentationMode(appStore.getState())) exitPresentationMode();
+  else appStore.getState().select(null);
   if (whyNotStore.getState() !== null) closeWhyNotPanel();
 }

@@ -6,7 +6,7 @@ import { HeadlineActions, SceneBranchActions } from '../headline/headline-action
 import { InvariantStatus } from '../headline/safety-rules.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
 import { ToolSlot } from '../shared/tool-slot.tsx';
-import { appStore, getWorldAtCursor, useAppState } from '../state/hooks.ts';
+import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
 import { navigateByArrowKey } from '../state/presenting.ts';
 import { isEmbedded, isPresentationMode } from '../state/store.ts';
 import { useTools } from '../state/tool.ts';
@@ -24,10 +24,10 @@ function getViewportLayout(): ScreenLayout {
 /** Logs with more entries than this need the full width of a 4:3 projector. */
 const LONG_LOG_ENTRIES = 8;
 
-function hasLongLogs(app: AppStore): boolean {
+function hasLongLogs(state: AppStore): boolean {
   return (
-    app.scenario.beats !== undefined &&
-    getWorldAtCursor(app).hosts.some(
+    state.scenario.beats !== undefined &&
+    getWorldAtCursor(state).hosts.some(
       ({ state }) => state.kind === 'server' && state.raft.log.lastIndex > LONG_LOG_ENTRIES,
     )
   );
@@ -126,7 +126,7 @@ function useSwipe() {
       if (from === null || to === undefined) return;
       const deltaX = from.clientX - to.clientX;
       if (Math.abs(deltaX) > Math.max(MIN_SWIPE_PX, 2 * Math.abs(from.clientY - to.clientY)))
-        navigateByArrowKey(appStore, deltaX > 0 ? 1 : -1);
+        navigateByArrowKey(deltaX > 0 ? 1 : -1);
     },
   };
 }

@@ -1,7 +1,7 @@
 import { animate } from 'framer-motion/dom/mini';
 import { type RefObject, useEffect, useRef } from 'react';
-import { appStore } from '../state/hooks.ts';
 import { overlayStore } from '../state/presentation-overlay.ts';
+import { appStore } from '../state/store.ts';
 
 const PANEL_SECONDS = 0.22;
 

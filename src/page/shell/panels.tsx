@@ -7,7 +7,7 @@ import { lazyComponent, preload } from '../shared/lazy-component.ts';
 import { useDeferredMount } from '../shared/throttled-step.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getSceneDiagram, useSceneDiagram } from '../state/diagram-options.ts';
-import { appStore, getWorldAtCursor, useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { getWorldAtCursor, useAppState, useAppStateShallow } from '../state/hooks.ts';
 import {
   bringPanelToFront,
   DEBUGGER_PANELS,
@@ -19,7 +19,7 @@ import {
 } from '../state/panels.ts';
 import { getDisplayedQuestion } from '../state/quiz.ts';
 import { getLastReachedStop } from '../state/scene-stops.ts';
-import { currentTimeline, isEmbedded, isPresentationMode } from '../state/store.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
 import { slideInFromRight, useEnterAnimation } from './motion.ts';

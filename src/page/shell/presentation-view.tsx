@@ -2,9 +2,10 @@ import { type PointerEvent, useEffect, useRef } from 'react';
 import { Button } from '../shared/button.tsx';
 import { useElementSize } from '../shared/use-size.ts';
 import { isAudienceWindow, syncPresentationWindows } from '../state/audience.ts';
-import { appStore, useAppState } from '../state/hooks.ts';
+import { useAppState } from '../state/hooks.ts';
 import { clearPenStrokes, type OverlayPoint, overlayStore, useOverlayState } from '../state/presentation-overlay.ts';
 import { exitPresentationMode, navigateByArrowKey } from '../state/presenting.ts';
+import { appStore } from '../state/store.ts';
 import { useScenarioTitle, useText } from '../state/text.ts';
 import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
 import LivePicture from './live-picture.tsx';
@@ -16,7 +17,7 @@ export default function PresentationView() {
   const { fullScreen, leave, speaker } = useText().stage;
   const isSecond = useAppState(isAudienceWindow);
   const isFrozen = useOverlayState((state) => state.frozen);
-  useEffect(() => (isSecond ? syncPresentationWindows(appStore) : undefined), [isSecond]);
+  useEffect(() => (isSecond ? syncPresentationWindows() : undefined), [isSecond]);
   return (
     <main className="stage" inert={isFrozen}>
       <h1 className="visually-hidden">{useScenarioTitle()}</h1>
@@ -24,11 +25,11 @@ export default function PresentationView() {
       <PlaybackBar />
       <div className="ways stage-foot">
         {document.fullscreenEnabled && <p>{fullScreen}</p>}
-        <Button className="quiet stage-touch" onClick={() => navigateByArrowKey(appStore, 1)}>
+        <Button className="quiet stage-touch" onClick={() => navigateByArrowKey(1)}>
           {speaker.next}
         </Button>
         {!isSecond && (
-          <Button className="quiet" onClick={() => exitPresentationMode(appStore)}>
+          <Button className="quiet" onClick={() => exitPresentationMode()}>
             {leave}
           </Button>
         )}

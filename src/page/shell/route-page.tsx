@@ -6,8 +6,9 @@ import { getMessages } from '../../texts/index.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
 import { getPageBaseUrl } from '../shared/page-url.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
-import { appStore, useAppState } from '../state/hooks.ts';
+import { useAppState } from '../state/hooks.ts';
 import { formatRouteHash, type RouteLocation, useRoute } from '../state/route.ts';
+import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 
 /** Renders the open route, whose content comes from the tools, in place of the picture and the timeline. */

@@ -1,7 +1,7 @@
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { traceEventToJson } from '../../run/scenario/trace-json.ts';
 import { toScenarioWithActions } from '../state/session.ts';
-import { type App, currentTimeline } from '../state/store.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 
 /** Read-only API for the browser console that returns plain data about the current moment. */
 interface RaftlightConsole {
@@ -22,16 +22,17 @@ declare global {
   }
 }
 
-export function installConsoleApi(app: App): void {
-  const world = () => currentTimeline(app.getState()).worldAt(app.getState().cursor.step);
+export function installConsoleApi(): void {
+  const world = () => currentTimeline(appStore.getState()).worldAt(appStore.getState().cursor.step);
   window.raftlight = {
     position: () => {
-      const { cursor, playing, branchId } = app.getState();
+      const { cursor, playing, branchId } = appStore.getState();
       return { ...cursor, playing, branch: branchId };
     },
     state: () => encodeWorld(world()),
     stateHash: () => stateHash(world()),
-    events: (step = app.getState().cursor.step) => currentTimeline(app.getState()).eventsOf(step).map(traceEventToJson),
-    scenario: () => toScenarioWithActions(app.getState().scenario, currentTimeline(app.getState())),
+    events: (step = appStore.getState().cursor.step) =>
+      currentTimeline(appStore.getState()).eventsOf(step).map(traceEventToJson),
+    scenario: () => toScenarioWithActions(appStore.getState().scenario, currentTimeline(appStore.getState())),
   };
 }

@@ -3,7 +3,7 @@ import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { persistedPreferences } from '../state/preferences.ts';
 import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../state/resource-loading.ts';
 import { openScenarioFile } from '../state/share.ts';
-import { type App, isEmbedded } from '../state/store.ts';
+import { appStore, isEmbedded } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 
 /** The code that is loaded as one chunk after the first render. */
@@ -18,7 +18,7 @@ export { startUrlSync } from './url-sync.ts';
  * Shows a notice for unhandled load failures. A user action may need a scene, a language or a lesson protocol that is
  * loaded on demand; if that fails, the state is unchanged.
  */
-export function reportFailedLoads(app: App): void {
+export function reportFailedLoads(): void {
   // Vite emits an event for each failed import and then throws the same error object.
   const failed = new WeakSet<Error>();
   addEventListener('vite:preloadError', ({ payload }) => failed.add(payload));
@@ -26,8 +26,8 @@ export function reportFailedLoads(app: App): void {
     const resource = getFailedResource(event.reason, failed);
     if (resource === null) return;
     event.preventDefault();
-    const { things, tryLater } = getMessages(app.getState().language).missing;
-    app.getState().setNotice({ kind: 'problem', text: `${things[resource]} ${tryLater}` });
+    const { things, tryLater } = getMessages(appStore.getState().language).missing;
+    appStore.getState().setNotice({ kind: 'problem', text: `${things[resource]} ${tryLater}` });
   });
 }
 
@@ -37,7 +37,7 @@ function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableRes
 }
 
 /** Opens files dropped anywhere on the page, as a scenario or with a tool that recognizes them. */
-export function listenToFileDrops(app: App): void {
+export function listenToFileDrops(): void {
   const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
   document.addEventListener('dragover', (event) => {
     if (carriesFile(event)) event.preventDefault();
@@ -46,7 +46,7 @@ export function listenToFileDrops(app: App): void {
     const files = [...(event.dataTransfer?.files ?? [])];
     if (files.length === 0) return;
     event.preventDefault();
-    void openDroppedFiles(app, files);
+    void openDroppedFiles(files);
   });
 }
 
@@ -54,26 +54,26 @@ export function listenToFileDrops(app: App): void {
  * Tries a single file as a scenario first, then offers the files to the tools. Shows a notice if that file is
  * unreadable.
  */
-async function openDroppedFiles(app: App, files: readonly File[]): Promise<void> {
+async function openDroppedFiles(files: readonly File[]): Promise<void> {
   const [file, ...more] = files;
-  const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(app, file);
+  const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(file);
   if (outcome !== null && outcome.kind !== 'problem') return;
   for (const { openFiles } of getTools()) if ((await openFiles?.(files)) === true) return;
   if (file === undefined || outcome === null) return;
-  app.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
+  appStore.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
 }
 
 /** Applies preference changes made in other tabs. Returns a cleanup function. */
-export function syncPreferencesAcrossTabs(app: App): () => void {
+export function syncPreferencesAcrossTabs(): () => void {
   const follow = (): void => {
-    if (isEmbedded(app.getState())) return;
-    const { preferences: before, languageOfLink } = app.getState();
+    if (isEmbedded(appStore.getState())) return;
+    const { preferences: before, languageOfLink } = appStore.getState();
     const preferences = persistedPreferences.get();
     if (preferences === before) return;
-    app.setState({ preferences });
+    appStore.setState({ preferences });
     const { language } = preferences;
     if (language === null || language === before.language || languageOfLink) return;
-    void loadWithRetry('language', () => loadTextsForLanguage(language)).then(() => app.setState({ language }));
+    void loadWithRetry('language', () => loadTextsForLanguage(language)).then(() => appStore.setState({ language }));
   };
   addEventListener('storage', follow);
   return () => removeEventListener('storage', follow);

@@ -8,7 +8,7 @@ import type { ScheduledActionJson } from '../../run/scenario/types.ts';
 import { isActionRefusal } from '../../run/timeline/changes.ts';
 import { getMessages, loadMessages } from '../../texts/index.ts';
 import { openScenarioFile, waitForSeekToFinish } from '../state/share.ts';
-import { type App, currentTimeline, isEmbedded } from '../state/store.ts';
+import { appStore, currentTimeline, isEmbedded } from '../state/store.ts';
 import { getHostNamer } from '../state/text.ts';
 
 /** A message from the embedding page (docs/element.md), sent by src/package/element.ts. */
@@ -27,26 +27,26 @@ interface HostCommand {
 const MAX_SEEK_AHEAD_US = 600 * US_PER_SECOND;
 
 /** In an iframe, runs the commands of the embedding page and reports the current moment to it. */
-export function listenToEmbeddingPage(app: App): void {
+export function listenToEmbeddingPage(): void {
   if (window.parent === window) return;
   const post = (type: string, payload: object = {}): void => {
     window.parent.postMessage({ raftlight: type, ...payload }, '*');
   };
-  const { firstVisit, notice } = app.getState();
-  if (firstVisit || !isEmbedded(app.getState())) return post('refused', { message: notice?.text });
+  const { firstVisit, notice } = appStore.getState();
+  if (firstVisit || !isEmbedded(appStore.getState())) return post('refused', { message: notice?.text });
   // Run commands sequentially, because a seek needs the preceding open to have finished.
   let last = Promise.resolve();
   addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
     if (source !== window.parent || typeof data !== 'object' || data === null || !('raftlight' in data)) return;
     last = last.then(async () => {
-      const message = await runHostCommand(app, data as HostCommand).catch(String);
+      const message = await runHostCommand(data as HostCommand).catch(String);
       if (message !== null) post((data as HostCommand).isFirst === true ? 'refused' : 'problem', { message });
-      await waitForSeekToFinish(app);
+      await waitForSeekToFinish();
     });
   });
-  let reported = { timeline: currentTimeline(app.getState()), step: -1, playing: false };
+  let reported = { timeline: currentTimeline(appStore.getState()), step: -1, playing: false };
   const reportMoment = (): void => {
-    const state = app.getState();
+    const state = appStore.getState();
     const { playing, cursor } = state;
     const timeline = currentTimeline(state);
     const isSameRun = timeline === reported.timeline;
@@ -60,21 +60,18 @@ export function listenToEmbeddingPage(app: App): void {
       post('violation', { rule: invariant, title, step, ms: usToMs(atUs), servers: servers.map(formatAddress) });
     }
   };
-  app.subscribe(reportMoment);
+  appStore.subscribe(reportMoment);
   post('ready');
   reportMoment();
 }
 
 /** Runs a command. Returns an error message, or null on success. */
-async function runHostCommand(
-  app: App,
-  { raftlight, text, step, ms, action, shown }: HostCommand,
-): Promise<string | null> {
-  const state = app.getState();
+async function runHostCommand({ raftlight, text, step, ms, action, shown }: HostCommand): Promise<string | null> {
+  const state = appStore.getState();
   switch (raftlight) {
     case 'open': {
       if (typeof text !== 'string') return 'open() expects a scenario, as an object or as the text of a file.';
-      const opening = await openScenarioFile(app, new File([text], 'scenario.json'));
+      const opening = await openScenarioFile(new File([text], 'scenario.json'));
       return opening.kind === 'problem' ? opening.message : null;
     }
     case 'play':
@@ -101,15 +98,15 @@ async function runHostCommand(
       const checked = parseScenario({ ...state.scenario, actions: [placed] });
       if (!checked.ok) return checked.error.map(formatScenarioProblem).join('\n');
       state.act(...scheduledActionsFromJson(placed).map((one) => one.action));
-      return describeRefusal(app);
+      return describeRefusal();
     }
   }
 }
 
 /** Returns why the last action had no effect, or null if it had one. */
-async function describeRefusal(app: App): Promise<string | null> {
-  const { cursor, language, scenario } = app.getState();
-  const refusal = currentTimeline(app.getState()).eventsOf(cursor.step).find(isActionRefusal);
+async function describeRefusal(): Promise<string | null> {
+  const { cursor, language, scenario } = appStore.getState();
+  const refusal = currentTimeline(appStore.getState()).eventsOf(cursor.step).find(isActionRefusal);
   if (refusal === undefined) return null;
   await loadMessages(language);
   return getMessages(language).describe(refusal, getHostNamer(scenario)).sentence;

@@ -1,16 +1,16 @@
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { getMessages } from '../../texts/index.ts';
-import { loadEngine, onEngineLoaded } from '../state/engine.ts';
 import { FIRST_MOMENT_US } from '../state/first-moment.ts';
+import { loadEngine, onEngineLoaded } from '../state/load-engine.ts';
 import { loadWithRetry } from '../state/resource-loading.ts';
-import type { App } from '../state/store.ts';
+import { appStore } from '../state/store.ts';
 import type { AppStore } from '../state/types.ts';
 
 /** Opens and plays the default scenario, starting at a moment when a leader is already elected. */
-export function startFirstVisitRun(app: App): void {
-  app.getState().openScenario(defaultScenario, { kind: 'first' });
-  app.getState().seekTime(FIRST_MOMENT_US);
-  app.getState().play();
+export function startFirstVisitRun(): void {
+  appStore.getState().openScenario(defaultScenario, { kind: 'first' });
+  appStore.getState().seekTime(FIRST_MOMENT_US);
+  appStore.getState().play();
 }
 
 /** Time after the engine has loaded that is reserved for responding to the first click. */
@@ -48,14 +48,14 @@ const ENGINE_ACTIONS = [
  * Loads the engine. Until then the page shows the prerecorded start of the first-visit run and queues user actions. The
  * engine then resumes from the current playback time.
  */
-export async function handOverToEngine(app: App): Promise<void> {
-  const actions = app.getState();
+export async function handOverToEngine(): Promise<void> {
+  const actions = appStore.getState();
   // After a failed load, a panel may load the engine first. Switch immediately, since it cannot show the recorded
   // start.
   const ready = new Promise<void>((resolve) => {
     onEngineLoaded(() => {
-      app.setState(Object.fromEntries(ENGINE_ACTIONS.map((name) => [name, actions[name]])));
-      resumeWithEngine(app);
+      appStore.setState(Object.fromEntries(ENGINE_ACTIONS.map((name) => [name, actions[name]])));
+      resumeWithEngine();
       resolve();
     });
   });
@@ -65,18 +65,18 @@ export async function handOverToEngine(app: App): Promise<void> {
       // Ignore a repeated identical action: the user clicked again because nothing seemed to happen.
       if (name === 'act' && lastAct === JSON.stringify(args)) return;
       lastAct = JSON.stringify(args);
-      actions.setNotice({ kind: 'info', text: getMessages(app.getState().language).shell.kept });
-      void ready.then(() => (app.getState()[name] as (...all: unknown[]) => void)(...args));
+      actions.setNotice({ kind: 'info', text: getMessages(appStore.getState().language).shell.kept });
+      void ready.then(() => (appStore.getState()[name] as (...all: unknown[]) => void)(...args));
     };
   };
-  app.setState(Object.fromEntries(ENGINE_ACTIONS.map((name) => [name, deferAction(name)])));
+  appStore.setState(Object.fromEntries(ENGINE_ACTIONS.map((name) => [name, deferAction(name)])));
   await loadWithRetry('simulator', loadEngine);
 }
 
-function resumeWithEngine(app: App): void {
-  const { playing } = app.getState();
-  const { atUs } = app.playhead.position();
-  app.getState().openScenario(defaultScenario, { kind: 'first' });
-  app.getState().seekTime(atUs);
-  if (playing) app.getState().play();
+function resumeWithEngine(): void {
+  const { playing } = appStore.getState();
+  const { atUs } = appStore.playhead.position();
+  appStore.getState().openScenario(defaultScenario, { kind: 'first' });
+  appStore.getState().seekTime(atUs);
+  if (playing) appStore.getState().play();
 }

@@ -1,31 +1,31 @@
-import type { App } from '../state/store.ts';
+import { appStore } from '../state/store.ts';
 
 /**
  * Starts the page's only requestAnimationFrame loop, which runs while something moves and the page is visible. Returns
  * a cleanup function.
  */
-export function startFrameLoop(app: App): () => void {
+export function startFrameLoop(): () => void {
   let last: number | null = null;
   let pending = false;
 
   const frame = (now: number): void => {
     pending = false;
-    app.playhead.frame(last === null ? 0 : now - last);
+    appStore.playhead.frame(last === null ? 0 : now - last);
     last = now;
     request();
   };
   const request = (): void => {
     if (pending) return;
-    if (!app.playhead.isMoving || document.hidden) {
+    if (!appStore.playhead.isMoving || document.hidden) {
       last = null;
       return;
     }
     pending = true;
     // Run long work in its own task, separate from the one in which the browser renders.
-    if (app.getState().progress === null) requestAnimationFrame(frame);
+    if (appStore.getState().progress === null) requestAnimationFrame(frame);
     else requestAnimationFrame((now) => setTimeout(frame, 0, now));
   };
-  app.playhead.onWake(request);
+  appStore.playhead.onWake(request);
   document.addEventListener('visibilitychange', request);
   request();
   return () => document.removeEventListener('visibilitychange', request);

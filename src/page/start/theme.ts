@@ -1,22 +1,22 @@
 import { waitForRetry } from '../state/resource-loading.ts';
-import type { App } from '../state/store.ts';
+import { appStore } from '../state/store.ts';
 
 /** Keeps the document's theme, motion and language in sync with the user's preferences and the system settings. */
-export function applyPreferencesToDocument(app: App): void {
+export function applyPreferencesToDocument(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   const apply = (): void => {
-    const { language, preferences, view } = app.getState();
+    const { language, preferences, view } = appStore.getState();
     const theme = view.theme ?? preferences.theme;
     const { dataset } = document.documentElement;
     document.documentElement.lang = language;
     dataset['theme'] = theme === 'system' ? (dark.matches ? 'dark' : 'light') : theme;
     dataset['motion'] = reducedMotion.matches ? 'reduced' : 'full';
   };
-  app.playhead.reducedMotion = () => document.documentElement.dataset['motion'] === 'reduced';
+  appStore.playhead.reducedMotion = () => document.documentElement.dataset['motion'] === 'reduced';
   dark.addEventListener('change', apply);
   reducedMotion.addEventListener('change', apply);
-  app.subscribe((state, before) => {
+  appStore.subscribe((state, before) => {
     const isSame = state.preferences === before.preferences && state.view === before.view;
     if (!isSame || state.language !== before.language) apply();
   });

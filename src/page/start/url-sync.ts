@@ -8,7 +8,7 @@ import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../state/resour
 import { closeRoute, formatRouteHash, parseRouteHash, type RouteLocation, routeStore } from '../state/route.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../state/session.ts';
 import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash } from '../state/share.ts';
-import { type App, currentTimeline, isEmbedded } from '../state/store.ts';
+import { appStore, currentTimeline, isEmbedded } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppState } from '../state/types.ts';
 import { reloadIfOutdated } from './offline.ts';
@@ -39,24 +39,24 @@ interface CurrentEntry {
 }
 
 /** Returns the URL without its hash. Drops the query string once the user has overridden the link's language. */
-function getBasePath(app: App): string {
-  return location.pathname + (app.getState().languageOfLink ? location.search : '');
+function getBasePath(): string {
+  return location.pathname + (appStore.getState().languageOfLink ? location.search : '');
 }
 
 /**
  * Keeps the URL and the browser history in sync with the app. The URL links to the current moment or names the open
  * route. The history entry also stores the whole session, because a link carries only one branch.
  */
-export async function startUrlSync(app: App, startFresh: () => void, isStarted: boolean): Promise<void> {
+export async function startUrlSync(startFresh: () => void, isStarted: boolean): Promise<void> {
   const entry: CurrentEntry = { shown: null, opening: null };
-  const update = createSerialScheduler(() => sync(app, entry));
+  const update = createSerialScheduler(() => sync(entry));
   let isFollowing = false;
   const follow = (): void => {
     if (isFollowing) return;
     isFollowing = true;
     // For a long run, build the link in a separate task from the one that renders the page.
-    routeStore.subscribe(() => update(isRunLong(app.getState()) ? 1 : 0));
-    app.subscribe((now, before) => {
+    routeStore.subscribe(() => update(isRunLong(appStore.getState()) ? 1 : 0));
+    appStore.subscribe((now, before) => {
       // Close the route page when the user changes the run from it, through the menu or with a file.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
       if (isChanged && entry.opening === null) closeRoute();
@@ -69,52 +69,52 @@ export async function startUrlSync(app: App, startFresh: () => void, isStarted: 
     await loadWithRetry('link', async () => {
       if (entry.opening !== pending) return;
       pending.fallbackBranches = null;
-      await openEntry(app, hash, state, startFresh).catch((error: unknown) => {
-        pending.fallbackBranches = app.getState().branches;
+      await openEntry(hash, state, startFresh).catch((error: unknown) => {
+        pending.fallbackBranches = appStore.getState().branches;
         follow();
         throw error;
       });
     });
     if (entry.opening !== pending) return;
-    entry.shown = currentTimeline(app.getState());
+    entry.shown = currentTimeline(appStore.getState());
     entry.opening = null;
     clearUnloadState();
-    if (routeStore.getState() !== null) app.getState().pause();
+    if (routeStore.getState() !== null) appStore.getState().pause();
   };
 
   addEventListener('popstate', (event) => {
     const state = parseEntryState(event.state);
     const route = parseRouteHash(location.hash);
-    const isSameRun = canKeepRun(app, route, state);
+    const isSameRun = canKeepRun(route, state);
     routeStore.setState(route, true);
-    if (isSameRun) app.getState().pause();
+    if (isSameRun) appStore.getState().pause();
     else void open(location.hash, state);
   });
   addEventListener('pagehide', (event) => {
-    if (!isEmbedded(app.getState()) && entry.opening === null) saveUnloadState(getUnloadState(app), event);
+    if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getUnloadState(), event);
   });
-  onBeforeReload(() => entry.opening === null && writeHistoryEntry(false, getUnloadState(app), location.href));
+  onBeforeReload(() => entry.opening === null && writeHistoryEntry(false, getUnloadState(), location.href));
   const saved = loadUnloadState();
   const state = saved ?? parseEntryState(history.state);
-  if (isStarted && !hasUserProgress(saved)) entry.shown = currentTimeline(app.getState());
+  if (isStarted && !hasUserProgress(saved)) entry.shown = currentTimeline(appStore.getState());
   else await open(location.hash, state);
   follow();
   // Changes that the user made while this module was loading are not in the URL yet.
   if (isStarted || parseRouteHash(location.hash) !== routeStore.getState()) update(0);
-  await restoreQuestions(app, state?.questions);
+  await restoreQuestions(state?.questions);
 }
 
 /** Returns whether a navigation is between the picture and a route page and keeps the same run. */
-function canKeepRun(app: App, route: RouteLocation | null, state: EntryState | null): boolean {
+function canKeepRun(route: RouteLocation | null, state: EntryState | null): boolean {
   if (state === null) return route !== null;
-  const isSame = JSON.stringify(state.raftlight) === JSON.stringify(getEntryState(app).raftlight);
+  const isSame = JSON.stringify(state.raftlight) === JSON.stringify(getEntryState().raftlight);
   return isSame && (route ?? routeStore.getState()) !== null;
 }
 
 /** Writes the current moment to the history, followed by the open route, so that "back" returns to the moment. */
-async function sync(app: App, entry: CurrentEntry): Promise<void> {
+async function sync(entry: CurrentEntry): Promise<void> {
   const fallbackBranches = entry.opening?.fallbackBranches ?? null;
-  if (fallbackBranches !== null && fallbackBranches !== app.getState().branches) {
+  if (fallbackBranches !== null && fallbackBranches !== appStore.getState().branches) {
     // The user has moved on. That gets a new entry, and "back" returns to the link that failed to load.
     entry.opening = null;
     entry.shown = 'nothing';
@@ -123,10 +123,10 @@ async function sync(app: App, entry: CurrentEntry): Promise<void> {
   const write = (isNew: boolean, hash: string): void => {
     if (entry.opening !== null) return;
     // When embedded, do not push entries: the back button belongs to the host page.
-    writeHistoryEntry(isNew && !isEmbedded(app.getState()), getEntryState(app), getBasePath(app) + hash);
+    writeHistoryEntry(isNew && !isEmbedded(appStore.getState()), getEntryState(), getBasePath() + hash);
   };
-  const { playing, progress } = app.getState();
-  const timeline = currentTimeline(app.getState());
+  const { playing, progress } = appStore.getState();
+  const timeline = currentTimeline(appStore.getState());
   const { hash: before } = location;
   const urlRoute = parseRouteHash(before);
   // During playback the moment changes constantly, so only user actions update the link.
@@ -134,7 +134,7 @@ async function sync(app: App, entry: CurrentEntry): Promise<void> {
     playing && timeline === entry.shown && (timeline.spec.actions.length === 0 || history.state !== null);
   const needsLink = urlRoute === null ? !isWritten : routeStore.getState() === null;
   if (needsLink && progress === null && entry.opening === null) {
-    const hash = await buildCursorHash(app);
+    const hash = await buildCursorHash();
     if (location.hash !== before) return;
     // A new run or branch pushes an entry, so that "back" undoes it. Seeking only replaces the entry.
     write(urlRoute !== null || timeline !== entry.shown, hash);
@@ -145,10 +145,10 @@ async function sync(app: App, entry: CurrentEntry): Promise<void> {
     write(urlRoute === null || formatRouteHash(urlRoute) !== formatRouteHash(route), formatRouteHash(route));
 }
 
-async function buildCursorHash(app: App): Promise<string> {
-  const state = app.getState();
+async function buildCursorHash(): Promise<string> {
+  const state = appStore.getState();
   if (state.firstVisit && currentTimeline(state).spec.actions.length === 0) return '#/';
-  const hash = await buildLinkHash(app, isEmbedded(state) ? state.view : getPlaylistLinkView(state));
+  const hash = await buildLinkHash(isEmbedded(state) ? state.view : getPlaylistLinkView(state));
   // The link of a recorded run names a route that is not displayed, so do not use it.
   return parseRouteHash(hash) !== null || isLinkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
 }
@@ -174,31 +174,31 @@ function createSerialScheduler(work: () => Promise<void>): (delayMs: number) => 
   };
 }
 
-function getEntryState(app: App): EntryState {
-  const { language, languageOfLink } = app.getState();
-  const raftlight = serializeSession(app.getState(), app.playhead.position());
+function getEntryState(): EntryState {
+  const { language, languageOfLink } = appStore.getState();
+  const raftlight = serializeSession(appStore.getState(), appStore.playhead.position());
   return languageOfLink ? { raftlight, language } : { raftlight };
 }
 
-function getUnloadState(app: App): EntryState {
-  return { ...getEntryState(app), questions: serializeDebugQueries(app.getState()) };
+function getUnloadState(): EntryState {
+  return { ...getEntryState(), questions: serializeDebugQueries(appStore.getState()) };
 }
 
-async function restoreQuestions(app: App, questions: SerializedDebugQueries | undefined): Promise<void> {
+async function restoreQuestions(questions: SerializedDebugQueries | undefined): Promise<void> {
   if (questions === undefined) return;
   const { restoreDebugQueries } = await loadWithRetry('rest', () => import('../state/restore-debug-queries.ts'));
-  restoreDebugQueries(app, questions);
+  restoreDebugQueries(questions);
 }
 
-async function openEntry(app: App, hash: string, state: EntryState | null, startFresh: () => void): Promise<void> {
+async function openEntry(hash: string, state: EntryState | null, startFresh: () => void): Promise<void> {
   await loadSessionDependencies(state?.raftlight);
   const restored = restoreSession(state?.raftlight);
   const { recorded } = (state?.raftlight ?? {}) as Partial<SerializedSession>;
   if (restored === null && recorded !== undefined)
     routeStore.setState(parseRouteHash(hash) ?? parseRouteHash(recorded), true);
-  if (restored === null) return openFresh(app, hash, startFresh);
-  await applyLinkLanguage(app, state?.language);
-  app.getState().openSession(restored);
+  if (restored === null) return openFresh(hash, startFresh);
+  await applyLinkLanguage(state?.language);
+  appStore.getState().openSession(restored);
 }
 
 const UNLOAD_STATE_KEY = getStorageKey('left');
@@ -277,20 +277,20 @@ function parseEntryState(data: unknown): EntryState | null {
   return (typeof data === 'string' ? JSON.parse(data) : data) as EntryState | null;
 }
 
-async function openFresh(app: App, hash: string, startFresh: () => void): Promise<void> {
+async function openFresh(hash: string, startFresh: () => void): Promise<void> {
   // A route page has the first-visit run behind it.
-  const wasPresenting = ['stage', 'speaker'].includes(app.getState().view.mode ?? '');
-  const outcome = await openUrlHash(app, parseRouteHash(hash) === null ? hash : '#/');
+  const wasPresenting = ['stage', 'speaker'].includes(appStore.getState().view.mode ?? '');
+  const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/');
   // Never settles during the reload, so that the address keeps the link.
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
   if (!['fine', 'differs', 'written'].includes(outcome.kind)) startFresh();
-  if (outcome.kind !== 'home') await loadMessages(app.getState().language);
-  const messages = getMessages(app.getState().language);
+  if (outcome.kind !== 'home') await loadMessages(appStore.getState().language);
+  const messages = getMessages(appStore.getState().language);
   const notices = [describeLinkProblem(outcome, messages)];
   const request = outcome.kind === 'written' ? outcome.request : null;
-  for (const { openLink } of getTools()) notices.push((await openLink?.(app.getState().view, request)) ?? null);
+  for (const { openLink } of getTools()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
   const text = notices.filter(Boolean).join(' ');
-  if (text !== '') app.getState().setNotice({ kind: 'problem', text });
+  if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });
 }
 
 /** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */

@@ -1,7 +1,7 @@
 import { getStorageKey } from './persisted.ts';
 import { type OverlayState, overlayStore } from './presentation-overlay.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from './session.ts';
-import { type App, currentTimeline, seekToCursor } from './store.ts';
+import { appStore, currentTimeline, seekToCursor } from './store.ts';
 import type { AppState } from './types.ts';
 
 /**
@@ -36,17 +36,17 @@ export function takeWindowSyncLead(): void {
 /**
  * Keeps this window in sync with the other one, except while the audience's view is frozen. Returns a cleanup function.
  */
-export function syncPresentationWindows(app: App): () => void {
+export function syncPresentationWindows(): () => void {
   const channel = new BroadcastChannel(CHANNEL);
   const send = (message: SyncMessage): void => channel.postMessage(message);
-  const isSpeaker = !isAudienceWindow(app.getState());
+  const isSpeaker = !isAudienceWindow(appStore.getState());
   let leads = isSpeaker;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const broadcast = (): void => {
     timer = undefined;
     if (!leads) return;
-    const { playing, speed, playUntil } = app.getState();
-    const session = serializeSession(app.getState(), app.playhead.position());
+    const { playing, speed, playUntil } = appStore.getState();
+    const session = serializeSession(appStore.getState(), appStore.playhead.position());
     const shown = overlayStore.getState();
     send(shown.frozen ? { kind: 'frozen' } : { kind: 'show', session, playing, speed, playUntil, display: shown });
   };
@@ -64,14 +64,14 @@ export function syncPresentationWindows(app: App): () => void {
     if (data.kind === 'frozen') overlayStore.setState({ frozen: true });
     if (data.kind !== 'show') return;
     isSynced = true;
-    void loadSessionDependencies(data.session).then(() => show(app, data));
+    void loadSessionDependencies(data.session).then(() => show(data));
   };
   const listening = new AbortController();
   for (const type of ['pointerdown', 'click', 'keydown', TAKE_LEAD_EVENT])
     addEventListener(type, lead, { capture: true, signal: listening.signal });
   const unsubscribers = [
     // Both windows play the run independently, so the progress of playback is not broadcast.
-    app.subscribe((state, before) => {
+    appStore.subscribe((state, before) => {
       if (!state.playing || !before.playing || state.speed !== before.speed || state.branches !== before.branches)
         scheduleBroadcast();
     }),
@@ -92,17 +92,17 @@ function getRunKey({ scenario, branches, branchId }: SerializedSession): string 
   return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId]);
 }
 
-function show(app: App, { session, playing, speed, playUntil, display: shown }: ShowMessage): void {
+function show({ session, playing, speed, playUntil, display: shown }: ShowMessage): void {
   const { cursor, guesses = {}, told = null } = session;
-  const own = app.getState();
+  const own = appStore.getState();
   if (getRunKey(session) !== getRunKey(serializeSession(own, cursor))) {
     const restored = restoreSession(session);
     if (restored === null) return;
     const { list } = restored.view;
     own.openSession({ ...restored, firstVisit: false, view: { ...own.view, ...(list !== undefined && { list }) } });
   }
-  currentTimeline(app.getState()).extendTo({ steps: cursor.step });
-  seekToCursor(app, cursor);
-  app.setState({ guesses, told, speed, playing, playUntil });
+  currentTimeline(appStore.getState()).extendTo({ steps: cursor.step });
+  seekToCursor(cursor);
+  appStore.setState({ guesses, told, speed, playing, playUntil });
   overlayStore.setState(shown);
 }

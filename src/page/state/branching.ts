@@ -2,16 +2,7 @@ import { at } from '../../base/assert.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
-import type { Branch, RunCursor, ScenarioOrigin } from './types.ts';
-
-/** The state that undo restores. References suffice, because navigating never modifies a timeline. */
-export interface UndoSnapshot {
-  readonly scenario: Scenario;
-  readonly source: ScenarioOrigin;
-  readonly branches: readonly Branch[];
-  readonly branchId: number;
-  readonly cursor: RunCursor;
-}
+import type { Branch, RunCursor, UndoSnapshot } from './types.ts';
 
 /** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
 export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {

@@ -1,14 +1,9 @@
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
-import { defaultScenario } from '../../run/scenario/defaults.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { getMessages } from '../../texts/index.ts';
-import { createApp, currentTimeline } from './store.ts';
+import { appStore, currentTimeline } from './store.ts';
 import type { AppState, AppStore } from './types.ts';
-
-/** The application's single store. Views read it through hooks, and the startup code drives it. */
-export const appStore = createApp(defaultScenario, (language) => getMessages(language).shell);
 
 export function useAppState<T>(selector: (state: AppStore) => T): T {
   return useStore(appStore, selector);

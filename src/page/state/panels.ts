@@ -1,8 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { RuleName } from '../../raft/rules/catalog.ts';
-import { appStore } from './hooks.ts';
 import { persistedValue } from './persisted.ts';
-import { isEmbedded } from './store.ts';
+import { appStore, isEmbedded } from './store.ts';
 
 /** The panels that together form the debugger and open with one key. */
 export const DEBUGGER_PANELS = ['logs', 'spaceTime', 'events', 'details'] as const;

@@ -13,7 +13,7 @@ import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-
 import { persistedValue } from './persisted.ts';
 import { withLoadError } from './resource-loading.ts';
 import { closeRoute } from './route.ts';
-import type { App } from './store.ts';
+import { appStore } from './store.ts';
 import type { AppState } from './types.ts';
 
 /** A position within a playlist. */
@@ -85,18 +85,18 @@ export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>):
 }
 
 /** Loads and opens a scene. Every scene that a playlist can name is in the library. */
-export async function openSceneByRef(app: App, { id, variant }: SceneRef): Promise<void> {
+export async function openSceneByRef({ id, variant }: SceneRef): Promise<void> {
   const found = await withLoadError('scene', loadSceneScenario(id, variant));
-  if (found.ok) app.getState().openScenario(found.value, { kind: 'scene', id, variant });
+  if (found.ok) appStore.getState().openScenario(found.value, { kind: 'scene', id, variant });
   closeRoute();
 }
 
 /** Makes a playlist the active one and opens the scene at `index`. */
-export async function openPlaylist(app: App, list: Playlist, index = 0): Promise<void> {
+export async function openPlaylist(list: Playlist, index = 0): Promise<void> {
   const ref = list[index];
   if (ref === undefined) return;
-  await openSceneByRef(app, ref);
-  app.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
+  await openSceneByRef(ref);
+  appStore.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
 }
 
 /** Returns the URL hash that opens a playlist at its first scene. */
@@ -112,8 +112,8 @@ export function buildPlaylistHash(list: Playlist): string {
 }
 
 /** Deactivates the playlist and stays on the current scene. */
-export function leavePlaylist(app: App): void {
-  app.setState(({ view: { list: _, ...view } }) => ({ view }));
+export function leavePlaylist(): void {
+  appStore.setState(({ view: { list: _, ...view } }) => ({ view }));
 }
 
 /** Returns view options for another mode, or for none. Keeps the playlist and drops all other options. */

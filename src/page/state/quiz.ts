@@ -8,7 +8,7 @@ import { createTimeline } from './engine.ts';
 import { findStopByIndex, getRevealFinder, getStopFinder } from './scene-stops.ts';
 import { toScenarioWithActions } from './session.ts';
 import {
-  type App,
+  appStore,
   currentBranch,
   currentTimeline,
   isEmbedded,
@@ -43,8 +43,8 @@ function findRevealStop(state: AppState, beat: number): SceneStop | null {
 }
 
 /** Time-sliced version of `findRevealStop`: a long search shows progress and can be cancelled. */
-function withRevealStop(app: App, beat: number, callback: (stop: SceneStop | null) => void): void {
-  searchRunAhead(app, () => findStopByIndex(getRevealFinder(app.getState()), beat), callback, STOP_SEARCH_LIMIT);
+function withRevealStop(beat: number, callback: (stop: SceneStop | null) => void): void {
+  searchRunAhead(() => findStopByIndex(getRevealFinder(appStore.getState()), beat), callback, STOP_SEARCH_LIMIT);
 }
 
 /** Returns the question at the cursor, or the one whose reveal the run is heading for. Null if there is none. */
@@ -139,59 +139,59 @@ export function withReplacedScenario(state: AppState, scenario: Scenario): AppSt
 }
 
 /** Records the user's guess and plays the run to the reveal. */
-export function submitGuess(app: App, beat: number, guessed: GuessesByStop[number]): void {
-  withRevealStop(app, beat, (stop) => {
-    recordGuess(app, beat, guessed, stop && computeCorrectAnswer(app.getState(), beat));
-    playToReveal(app, stop);
+export function submitGuess(beat: number, guessed: GuessesByStop[number]): void {
+  withRevealStop(beat, (stop) => {
+    recordGuess(beat, guessed, stop && computeCorrectAnswer(appStore.getState(), beat));
+    playToReveal(stop);
   });
 }
 
-function recordGuess(app: App, beat: number, guessed: GuessesByStop[number], answer: CorrectAnswer | null): void {
-  const state = app.getState();
+function recordGuess(beat: number, guessed: GuessesByStop[number], answer: CorrectAnswer | null): void {
+  const state = appStore.getState();
   const { source } = state;
   if (source.kind === 'scene' && answer !== null && !isEmbedded(state)) {
     saveAnswerResult(source.id, source.variant, beat, isGuessCorrect(answer, guessed));
   }
   if (answer !== null) for (const { onAnswered } of getTools()) onAnswered?.(source, isGuessCorrect(answer, guessed));
-  app.setState({ guesses: { ...state.guesses, [beat]: guessed } });
+  appStore.setState({ guesses: { ...state.guesses, [beat]: guessed } });
 }
 
 /** Stored in place of a guess when the answer was revealed without one, for example to an audience. */
 export const REVEALED_WITHOUT_GUESS = -1;
 
 /** Plays the run to the reveal without requiring a guess. */
-export function revealAnswerWithoutGuess(app: App, beat: number): void {
-  withRevealStop(app, beat, (stop) => {
-    const { guesses } = app.getState();
-    if (guesses[beat] === undefined) app.setState({ guesses: { ...guesses, [beat]: REVEALED_WITHOUT_GUESS } });
-    playToReveal(app, stop);
+export function revealAnswerWithoutGuess(beat: number): void {
+  withRevealStop(beat, (stop) => {
+    const { guesses } = appStore.getState();
+    if (guesses[beat] === undefined) appStore.setState({ guesses: { ...guesses, [beat]: REVEALED_WITHOUT_GUESS } });
+    playToReveal(stop);
   });
 }
 
 /** Plays until the stop at which the question is answered. */
-function playToReveal(app: App, stop: SceneStop | null): void {
-  const cursor = app.playhead.settle();
+function playToReveal(stop: SceneStop | null): void {
+  const cursor = appStore.playhead.settle();
   if (stop === null || compareCursors(stop, cursor) <= 0) return;
-  app.getState().play();
-  app.setState({ playUntil: { step: stop.step, atUs: stop.atUs } });
+  appStore.getState().play();
+  appStore.setState({ playUntil: { step: stop.step, atUs: stop.atUs } });
 }
 
 /** Clears the guess and returns to the stop that asks the question. */
-export function resetQuestion(app: App, beat: number): void {
-  const state = app.getState();
+export function resetQuestion(beat: number): void {
+  const state = appStore.getState();
   const { [beat]: _, ...guesses } = state.guesses;
   const asked = findStopByIndex(getStopFinder(state), beat);
-  app.setState({ guesses, told: null });
-  if (asked !== null) seekToCursor(app, asked);
+  appStore.setState({ guesses, told: null });
+  if (asked !== null) seekToCursor(asked);
 }
 
 /**
  * Returns a handler that submits the given 1-based choice for the open question, or null if there is no such choice.
  */
-export function getAnswerKeyHandler(app: App, number: number): (() => void) | null {
-  const state = app.getState();
+export function getAnswerKeyHandler(number: number): (() => void) | null {
+  const state = appStore.getState();
   const active = getActiveQuestion(state);
   if (active?.stage !== 'asked') return null;
   const choice = state.scenario.beats?.[active.beat]?.choices?.[number - 1];
-  return choice === undefined ? null : () => submitGuess(app, active.beat, number - 1);
+  return choice === undefined ? null : () => submitGuess(active.beat, number - 1);
 }

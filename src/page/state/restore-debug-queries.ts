@@ -1,11 +1,11 @@
 import { parseClaim, parseCondition, parseQuery, type Query, type QueryParseResult } from '../../run/query/compile.ts';
 import { createBreakpoint } from './breakpoints.ts';
 import { type SerializedDebugQueries, setClaims, setWatches } from './debug-queries.ts';
-import type { App } from './store.ts';
+import { appStore } from './store.ts';
 
 /** Restores the breakpoints, watches and claims after a reload, skipping any that this version cannot parse. */
-export function restoreDebugQueries(app: App, { breakpoints, watches, claims }: SerializedDebugQueries): void {
-  app
+export function restoreDebugQueries({ breakpoints, watches, claims }: SerializedDebugQueries): void {
+  appStore
     .getState()
     .setBreakpoints(
       breakpoints.flatMap(({ source, isOn, fromHit }) =>

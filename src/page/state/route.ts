@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { appStore } from './hooks.ts';
+import { appStore } from './store.ts';
 
 /** The pages other than the picture, in top-bar order. Each has a URL hash such as `#/learn`. */
 export const ROUTE_NAMES = ['learn', 'practise', 'diagnose', 'experiment'] as const;

@@ -26,7 +26,7 @@ import { resolveLinkVariant } from './former-run.ts';
 import { getPlaylistLinkView } from './playlist.ts';
 import { seekToStop } from './presenting.ts';
 import { toScenarioWithActions } from './session.ts';
-import { type App, currentBranch } from './store.ts';
+import { appStore, currentBranch } from './store.ts';
 import { getTools } from './tool.ts';
 import type { AppState } from './types.ts';
 import { createBackgroundYielder, runWithProgress } from './yielding.ts';
@@ -50,22 +50,19 @@ function getDefaultLinkView(state: AppState): LinkViewOptions {
 }
 
 /** Builds the URL hash that opens the current moment with the given view options. Tools can supply their own. */
-export async function buildLinkHash(
-  app: App,
-  view: LinkViewOptions = getDefaultLinkView(app.getState()),
-): Promise<string> {
+export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(appStore.getState())): Promise<string> {
   for (const { getLinkHash } of getTools()) {
-    const hash = getLinkHash?.(app, view) ?? null;
+    const hash = getLinkHash?.(view) ?? null;
     if (hash !== null) return hash;
   }
-  return buildScenarioLinkHash(app, view);
+  return buildScenarioLinkHash(view);
 }
 
 /** Builds the hash of the current moment as a scene or run link, ignoring any tool-specific link format. */
-export async function buildScenarioLinkHash(app: App, view: LinkViewOptions): Promise<string> {
-  const state = app.getState();
+export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<string> {
+  const state = appStore.getState();
   const { timeline, name, parent } = currentBranch(state);
-  const cursor = app.playhead.position();
+  const cursor = appStore.playhead.position();
   if (timeline.spec.recorded !== undefined)
     return timeline.spec.recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
@@ -101,27 +98,27 @@ export interface ShareUrl {
  * Builds the full URL of the current moment and reports whether it is too long to share, in which case a file is
  * needed.
  */
-export async function buildShareUrl(app: App, page: string, view: LinkViewOptions = {}): Promise<ShareUrl> {
-  const url = `${page.replace(/#.*$/, '')}${await buildLinkHash(app, view)}`;
+export async function buildShareUrl(page: string, view: LinkViewOptions = {}): Promise<ShareUrl> {
+  const url = `${page.replace(/#.*$/, '')}${await buildLinkHash(view)}`;
   return { url, tooLong: isLinkTooLong(url) };
 }
 
 /** Opens a URL hash. If the link is invalid, the page is left unchanged. */
-export async function openUrlHash(app: App, hash: string): Promise<OpenLinkResult> {
+export async function openUrlHash(hash: string): Promise<OpenLinkResult> {
   const pause = createBackgroundYielder();
-  const read = await runWithProgress(app, (shown) => parseLink(hash, deflateCompression, shown));
+  const read = await runWithProgress((shown) => parseLink(hash, deflateCompression, shown));
   // Yield between parsing, opening and hashing, since each is slow for a large scenario.
   await pause(0);
-  if (read.ok) return openLink(app, read.value, pause);
+  if (read.ok) return openLink(read.value, pause);
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
 }
 
 /** Switches to the requested language if it is supported, and loads all texts of the resulting language. */
-export async function applyLinkLanguage(app: App, tag = ''): Promise<void> {
+export async function applyLinkLanguage(tag = ''): Promise<void> {
   const requested = matchLanguageTag(tag);
-  await loadTextsForLanguage(requested ?? app.getState().language);
-  if (requested !== null) app.getState().setLanguageFromLink(requested);
+  await loadTextsForLanguage(requested ?? appStore.getState().language);
+  if (requested !== null) appStore.getState().setLanguageFromLink(requested);
 }
 
 /** Scenes whose run was changed to fix a wrong rule, so that links without a fingerprint refer to a different run. */
@@ -134,70 +131,64 @@ function getFallbackFingerprint({ scene, variant }: SceneLink): string {
   return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
 }
 
-async function openLink(app: App, link: PageLink, pause: ProgressYield): Promise<OpenLinkResult> {
+async function openLink(link: PageLink, pause: ProgressYield): Promise<OpenLinkResult> {
   if (link.kind === 'home') return link;
-  await applyLinkLanguage(app, link.view.language);
-  const { openScenario } = app.getState();
-  app.setState({ view: link.view });
-  if (link.kind === 'written') return openHandwrittenLink(app, link, pause);
+  await applyLinkLanguage(link.view.language);
+  const { openScenario } = appStore.getState();
+  appStore.setState({ view: link.view });
+  if (link.kind === 'written') return openHandwrittenLink(link, pause);
   if (link.kind === 'scene') {
     const variant = await resolveLinkVariant(link);
     const scene = await loadSceneScenario(link.scene, variant);
     if (!scene.ok) return { kind: 'problem', message: scene.error.map(formatScenarioProblem).join(' ') };
     openScenario(scene.value, { kind: 'scene', id: link.scene, variant });
     if (link.position === null) return { kind: 'fine' };
-    app.getState().openAt(link.position.step, link.position.offsetUs);
-    return verifyFingerprint(app, link.position.step, pause, link.fingerprint ?? getFallbackFingerprint(link));
+    appStore.getState().openAt(link.position.step, link.position.offsetUs);
+    return verifyFingerprint(link.position.step, pause, link.fingerprint ?? getFallbackFingerprint(link));
   }
-  const problem = await validateQuestions(app, link.scenario);
+  const problem = await validateQuestions(link.scenario);
   if (problem !== null) return { kind: 'problem', message: problem };
   openScenario(link.scenario, { kind: 'link' });
-  if (link.branch !== null) app.getState().renameBranch(1, link.branch);
+  if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
   const { step, offsetUs } = link.position;
-  app.getState().openAt(step, offsetUs);
-  const result = await verifyFingerprint(app, step, pause, link.fingerprint);
+  appStore.getState().openAt(step, offsetUs);
+  const result = await verifyFingerprint(step, pause, link.fingerprint);
   return result.kind === 'fine' && link.choicesDiffer === true ? { kind: 'differs', step } : result;
 }
 
 async function openHandwrittenLink(
-  app: App,
   { opens, moment, request, slips }: HandwrittenLink,
   pause: ProgressYield,
 ): Promise<OpenLinkResult> {
   const opened = { kind: 'written', slips, request } as const;
   if (opens === null) return opened;
   if ('kind' in opens) {
-    const result = await openLink(app, opens, pause);
+    const result = await openLink(opens, pause);
     if (result.kind !== 'fine') return result;
   } else {
-    app.getState().openScenario(opens, { kind: 'link' });
-    if (moment === null && request === null) app.getState().play();
+    appStore.getState().openScenario(opens, { kind: 'link' });
+    if (moment === null && request === null) appStore.getState().play();
   }
-  if (moment === null || (await seekToLinkPosition(app, moment)) || !('stop' in moment)) return opened;
+  if (moment === null || (await seekToLinkPosition(moment)) || !('stop' in moment)) return opened;
   return { ...opened, slips: [...slips, { kind: 'stop', written: `stop=${moment.stop}` }] };
 }
 
 /** Seeks to the time, event or stop given in a handwritten link. Returns false if the scene has no such stop. */
-export async function seekToLinkPosition(app: App, moment: LinkMoment): Promise<boolean> {
-  const { scenario, seekTime, openAt } = app.getState();
+export async function seekToLinkPosition(moment: LinkMoment): Promise<boolean> {
+  const { scenario, seekTime, openAt } = appStore.getState();
   if ('atMs' in moment) seekTime(Math.round(moment.atMs * US_PER_MS));
   else if ('event' in moment) openAt(moment.event, 0);
   else if (scenario.beats?.[moment.stop - 1] === undefined) return false;
-  else seekToStop(app, moment.stop - 1);
-  await waitForSeekToFinish(app);
+  else seekToStop(moment.stop - 1);
+  await waitForSeekToFinish();
   return true;
 }
 
 /** Checks that the state at `step` matches the link's fingerprint. */
-async function verifyFingerprint(
-  app: App,
-  step: number,
-  pause: ProgressYield,
-  fingerprint: string,
-): Promise<OpenLinkResult> {
+async function verifyFingerprint(step: number, pause: ProgressYield, fingerprint: string): Promise<OpenLinkResult> {
   if (fingerprint === '') return { kind: 'fine' };
-  const { timeline } = currentBranch(app.getState());
-  await waitForSeekToFinish(app);
+  const { timeline } = currentBranch(appStore.getState());
+  await waitForSeekToFinish();
   await pause(1);
   const isThere = step <= timeline.steps;
   // The user cancelled the seek, or the run hit its size limit, which is reported separately.
@@ -207,22 +198,22 @@ async function verifyFingerprint(
 }
 
 /** Resolves when the current long-running seek has finished or been cancelled. */
-export function waitForSeekToFinish(app: App): Promise<void> {
+export function waitForSeekToFinish(): Promise<void> {
   return new Promise((resolve) => {
-    const stop = app.subscribe((state) => {
+    const stop = appStore.subscribe((state) => {
       if (state.progress === null) finish();
     });
     const finish = (): void => {
       stop();
       resolve();
     };
-    if (app.getState().progress === null) finish();
+    if (appStore.getState().progress === null) finish();
   });
 }
 
 /** Returns the file name and contents for saving the current branch's scenario. */
-export function buildScenarioFile(app: App): { name: string; text: string } {
-  const state = app.getState();
+export function buildScenarioFile(): { name: string; text: string } {
+  const state = appStore.getState();
   const scenario = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
   const name = titleToFileName(scenario.title ?? '') || 'cluster';
   return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };
@@ -237,14 +228,14 @@ export function titleToFileName(title: string): string {
 }
 
 /** Returns an error message that locates the scenario's first invalid question, or null if all are valid. */
-async function validateQuestions(app: App, scenario: Scenario): Promise<string | null> {
+async function validateQuestions(scenario: Scenario): Promise<string | null> {
   const servers = finalServerCount(scenario);
   const pause = createBackgroundYielder();
   for (const [index, beat] of (scenario.beats ?? []).entries()) {
     const [found] = listQuestionParseErrors({ ...scenario, beats: [beat] }, servers);
     if (found !== undefined) {
-      await loadMessages(app.getState().language);
-      const { queryProblem } = getMessages(app.getState().language);
+      await loadMessages(appStore.getState().language);
+      const { queryProblem } = getMessages(appStore.getState().language);
       return `beats[${index}].${found.member}, “${found.source}”: ${queryProblem(found.problem)}`;
     }
     await pause(index);
@@ -256,22 +247,19 @@ async function validateQuestions(app: App, scenario: Scenario): Promise<string |
 const MAX_FILE_BYTES = 8_000_000;
 
 /** Opens a scenario file. Errors give their location in the file, and warnings are shown as a notice. */
-export async function openScenarioFile(
-  app: App,
-  file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
-): Promise<OpenLinkResult> {
-  await loadMessages(app.getState().language);
-  const { links } = getMessages(app.getState().language);
+export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
+  await loadMessages(appStore.getState().language);
+  const { links } = getMessages(appStore.getState().language);
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
   const read = parseScenarioFile(new Uint8Array(await file.arrayBuffer()));
   if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
   const { scenario, warnings } = read.value;
   await loadLesson(scenario);
-  const problem = await validateQuestions(app, scenario);
+  const problem = await validateQuestions(scenario);
   if (problem !== null) return { kind: 'problem', message: problem };
-  app.getState().openScenario(scenario, { kind: 'file', name: file.name });
+  appStore.getState().openScenario(scenario, { kind: 'file', name: file.name });
   if (warnings.length > 0) {
-    app
+    appStore
       .getState()
       .setNotice({ kind: 'info', text: links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')) });
   }

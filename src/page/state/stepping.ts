@@ -6,35 +6,35 @@ import type { StepIndex } from '../../run/timeline/step-index.ts';
 import { getMessages } from '../../texts/index.ts';
 import { BreakpointSearch, createBreakpoint } from './breakpoints.ts';
 import { openPanel } from './panels.ts';
-import { type App, currentTimeline, searchRunAhead } from './store.ts';
+import { appStore, currentTimeline, searchRunAhead } from './store.ts';
 import { getHostNamer } from './text.ts';
 
 /**
  * Seeks to the next event of the selected server or client, or else of the current event's host, skipping all others.
  */
-export function stepOver(app: App): void {
-  const { step } = app.playhead.settle();
-  const { selection } = app.getState();
-  const { index } = currentTimeline(app.getState());
+export function stepOver(): void {
+  const { step } = appStore.playhead.settle();
+  const { selection } = appStore.getState();
+  const { index } = currentTimeline(appStore.getState());
   const isHost = selection?.kind === 'server' || selection?.kind === 'client';
   const host = isHost ? selection.id : index.server(step);
   // Network events have no host, so this goes to the very next event.
-  seekAhead(app, (lastChecked) => findNextStepOfHost(index, host, lastChecked + 1));
+  seekAhead((lastChecked) => findNextStepOfHost(index, host, lastChecked + 1));
 }
 
 /** Seeks to the first step at which a consequence of the current event returns to its host, such as a response. */
-export function stepOut(app: App): void {
-  const { step } = app.playhead.settle();
-  const { index } = currentTimeline(app.getState());
-  seekAhead(app, () => findFirstCausalReply(index, step));
+export function stepOut(): void {
+  const { step } = appStore.playhead.settle();
+  const { index } = currentTimeline(appStore.getState());
+  seekAhead(() => findFirstCausalReply(index, step));
 }
 
-function seekAhead(app: App, find: (lastChecked: number) => number | null): void {
-  const { seekStep, language } = app.getState();
+function seekAhead(find: (lastChecked: number) => number | null): void {
+  const { seekStep, language } = appStore.getState();
   const { noSuchEventAhead: text } = getMessages(language).shell;
-  searchRunAhead(app, find, (found) => {
+  searchRunAhead(find, (found) => {
     if (found !== null) seekStep(found);
-    else app.setState({ playing: false, notice: { kind: 'info', text } });
+    else appStore.setState({ playing: false, notice: { kind: 'info', text } });
   });
 }
 
@@ -49,15 +49,15 @@ const BREAKPOINT_SEARCH_LIMIT = { us: 60 * US_PER_SECOND, steps: 200_000 };
 const SLICE_MS = 15;
 
 /** Seeks to the next or previous breakpoint hit. Searching forward extends the run by at most 60 virtual seconds. */
-export function runToBreakpointHit(app: App, direction: 1 | -1): void {
-  const { step } = app.playhead.settle();
-  const { breakpoints, language } = app.getState();
+export function runToBreakpointHit(direction: 1 | -1): void {
+  const { step } = appStore.playhead.settle();
+  const { breakpoints, language } = appStore.getState();
   const labels = getMessages(language).dialogs.breakpoints;
-  const notify = (text: string): void => app.setState({ playing: false, notice: { kind: 'info', text } });
+  const notify = (text: string): void => appStore.setState({ playing: false, notice: { kind: 'info', text } });
   if (!breakpoints.some(({ isOn }) => isOn)) return notify(labels.noneOn);
-  const search = new BreakpointSearch(currentTimeline(app.getState()), breakpoints, step, BREAKPOINT_SEARCH_LIMIT);
-  runSearch(app, search, direction, (found) => {
-    if (found !== null) app.getState().seekStep(found);
+  const search = new BreakpointSearch(currentTimeline(appStore.getState()), breakpoints, step, BREAKPOINT_SEARCH_LIMIT);
+  runSearch(search, direction, (found) => {
+    if (found !== null) appStore.getState().seekStep(found);
     else notify(direction === 1 ? labels.noneAhead : labels.noneBefore);
   });
 }
@@ -65,10 +65,10 @@ export function runToBreakpointHit(app: App, direction: 1 | -1): void {
 /**
  * Seeks to the first step at which two servers have different entries at the same index, and selects the newer entry.
  */
-export function runToFirstLogDivergence(app: App): void {
-  app.playhead.settle();
-  const { scenario, language, seekStep, select, pause, setNotice } = app.getState();
-  const timeline = currentTimeline(app.getState());
+export function runToFirstLogDivergence(): void {
+  appStore.playhead.settle();
+  const { scenario, language, seekStep, select, pause, setNotice } = appStore.getState();
+  const timeline = currentTimeline(appStore.getState());
   const parsed = parseCondition('logsDiffer');
   const labels = getMessages(language).logs;
   const onDone = (step: number | null): void => {
@@ -86,15 +86,10 @@ export function runToFirstLogDivergence(app: App): void {
   // Also search up to one second past the last scripted action, even if that has not been simulated yet.
   const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
   const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + BREAKPOINT_SEARCH_LIMIT.steps };
-  runSearch(app, new BreakpointSearch(timeline, [createBreakpoint(parsed.query)], 0, whole), 1, onDone);
+  runSearch(new BreakpointSearch(timeline, [createBreakpoint(parsed.query)], 0, whole), 1, onDone);
 }
 
-function runSearch(
-  app: App,
-  search: BreakpointSearch,
-  direction: 1 | -1,
-  onDone: (found: number | null) => void,
-): void {
+function runSearch(search: BreakpointSearch, direction: 1 | -1, onDone: (found: number | null) => void): void {
   const runSlice = (): number | null => {
     const untilMs = performance.now() + SLICE_MS;
     let found = search.runSlice(direction);
@@ -103,5 +98,5 @@ function runSearch(
     onDone(found);
     return null;
   };
-  if (runSlice() !== null) app.playhead.startTask({ runSlice, stop: () => undefined });
+  if (runSlice() !== null) appStore.playhead.startTask({ runSlice, stop: () => undefined });
 }

@@ -2,14 +2,14 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { at } from '../../base/assert.ts';
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
+import { defaultScenario } from '../../run/scenario/defaults.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import type { Language, Messages } from '../../texts/index.ts';
+import { getMessages, type Messages } from '../../texts/index.ts';
 import {
   applyActionsAtCursor,
   getSnapshotBranch,
-  type UndoSnapshot,
   withCurrentBranch,
   withNewBranch,
   withoutBranch,
@@ -26,6 +26,7 @@ import type {
   RunCursor,
   ScenarioOrigin,
   Selection,
+  UndoSnapshot,
 } from './types.ts';
 
 /**
@@ -39,13 +40,21 @@ const MAX_SYNC_SEEK_STEPS = 2_000;
 /** Maximum number of steps that a search simulates, however little virtual time they cover. */
 const MAX_SEARCH_STEPS = 50_000;
 
-/** The localized texts that the store needs for notices and branch names. */
-export type StoreTexts = Pick<
-  Messages['shell'],
-  'nothingLeft' | 'noSuchEventAhead' | 'noSuchEventBefore' | 'branchName' | 'mainBranch'
->;
+const store = createStore<AppStore>()(() => ({
+  ...createInitialState(),
+  ...navigationActions(),
+  ...editActions(),
+  ...viewActions(),
+}));
 
-export type App = StoreApi<AppStore> & { readonly playhead: Playhead };
+/** The application's single store. Components subscribe through the hooks in hooks.ts; all other code imports it. */
+export const appStore: StoreApi<AppStore> & { readonly playhead: Playhead } = Object.assign(store, {
+  playhead: new Playhead(store),
+});
+
+function texts(): Messages['shell'] {
+  return getMessages(appStore.getState().language).shell;
+}
 
 export function currentBranch(state: AppState): Branch {
   return state.branches.find((branch) => branch.id === state.branchId) ?? at(state.branches, 0);
@@ -56,20 +65,9 @@ export function currentTimeline(state: AppState): Timeline {
 }
 
 /** Seeks to a position in the current run, however distant. */
-export function seekToCursor(app: App, { step, atUs }: RunCursor): void {
-  const { index } = currentTimeline(app.getState());
-  app.getState().openAt(step, atUs - index.atUs(step));
-}
-
-/** Goes to the next stop or, in a run without stops, to the next event. */
-export function goToNextStopOrEvent(app: App): void {
-  if (app.getState().scenario.beats === undefined) app.getState().stepForward();
-  else void import('./presenting.ts').then(({ navigateByArrowKey }) => navigateByArrowKey(app, 1));
-}
-
-export function goToPreviousStopOrEvent(app: App): void {
-  if (app.getState().scenario.beats === undefined) app.getState().stepBack();
-  else void import('./presenting.ts').then(({ navigateByArrowKey }) => navigateByArrowKey(app, -1));
+export function seekToCursor({ step, atUs }: RunCursor): void {
+  const { index } = currentTimeline(appStore.getState());
+  appStore.getState().openAt(step, atUs - index.atUs(step));
 }
 
 /** Returns whether the page is in presentation mode or shows the speaker view. */
@@ -82,23 +80,11 @@ export function isEmbedded({ view }: AppState): boolean {
   return view.mode === 'embed';
 }
 
-/** Creates the store with the page's state and actions. The page has one; tests create their own. */
-export function createApp(first: Scenario, getTexts: (language: Language) => StoreTexts): App {
-  // The actions need the store, so create it with the state alone and add them afterwards.
-  const api = createStore<AppStore>()(() => createInitialState(first, getTexts) as AppStore);
-  const texts = (): StoreTexts => getTexts(api.getState().language);
-  const playhead = new Playhead(api);
-  const app: App = Object.assign(api, { playhead });
-  const actions: AppActions = { ...navigationActions(app, texts), ...editActions(app, texts), ...viewActions(app) };
-  api.setState(actions);
-  return app;
-}
-
-function createInitialState(scenario: Scenario, getTexts: (language: Language) => StoreTexts): AppState {
+function createInitialState(): AppState {
   const preferences = persistedPreferences.get();
   const initialLanguage = getInitialLanguage(preferences);
   return {
-    ...createInitialSnapshot(scenario, { kind: 'first' }, getTexts(initialLanguage.language)),
+    ...createInitialSnapshot(defaultScenario, { kind: 'first' }, getMessages(initialLanguage.language).shell),
     view: {},
     revision: 0,
     playing: false,
@@ -111,8 +97,8 @@ function createInitialState(scenario: Scenario, getTexts: (language: Language) =
     preferences,
     ...initialLanguage,
     breakpoints: [],
-    canUndo: false,
-    canRedo: false,
+    undoStack: [],
+    redoStack: [],
     progress: null,
     guesses: {},
     told: null,
@@ -123,13 +109,13 @@ function createInitialState(scenario: Scenario, getTexts: (language: Language) =
 function createInitialSnapshot(
   scenario: Scenario,
   source: ScenarioOrigin,
-  texts: StoreTexts,
+  { mainBranch }: Messages['shell'],
   timeline = createTimeline(scenario),
 ): UndoSnapshot {
   const cursor: RunCursor = { step: 0, atUs: 0 };
   const branch: Branch = {
     id: 1,
-    name: texts.mainBranch,
+    name: mainBranch,
     timeline,
     parent: null,
     forkStep: 0,
@@ -138,60 +124,59 @@ function createInitialSnapshot(
   return { scenario, source, branches: [branch], branchId: 1, cursor };
 }
 
-function navigationActions(app: App, texts: () => StoreTexts) {
-  const { playhead } = app;
-  const timeline = (): Timeline => currentTimeline(app.getState());
+function navigationActions() {
+  const timeline = (): Timeline => currentTimeline(appStore.getState());
   const moveTo = (cursor: RunCursor): void => {
-    playhead.settle();
-    app.setState((state) => ({ cursor, playing: false, notice: null, revision: state.revision + 1 }));
+    appStore.playhead.settle();
+    appStore.setState((state) => ({ cursor, playing: false, notice: null, revision: state.revision + 1 }));
   };
   const seekStep = (step: number): void => {
     if (step === Number.MAX_SAFE_INTEGER) moveTo(cursorAt(timeline(), timeline().steps));
-    else if (step > timeline().steps + MAX_SYNC_SEEK_STEPS) playhead.playTo({ step, atUs: 0 });
+    else if (step > timeline().steps + MAX_SYNC_SEEK_STEPS) appStore.playhead.playTo({ step, atUs: 0 });
     else {
       timeline().extendTo({ steps: step });
       moveTo(cursorAt(timeline(), step));
     }
   };
   const notify = (text: string | null): void =>
-    app.setState({ playing: false, notice: text === null ? null : { kind: 'info', text } });
+    appStore.setState({ playing: false, notice: text === null ? null : { kind: 'info', text } });
   return {
-    stopProgress: () => playhead.stopTask(),
+    stopProgress: () => appStore.playhead.stopTask(),
     play: () => {
-      playhead.settle();
-      app.setState({ playing: true, notice: null, playUntil: null });
+      appStore.playhead.settle();
+      appStore.setState({ playing: true, notice: null, playUntil: null });
     },
     pause: () => {
-      const cursor = playhead.settle();
-      app.setState({ playing: false, cursor });
+      const cursor = appStore.playhead.settle();
+      appStore.setState({ playing: false, cursor });
     },
-    setSpeed: (speed) => app.setState({ speed: Math.min(1, Math.max(0.001, speed)) }),
+    setSpeed: (speed) => appStore.setState({ speed: Math.min(1, Math.max(0.001, speed)) }),
     stepForward: () => {
-      const { step } = playhead.settle();
+      const { step } = appStore.playhead.settle();
       timeline().extendTo({ steps: step + 1 });
       if (timeline().steps > step) {
-        app.setState({ playing: false, notice: null });
-        playhead.glideTo(step + 1);
+        appStore.setState({ playing: false, notice: null });
+        appStore.playhead.glideTo(step + 1);
       } else notify(timeline().isFull ? null : texts().nothingLeft);
     },
-    stepBack: () => seekStep(Math.max(0, playhead.settle().step - 1)),
+    stepBack: () => seekStep(Math.max(0, appStore.playhead.settle().step - 1)),
     jump: (kinds, direction) => {
       const onDone = (found: number | null): void => {
         if (found === null) return notify(direction === 1 ? texts().noSuchEventAhead : texts().noSuchEventBefore);
         seekStep(found);
-        const { selection, select } = app.getState();
+        const { selection, select } = appStore.getState();
         if (kinds.includes('violation') || !isSelectionRelevant(selection, timeline().eventsOf(found))) select(null);
       };
       const find = (lastChecked: number): number | null => timeline().nearest(lastChecked, kinds, direction);
-      if (direction === 1) searchRunAhead(app, find, onDone);
-      else onDone(find(playhead.settle().step));
+      if (direction === 1) searchRunAhead(find, onDone);
+      else onDone(find(appStore.playhead.settle().step));
     },
-    setBreakpoints: (breakpoints) => app.setState({ breakpoints }),
-    jumpBeat: (direction) => seekToAdjacentStop(app, direction, moveTo),
+    setBreakpoints: (breakpoints) => appStore.setState({ breakpoints }),
+    jumpBeat: (direction) => seekToAdjacentStop(direction, moveTo),
     seekStep,
     openAt: (step, offsetUs) => {
       if (step > timeline().steps + MAX_SYNC_SEEK_STEPS) {
-        playhead.playTo({ step, atUs: 0 }, offsetUs);
+        appStore.playhead.playTo({ step, atUs: 0 }, offsetUs);
         return;
       }
       timeline().extendTo({ steps: step });
@@ -204,7 +189,8 @@ function navigationActions(app: App, texts: () => StoreTexts) {
     },
     seekTime: (atUs) => {
       timeline().extendTo({ atUs, maxSteps: MAX_SYNC_SEEK_STEPS });
-      if (timeline().nextAtUs <= atUs && !timeline().isFull) playhead.playTo({ step: Infinity, atUs }, 0, atUs);
+      if (timeline().nextAtUs <= atUs && !timeline().isFull)
+        appStore.playhead.playTo({ step: Infinity, atUs }, 0, atUs);
       else moveTo(clampCursorToRun(timeline(), { step: timeline().index.stepAt(atUs), atUs }));
     },
   } satisfies Partial<AppActions>;
@@ -223,12 +209,16 @@ function isSelectionRelevant(selection: Selection | null, events: readonly Trace
  * progress. `find` receives the last step that it has already checked.
  */
 export function searchRunAhead<T>(
-  app: App,
   find: (lastChecked: number) => T | null,
   onDone: (found: T | null) => void,
   searchLimit = EVENT_SEARCH_LIMIT,
 ): void {
-  const search = simulateUntilFound(currentTimeline(app.getState()), find, searchLimit, app.playhead.settle().step);
+  const search = simulateUntilFound(
+    currentTimeline(appStore.getState()),
+    find,
+    searchLimit,
+    appStore.playhead.settle().step,
+  );
   let next = search.next();
   const runSlice = (): number | null => {
     const wasFound = next.done === true;
@@ -240,18 +230,18 @@ export function searchRunAhead<T>(
     onDone(next.value);
     return null;
   };
-  if (runSlice() !== null) app.playhead.startTask({ runSlice, stop: () => undefined });
+  if (runSlice() !== null) appStore.playhead.startTask({ runSlice, stop: () => undefined });
 }
 
 /** Seeks to the next or previous stop of a scene, if there is one. Extends the run when searching forward. */
-function seekToAdjacentStop(app: App, direction: 1 | -1, moveTo: (cursor: RunCursor) => void): void {
-  const from = app.playhead.settle();
-  const beats = getStopFinderFromEngine(app.getState());
+function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => void): void {
+  const from = appStore.playhead.settle();
+  const beats = getStopFinderFromEngine(appStore.getState());
   const find = (): SceneStop | null => beats.nearest(from, direction);
   const onDone = (stop: SceneStop | null): void => {
     if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });
   };
-  if (direction === 1) searchRunAhead(app, find, onDone, STOP_SEARCH_LIMIT);
+  if (direction === 1) searchRunAhead(find, onDone, STOP_SEARCH_LIMIT);
   else onDone(find());
 }
 
@@ -277,72 +267,61 @@ export function* simulateUntilFound<T>(
   return found;
 }
 
-interface UndoHistory {
-  /** Returns the current undoable state. */
-  readonly snapshot: () => UndoSnapshot;
-  readonly restore: (next: UndoSnapshot, overrides?: Partial<AppState>) => void;
-  /** Call before an undoable change. */
-  readonly pushUndo: () => void;
-  readonly undo: () => void;
-  readonly redo: () => void;
+function snapshot(): UndoSnapshot {
+  const { scenario, source, branches, branchId } = appStore.getState();
+  return { scenario, source, branches, branchId, cursor: appStore.playhead.settle() };
 }
 
-function createUndoHistory(app: App): UndoHistory {
-  const { playhead } = app;
-  const undoStack: UndoSnapshot[] = [];
-  const redoStack: UndoSnapshot[] = [];
-  const snapshot = (): UndoSnapshot => {
-    const { scenario, source, branches, branchId } = app.getState();
-    return { scenario, source, branches, branchId, cursor: playhead.settle() };
-  };
-  const restore = (next: UndoSnapshot, overrides: Partial<AppState> = {}): void => {
-    // A run restored from a session has not been simulated yet, and the cursor must stay within the simulated steps.
-    const run = next.branches.find((branch) => branch.id === next.branchId)?.timeline;
-    if (run !== undefined && next.cursor.step > run.steps + MAX_SYNC_SEEK_STEPS) {
-      restore({ ...next, cursor: cursorAt(run, run.steps) }, overrides);
-      playhead.playTo(next.cursor);
-      return;
-    }
-    run?.extendTo({ steps: next.cursor.step });
-    const revision = app.getState().revision + 1;
-    app.setState({
-      ...next,
-      revision,
-      notice: null,
-      canUndo: undoStack.length > 0,
-      canRedo: redoStack.length > 0,
-      ...overrides,
-    });
-    playhead.refresh();
-  };
-  const travel = (from: UndoSnapshot[], to: UndoSnapshot[]): void => {
-    const target = from.pop();
-    if (target === undefined) return;
-    to.push(snapshot());
-    restore(target, { playing: false, selection: null });
-  };
-  const pushUndo = (): void => {
-    undoStack.push(snapshot());
-    if (undoStack.length > MAX_UNDO_DEPTH) undoStack.shift();
-    redoStack.length = 0;
-  };
-  return {
-    snapshot,
-    restore,
-    pushUndo,
-    undo: () => travel(undoStack, redoStack),
-    redo: () => travel(redoStack, undoStack),
-  };
+function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
+  // A run restored from a session has not been simulated yet, and the cursor must stay within the simulated steps.
+  const run = next.branches.find((branch) => branch.id === next.branchId)?.timeline;
+  if (run !== undefined && next.cursor.step > run.steps + MAX_SYNC_SEEK_STEPS) {
+    restore({ ...next, cursor: cursorAt(run, run.steps) }, overrides);
+    appStore.playhead.playTo(next.cursor);
+    return;
+  }
+  run?.extendTo({ steps: next.cursor.step });
+  appStore.setState(({ revision }) => ({ ...next, revision: revision + 1, notice: null, ...overrides }));
+  appStore.playhead.refresh();
 }
 
-function editActions(app: App, texts: () => StoreTexts) {
-  const { snapshot, restore, pushUndo, undo, redo } = createUndoHistory(app);
+/** Like `restore`, but the state before it can be returned to with undo. */
+function commit(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
+  const undoStack = [...appStore.getState().undoStack, snapshot()].slice(-MAX_UNDO_DEPTH);
+  restore(next, { ...overrides, undoStack, redoStack: [] });
+}
+
+function undo(): void {
+  const { undoStack, redoStack } = appStore.getState();
+  const target = undoStack.at(-1);
+  if (target === undefined) return;
+  restore(target, {
+    playing: false,
+    selection: null,
+    undoStack: undoStack.slice(0, -1),
+    redoStack: [...redoStack, snapshot()],
+  });
+}
+
+function redo(): void {
+  const { undoStack, redoStack } = appStore.getState();
+  const target = redoStack.at(-1);
+  if (target === undefined) return;
+  restore(target, {
+    playing: false,
+    selection: null,
+    undoStack: [...undoStack, snapshot()],
+    redoStack: redoStack.slice(0, -1),
+  });
+}
+
+function editActions() {
   return {
     openScenario: (scenario, source, timeline) => {
       const next = createInitialSnapshot(scenario, source, texts(), timeline);
-      if (source.kind !== 'first') pushUndo();
-      const speed = scenario.view?.speed ?? app.getState().speed;
-      restore(next, {
+      const speed = scenario.view?.speed ?? appStore.getState().speed;
+      const apply = source.kind === 'first' ? restore : commit;
+      apply(next, {
         playing: false,
         selection: null,
         firstVisit: source.kind === 'first',
@@ -356,31 +335,27 @@ function editActions(app: App, texts: () => StoreTexts) {
       restore(restored, { playing: false, selection: null, firstVisit, guesses, told });
     },
     changeScenario: (change) => {
-      pushUndo();
-      const { scenario, source } = app.getState();
+      const { scenario, source } = appStore.getState();
       const changed = change(scenario);
       // A changed scene is not a library scene, whose short link would open the unmodified version.
       const kind: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
-      restore(createInitialSnapshot(changed, kind, texts()), { playing: false, selection: null, firstVisit: false });
+      commit(createInitialSnapshot(changed, kind, texts()), { playing: false, selection: null, firstVisit: false });
     },
     act: (...actions) => {
       if (actions.length === 0) return;
-      pushUndo();
-      restore(applyActionsAtCursor(snapshot(), actions, texts().branchName));
+      commit(applyActionsAtCursor(snapshot(), actions, texts().branchName));
     },
     repeat: (action, times) => {
-      pushUndo();
-      restore(applyActionsAtCursor(snapshot(), [action], texts().branchName, times));
+      commit(applyActionsAtCursor(snapshot(), [action], texts().branchName, times));
     },
     openBranch: (timeline, forkStep, name, beats) => {
-      pushUndo();
       const now = snapshot();
       const { endUs, steps } = getSnapshotBranch(now).timeline;
       timeline.extendTo({ atUs: endUs, maxSteps: MAX_SYNC_SEEK_STEPS });
       const { atUs } = now.cursor;
       const cursor = clampCursorToRun(timeline, { step: timeline.index.stepAt(atUs), atUs });
-      restore(withNewBranch(now, { timeline, forkStep, name, cursor }, beats), { playing: false, selection: null });
-      if (timeline.nextAtUs <= endUs) app.playhead.playTo({ step: steps, atUs });
+      commit(withNewBranch(now, { timeline, forkStep, name, cursor }, beats), { playing: false, selection: null });
+      if (timeline.nextAtUs <= endUs) appStore.playhead.playTo({ step: steps, atUs });
     },
     undo,
     redo,
@@ -391,11 +366,10 @@ function editActions(app: App, texts: () => StoreTexts) {
     removeBranch: (id) => {
       const now = snapshot();
       if (id === now.branchId) return;
-      pushUndo();
-      restore({ ...now, branches: withoutBranch(now.branches, id) });
+      commit({ ...now, branches: withoutBranch(now.branches, id) });
     },
     renameBranch: (id, name) =>
-      app.setState((state) => ({
+      appStore.setState((state) => ({
         branches: state.branches.map((branch) => (branch.id === id ? { ...branch, name } : branch)),
       })),
   } satisfies Partial<AppActions>;
@@ -407,28 +381,28 @@ function cursorAt(timeline: Timeline, step: number): RunCursor {
   return { step: reached, atUs: timeline.index.atUs(reached) };
 }
 
-function viewActions(app: App) {
+function viewActions() {
   return {
-    select: (selection) => app.setState({ selection }),
-    setCompared: (compared) => app.setState({ compared }),
+    select: (selection) => appStore.setState({ selection }),
+    setCompared: (compared) => appStore.setState({ compared }),
     setHover: (hover) => {
-      if (!isSameSelection(app.getState().hover, hover)) app.setState({ hover });
+      if (!isSameSelection(appStore.getState().hover, hover)) appStore.setState({ hover });
     },
-    setNotice: (notice) => app.setState({ notice }),
+    setNotice: (notice) => appStore.setState({ notice }),
     setPreferences: (change) => {
       const changed = (now: Preferences): Preferences => ({ ...now, ...change });
-      const shouldPersist = !isEmbedded(app.getState());
+      const shouldPersist = !isEmbedded(appStore.getState());
       if (shouldPersist) persistedPreferences.update(changed);
-      const preferences = shouldPersist ? persistedPreferences.get() : changed(app.getState().preferences);
+      const preferences = shouldPersist ? persistedPreferences.get() : changed(appStore.getState().preferences);
       // Choosing a theme overrides the one requested by a link.
-      const { theme: _, ...view } = app.getState().view;
-      app.setState({
+      const { theme: _, ...view } = appStore.getState().view;
+      appStore.setState({
         preferences,
         ...(change.theme !== undefined && { view }),
         ...(typeof change.language === 'string' && { language: change.language, languageOfLink: false }),
       });
     },
-    setLanguageFromLink: (language) => app.setState({ language, languageOfLink: true }),
+    setLanguageFromLink: (language) => appStore.setState({ language, languageOfLink: true }),
   } satisfies Partial<AppActions>;
 }
 

@@ -12,7 +12,6 @@ import type { CommandContext, MenuCommand } from './command.ts';
 import type { DialogParams, DialogRequest } from './open-dialog.ts';
 import type { MenuTarget } from './open-menu.ts';
 import type { RouteName } from './route.ts';
-import type { App } from './store.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
 
 /**
@@ -39,9 +38,9 @@ export interface ToolPlugin {
   /** Called after a link was opened. Resolves to a message about anything that the tool did not understand, or null. */
   readonly openLink?: (view: LinkViewOptions, request: LinkToolRequest | null) => Promise<string | null> | undefined;
   /** Returns the link hash of the current moment if the tool created the run and has its own link format, else null. */
-  readonly getLinkHash?: (app: App, view: LinkViewOptions) => Promise<string> | null;
+  readonly getLinkHash?: (view: LinkViewOptions) => Promise<string> | null;
   /** Returns a function that opens the next scene if this tool generated the given one, else null. */
-  readonly next?: (source: ScenarioOrigin) => ((app: App) => Promise<void>) | null;
+  readonly next?: (source: ScenarioOrigin) => (() => Promise<void>) | null;
   /** Called when the user answers a question of the current scene. */
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
 }
@@ -105,7 +104,7 @@ export function useTools(): readonly ToolPlugin[] {
 }
 
 /** Returns the function that opens the next scene if a tool generated the current one, else null. */
-export function findNextSceneGenerator(source: ScenarioOrigin): ((app: App) => Promise<void>) | null {
+export function findNextSceneGenerator(source: ScenarioOrigin): (() => Promise<void>) | null {
   for (const { next } of getTools()) {
     const generator = next?.(source) ?? null;
     if (generator !== null) return generator;

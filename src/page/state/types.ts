@@ -115,8 +115,8 @@ export interface AppState {
   /** True if a link set the language. Links created on this page then carry it too. */
   readonly languageOfLink: boolean;
   readonly breakpoints: readonly Breakpoint[];
-  readonly canUndo: boolean;
-  readonly canRedo: boolean;
+  readonly undoStack: readonly UndoSnapshot[];
+  readonly redoStack: readonly UndoSnapshot[];
   /** Progress of the current long-running task from 0 to 1, or null if there is none. */
   readonly progress: number | null;
   /** The user's answers to the scene's questions. */
@@ -130,6 +130,15 @@ export interface AppState {
 /** Guesses by stop index. Each is a choice index, a log index or a list of servers. */
 export interface GuessesByStop {
   readonly [beat: number]: number | readonly Address[];
+}
+
+/** The state that undo restores. References suffice, because navigating never modifies a timeline. */
+export interface UndoSnapshot {
+  readonly scenario: Scenario;
+  readonly source: ScenarioOrigin;
+  readonly branches: readonly Branch[];
+  readonly branchId: number;
+  readonly cursor: RunCursor;
 }
 
 /** The app state rebuilt from a stored session. */

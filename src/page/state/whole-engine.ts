@@ -5,8 +5,8 @@ import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { provideEngine } from './engine.ts';
-import { appStore } from './hooks.ts';
 import { getStopFinder } from './scene-stops.ts';
+import { appStore } from './store.ts';
 
 provideEngine({
   createTimeline: (scenario) => Timeline.of(scenarioToSpec(scenario)),

@@ -1,6 +1,6 @@
 import type { ProgressYield } from '../../run/scenario/packed-choices.ts';
 import type { Playhead } from './playhead.ts';
-import type { App } from './store.ts';
+import { appStore } from './store.ts';
 
 /** Maximum time for which work may block rendering and input, in wall-clock milliseconds. */
 const MAX_BLOCKING_MS = 15;
@@ -17,8 +17,8 @@ export function createBackgroundYielder(): ProgressYield {
 }
 
 /** Runs work that the user is waiting for. If it takes long, shows its progress and a button to cancel it. */
-export async function runWithProgress<T>({ playhead }: App, work: (pause: ProgressYield) => Promise<T>): Promise<T> {
-  const yielder = new ProgressYielder(playhead);
+export async function runWithProgress<T>(work: (pause: ProgressYield) => Promise<T>): Promise<T> {
+  const yielder = new ProgressYielder(appStore.playhead);
   const outcome = await work((done) => yielder.next(done));
   yielder.end();
   return outcome;

@@ -11,15 +11,9 @@ import { useElementSize } from '../shared/use-size.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getStopFinderFromEngine } from '../state/engine.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore, useAppState, useAppStateShallow } from '../state/hooks.ts';
-import {
-  currentBranch,
-  currentTimeline,
-  goToNextStopOrEvent,
-  goToPreviousStopOrEvent,
-  seekToCursor,
-  simulateUntilFound,
-} from '../state/store.ts';
+import { useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../state/step-buttons.ts';
+import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 
 /** Vertical layout in px: the total height, the centre of the stop markers and the centre of the term band. */
@@ -164,8 +158,8 @@ function onKey(event: KeyboardEvent): void {
   const store = appStore.getState();
   const { step } = store.cursor;
   const moves: { readonly [key: string]: () => void } = {
-    ArrowRight: event.shiftKey ? store.stepForward : () => goToNextStopOrEvent(appStore),
-    ArrowLeft: event.shiftKey ? store.stepBack : () => goToPreviousStopOrEvent(appStore),
+    ArrowRight: event.shiftKey ? store.stepForward : () => goToNextStopOrEvent(),
+    ArrowLeft: event.shiftKey ? store.stepBack : () => goToPreviousStopOrEvent(),
     ArrowUp: store.stepForward,
     ArrowDown: store.stepBack,
     Home: () => store.seekStep(0),
@@ -269,7 +263,7 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
     event.stopPropagation();
     appStore.getState().switchBranch(plan.branchId);
     currentTimeline(appStore.getState()).extendTo({ steps: stop.step });
-    seekToCursor(appStore, stop);
+    seekToCursor(stop);
   };
   return (
     <g className="scrub-stops">

@@ -5,9 +5,10 @@ import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
 import { useLogsRenderedStep } from '../shared/rendered-step.ts';
 import { subscribeFrame } from '../state/frame.ts';
-import { appStore, useAppState } from '../state/hooks.ts';
+import { useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
-import { currentBranch, goToNextStopOrEvent, goToPreviousStopOrEvent, isEmbedded } from '../state/store.ts';
+import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../state/step-buttons.ts';
+import { appStore, currentBranch, isEmbedded } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
@@ -31,7 +32,7 @@ export function PlaybackBar() {
       <Button
         aria-label={hasStops ? transport.previousStop : transport.stepBack}
         aria-disabled={atStart}
-        onClick={() => goToPreviousStopOrEvent(appStore)}
+        onClick={() => goToPreviousStopOrEvent()}
       >
         <Icon name="back" />
       </Button>
@@ -42,10 +43,7 @@ export function PlaybackBar() {
       >
         <Icon name={playing ? 'pause' : 'play'} />
       </Button>
-      <Button
-        aria-label={hasStops ? transport.nextStop : transport.stepForward}
-        onClick={() => goToNextStopOrEvent(appStore)}
-      >
+      <Button aria-label={hasStops ? transport.nextStop : transport.stepForward} onClick={() => goToNextStopOrEvent()}>
         <Icon name="forward" />
       </Button>
       <Position plan={plan} />

@@ -6,10 +6,9 @@ import { peersOf, type Server } from '../../raft/server.ts';
 import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { type CommandContext, createCommandContext } from '../state/command.ts';
-import { appStore } from '../state/hooks.ts';
 import { type MenuTarget, restoreFocusTo } from '../state/open-menu.ts';
 import { openPanel } from '../state/panels.ts';
-import { currentTimeline } from '../state/store.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import type { AppStore, Selection } from '../state/types.ts';
 
 interface OpenQuestion {

@@ -28,8 +28,9 @@ import { findMessageInFlight } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
 import { isRunLong, useThrottledStep } from '../shared/throttled-step.ts';
 import { runTimeSlice, useTimeSlicedWork } from '../shared/time-slicing.ts';
-import { appStore, useWorldAtCursor } from '../state/hooks.ts';
+import { useWorldAtCursor } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
+import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import { closeWhyNotPanel } from './questions.ts';
 

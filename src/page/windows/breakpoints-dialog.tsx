@@ -11,9 +11,10 @@ import { Button } from '../shared/button.tsx';
 import { ScanProgressBar, useScans } from '../shared/scan-progress.tsx';
 import { deferIfRunIsLong, isRunLong, useDeferredMount } from '../shared/throttled-step.ts';
 import { createBreakpoint } from '../state/breakpoints.ts';
-import { appStore, useAppState, useCurrentTimeline } from '../state/hooks.ts';
+import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
 import { runToBreakpointHit } from '../state/stepping.ts';
+import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Breakpoint } from '../state/types.ts';
 import { QueryListDialog } from './query-dialogs.tsx';
@@ -32,7 +33,7 @@ export default function BreakpointsDialog() {
   const { setBreakpoints } = appStore.getState();
   const run = (direction: 1 | -1): void => {
     closeDialog();
-    deferIfRunIsLong(() => runToBreakpointHit(appStore, direction));
+    deferIfRunIsLong(() => runToBreakpointHit(direction));
   };
   return (
     <QueryListDialog

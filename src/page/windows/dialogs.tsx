@@ -1,8 +1,8 @@
 import { type ComponentType, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';
-import { appStore } from '../state/hooks.ts';
 import { type DialogParams, type DialogRequest, openDialogStore } from '../state/open-dialog.ts';
+import { appStore } from '../state/store.ts';
 import { getTools, type ToolPlugin } from '../state/tool.ts';
 
 const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');

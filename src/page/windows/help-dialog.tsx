@@ -1,5 +1,6 @@
 import { KEYBOARD_SHORTCUTS } from '../shell/keyboard-shortcuts.ts';
-import { appStore, useAppState } from '../state/hooks.ts';
+import { useAppState } from '../state/hooks.ts';
+import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { CheckboxField } from './fields.tsx';
 import { ModalDialog } from './modal-dialog.tsx';

@@ -10,11 +10,12 @@ import { type SearchableItem, searchItems, toSearchableScene } from '../shared/s
 import { deferIfRunIsLong, useDeferredMount } from '../shared/throttled-step.ts';
 import { toggleComparedEvent } from '../shell/keyboard-shortcuts.ts';
 import { createCommandContext } from '../state/command.ts';
-import { appStore, useWorldAtCursor } from '../state/hooks.ts';
+import { useWorldAtCursor } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
 import { openSceneByRef } from '../state/playlist.ts';
 import { closeRoute } from '../state/route.ts';
+import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
@@ -133,7 +134,7 @@ function viewItems({ language, setSpeed }: AppStore): PaletteItem[] {
   const { palette } = getMessages(language);
   const { action } = palette.groups;
   return [
-    item('compare', palette.compare, action, () => toggleComparedEvent(appStore), palette.also['compare']),
+    item('compare', palette.compare, action, () => toggleComparedEvent(), palette.also['compare']),
     ...PLAYBACK_SPEEDS.map((speed) =>
       item(
         `speed.${speed}`,
@@ -196,7 +197,7 @@ function sceneItems(store: AppStore): PaletteItem[] {
   return LIBRARY.flatMap((listed) => {
     const { id, title, variants } = listed;
     const scene = (variant: string | null, label: string): PaletteItem => {
-      const open = (): void => void openSceneByRef(appStore, { id, variant });
+      const open = (): void => void openSceneByRef({ id, variant });
       return item(`scene.${id}.${variant ?? ''}`, label, palette.groups.scene, open);
     };
     return [

@@ -1,4 +1,3 @@
-import { appStore } from '../state/hooks.ts';
 import { buildScenarioFile } from '../state/share.ts';
 
 /**
@@ -18,7 +17,7 @@ export function downloadFile(name: string, content: string | Blob, type = 'text/
 
 /** Downloads the current branch as a scenario file. */
 export function downloadScenario(): void {
-  const { name, text } = buildScenarioFile(appStore);
+  const { name, text } = buildScenarioFile();
   downloadFile(name, text, 'application/json');
 }
 

@@ -3,9 +3,10 @@ import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { Button } from '../shared/button.tsx';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../shared/page-url.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
-import { appStore, useCurrentTimeline } from '../state/hooks.ts';
+import { useCurrentTimeline } from '../state/hooks.ts';
 import { closeDialog, openDialog } from '../state/open-dialog.ts';
 import { buildShareUrl, openScenarioFile, type ShareUrl } from '../state/share.ts';
+import { appStore } from '../state/store.ts';
 import { useScenarioTitle, useText } from '../state/text.ts';
 import { CheckboxField, SelectField } from './fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from './modal-dialog.tsx';
@@ -58,7 +59,7 @@ function OpenFileButton({ onProblem }: { readonly onProblem: (problem: string) =
   const input = useRef<HTMLInputElement>(null);
   const open = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
-    const result = await openScenarioFile(appStore, file);
+    const result = await openScenarioFile(file);
     if (result.kind === 'problem') onProblem(result.message);
     else closeDialog();
   };
@@ -92,7 +93,7 @@ function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: Prob
   useEffect(() => {
     let isOpen = true;
     const view = { ...(mode && { mode }), ...(theme && { theme }), ...(language && { language }) };
-    buildShareUrl(appStore, getPageBaseUrl().url, view).then(
+    buildShareUrl(getPageBaseUrl().url, view).then(
       (made) => isOpen && setShareUrl(made),
       () => isOpen && onProblem(failed),
     );

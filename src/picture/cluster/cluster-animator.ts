@@ -3,7 +3,7 @@ import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
 import { subscribeFrame } from '../../page/state/frame.ts';
-import { appStore } from '../../page/state/hooks.ts';
+import { appStore } from '../../page/state/store.ts';
 import type { AnimationFrameState, Selection } from '../../page/state/types.ts';
 import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../figure/hosts.ts';
 import { roundToTenth } from '../figure/mark.ts';

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
-import { appStore } from '../../page/state/hooks.ts';
+import { appStore } from '../../page/state/store.ts';
 import { useHostNamer, useText } from '../../page/state/text.ts';
 import { drawPartitionRegion } from '../figure/connections.ts';
 import { labelAt } from '../figure/mark.ts';

@@ -2,7 +2,7 @@ import './cluster.css';
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { lazyComponent } from '../../page/shared/lazy-component.ts';
 import type { RenderedStep } from '../../page/shared/rendered-step.ts';
-import { appStore } from '../../page/state/hooks.ts';
+import { appStore } from '../../page/state/store.ts';
 import { useHostNamer, useText } from '../../page/state/text.ts';
 import { buildHostFigure, type ClusterDrawContext } from '../figure/hosts.ts';
 import { findSelectionForElement } from '../gestures/pointing.ts';

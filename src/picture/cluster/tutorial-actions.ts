@@ -2,8 +2,8 @@ import { createStore } from 'zustand/vanilla';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { appStore, getWorldAtCursor } from '../../page/state/hooks.ts';
-import { currentTimeline } from '../../page/state/store.ts';
+import { getWorldAtCursor } from '../../page/state/hooks.ts';
+import { appStore, currentTimeline } from '../../page/state/store.ts';
 import type { AppState } from '../../page/state/types.ts';
 
 /** A suggestion in the first-visit tutorial, with the cluster action that performs it. */

@@ -1,7 +1,7 @@
 import type { AriaAttributes, AriaRole, MouseEvent, PointerEvent } from 'react';
-import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import { isSelection, type MenuTarget, openMenu } from '../../page/state/open-menu.ts';
-import { isSameSelection } from '../../page/state/store.ts';
+import { appStore, isSameSelection } from '../../page/state/store.ts';
 import type { Selection } from '../../page/state/types.ts';
 
 function parseNumbers(text: string): number[] {

@@ -1,7 +1,7 @@
 import { select, type ZoomTransform, zoom, zoomIdentity, zoomTransform } from 'd3';
 import { type RefObject, useCallback, useEffect, useRef, useState } from 'react';
 import { subscribeFrame } from '../../page/state/frame.ts';
-import { appStore } from '../../page/state/hooks.ts';
+import { appStore } from '../../page/state/store.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import {
   listMessageTransits,

@@ -16,13 +16,13 @@ import { Button } from '../../page/shared/button.tsx';
 import { useCausalConeClassName } from '../../page/shared/cones.ts';
 import { type RenderedStep, useLogsRenderedStep } from '../../page/shared/rendered-step.ts';
 import { useElementSize } from '../../page/shared/use-size.ts';
-import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
 import { panelOverridesStore, persistedOpenPanels } from '../../page/state/panels.ts';
 import { isAwaitingAnswer } from '../../page/state/quiz.ts';
 import { getLastReachedStop } from '../../page/state/scene-stops.ts';
 import { runToFirstLogDivergence } from '../../page/state/stepping.ts';
-import { isEmbedded, isPresentationMode } from '../../page/state/store.ts';
+import { appStore, isEmbedded, isPresentationMode } from '../../page/state/store.ts';
 import { useHostNamer, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
@@ -177,7 +177,7 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
       </SvgCanvas>
       {hasTools && (
         <div className="log-tools">
-          {isDebugging && <Button onClick={() => runToFirstLogDivergence(appStore)}>{text.toDifference}</Button>}
+          {isDebugging && <Button onClick={() => runToFirstLogDivergence()}>{text.toDifference}</Button>}
           {lastFrom > 1 && (
             <input
               type="range"

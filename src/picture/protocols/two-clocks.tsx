@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { Button } from '../../page/shared/button.tsx';
 import { useThrottledStep } from '../../page/shared/throttled-step.ts';
-import { appStore } from '../../page/state/hooks.ts';
+import { appStore } from '../../page/state/store.ts';
 import { useHostNamer, useText } from '../../page/state/text.ts';
 import { type LamportAndTermRow, listLamportAndTermRows } from '../../run/timeline/two-clocks.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';

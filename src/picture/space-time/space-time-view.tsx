@@ -9,10 +9,10 @@ import { type TimelineStep, useDeferredIfRunIsLong, useThrottledStep } from '../
 import { useElementSize } from '../../page/shared/use-size.ts';
 import { useClaims } from '../../page/state/debug-queries.ts';
 import { setTimestampMode, useTimestampMode } from '../../page/state/diagram-options.ts';
-import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import { openMenu } from '../../page/state/open-menu.ts';
 import { isAwaitingAnswer } from '../../page/state/quiz.ts';
-import { currentTimeline, isPresentationMode } from '../../page/state/store.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../../page/state/store.ts';
 import { useHostNamer, useText } from '../../page/state/text.ts';
 import type { AppState } from '../../page/state/types.ts';
 import type { LogicalClockKind } from '../../run/scenario/types.ts';

@@ -1,8 +1,9 @@
 import { lazyComponent } from '../../page/shared/lazy-component.ts';
 import { createRouteCommand } from '../../page/state/command.ts';
-import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import { closeDialog } from '../../page/state/open-dialog.ts';
 import { openRoute, routeStore } from '../../page/state/route.ts';
+import { appStore } from '../../page/state/store.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
 
 declare module '../../page/state/types.ts' {

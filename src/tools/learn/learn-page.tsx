@@ -8,7 +8,6 @@ import { ToolSlot } from '../../page/shared/tool-slot.tsx';
 import { LazySceneThumbnail, RoutePageHeader } from '../../page/shell/route-page.tsx';
 import { RouteLink } from '../../page/shell/top-bar.tsx';
 import { persistedAnswers } from '../../page/state/answers.ts';
-import { appStore } from '../../page/state/hooks.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
 import { openPlaylist, openSceneByRef } from '../../page/state/playlist.ts';
 import { titleToFileName } from '../../page/state/share.ts';
@@ -55,7 +54,7 @@ export default function LearnPage({ part }: ToolSlotProps['learn']) {
             const [first] = query.trim() === '' ? [] : (subject?.scenes ?? []);
             // During IME composition, as for Chinese, Enter only confirms the input.
             if (key === 'Enter' && !nativeEvent.isComposing && first)
-              void openSceneByRef(appStore, { id: first.id, variant: null });
+              void openSceneByRef({ id: first.id, variant: null });
           }}
         />
       </RoutePageHeader>
@@ -122,7 +121,7 @@ function LearningPath({ done }: { readonly done: readonly boolean[] }) {
           <Button
             className="place-card"
             aria-current={index === done.indexOf(false)}
-            onClick={() => void openPlaylist(appStore, NAMED_PLAYLISTS.path, index)}
+            onClick={() => void openPlaylist(NAMED_PLAYLISTS.path, index)}
           >
             <LazySceneThumbnail scene={ref.id} />
             <b>{done[index] ? '✓' : index + 1}</b> {getTitle(ref)}
@@ -146,9 +145,7 @@ function SubjectScenes({ scenes, myths = [] }: Subject) {
       <ul className="place-grid place-list">
         {myths.map(({ statement, scene: id, variant }) => (
           <li key={statement}>
-            <Button onClick={() => void openSceneByRef(appStore, { id, variant })}>
-              {messages.quoted(localize(statement))}
-            </Button>
+            <Button onClick={() => void openSceneByRef({ id, variant })}>{messages.quoted(localize(statement))}</Button>
           </li>
         ))}
       </ul>
@@ -166,7 +163,7 @@ function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
   const showCode = (): void => openDialog({ kind: 'code', url: `${url}#/scene/${id}`, title });
   return (
     <li>
-      <Button className="place-card" onClick={() => void openSceneByRef(appStore, scene)}>
+      <Button className="place-card" onClick={() => void openSceneByRef(scene)}>
         <LazySceneThumbnail scene={id} />
         {title}
       </Button>
@@ -177,7 +174,7 @@ function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
             key={variant}
             className="place-link"
             aria-label={getTitle({ id, variant })}
-            onClick={() => void openSceneByRef(appStore, { id, variant })}
+            onClick={() => void openSceneByRef({ id, variant })}
           >
             {localize(own)}
           </Button>

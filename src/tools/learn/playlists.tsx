@@ -4,7 +4,7 @@ import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist
 import { ToolSlot } from '../../page/shared/tool-slot.tsx';
 import { copyLinkToClipboard } from '../../page/shell/route-page.tsx';
 import { RouteLink } from '../../page/shell/top-bar.tsx';
-import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import {
   buildPlaylistHash,
   getPlaylistPosition,
@@ -54,7 +54,7 @@ function PlaylistCard({
   const getTitle = useSceneTitle();
   const plan = buildPlaylistSchedule(list);
   const isOpen = useAppState(({ view }) => view.list === formatPlaylist(list));
-  const open = (index = 0) => openPlaylist(appStore, list, index);
+  const open = (index = 0) => openPlaylist(list, index);
   const actions = [
     { label: messages.openList(name), text: messages.open, run: open },
     {
@@ -63,7 +63,7 @@ function PlaylistCard({
       run: () => open().then(() => startPresenting('stage')),
     },
     { label: messages.copyList(name), text: messages.copy, run: () => copyLinkToClipboard(buildPlaylistHash(list)) },
-    ...(isOpen ? [{ label: messages.leave, text: messages.leave, run: () => leavePlaylist(appStore) }] : []),
+    ...(isOpen ? [{ label: messages.leave, text: messages.leave, run: () => leavePlaylist() }] : []),
     ...(isOwn
       ? [{ label: messages.clear, text: messages.clear, run: () => persistedUserPlaylist.update(() => []) }]
       : []),
@@ -181,7 +181,7 @@ function AdjacentSceneButton(props: { readonly list: Playlist; readonly to: numb
       aria-label={label}
       title={label}
       disabled={ref === undefined}
-      onClick={() => ref !== undefined && void openSceneByRef(appStore, ref)}
+      onClick={() => ref !== undefined && void openSceneByRef(ref)}
     >
       <Icon name={props.isNext ? 'next' : 'previous'} size={16} />
     </Button>

@@ -3,11 +3,11 @@ import './author.css';
 import { useId, useState } from 'react';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import { closeDialog } from '../../page/state/open-dialog.ts';
 import { seekToStop } from '../../page/state/presenting.ts';
 import { toScenarioWithActions } from '../../page/state/session.ts';
-import { type App, currentTimeline } from '../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
 import { CheckboxField } from '../../page/windows/fields.tsx';
 import { ModalDialog, ValidationErrorList } from '../../page/windows/modal-dialog.tsx';
@@ -37,19 +37,19 @@ export default function SceneEditorDialog() {
   const [open, setOpen] = useState<number | null>(null);
   const { broken = [], secret = false } = useAppState((state) => state.scenario);
   const change = (next: readonly StopJson[], more?: Pick<Scenario, 'title' | 'secret'>): boolean => {
-    const wrong = setStops(appStore, next, more);
+    const wrong = setStops(next, more);
     setProblems(wrong);
     setStatus('');
     return wrong.length === 0;
   };
   const add = (): void => {
-    const fresh: StopJson = { ...getCursorPosition(appStore), text: { en: '…' } };
+    const fresh: StopJson = { ...getCursorPosition(), text: { en: '…' } };
     if (!change([...beats, fresh])) return;
     const updated = appStore.getState().scenario.beats ?? NO_BEATS;
     setOpen(updated.findIndex((beat) => !beats.some((known) => JSON.stringify(known) === JSON.stringify(beat))));
   };
   const check = (): void => {
-    const found = checkScene(appStore).map(sceneProblem);
+    const found = checkScene().map(sceneProblem);
     setProblems(found);
     setStatus(found.length === 0 ? author.fine : '');
   };
@@ -88,7 +88,7 @@ export default function SceneEditorDialog() {
               <Button
                 onClick={() => {
                   closeDialog();
-                  seekToStop(appStore, index);
+                  seekToStop(index);
                 }}
               >
                 {author.go}
@@ -204,7 +204,7 @@ function AnswerSection({ beat, onChange }: Props) {
     <fieldset className="author-choices">
       <legend>{author.choices}</legend>
       <QuestionAnswerEditor beat={beat} onChange={onChange} />
-      <Button className="button" onClick={() => onChange({ ...beat, reveal: getCursorPosition(appStore) })}>
+      <Button className="button" onClick={() => onChange({ ...beat, reveal: getCursorPosition() })}>
         {author.revealHere}
       </Button>
       {beat.reveal !== undefined && <span>{author.revealAt(formatPosition(beat.reveal))}</span>}
@@ -213,9 +213,9 @@ function AnswerSection({ beat, onChange }: Props) {
 }
 
 /** Returns the cursor's position in scenario format: after a step, or at a time between two steps. */
-function getCursorPosition(app: App): TriggerJson {
-  const { step, atUs } = app.playhead.position();
-  const { index } = currentTimeline(app.getState());
+function getCursorPosition(): TriggerJson {
+  const { step, atUs } = appStore.playhead.position();
+  const { index } = currentTimeline(appStore.getState());
   return atUs > index.atUs(step) ? { at: atUs / 1000 } : { afterStep: step };
 }
 
@@ -223,16 +223,12 @@ function getCursorPosition(app: App): TriggerJson {
  * Replaces the current scenario's stops, sorted in run order, without changing the run. If they are invalid, changes
  * nothing and returns the error messages.
  */
-function setStops(
-  app: App,
-  beats: readonly StopJson[],
-  more: Pick<Scenario, 'title' | 'secret'> = {},
-): readonly string[] {
-  const { scenario } = app.getState();
-  const sorted = sortStops(currentTimeline(app.getState()), beats);
+function setStops(beats: readonly StopJson[], more: Pick<Scenario, 'title' | 'secret'> = {}): readonly string[] {
+  const { scenario } = appStore.getState();
+  const sorted = sortStops(currentTimeline(appStore.getState()), beats);
   const parsed = parseScenario({ ...scenario, beats: sorted, ...more });
   if (!parsed.ok) return parsed.error.map(formatScenarioProblem);
-  app.setState({ scenario: parsed.value, source: { kind: 'custom' }, guesses: {}, told: null });
+  appStore.setState({ scenario: parsed.value, source: { kind: 'custom' }, guesses: {}, told: null });
   return [];
 }
 
@@ -244,8 +240,8 @@ function sortStops(timeline: Timeline, beats: readonly StopJson[]): readonly Sto
 }
 
 /** Validates the current branch as a standalone scene and returns its problems. */
-function checkScene(app: App): readonly SceneProblem[] {
-  const state = app.getState();
+function checkScene(): readonly SceneProblem[] {
+  const state = appStore.getState();
   const scenario: Scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
   return validateScene(Timeline.of(scenarioToSpec(scenario)), scenario);
 }

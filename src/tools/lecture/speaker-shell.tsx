@@ -10,7 +10,7 @@ import { ToolSlot } from '../../page/shared/tool-slot.tsx';
 import { PresentationPicture } from '../../page/shell/presentation-view.tsx';
 import { syncPresentationWindows } from '../../page/state/audience.ts';
 import { findOriginalSceneBranch } from '../../page/state/branching.ts';
-import { appStore, useAppState, useWorldAtCursor } from '../../page/state/hooks.ts';
+import { useAppState, useWorldAtCursor } from '../../page/state/hooks.ts';
 import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '../../page/state/playlist.ts';
 import {
   clearPenStrokes,
@@ -26,6 +26,7 @@ import {
   seekToStop,
 } from '../../page/state/presenting.ts';
 import { computeCorrectAnswer } from '../../page/state/quiz.ts';
+import { appStore } from '../../page/state/store.ts';
 import { useSceneTextLocalizer, useText } from '../../page/state/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
@@ -36,12 +37,12 @@ export default function SpeakerView() {
   const { leave, speaker } = useText().stage;
   const isHeld = useOverlayState((state) => state.frozen);
   const isOnBranch = useAppState((state) => findOriginalSceneBranch(state) !== null);
-  useEffect(() => syncPresentationWindows(appStore), []);
+  useEffect(() => syncPresentationWindows(), []);
   return (
     <main className="speaker" aria-label={speaker.title}>
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
-        <Button className="quiet" onClick={() => exitPresentationMode(appStore)}>
+        <Button className="quiet" onClick={() => exitPresentationMode()}>
           {leave}
         </Button>
       </header>
@@ -74,14 +75,14 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
     setStatus(opened === null ? speaker.refused : speaker.opened);
   };
   const controls: readonly (readonly [words: string, deed: () => void, isPressed?: boolean])[] = [
-    [speaker.previous, () => navigateByArrowKey(appStore, -1)],
-    [speaker.next, () => navigateByArrowKey(appStore, 1)],
+    [speaker.previous, () => navigateByArrowKey(-1)],
+    [speaker.next, () => navigateByArrowKey(1)],
     [isBlank ? speaker.unblank : speaker.blank, () => overlayStore.setState({ blank: !isBlank }), isBlank],
     [isHeld ? speaker.unhold : speaker.hold, () => overlayStore.setState({ frozen: !isHeld }), isHeld],
     [speaker.pointer, () => toggleAnnotationTool('pointer'), hand === 'pointer'],
     [speaker.pen, () => toggleAnnotationTool('pen'), hand === 'pen'],
     [speaker.wipe, clearPenStrokes],
-    [speaker.back, () => returnToOriginalScene(appStore)],
+    [speaker.back, () => returnToOriginalScene()],
     [speaker.open, openAudienceWindow],
   ];
   return (
@@ -120,7 +121,7 @@ function StopList() {
         {beats.map((beat, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
           <li key={index}>
-            <Button onClick={() => seekToStop(appStore, index)}>{localize(beat.question ?? beat.text)}</Button>
+            <Button onClick={() => seekToStop(index)}>{localize(beat.question ?? beat.text)}</Button>
           </li>
         ))}
       </ol>
@@ -200,10 +201,7 @@ function SpeakerPlaylist() {
         <ol>
           {plan.map(({ ref, from }, index) => (
             <li key={formatSceneRef(ref)}>
-              <Button
-                aria-current={index === here.index ? 'true' : undefined}
-                onClick={() => void openSceneByRef(appStore, ref)}
-              >
+              <Button aria-current={index === here.index ? 'true' : undefined} onClick={() => void openSceneByRef(ref)}>
                 {getTitle(ref)} <small>{messages.from(from)}</small>
               </Button>
             </li>
@@ -220,7 +218,7 @@ function SpeakerNotes() {
   const { speaker } = stage;
   const localize = useSceneTextLocalizer();
   const beats = useAppState((state) => state.scenario.beats) ?? [];
-  const index = useAppState(() => findStopAtOrBeforeCursor(appStore)?.beat ?? -1);
+  const index = useAppState(() => findStopAtOrBeforeCursor()?.beat ?? -1);
   const beat = beats[index];
   const next = beats[index + 1];
   const afterwards = useAfterLastStopText();

@@ -4,11 +4,11 @@ import { type TextContext, useTextContext } from '../../page/headline/headline-c
 import { Button } from '../../page/shared/button.tsx';
 import { buildIframeHtml, escapeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
 import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
-import { appStore } from '../../page/state/hooks.ts';
 import type { DialogRequest } from '../../page/state/open-dialog.ts';
 import { withReplacedScenario } from '../../page/state/quiz.ts';
 import { loadWithRetry } from '../../page/state/resource-loading.ts';
 import { titleToFileName } from '../../page/state/share.ts';
+import { appStore } from '../../page/state/store.ts';
 import { getHostNamer, useText } from '../../page/state/text.ts';
 import { createBackgroundYielder } from '../../page/state/yielding.ts';
 import { ModalDialog, SandboxWarning } from '../../page/windows/modal-dialog.tsx';

@@ -1,7 +1,7 @@
 import './pictures.css';
 import { useState } from 'react';
 import { Button } from '../../page/shared/button.tsx';
-import { appStore } from '../../page/state/hooks.ts';
+import { appStore } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
 import { SelectField } from '../../page/windows/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/windows/modal-dialog.tsx';

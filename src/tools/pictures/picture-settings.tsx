@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { getSceneDiagram, getTimestampMode } from '../../page/state/diagram-options.ts';
-import { appStore } from '../../page/state/hooks.ts';
-import { currentTimeline } from '../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../page/state/store.ts';
 import { useText } from '../../page/state/text.ts';
 import { SelectField } from '../../page/windows/fields.tsx';
 import type { FigureTheme } from '../../picture/figure/mark.ts';

@@ -1,5 +1,4 @@
-import { appStore } from '../../page/state/hooks.ts';
-import { isPresentationMode } from '../../page/state/store.ts';
+import { appStore, isPresentationMode } from '../../page/state/store.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import { inlineComputedStyles, serializeSvg, setAttributes } from '../../picture/marks/svg-file.ts';
 

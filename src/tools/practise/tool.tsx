@@ -5,10 +5,11 @@ import {
   createRouteCommand,
   type MenuCommand,
 } from '../../page/state/command.ts';
-import { appStore, useAppState } from '../../page/state/hooks.ts';
+import { useAppState } from '../../page/state/hooks.ts';
 import type { MenuTarget } from '../../page/state/open-menu.ts';
 import { openRoute } from '../../page/state/route.ts';
 import { sceneHasQuestions } from '../../page/state/scene-stops.ts';
+import { appStore } from '../../page/state/store.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
 import type { ScenarioOrigin } from '../../page/state/types.ts';
 import type { LabOutcome } from './model/lab.ts';
@@ -61,16 +62,15 @@ export const practiseTool: ToolPlugin = {
   headline: (state, defaultHeadline) => taskAttemptModule?.getTaskHeadline(state, defaultHeadline) ?? null,
   openLink: async (view, request) =>
     request?.kind === 'task' || view.task !== undefined
-      ? (await loadTaskAttemptModule()).openTaskLink(appStore, view, request)
+      ? (await loadTaskAttemptModule()).openTaskLink(view, request)
       : null,
-  getLinkHash: (app, view) => {
-    const { source } = app.getState();
+  getLinkHash: (view) => {
+    const { source } = appStore.getState();
     return source.kind === 'task'
-      ? loadTaskAttemptModule().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(app, source.name, view))
+      ? loadTaskAttemptModule().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view))
       : null;
   },
-  next: (source) =>
-    source.kind === 'random' ? async (app) => (await importQuizSession()).openNextQuizQuestion(app) : null,
+  next: (source) => (source.kind === 'random' ? async () => (await importQuizSession()).openNextQuizQuestion() : null),
   onAnswered: (source, isRight) => {
     if (isQuizQuestion(source))
       void importQuizSession().then(({ recordQuizAnswer }) => recordQuizAnswer(source, isRight));
@@ -97,7 +97,7 @@ function commands({ kind }: MenuTarget, { store, text }: CommandContext): readon
     createMenuCommand(
       'lab',
       text.lab.title,
-      () => void import('./view/lab-card.tsx').then(({ openNextLabExercise }) => openNextLabExercise(appStore)),
+      () => void import('./view/lab-card.tsx').then(({ openNextLabExercise }) => openNextLabExercise()),
     ),
     createMenuCommand('drawnLogs', text.drawnLogs.title, () => openRoute('practise', 'logs')),
   ];

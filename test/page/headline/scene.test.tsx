@@ -6,9 +6,9 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { buildHeadline, type TextContext } from '../../../src/page/headline/headline-content.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { persistedAnswers } from '../../../src/page/state/answers.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { advanceScene, isAtSceneEnd } from '../../../src/page/state/presenting.ts';
 import { restoreSession, serializeSession } from '../../../src/page/state/session.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { selectAndOpenMenu } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getMessages } from '../../../src/texts/index.ts';
@@ -151,7 +151,7 @@ it.each(SCENES.filter((_, nth) => nth % caseCount(8, 1) === 0))(
     const said = (): unknown[] => Object.values(buildHeadline(app(), words, { timeline: timeline(), step: 0 }));
     const seen = said();
     for (let press = 0; press < 60 && !isAtSceneEnd(app()); press++) {
-      await advanceScene(appStore);
+      await advanceScene();
       seen.push(...said());
     }
     const texts = beats.flatMap(({ text, question, because }) =>

@@ -2,10 +2,10 @@ import { act, render } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import Room from '../../../src/page/shell/presentation-view.tsx';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { advanceScene } from '../../../src/page/state/presenting.ts';
 import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '../../../src/page/state/quiz.ts';
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import type { StopJson } from '../../../src/run/scenario/types.ts';
 import { getChoiceText } from '../../../src/run/scenario/types.ts';
 import { app, goToNextStop, openSceneAt, playUntilPaused } from '../page.tsx';
@@ -82,12 +82,12 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     for (let nth = 0; nth < beats.length && !asks(); nth++) goToNextStop();
     const on = getActiveQuestion(app());
     if (on === null) throw new Error('nothing is asked');
-    act(() => submitGuess(appStore, on.beat, guessed));
+    act(() => submitGuess(on.beat, guessed));
     playUntilPaused();
     await settle();
     // Continue past any stop that comes before the reveal.
     for (let nth = 0; nth < 3 && getActiveQuestion(app())?.stage === 'running'; nth++) {
-      act(() => revealAnswerWithoutGuess(appStore, on.beat));
+      act(() => revealAnswerWithoutGuess(on.beat));
       playUntilPaused();
       await settle();
     }
@@ -105,7 +105,7 @@ it('in a room, the answer is told although nobody has given one here', async () 
   goToNextStop(7);
   await settle();
   expect(heard.at(-1)).toContain('B: No, because x is from an older term');
-  await act(() => advanceScene(appStore));
+  await act(() => advanceScene());
   await settle();
   stop();
   expect(heard.at(-1)).toMatch(

@@ -6,7 +6,6 @@ import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts'
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { buildHeadline, describeStep, type TextContext } from '../../../src/page/headline/headline-content.ts';
 import { isLinkCut, listServerAddresses } from '../../../src/page/menus/topology.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { returnToOriginalScene } from '../../../src/page/state/presenting.ts';
 import { findAllSceneStops } from '../../../src/page/state/quiz.ts';
 import { seekToCursor } from '../../../src/page/state/store.ts';
@@ -141,7 +140,7 @@ it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % cas
     const { beats } = await openSceneAt(id);
     const wrong = new Set<string>();
     for (const stop of findAllSceneStops(app())) {
-      seekToCursor(appStore, stop);
+      seekToCursor(stop);
       const { cursor } = app();
       for (let acts = dice.between(1, 2); acts > 0; acts--) app().act(sampleAction(dice, world()));
       const { step, atUs } = app().cursor;
@@ -151,7 +150,7 @@ it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % cas
       }
       const planned = timeline().appliedActions.filter((deed) => deed.step > step && deed.action.do !== 'tell');
       expect(planned, 'planned crashes and cuts').toEqual([]);
-      returnToOriginalScene(appStore);
+      returnToOriginalScene();
       expect([app().scenario.beats, app().cursor]).toEqual([beats, cursor]);
     }
     expect([...wrong]).toEqual([]);

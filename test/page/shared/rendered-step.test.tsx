@@ -2,7 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { useClusterRenderedStep, useLogsRenderedStep } from '../../../src/page/shared/rendered-step.ts';
 import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { app, applyActions, openDefaultRun, seekStep, timeline, world } from '../page.tsx';
 
 function Cluster() {

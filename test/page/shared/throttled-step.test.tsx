@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { useClusterRenderedStep, useLogsRenderedStep } from '../../../src/page/shared/rendered-step.ts';
 import { useThrottledStep } from '../../../src/page/shared/throttled-step.ts';
 import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { app, openDefaultRun, seekStep, timeline } from '../page.tsx';
 
 /** Emits a frame. A different world marks it as a frame in which the simulation stepped. */

@@ -6,15 +6,15 @@ stubElementSize(620, 460);
 
 /** Imports the page in its first-visit state, before the engine has loaded. */
 async function firstVisit() {
-  const { appStore } = await import('../../../src/page/state/hooks.ts');
+  const { appStore } = await import('../../../src/page/state/store.ts');
   const { startFirstVisitRun, handOverToEngine } = await import('../../../src/page/start/first-visit.ts');
   const { ClusterView } = await import('../../../src/picture/cluster/cluster-view.tsx');
   appStore.playhead.reducedMotion = () => true;
-  startFirstVisitRun(appStore);
+  startFirstVisitRun();
   const { container } = render(<ClusterView />);
   const drawn = () =>
     [...container.querySelectorAll('.server-node, .client-node, .message')].map(({ outerHTML }) => outerHTML);
-  return { appStore, takeOver: () => handOverToEngine(appStore), drawn };
+  return { appStore, takeOver: handOverToEngine, drawn };
 }
 
 beforeEach(() => {
@@ -47,7 +47,7 @@ it('does what was clicked before the engine was there as soon as it is', async (
 
 it('goes on with the engine before a panel that has asked for it earlier is drawn', async () => {
   const { appStore, takeOver } = await firstVisit();
-  const { loadEngine } = await import('../../../src/page/state/engine.ts');
+  const { loadEngine } = await import('../../../src/page/state/load-engine.ts');
   // The prerecorded start has no list of applied actions.
   const seen = loadEngine().then(() => appStore.getState().branches[0]?.timeline.appliedActions);
   await act(takeOver);

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { startFrameLoop } from '../../../src/page/start/frame-loop.ts';
-import { createApp } from '../../../src/page/state/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { appStore } from '../../../src/page/state/store.ts';
+import { resetAppStore } from '../reset-store.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -11,10 +11,10 @@ it('tells the playhead how long ago the frame before was, and asks for none whil
   const waiting: FrameRequestCallback[] = [];
   vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
   const draw = (now: number): void => waiting.shift()?.(now);
-  const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
-  const frames = vi.spyOn(app.playhead, 'frame').mockImplementation(() => undefined);
-  const moves = vi.spyOn(app.playhead, 'isMoving', 'get').mockReturnValue(true);
-  onTestFinished(startFrameLoop(app));
+  resetAppStore({ raftlight: 1, servers: 3 });
+  const frames = vi.spyOn(appStore.playhead, 'frame').mockImplementation(() => undefined);
+  const moves = vi.spyOn(appStore.playhead, 'isMoving', 'get').mockReturnValue(true);
+  onTestFinished(startFrameLoop());
   for (const now of [5000, 5016, 5050]) draw(now);
   expect(frames.mock.calls).toEqual([[0], [16], [34]]);
   moves.mockReturnValue(false);

@@ -2,8 +2,8 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { installKeyboardShortcuts } from '../../../src/page/shell/keyboard-shortcuts.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { closeDialog, openDialogStore } from '../../../src/page/state/open-dialog.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import { app, openDefaultRun } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
@@ -13,7 +13,7 @@ stubElementSize(620, 460);
 let stop: () => void;
 beforeEach(() => {
   openDefaultRun({}, 300);
-  stop = installKeyboardShortcuts(appStore);
+  stop = installKeyboardShortcuts();
 });
 afterEach(() => {
   stop();

@@ -1,8 +1,9 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { syncPreferencesAcrossTabs } from '../../../src/page/start/deferred.ts';
-import { createApp } from '../../../src/page/state/store.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
+import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -10,10 +11,10 @@ beforeEach(() => {
 
 it('takes over what was chosen in another tab, with its language', async () => {
   await loadMessages('zh-Hans');
-  const app = createApp(defaultScenario, () => ({}) as never);
-  onTestFinished(syncPreferencesAcrossTabs(app));
+  resetAppStore(defaultScenario);
+  onTestFinished(syncPreferencesAcrossTabs());
   localStorage.setItem('raftlight.preferences', '{"theme":"dark","language":"zh-Hans"}');
   dispatchEvent(new StorageEvent('storage'));
-  expect(app.getState().preferences.theme).toBe('dark');
-  await expect.poll(() => app.getState().language).toBe('zh-Hans');
+  expect(appStore.getState().preferences.theme).toBe('dark');
+  await expect.poll(() => appStore.getState().language).toBe('zh-Hans');
 });

@@ -1,24 +1,23 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { restoreSession, serializeSession } from '../../../src/page/state/session.ts';
-import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
+import { appStore, currentTimeline } from '../../../src/page/state/store.ts';
 import type { Branch } from '../../../src/page/state/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { resetAppStore } from '../reset-store.ts';
 
-let app: App;
-const state = () => app.getState();
+const state = () => appStore.getState();
 
 beforeEach(() => {
   localStorage.clear();
-  app = createApp({ raftlight: 1, seed: 10, servers: 5, clients: 1 }, () => en.shell);
+  resetAppStore({ raftlight: 1, seed: 10, servers: 5, clients: 1 });
 });
 
 describe('a long way', () => {
   it('is played in slices with progress, and ends where it should', () => {
     state().seekStep(120_000);
     expect(state().progress).toBe(0);
-    app.playhead.frame(16);
+    appStore.playhead.frame(16);
     expect(state().progress).toBeGreaterThan(0);
-    while (state().progress !== null) app.playhead.frame(16);
+    while (state().progress !== null) appStore.playhead.frame(16);
     expect(state().cursor.step).toBe(120_000);
   });
 
@@ -26,24 +25,24 @@ describe('a long way', () => {
     let nowMs = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
     state().seekStep(500_000);
-    app.playhead.frame(16);
+    appStore.playhead.frame(16);
     const { steps } = currentTimeline(state());
     expect(steps).toBeLessThanOrEqual(3_000);
-    app.playhead.frame(16);
+    appStore.playhead.frame(16);
     expect(currentTimeline(state()).steps).toBe(2 * steps);
     clock.mockRestore();
   });
 
   it('can be stopped half-way', () => {
     state().seekStep(500_000);
-    app.playhead.frame(16);
-    app.playhead.frame(16);
+    appStore.playhead.frame(16);
+    appStore.playhead.frame(16);
     state().stopProgress();
     expect(state().progress).toBeNull();
     const { steps } = currentTimeline(state());
     expect(steps).toBeLessThan(500_000);
     expect(state().cursor.step).toBe(steps);
-    expect(app.playhead.isMoving).toBe(false);
+    expect(appStore.playhead.isMoving).toBe(false);
   });
 });
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { buildLinkHash, type OpenLinkResult, openScenarioFile, openUrlHash } from '../../../src/page/state/share.ts';
-import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { appStore, currentTimeline } from '../../../src/page/state/store.ts';
 import { caseCount } from '../../full-suite.ts';
+import { resetAppStore } from '../reset-store.ts';
 import { createMutatedInput, type FuzzInput } from './mutations.ts';
 
 /** `MUTATIONS=100000 npx vitest run test/page/state/mutated.test.ts` takes ten minutes. */
@@ -22,12 +22,12 @@ beforeAll(() => {
 afterAll(() => vi.restoreAllMocks());
 
 /** Opens a link or file frame by frame, and cancels it if it has not finished after a few frames. */
-async function open(app: App, arrival: FuzzInput): Promise<OpenLinkResult> {
+async function open(arrival: FuzzInput): Promise<OpenLinkResult> {
   let isOver = false;
   const opening = (
     'link' in arrival
-      ? openUrlHash(app, arrival.link)
-      : openScenarioFile(app, {
+      ? openUrlHash(arrival.link)
+      : openScenarioFile({
           name: 'mutated.json',
           size: arrival.file.length,
           arrayBuffer: () => Promise.resolve(Uint8Array.from(arrival.file).buffer),
@@ -38,32 +38,32 @@ async function open(app: App, arrival: FuzzInput): Promise<OpenLinkResult> {
   const isOpening = (): boolean => !isOver;
   for (let frames = 0; isOpening(); ) {
     await new Promise((resolve) => setImmediate(resolve));
-    if (app.getState().progress === null) continue;
+    if (appStore.getState().progress === null) continue;
     expect(frames).toBeLessThanOrEqual(MAX_FRAMES);
-    const { steps } = currentTimeline(app.getState());
-    app.playhead.frame(16);
-    expect(currentTimeline(app.getState()).steps - steps).toBeLessThanOrEqual(MAX_STEPS_PER_FRAME);
-    if (++frames === MAX_FRAMES) app.getState().stopProgress();
+    const { steps } = currentTimeline(appStore.getState());
+    appStore.playhead.frame(16);
+    expect(currentTimeline(appStore.getState()).steps - steps).toBeLessThanOrEqual(MAX_STEPS_PER_FRAME);
+    if (++frames === MAX_FRAMES) appStore.getState().stopProgress();
   }
   return opening;
 }
 
 /** Checks that whatever was opened can be displayed, can continue, and produces a link that opens. */
-async function expectUsable(app: App): Promise<void> {
-  const timeline = currentTimeline(app.getState());
-  const { cursor, seekStep } = app.getState();
+async function expectUsable(): Promise<void> {
+  const timeline = currentTimeline(appStore.getState());
+  const { cursor, seekStep } = appStore.getState();
   expect(timeline.worldAt(cursor.step).queue.length).toBeLessThan(20_000);
   seekStep(cursor.step + 50);
-  timeline.eventsOf(app.getState().cursor.step);
-  expect(await buildLinkHash(app)).toMatch(/^#\/(run|scene)\//);
+  timeline.eventsOf(appStore.getState().cursor.step);
+  expect(await buildLinkHash()).toMatch(/^#\/(run|scene)\//);
 }
 
 async function check(nth: number): Promise<OpenLinkResult['kind']> {
   const arrival = createMutatedInput(nth);
-  const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
+  resetAppStore({ raftlight: 1, servers: 3 });
   try {
-    const outcome = await open(app, arrival);
-    if (outcome.kind === 'fine' || outcome.kind === 'differs') await expectUsable(app);
+    const outcome = await open(arrival);
+    if (outcome.kind === 'fine' || outcome.kind === 'differs') await expectUsable();
     if (outcome.kind === 'problem') expect(outcome.message).toMatch(/\S/);
     return outcome.kind;
   } catch (error) {

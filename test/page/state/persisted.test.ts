@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { persistedValue } from '../../../src/page/state/persisted.ts';
 import { persistedUserPlaylist } from '../../../src/page/state/playlist.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 
 beforeEach(() => {
   localStorage.clear();

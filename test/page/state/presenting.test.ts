@@ -10,42 +10,43 @@ import { getActiveQuestion } from '../../../src/page/state/quiz.ts';
 import { getLastReachedStop, getStopFinder } from '../../../src/page/state/scene-stops.ts';
 import { loadSessionDependencies, restoreSession, serializeSession } from '../../../src/page/state/session.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
-import { type App, createApp } from '../../../src/page/state/store.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { LECTURE_PLAYLIST } from '../../../src/run/scenario/playlist.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { loadScene } from '../../scenes/support.ts';
-
-let app: App;
+import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {
   localStorage.clear();
-  app = createApp({ raftlight: 1, seed: 1, servers: 3 }, () => en.shell);
+  resetAppStore({ raftlight: 1, seed: 1, servers: 3 });
 });
 
 /** Returns the current scene and stop, such as `same-log 2`. The stop is -1 between two stops. */
 function describePosition(): string {
-  const { source } = app.getState();
-  const beat = getStopFinder(app.getState()).at(app.playhead.position());
+  const { source } = appStore.getState();
+  const beat = getStopFinder(appStore.getState()).at(appStore.playhead.position());
   return `${source.kind === 'scene' ? source.id : source.kind} ${beat ?? -1}`;
 }
 
 /** Simulates one clicker press and returns the resulting position. */
-async function press(action: (app: App) => Promise<void>): Promise<string> {
-  await action(app);
+async function press(action: () => Promise<void>): Promise<string> {
+  await action();
   return describePosition();
 }
 
 /** Returns all stops of a scene in the order in which its run reaches them. */
 async function listStops(id: string): Promise<string[]> {
   const scene = await loadScene(id);
-  const alone = createApp(scene, () => en.shell);
+  const stateBefore = appStore.getState();
+  resetAppStore(scene);
   const beats = scene.beats ?? [];
   const stops: number[] = [];
   for (let nth = 0; nth <= beats.length + 1; nth++) {
-    const at = getStopFinder(alone.getState()).at(alone.playhead.position());
+    const at = getStopFinder(appStore.getState()).at(appStore.playhead.position());
     if (at !== null && stops[stops.length - 1] !== at) stops.push(at);
-    alone.getState().jumpBeat(1);
+    appStore.getState().jumpBeat(1);
   }
+  appStore.setState(stateBefore, true);
+  appStore.playhead.refresh();
   return stops.map((stop) => `${id} ${stop}`);
 }
 
@@ -66,7 +67,7 @@ describe('the lecture of ninety minutes', () => {
   it('is given from its first stop to its last by one key, and no stop is left out', { timeout: 120_000 }, async () => {
     const wanted = await lecture();
     expect(wanted.length).toBeGreaterThan(80);
-    await openPlaylist(app, LECTURE_PLAYLIST);
+    await openPlaylist(LECTURE_PLAYLIST);
     const seen = [describePosition()];
     const last = wanted[wanted.length - 1];
     for (let nth = 0; nth < MAX_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(advanceScene));
@@ -74,47 +75,55 @@ describe('the lecture of ninety minutes', () => {
   });
 
   it('tells an answer first, and then what the stop at which it was decided has to say', async () => {
-    await openSceneByRef(app, { id: 'how-many-may-die', variant: null });
+    await openSceneByRef({ id: 'how-many-may-die', variant: null });
     const now = (): string => {
-      const { told } = app.getState();
-      return `${describePosition()} ${getActiveQuestion(app.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
+      const { told } = appStore.getState();
+      return `${describePosition()} ${getActiveQuestion(appStore.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
     };
     for (let nth = 0; nth < 9 && now() !== 'how-many-may-die 1 resolved'; nth++) await press(advanceScene);
     await press(advanceScene);
     expect(now()).toBe('how-many-may-die 1 resolved told');
     await press(advanceScene);
-    expect(app.getState().playing).toBe(true);
+    expect(appStore.getState().playing).toBe(true);
     await press(rewindToPreviousStop);
-    expect([now(), app.getState().playing]).toEqual(['how-many-may-die 1 resolved told', false]);
+    expect([now(), appStore.getState().playing]).toEqual(['how-many-may-die 1 resolved told', false]);
     await press(rewindToPreviousStop);
     expect(now()).toBe('how-many-may-die 1 resolved');
     expect(await press(rewindToPreviousStop)).toBe('how-many-may-die 0');
   });
 
   it('keeps the sentence of a stop while the run plays on from there', async () => {
-    await openSceneByRef(app, { id: 'chord', variant: null });
+    await openSceneByRef({ id: 'chord', variant: null });
     for (let nth = 0; nth < 9 && describePosition() !== 'chord 1'; nth++) await press(advanceScene);
     await press(advanceScene);
-    expect([describePosition(), app.getState().playing]).toEqual(['chord 1', true]);
-    expect(getLastReachedStop(app.getState())).toBe(app.getState().scenario.beats?.[1]);
+    expect([describePosition(), appStore.getState().playing]).toEqual(['chord 1', true]);
+    expect(getLastReachedStop(appStore.getState())).toBe(appStore.getState().scenario.beats?.[1]);
   });
 
   it('comes back to the same stop from what a reload keeps, at every stop', { timeout: 120_000 }, async () => {
-    await openPlaylist(app, LECTURE_PLAYLIST.slice(17, 20), 0);
+    await openPlaylist(LECTURE_PLAYLIST.slice(17, 20), 0);
     const seen = new Set<string>();
     for (let nth = 0; nth < 120; nth++) {
       await press(advanceScene);
       await press(advanceScene);
-      const before = [describePosition(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view];
-      const kept: unknown = structuredClone(serializeSession(app.getState(), app.playhead.position()));
+      const before = [
+        describePosition(),
+        getActiveQuestion(appStore.getState()),
+        appStore.getState().told,
+        appStore.getState().view,
+      ];
+      const kept: unknown = structuredClone(serializeSession(appStore.getState(), appStore.playhead.position()));
       await loadSessionDependencies(kept);
       const restored = restoreSession(kept);
       if (restored === null) throw new Error('a session was not read');
-      app = createApp({ raftlight: 1, seed: 1, servers: 3 }, () => en.shell);
-      app.getState().openSession(restored);
-      expect([describePosition(), getActiveQuestion(app.getState()), app.getState().told, app.getState().view]).toEqual(
-        before,
-      );
+      resetAppStore({ raftlight: 1, seed: 1, servers: 3 });
+      appStore.getState().openSession(restored);
+      expect([
+        describePosition(),
+        getActiveQuestion(appStore.getState()),
+        appStore.getState().told,
+        appStore.getState().view,
+      ]).toEqual(before);
       seen.add(describePosition());
     }
     expect([...seen].filter((stop) => stop.startsWith('safe-to-apply'))).not.toEqual([]);
@@ -123,12 +132,12 @@ describe('the lecture of ninety minutes', () => {
 });
 
 it('leads a reader through the variants that continue a scene, and then to the next scene', async () => {
-  await openSceneByRef(app, { id: 'who-has-the-file', variant: null });
+  await openSceneByRef({ id: 'who-has-the-file', variant: null });
   const seen: string[] = [];
   while (seen.length < 5) {
-    const next = getNextSceneForReader(app.getState());
+    const next = getNextSceneForReader(appStore.getState());
     if (next === null) break;
-    await openSceneByRef(app, next);
+    await openSceneByRef(next);
     seen.push([next.id, next.variant ?? []].flat().join('/'));
   }
   const file = 'who-has-the-file';
@@ -142,44 +151,44 @@ describe('a playlist', () => {
   ];
 
   it('leads on to the next scene and back to the last stop of the one before', async () => {
-    await openPlaylist(app, LIST);
+    await openPlaylist(LIST);
     for (
       let nth = 0;
-      nth < 60 && app.getState().source.kind === 'scene' && !describePosition().startsWith('old');
+      nth < 60 && appStore.getState().source.kind === 'scene' && !describePosition().startsWith('old');
       nth++
     ) {
       await press(advanceScene);
     }
-    expect(app.getState().source).toEqual({ kind: 'scene', id: 'old-term-trap', variant: 'off' });
+    expect(appStore.getState().source).toEqual({ kind: 'scene', id: 'old-term-trap', variant: 'off' });
     const wanted = (await listStops('best-leader')).pop();
-    app.getState().seekStep(0);
+    appStore.getState().seekStep(0);
     for (let nth = 0; nth < 10 && describePosition() !== wanted; nth++) await press(rewindToPreviousStop);
     expect(describePosition()).toBe(wanted);
   });
 
   it('opens the next scene once, however often the key is pressed until it is there', async () => {
-    await openPlaylist(app, LIST);
+    await openPlaylist(LIST);
     const last = (await listStops('best-leader')).pop();
     for (let nth = 0; nth < 60 && describePosition() !== last; nth++) await press(advanceScene);
     let opened = 0;
-    app.subscribe(({ source }, before) => {
+    appStore.subscribe(({ source }, before) => {
       if (source !== before.source) opened++;
     });
     for (let nth = 0; nth < 4 && opened === 0; nth++) {
-      await Promise.all([advanceScene(app), advanceScene(app), rewindToPreviousStop(app), advanceScene(app)]);
+      await Promise.all([advanceScene(), advanceScene(), rewindToPreviousStop(), advanceScene()]);
     }
     expect(opened).toBe(1);
-    expect(app.getState().source).toMatchObject({ id: 'old-term-trap' });
+    expect(appStore.getState().source).toMatchObject({ id: 'old-term-trap' });
   });
 
   it('stands in the address of its scenes, not in that of others, until it is left', async () => {
-    await openPlaylist(app, LIST);
-    expect(await buildLinkHash(app)).toBe('#/scene/best-leader?list=best-leader,old-term-trap/off');
-    await openSceneByRef(app, { id: 'same-log', variant: null });
-    expect(await buildLinkHash(app)).toBe('#/scene/same-log');
-    await openUrlHash(app, '#/scene/old-term-trap/off?list=best-leader,old-term-trap/off');
-    expect(app.getState().view.list).toBe('best-leader,old-term-trap/off');
-    leavePlaylist(app);
-    expect(await buildLinkHash(app)).toBe('#/scene/old-term-trap/off');
+    await openPlaylist(LIST);
+    expect(await buildLinkHash()).toBe('#/scene/best-leader?list=best-leader,old-term-trap/off');
+    await openSceneByRef({ id: 'same-log', variant: null });
+    expect(await buildLinkHash()).toBe('#/scene/same-log');
+    await openUrlHash('#/scene/old-term-trap/off?list=best-leader,old-term-trap/off');
+    expect(appStore.getState().view.list).toBe('best-leader,old-term-trap/off');
+    leavePlaylist();
+    expect(await buildLinkHash()).toBe('#/scene/old-term-trap/off');
   });
 });

@@ -1,25 +1,25 @@
 import { expect, it } from 'vitest';
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
-import { createApp } from '../../../src/page/state/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { appStore } from '../../../src/page/state/store.ts';
+import { resetAppStore } from '../reset-store.ts';
 
 it('tells whether the moment of a scene is the one that was sent', async () => {
-  const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
-  expect(await openUrlHash(app, '#/scene/first-election?s=12')).toEqual({ kind: 'fine' });
-  const hash = await buildLinkHash(app);
+  resetAppStore({ raftlight: 1, servers: 3 });
+  expect(await openUrlHash('#/scene/first-election?s=12')).toEqual({ kind: 'fine' });
+  const hash = await buildLinkHash();
   expect(hash).toMatch(/^#\/scene\/first-election\?s=12&h=[0-9a-f]{8}$/);
-  expect(await openUrlHash(app, hash)).toEqual({ kind: 'fine' });
+  expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
   // An old link to a scene whose rule has since been corrected.
-  expect(await openUrlHash(app, '#/scene/legal-logs/hole?s=3')).toEqual({ kind: 'differs', step: 3 });
-  expect(await openUrlHash(app, hash.replace(/h=.*/, 'h=00000000'))).toEqual({ kind: 'differs', step: 12 });
+  expect(await openUrlHash('#/scene/legal-logs/hole?s=3')).toEqual({ kind: 'differs', step: 3 });
+  expect(await openUrlHash(hash.replace(/h=.*/, 'h=00000000'))).toEqual({ kind: 'differs', step: 12 });
 });
 
 it('opens links to a run that a scene no longer plays in the variant that still does', async () => {
-  const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
+  resetAppStore({ raftlight: 1, servers: 3 });
   const shown = async (link: string): Promise<unknown> => {
-    expect(await openUrlHash(app, `#/scene/${link}`)).toEqual({ kind: 'fine' });
-    const { source, cursor } = app.getState();
+    expect(await openUrlHash(`#/scene/${link}`)).toEqual({ kind: 'fine' });
+    const { source, cursor } = appStore.getState();
     return source.kind === 'scene' && [source.variant, cursor.step];
   };
   expect(await shown('old-term-trap?s=150&h=13c435d3')).toEqual(['stays', 150]);
@@ -29,16 +29,16 @@ it('opens links to a run that a scene no longer plays in the variant that still 
   expect(await shown('old-term-trap?s=75&h=1c31b355')).toEqual([null, 75]);
   expect(await shown('old-term-trap?s=75')).toEqual([null, 75]);
   await shown('old-term-trap/d1?s=150');
-  const [, place] = (await buildLinkHash(app)).split('?');
+  const [, place] = (await buildLinkHash()).split('?');
   expect(await shown(`old-term-trap?${place}`)).toEqual([null, 150]);
 });
 
 it('goes from each stop to the next one, also where a stop shows what is done at its time', async () => {
-  const app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
-  await openUrlHash(app, '#/scene/old-term-trap');
-  const { scenario } = app.getState();
+  resetAppStore({ raftlight: 1, servers: 3 });
+  await openUrlHash('#/scene/old-term-trap');
+  const { scenario } = appStore.getState();
   for (const beat of scenario.beats ?? []) {
-    app.getState().jumpBeat(1);
-    expect(getStopAtCursor(app.getState())).toBe(beat);
+    appStore.getState().jumpBeat(1);
+    expect(getStopAtCursor(appStore.getState())).toBe(beat);
   }
 });

@@ -2,15 +2,13 @@ import { deflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { hash64 } from '../../../src/base/hash.ts';
 import { buildLinkHash, type OpenLinkResult, openUrlHash } from '../../../src/page/state/share.ts';
-import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
+import { appStore, currentTimeline } from '../../../src/page/state/store.ts';
 import { toBase64url } from '../../../src/run/scenario/link.ts';
-import { en } from '../../../src/texts/en/index.ts';
-
-let app: App;
+import { resetAppStore } from '../reset-store.ts';
 
 beforeEach(() => {
   localStorage.clear();
-  app = createApp({ raftlight: 1, servers: 3 }, () => en.shell);
+  resetAppStore({ raftlight: 1, servers: 3 });
   // A fake clock that advances by 20 ms each time it is read.
   let nowMs = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
@@ -26,15 +24,15 @@ function packed(payload: object, version: 1 | 2): string {
 /** Opens a link frame by frame, as the page does, and calls `each` after every frame. */
 async function frames(hash: string, each: (nth: number) => void = () => undefined): Promise<[OpenLinkResult, number]> {
   let isOver = false;
-  const opening = openUrlHash(app, hash).finally(() => {
+  const opening = openUrlHash(hash).finally(() => {
     isOver = true;
   });
   const isOpening = (): boolean => !isOver;
   let count = 0;
   while (isOpening()) {
     await new Promise((resolve) => setTimeout(resolve));
-    if (app.getState().progress === null) continue;
-    app.playhead.frame(16);
+    if (appStore.getState().progress === null) continue;
+    appStore.playhead.frame(16);
     each(++count);
   }
   return [await opening, count];
@@ -54,32 +52,32 @@ describe('a link that takes long', () => {
     const [outcome, count] = await frames(chosen);
     expect(outcome).toEqual({ kind: 'differs', step: 0 });
     expect(count).toBeGreaterThan(100);
-    expect(currentTimeline(app.getState()).spec.actions).toHaveLength(300);
-    expect(app.getState().progress).toBeNull();
+    expect(currentTimeline(appStore.getState()).spec.actions).toHaveLength(300);
+    expect(appStore.getState().progress).toBeNull();
   });
 
   it('can be stopped, and the page stays as it is', async () => {
-    const { scenario } = app.getState();
-    const [outcome, count] = await frames(chosen, (nth) => nth === 10 && app.getState().stopProgress());
+    const { scenario } = appStore.getState();
+    const [outcome, count] = await frames(chosen, (nth) => nth === 10 && appStore.getState().stopProgress());
     expect(outcome).toMatchObject({ kind: 'badLink', problem: { kind: 'stopped' } });
     expect(count).toBe(10);
-    expect(app.getState().scenario).toBe(scenario);
+    expect(appStore.getState().scenario).toBe(scenario);
   });
 
   it('with a far step goes there in frames, and says nothing wrong when it is stopped', async () => {
     const far = packed({ scenario: { raftlight: 1, servers: 3 }, step: 1_000_000_000 }, 1);
-    const [outcome] = await frames(far, (nth) => nth === 3 && app.getState().stopProgress());
+    const [outcome] = await frames(far, (nth) => nth === 3 && appStore.getState().stopProgress());
     expect(outcome).toEqual({ kind: 'fine' });
-    expect(app.getState().cursor.step).toBe(currentTimeline(app.getState()).steps);
+    expect(appStore.getState().cursor.step).toBe(currentTimeline(appStore.getState()).steps);
   });
 
   it('with more messages than anybody could look at ends where there are too many', async () => {
     const scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 60_000 } };
     const [outcome] = await frames(packed({ scenario, step: 900_000 }, 1));
     expect(outcome).toEqual({ kind: 'fine' });
-    const timeline = currentTimeline(app.getState());
+    const timeline = currentTimeline(appStore.getState());
     expect(timeline.isFull).toBe(true);
-    expect(app.getState().cursor.step).toBe(timeline.steps);
-    expect(await buildLinkHash(app)).toMatch(/^#\/run\/v1\./);
+    expect(appStore.getState().cursor.step).toBe(timeline.steps);
+    expect(await buildLinkHash()).toMatch(/^#\/run\/v1\./);
   });
 });

@@ -1,38 +1,38 @@
 import { beforeEach, expect, it } from 'vitest';
 import { stepOut, stepOver } from '../../../src/page/state/stepping.ts';
-import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
+import { appStore, currentTimeline } from '../../../src/page/state/store.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { resetAppStore } from '../reset-store.ts';
 
 const SCENARIO: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
-let app: App;
 
 beforeEach(() => {
   localStorage.clear();
-  app = createApp(SCENARIO, () => en.shell);
+  resetAppStore(SCENARIO);
 });
 
-const cursor = (): number => app.getState().cursor.step;
-const hostAt = (step: number): number | null => currentTimeline(app.getState()).index.server(step);
+const cursor = (): number => appStore.getState().cursor.step;
+const hostAt = (step: number): number | null => currentTimeline(appStore.getState()).index.server(step);
 
 it('steps over what others do, to the next event of the host on show or of the one that is selected', () => {
-  app.getState().seekStep(1);
+  appStore.getState().seekStep(1);
   const candidate = hostAt(1);
-  stepOver(app);
+  stepOver();
   expect(hostAt(cursor())).toBe(candidate);
   expect(cursor()).toBeGreaterThan(2);
   for (let step = 2; step < cursor(); step++) expect(hostAt(step)).not.toBe(candidate);
   const other = candidate === 2 ? 3 : 2;
-  app.getState().seekStep(1);
-  app.getState().select({ kind: 'server', id: other });
-  stepOver(app);
+  appStore.getState().seekStep(1);
+  appStore.getState().select({ kind: 'server', id: other });
+  stepOver();
   expect(hostAt(cursor())).toBe(other);
 });
 
 it('steps out to the first answer to what was sent', () => {
-  app.getState().seekStep(1);
-  stepOut(app);
-  const [first] = currentTimeline(app.getState()).eventsOf(cursor());
+  appStore.getState().seekStep(1);
+  stepOut();
+  const [first] = currentTimeline(appStore.getState()).eventsOf(cursor());
   expect(hostAt(cursor())).toBe(hostAt(1));
   expect(first?.fact).toMatchObject({
     type: 'MessageReceived',
@@ -41,7 +41,7 @@ it('steps out to the first answer to what was sent', () => {
 });
 
 it('says so when nothing comes back', () => {
-  app = createApp({ raftlight: 1, servers: 3, timers: { frozen: true } }, () => en.shell);
-  stepOut(app);
-  expect([cursor(), app.getState().notice?.text]).toEqual([0, en.shell.noSuchEventAhead]);
+  resetAppStore({ raftlight: 1, servers: 3, timers: { frozen: true } });
+  stepOut();
+  expect([cursor(), appStore.getState().notice?.text]).toEqual([0, en.shell.noSuchEventAhead]);
 });

@@ -6,28 +6,21 @@ import { subscribeFrame } from '../../../src/page/state/frame.ts';
 import { restoreSession, serializeSession } from '../../../src/page/state/session.ts';
 import { openScenarioFile } from '../../../src/page/state/share.ts';
 import { runToBreakpointHit } from '../../../src/page/state/stepping.ts';
-import { type App, createApp, currentBranch, currentTimeline } from '../../../src/page/state/store.ts';
-import type { AppState, Breakpoint } from '../../../src/page/state/types.ts';
+import { appStore, currentBranch, currentTimeline } from '../../../src/page/state/store.ts';
+import type { Breakpoint } from '../../../src/page/state/types.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { replaceActionInRun } from '../../../src/run/timeline/edit.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
+import { resetAppStore } from '../reset-store.ts';
 
 const SCENARIO: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
-const TEXTS = {
-  nothingLeft: 'nothing left',
-  noSuchEventAhead: 'none ahead',
-  noSuchEventBefore: 'none before',
-  mainBranch: 'main',
-  branchName: (count: number) => `branch ${count}`,
-};
 
 const labels = en.dialogs.breakpoints;
 
-let app: App;
-const state = (): AppState & ReturnType<App['getState']> => app.getState();
+const state = () => appStore.getState();
 const factsAt = (step: number): string[] =>
   currentTimeline(state())
     .eventsOf(step)
@@ -36,17 +29,17 @@ const factsAt = (step: number): string[] =>
 /** Plays for the given virtual time, in frames of `frameMs`. */
 function playFor(virtualMs: number, frameMs: number): void {
   state().play();
-  for (let elapsed = 0; elapsed < virtualMs / state().speed; elapsed += frameMs) app.playhead.frame(frameMs);
+  for (let elapsed = 0; elapsed < virtualMs / state().speed; elapsed += frameMs) appStore.playhead.frame(frameMs);
   state().pause();
 }
 
 function finishGlide(): void {
-  for (let nth = 0; nth < 40; nth++) app.playhead.frame(16);
+  for (let nth = 0; nth < 40; nth++) appStore.playhead.frame(16);
 }
 
 beforeEach(() => {
   localStorage.clear();
-  app = createApp(SCENARIO, () => TEXTS);
+  resetAppStore(SCENARIO);
 });
 
 describe('branches', () => {
@@ -111,22 +104,23 @@ describe('playing', () => {
     playFor(1900, frameMs);
     const { step } = state().cursor;
     expect(step).toBeGreaterThan(100);
-    const stepped = createApp(SCENARIO, () => TEXTS);
-    stepped.getState().seekStep(step);
-    const hashOf = (other: App): string => hashInternalState(currentTimeline(other.getState()).worldAt(step));
-    expect(hashOf(app)).toBe(hashOf(stepped));
+    const hashAtStep = (): string => hashInternalState(currentTimeline(state()).worldAt(step));
+    const played = hashAtStep();
+    resetAppStore(SCENARIO);
+    state().seekStep(step);
+    expect(hashAtStep()).toBe(played);
   });
 
   it('moves nobody but the moving parts in a frame without a step', () => {
     state().setSpeed(0.01);
     let updates = 0;
     let frames = 0;
-    app.subscribe(() => updates++);
+    appStore.subscribe(() => updates++);
     const stop = subscribeFrame(() => frames++);
     state().play();
     updates = 0;
     frames = 0;
-    for (let nth = 0; nth < 20; nth++) app.playhead.frame(16);
+    for (let nth = 0; nth < 20; nth++) appStore.playhead.frame(16);
     expect(state().cursor.step).toBe(0);
     expect(updates).toBe(0);
     expect(frames).toBe(20);
@@ -135,17 +129,17 @@ describe('playing', () => {
 
   it('stands still while paused', () => {
     playFor(50, 16);
-    const { displayUs } = app.playhead;
-    app.playhead.frame(1000);
-    expect(app.playhead.displayUs).toBe(displayUs);
-    expect(app.playhead.isMoving).toBe(false);
+    const { displayUs } = appStore.playhead;
+    appStore.playhead.frame(1000);
+    expect(appStore.playhead.displayUs).toBe(displayUs);
+    expect(appStore.playhead.isMoving).toBe(false);
   });
 
   it('stops at a broken promise', () => {
-    app = createApp({ ...SCENARIO, servers: 3, broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }, () => TEXTS);
+    resetAppStore({ ...SCENARIO, servers: 3, broken: ['replyBeforeDurable'], disks: { writeMs: 5 } });
     state().setSpeed(1);
     state().play();
-    for (let nth = 0; nth < 200 && state().playing; nth++) app.playhead.frame(16);
+    for (let nth = 0; nth < 200 && state().playing; nth++) appStore.playhead.frame(16);
     const first = currentTimeline(state()).violations[0];
     expect(first?.invariant).toBe('durableBeforeReply');
     expect(state().playing).toBe(false);
@@ -179,13 +173,13 @@ describe('breakpoints', () => {
 
   it('are run to, forward beyond what was played, and back', () => {
     state().setBreakpoints([at('S1.commitIndex > 99'), at('any(role == "leader")')]);
-    runToBreakpointHit(app, 1);
+    runToBreakpointHit(1);
     const { step } = state().cursor;
     const leader = [1, 2, 3, 4, 5].find((id) => leads(step, id)) ?? 0;
     expect(leader).toBeGreaterThan(0);
     expect(leads(step - 1, leader)).toBe(false);
     state().seekStep(step + 200);
-    runToBreakpointHit(app, -1);
+    runToBreakpointHit(-1);
     expect(state().cursor.step).toBe(step);
   });
 
@@ -193,7 +187,7 @@ describe('breakpoints', () => {
     state().setSpeed(1);
     state().setBreakpoints([at('event.type == "RoleChanged"')]);
     state().play();
-    for (let nth = 0; nth < 200 && state().playing; nth++) app.playhead.frame(16);
+    for (let nth = 0; nth < 200 && state().playing; nth++) appStore.playhead.frame(16);
     expect(state().playing).toBe(false);
     expect(factsAt(state().cursor.step)).toContain('RoleChanged');
     const { step } = state().cursor;
@@ -202,7 +196,7 @@ describe('breakpoints', () => {
 
   it('stop from the hit on that is asked for, run to and played', () => {
     state().setBreakpoints([at('event.type == "VoteDecided"', 3)]);
-    runToBreakpointHit(app, 1);
+    runToBreakpointHit(1);
     const { step } = state().cursor;
     const votesBefore = Array.from({ length: step }, (_, before) => factsAt(before)).flat();
     expect(factsAt(step)).toContain('VoteDecided');
@@ -210,55 +204,55 @@ describe('breakpoints', () => {
     state().seekStep(0);
     state().setSpeed(1);
     state().play();
-    for (let nth = 0; nth < 200 && state().playing; nth++) app.playhead.frame(16);
+    for (let nth = 0; nth < 200 && state().playing; nth++) appStore.playhead.frame(16);
     expect(state().cursor.step).toBe(step);
-    runToBreakpointHit(app, -1);
+    runToBreakpointHit(-1);
     expect([state().cursor.step, state().notice?.text]).toEqual([step, labels.noneBefore]);
   });
 
   it('a long search goes on frame by frame, says how far it is, and can be stopped', () => {
     tickMs = 5;
     state().setBreakpoints([at('event.type == "OperationFinished"')]);
-    runToBreakpointHit(app, 1);
+    runToBreakpointHit(1);
     expect(state().progress).toBe(0);
-    app.playhead.frame(16);
+    appStore.playhead.frame(16);
     expect(state().progress).toBeGreaterThan(0);
     state().stopProgress();
     expect(state().progress).toBeNull();
     const { steps } = currentTimeline(state());
-    app.playhead.frame(16);
+    appStore.playhead.frame(16);
     expect(currentTimeline(state()).steps).toBe(steps);
-    runToBreakpointHit(app, 1);
-    for (let nth = 0; nth < 2000 && state().progress !== null; nth++) app.playhead.frame(16);
+    runToBreakpointHit(1);
+    for (let nth = 0; nth < 2000 && state().progress !== null; nth++) appStore.playhead.frame(16);
     expect(state().notice?.text).toBe(labels.noneAhead);
   });
 
   it('say so when none is on or none is hit, and the cursor stays', () => {
-    runToBreakpointHit(app, 1);
+    runToBreakpointHit(1);
     expect(state().notice?.text).toBe(labels.noneOn);
     state().setBreakpoints([at('S1.currentTerm > 900')]);
-    runToBreakpointHit(app, 1);
+    runToBreakpointHit(1);
     expect([state().notice?.text, state().cursor.step]).toEqual([labels.noneAhead, 0]);
-    runToBreakpointHit(app, -1);
+    runToBreakpointHit(-1);
     expect(state().notice?.text).toBe(labels.noneBefore);
     state().setBreakpoints([{ ...at('any(up)'), isOn: false }]);
-    runToBreakpointHit(app, 1);
+    runToBreakpointHit(1);
     expect(state().notice?.text).toBe(labels.noneOn);
   });
 
   it('a jump that finds nothing says so too', () => {
     state().jump(['violation'], 1);
     finishGlide();
-    expect(state().notice?.text).toBe('none ahead');
+    expect(state().notice?.text).toBe(en.shell.noSuchEventAhead);
   });
 });
 
 describe('stepping', () => {
   it('glides to the next step, and back lands on the one before', () => {
     state().stepForward();
-    app.playhead.frame(160);
+    appStore.playhead.frame(160);
     expect(state().cursor.step).toBe(0);
-    expect(app.playhead.displayUs).toBeGreaterThan(0);
+    expect(appStore.playhead.displayUs).toBeGreaterThan(0);
     finishGlide();
     expect(state().cursor.step).toBe(1);
     state().stepForward();
@@ -270,9 +264,9 @@ describe('stepping', () => {
   });
 
   it('says so when nothing is left to happen', () => {
-    app = createApp({ ...SCENARIO, timers: { frozen: true } }, () => TEXTS);
+    resetAppStore({ ...SCENARIO, timers: { frozen: true } });
     state().stepForward();
-    expect(state().notice?.text).toBe('nothing left');
+    expect(state().notice?.text).toBe(en.shell.nothingLeft);
   });
 
   it('jumps to kinds of steps, playing on where it has to', () => {
@@ -363,14 +357,15 @@ describe('a session', () => {
     state().seekStep(150);
     const kept: unknown = JSON.parse(JSON.stringify(serializeSession(state(), state().cursor)));
     const hash = stateHash(currentTimeline(state()).worldAt(150));
-    const other = createApp(SCENARIO, () => TEXTS);
+    const { branches, cursor } = state();
+    resetAppStore(SCENARIO);
     const restored = restoreSession(kept);
-    if (restored !== null) other.getState().openSession(restored);
-    expect(other.getState().branches.map(({ name }) => name)).toEqual(state().branches.map(({ name }) => name));
-    expect(other.getState().cursor).toEqual(state().cursor);
-    expect(stateHash(currentTimeline(other.getState()).worldAt(150))).toBe(hash);
-    other.getState().switchBranch(1);
-    expect(other.getState().cursor.step).toBe(60);
+    if (restored !== null) state().openSession(restored);
+    expect(state().branches.map(({ name }) => name)).toEqual(branches.map(({ name }) => name));
+    expect(state().cursor).toEqual(cursor);
+    expect(stateHash(currentTimeline(state()).worldAt(150))).toBe(hash);
+    state().switchBranch(1);
+    expect(state().cursor.step).toBe(60);
   });
 
   it('of something else is refused', () => {
@@ -382,7 +377,7 @@ describe('a file with a question that cannot be read', () => {
   it('is not opened, and the place is named', async () => {
     const choices = ['leader(S1)', 'leadr(S2)'].map((holds) => ({ says: { en: 'x' }, holds }));
     const beats = [{ at: 0, text: { en: '' }, question: { en: 'Who?' }, choices }];
-    const opening = await openScenarioFile(app, new File([JSON.stringify({ ...SCENARIO, beats })], 'mine.json'));
+    const opening = await openScenarioFile(new File([JSON.stringify({ ...SCENARIO, beats })], 'mine.json'));
     expect(opening).toEqual({
       kind: 'problem',
       message: 'beats[0].choices[1].holds, “leadr(S2)”: There is no “leadr”. Did you mean “leader”?',

@@ -8,7 +8,6 @@ import { listMenuCommands } from '../../../src/page/menus/commands.ts';
 import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/shell/keyboard-shortcuts.ts';
 import { createCommandContext } from '../../../src/page/state/command.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import type { Selection } from '../../../src/page/state/types.ts';
 import { closeWhyNotPanel } from '../../../src/page/why-not/questions.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -127,7 +126,7 @@ it('explains a refused vote where it was refused', async () => {
 });
 
 it('is asked by a key about what is selected, and closed by Esc or another selection', async () => {
-  onTestFinished(installKeyboardShortcuts(appStore));
+  onTestFinished(installKeyboardShortcuts());
   select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
   await userEvent.keyboard('w');
   await answer();
@@ -141,7 +140,7 @@ it('is asked by a key about what is selected, and closed by Esc or another selec
 });
 
 it('says so where nothing is open', async () => {
-  onTestFinished(installKeyboardShortcuts(appStore));
+  onTestFinished(installKeyboardShortcuts());
   await userEvent.keyboard('w');
   await screen.findByRole('complementary');
   expect(app().notice?.text).toBe(en.whyNot.nothingOpen);

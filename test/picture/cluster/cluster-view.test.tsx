@@ -2,7 +2,7 @@ import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import Roles from '../../../src/picture/protocols/roles.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';

@@ -1,9 +1,9 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { openMenuStore } from '../../../src/page/state/open-menu.ts';
 import { openPanel } from '../../../src/page/state/panels.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';

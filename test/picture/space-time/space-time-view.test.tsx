@@ -1,8 +1,8 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { openMenuStore } from '../../../src/page/state/open-menu.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import SpaceTimeView from '../../../src/picture/space-time/space-time-view.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep, timeline } from '../../page/page.tsx';

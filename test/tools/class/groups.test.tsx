@@ -1,9 +1,8 @@
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { findOriginalSceneBranch } from '../../../src/page/state/branching.ts';
-import { loadEngine } from '../../../src/page/state/engine.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
+import { loadEngine } from '../../../src/page/state/load-engine.ts';
 import { openSceneByRef } from '../../../src/page/state/playlist.ts';
-import { currentTimeline, seekToCursor } from '../../../src/page/state/store.ts';
+import { appStore, currentTimeline, seekToCursor } from '../../../src/page/state/store.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { getRoundPosition, NO_OPTION, YES_OPTION } from '../../../src/tools/class/model/decisions.ts';
 import type { AnswerCounts } from '../../../src/tools/class/model/protocol.ts';
@@ -22,13 +21,12 @@ afterEach(() => classroomStore.setState(INITIAL_CLASSROOM_STATE));
 const headline = () => getGroupDecisionHeadline(appStore.getState(), classroomStore.getState());
 
 async function open(id: string): Promise<void> {
-  await openSceneByRef(appStore, { id, variant: null });
+  await openSceneByRef({ id, variant: null });
   classroomStore.setState({ ...INITIAL_CLASSROOM_STATE, salt: 'salt', playsServers: true });
 }
 
 function toNextRound() {
   seekToCursor(
-    appStore,
     getRoundPosition(getUpcomingDecisions(appStore.getState(), classroomStore.getState())) ?? { step: 0, atUs: 0 },
   );
   return getPendingDecisions(appStore.getState(), classroomStore.getState());

@@ -4,7 +4,6 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { buildPlaylistSchedule } from '../../../src/page/shared/playlist-schedule.ts';
 import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import {
   getNextSceneForReader,
   leavePlaylist,
@@ -44,13 +43,13 @@ it('leads through ten scenes of Raft, each to the next', async () => {
   expect(routeStore.getState()).toBeNull();
   const seen = [app().source];
   for (let next = getNextSceneForReader(app()); next !== null; next = getNextSceneForReader(app())) {
-    await openSceneByRef(appStore, next);
+    await openSceneByRef(next);
     expect(app().scenario.lesson).toBeUndefined();
     seen.push(app().source);
   }
   expect(seen).toMatchObject(NAMED_PLAYLISTS.path);
   expect(seen).toHaveLength(10);
-  leavePlaylist(appStore);
+  leavePlaylist();
 });
 
 it('says on the path what is at stake, hands over at the last stop, and ends at Practise', async () => {
@@ -58,19 +57,19 @@ it('says on the path what is at stake, hands over at the last stop, and ends at 
   render(<ContinueToPractiseButton />);
   for (const [place, { before, stake, handOver }] of Object.values(en.path).entries()) {
     expect(screen.queryByRole('button')).toBeNull();
-    await act(() => openPlaylist(appStore, NAMED_PLAYLISTS.path, place));
+    await act(() => openPlaylist(NAMED_PLAYLISTS.path, place));
     expect(getStopAtCursor(app())).toBeNull();
     expect(getLearningPathHeadline(app())).toMatchObject({ above: before, main: stake });
     const first = 0;
     const last = (app().scenario.beats?.length ?? 0) - 1;
-    act(() => seekToStop(appStore, first));
+    act(() => seekToStop(first));
     expect(getLearningPathHeadline(app())).toBeNull();
-    act(() => seekToStop(appStore, last));
+    act(() => seekToStop(last));
     expect(getLearningPathHeadline(app())).toEqual({ below: handOver });
   }
   await userEvent.click(screen.getByRole('button', { name: words.toPractise }));
   expect(routeStore.getState()).toMatchObject({ place: 'practise' });
-  act(() => leavePlaylist(appStore));
+  act(() => leavePlaylist());
   expect(getLearningPathHeadline(app())).toBeNull();
 });
 

@@ -1,7 +1,6 @@
 import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { leavePlaylist, openPlaylist, persistedUserPlaylist } from '../../../src/page/state/playlist.ts';
 import { buildLinkHash } from '../../../src/page/state/share.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
@@ -10,7 +9,7 @@ import { app, openDefaultRun, renderRoute } from '../../page/page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
-  leavePlaylist(appStore);
+  leavePlaylist();
   openDefaultRun();
 });
 
@@ -61,9 +60,9 @@ it('leads from scene to scene in the bar at the head of the page', async () => {
 
 it('stays in the link of each of its scenes, until somebody changes the cluster', async () => {
   for (const [place, { id }] of NAMED_PLAYLISTS.lecture.entries()) {
-    await openPlaylist(appStore, NAMED_PLAYLISTS.lecture, place);
-    expect(await buildLinkHash(appStore)).toBe(`#/scene/${id}?list=lecture`);
+    await openPlaylist(NAMED_PLAYLISTS.lecture, place);
+    expect(await buildLinkHash()).toBe(`#/scene/${id}?list=lecture`);
   }
   app().changeScenario((scenario) => ({ ...scenario, seed: 99 }));
-  expect(await buildLinkHash(appStore)).toMatch(/^#\/run\//);
+  expect(await buildLinkHash()).toMatch(/^#\/run\//);
 });

@@ -1,7 +1,6 @@
 import { render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { buildScenarioFile } from '../../../src/page/state/share.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import AuthorWindow from '../../../src/tools/lecture/scene-editor-dialog.tsx';
@@ -33,7 +32,7 @@ it('makes a scene of what was played: stops where the cursor stands, a question 
   await replaceFieldText(b, 'count(role == "leader") == 0');
   await userEvent.click(screen.getByRole('button', { name: 'Play it and check' }));
   expect(screen.getByText(/^Nothing is missing/)).toBeInTheDocument();
-  const saved = parseScenario(buildScenarioFile(appStore).text);
+  const saved = parseScenario(buildScenarioFile().text);
   expect(saved.ok && saved.value.beats?.[0]).toMatchObject({
     text: { en: 'Somebody leads.' },
     question: { en: 'Who?' },
@@ -95,9 +94,9 @@ it('lets people find out which rule is broken', async () => {
   render(<AuthorWindow />);
   const secret = screen.getByRole('checkbox', { name: /^Do not say which rules/ });
   await userEvent.click(secret);
-  expect(parseScenario(buildScenarioFile(appStore).text)).toMatchObject({
+  expect(parseScenario(buildScenarioFile().text)).toMatchObject({
     value: { secret: true, broken: ['voteTwice'] },
   });
   await userEvent.click(secret);
-  expect(buildScenarioFile(appStore).text).not.toContain('secret');
+  expect(buildScenarioFile().text).not.toContain('secret');
 });

@@ -2,7 +2,6 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import NotRaft from '../../../src/page/shell/not-raft.tsx';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { getVisibleBrokenRules, type Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
@@ -93,10 +92,10 @@ it.each(LAB_BROKEN_RULES)(
 
 it('begins with a rule that fails after one act, says which act, and goes on when it is found', async () => {
   labRulesFoundByUser.update(() => []);
-  act(() => openNextLabExercise(appStore));
+  act(() => openNextLabExercise());
   expect(screen.getByText(lab.toTry.forgetVoteOnRestart)).toBeInTheDocument();
   act(() => app().act({ do: 'restart', server: 5 }));
   expect(await screen.findByRole('heading', { name: lab.ends.found })).toBeInTheDocument();
-  act(() => openNextLabExercise(appStore));
+  act(() => openNextLabExercise());
   expect(app().scenario.broken).toEqual([LAB_BROKEN_RULES[1]]);
 });

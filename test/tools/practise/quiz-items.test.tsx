@@ -2,7 +2,6 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { getActiveQuestion } from '../../../src/page/state/quiz.ts';
 import { openUrlHash } from '../../../src/page/state/share.ts';
 import { getHostNamer } from '../../../src/page/state/text.ts';
@@ -24,7 +23,7 @@ function items() {
 
 /** Opens a quiz item's link and returns the question asked there. */
 async function openQuestionLink({ link }: Pick<QuizItem, 'link'>): Promise<ReturnType<typeof getActiveQuestion>> {
-  expect(await openUrlHash(appStore, new URL(link).hash)).toEqual({ kind: 'fine' });
+  expect(await openUrlHash(new URL(link).hash)).toEqual({ kind: 'fine' });
   return getActiveQuestion(app());
 }
 

@@ -2,7 +2,6 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { advanceScene } from '../../../src/page/state/presenting.ts';
 import { computeCorrectAnswer, getActiveQuestion, submitGuess } from '../../../src/page/state/quiz.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
@@ -45,7 +44,7 @@ it('has a link that asks the same question', async () => {
   await ask(words.winners.title);
   const right = computeCorrectAnswer(app(), 0);
   const { scenario } = app();
-  expect(await openUrlHash(appStore, await buildLinkHash(appStore))).toEqual({ kind: 'fine' });
+  expect(await openUrlHash(await buildLinkHash())).toEqual({ kind: 'fine' });
   expect(formatScenario(app().scenario)).toBe(formatScenario(scenario));
   expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
   expect(computeCorrectAnswer(app(), 0)).toEqual(right);
@@ -53,8 +52,7 @@ it('has a link that asks the same question', async () => {
 
 it('goes on with the next question on the stage, too', async () => {
   await ask(words.window);
-  for (let press = 0; press < 20 && app().scenario.title === words.legalLog.title; press++)
-    await advanceScene(appStore);
+  for (let press = 0; press < 20 && app().scenario.title === words.legalLog.title; press++) await advanceScene();
   expect(app().scenario.title).toBe(words.followerLog.title);
 });
 
@@ -82,7 +80,7 @@ it('asks the questions of scenes and random ones in one row, each once', async (
     before = app().source;
     asked.push(`${app().scenario.title ?? ''} ${beat}`);
     kinds.push(before.kind);
-    act(() => submitGuess(appStore, beat, app().scenario.beats?.[beat]?.choices === undefined ? [] : 0));
+    act(() => submitGuess(beat, app().scenario.beats?.[beat]?.choices === undefined ? [] : 0));
     await userEvent.click(await screen.findByRole('button', { name: words.next }));
   }
   expect(new Set(asked).size).toBe(3);

@@ -2,7 +2,6 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { appStore } from '../../../src/page/state/hooks.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
@@ -78,7 +77,7 @@ describe('the judge', () => {
 });
 
 async function follow(hash: string): Promise<string | null | undefined> {
-  const opening = await act(() => openUrlHash(appStore, hash));
+  const opening = await act(() => openUrlHash(hash));
   const request = opening.kind === 'written' ? opening.request : null;
   return act(async () => practiseTool.openLink?.(app().view, request));
 }
@@ -87,7 +86,7 @@ describe('a task on the page', () => {
   beforeEach(() => bestMoveCountByTask.update(() => ({})));
 
   it('stops where it is solved, keeps the result, and has a link that plays it for others', async () => {
-    act(() => openTask(appStore, task('two-leaders')));
+    act(() => openTask(task('two-leaders')));
     render(<LivePicture />);
     expect(await screen.findByText(words.left(3, 3))).toBeInTheDocument();
     applyActions({ do: 'fireTimer', server: 3, timer: 0 });
@@ -112,11 +111,11 @@ describe('a task on the page', () => {
   });
 
   it('has a link also where an act has no words', async () => {
-    act(() => openTask(appStore, task('two-leaders')));
+    act(() => openTask(task('two-leaders')));
     seekToMs(55);
     applyActions({ do: 'delay', message: { from: 1, to: 2, ordinal: 1, copy: 0 }, byUs: 5000 });
     const { step } = app().cursor;
-    const hash = await buildLinkHash(appStore);
+    const hash = await buildLinkHash();
     expect(hash).toMatch(/^#\/run\/v1\./);
     await follow(hash);
     expect(getCurrentTaskAttempt(app())).toMatchObject({ task: { name: 'two-leaders' }, given: 1 });
@@ -124,7 +123,7 @@ describe('a task on the page', () => {
   });
 
   it('does not count a value that was set by hand', () => {
-    act(() => openTask(appStore, task('two-leaders')));
+    act(() => openTask(task('two-leaders')));
     applyActions({ do: 'tell', address: 2, order: { type: 'Edit', edit: { field: 'role', value: 'leader' } } });
     expect(getCurrentTaskAttempt(app())?.state).toBe('forbidden');
     expect(bestMoveCountByTask.get()).toEqual({});

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import { buildScenarioFile } from '../../../src/page/state/share.ts';
-import { type App, createApp, currentTimeline } from '../../../src/page/state/store.ts';
+import { appStore, currentTimeline } from '../../../src/page/state/store.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -13,20 +13,19 @@ import { runSearchInSlices } from '../../../src/tools/search/state/search-in-sli
 import { createSearchTask } from '../../../src/tools/search/state/search-store.ts';
 import type { FoundScenario, SearchTask } from '../../../src/tools/search/state/task.ts';
 import { describeNonDefaultSettings, openFoundRun } from '../../../src/tools/search/view/found-run.tsx';
+import { resetAppStore } from '../../page/reset-store.ts';
 
 const cluster: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
-const newApp = (scenario: Scenario) => createApp(scenario, () => en.shell);
 
 /** Searches from the current step for a run that reaches the given term, and shows it. */
-function showRunTo(app: App, term: number): Promise<FoundScenario> {
+function showRunTo(term: number): Promise<FoundScenario> {
   return show(
-    app,
-    createSearchTask(app.getState(), { kind: 'always', source: `always all(currentTerm < ${term})` }, null),
+    createSearchTask(appStore.getState(), { kind: 'always', source: `always all(currentTerm < ${term})` }, null),
   );
 }
 
 /** Passes the result as a copy, as a worker would. */
-async function show(app: App, task: SearchTask): Promise<FoundScenario> {
+async function show(task: SearchTask): Promise<FoundScenario> {
   const found = await new Promise<FoundScenario>((resolve) => {
     const work = runSearchInSlices({ ...task, way: 'random' }, 5, (report) => {
       if (report.found === null || !report.isComplete) return;
@@ -34,65 +33,65 @@ async function show(app: App, task: SearchTask): Promise<FoundScenario> {
       resolve(structuredClone(report.found));
     });
   });
-  openFoundRun(app, task, found, '');
+  openFoundRun(task, found, '');
   return found;
 }
 
 it('opens a run that was found from a run that was found, just as the search has played it', async () => {
-  const app = newApp(cluster);
-  app.getState().seekTime(300_000);
-  await showRunTo(app, 3);
-  app.getState().stepForward();
-  const { scenario, step } = await showRunTo(app, 5);
+  resetAppStore(cluster);
+  appStore.getState().seekTime(300_000);
+  await showRunTo(3);
+  appStore.getState().stepForward();
+  const { scenario, step } = await showRunTo(5);
   const played = Timeline.of(scenarioToSpec(scenario));
   played.extendTo({ steps: step });
-  expect(stateHash(currentTimeline(app.getState()).worldAt(step))).toBe(stateHash(played.worldAt(step)));
+  expect(stateHash(currentTimeline(appStore.getState()).worldAt(step))).toBe(stateHash(played.worldAt(step)));
 });
 
 it('tells the run to whoever opens its file, and what the next event breaks', async () => {
-  const app = newApp(cluster);
-  await show(app, createSearchTask(app.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
-  const { step } = app.getState().cursor;
-  const other = newApp(cluster);
-  const file = parseScenario(buildScenarioFile(app).text);
-  if (file.ok) other.getState().openScenario(file.value, { kind: 'link' });
-  other.getState().seekStep(step);
-  expect(getStopAtCursor(other.getState())?.text.en).toMatch(
+  resetAppStore(cluster);
+  await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
+  const { step } = appStore.getState().cursor;
+  const file = parseScenario(buildScenarioFile().text);
+  resetAppStore(cluster);
+  if (file.ok) appStore.getState().openScenario(file.value, { kind: 'link' });
+  appStore.getState().seekStep(step);
+  expect(getStopAtCursor(appStore.getState())?.text.en).toMatch(
     /^S\d starts an election\. The next event breaks the safety rule “Terms and votes”\. S\d votes for S\d\. Raft would refuse the vote, but S\d gives it\.$/,
   );
-  other.getState().jumpBeat(-1);
-  expect(getStopAtCursor(other.getState())?.text.en).toMatch(/^S\d starts an election\. S\d votes for S\d\.$/);
-  other.getState().stepForward();
-  other.getState().stepForward();
-  expect(currentTimeline(other.getState()).violations).toHaveLength(1);
+  appStore.getState().jumpBeat(-1);
+  expect(getStopAtCursor(appStore.getState())?.text.en).toMatch(/^S\d starts an election\. S\d votes for S\d\.$/);
+  appStore.getState().stepForward();
+  appStore.getState().stepForward();
+  expect(currentTimeline(appStore.getState()).violations).toHaveLength(1);
 });
 
 it('keeps the stops before the search, and leaves the run that was searched with all of its own', async () => {
   const before = { at: 100, text: { en: 'Nobody leads.' } };
   const after = { at: 5000, text: { en: 'The same server still leads.' } };
-  const app = newApp({ ...cluster, beats: [before, after] });
-  app.getState().seekTime(1_000_000);
-  await showRunTo(app, 3);
-  const { beats = [] } = app.getState().scenario;
+  resetAppStore({ ...cluster, beats: [before, after] });
+  appStore.getState().seekTime(1_000_000);
+  await showRunTo(3);
+  const { beats = [] } = appStore.getState().scenario;
   expect(beats[0]).toBe(before);
   expect(beats).not.toContain(after);
   expect(beats.at(-1)?.text.en).toContain('After the next event this does not hold: always all(currentTerm < 3)');
-  app.getState().switchBranch(1);
-  expect(app.getState().scenario.beats).toEqual([before, after]);
-  app.getState().switchBranch(2);
-  expect(app.getState().scenario.beats).toEqual(beats);
+  appStore.getState().switchBranch(1);
+  expect(appStore.getState().scenario.beats).toEqual([before, after]);
+  appStore.getState().switchBranch(2);
+  expect(appStore.getState().scenario.beats).toEqual(beats);
 });
 
 it('leaves out stops at later events where somebody goes on in another way', async () => {
-  const app = newApp(cluster);
-  await show(app, createSearchTask(app.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
-  const told = app.getState().scenario.beats;
+  resetAppStore(cluster);
+  await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
+  const told = appStore.getState().scenario.beats;
   expect(told).toHaveLength(2);
-  app.getState().seekStep(1);
-  app.getState().act({ do: 'crash', server: 1 });
-  expect(app.getState().scenario.beats).toBeUndefined();
-  app.getState().switchBranch(1);
-  expect(app.getState().scenario.beats).toEqual(told);
+  appStore.getState().seekStep(1);
+  appStore.getState().act({ do: 'crash', server: 1 });
+  expect(appStore.getState().scenario.beats).toBeUndefined();
+  appStore.getState().switchBranch(1);
+  expect(appStore.getState().scenario.beats).toEqual(told);
 });
 
 it('names the settings without which a run would do no harm, and no others', () => {

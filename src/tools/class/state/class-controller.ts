@@ -1,9 +1,8 @@
 import { isAudienceWindow, takeWindowSyncLead } from '../../../page/state/audience.ts';
-import { appStore } from '../../../page/state/hooks.ts';
 import { overlayStore } from '../../../page/state/presentation-overlay.ts';
 import { hasJustAutoPaused } from '../../../page/state/presenting.ts';
 import { compareCursors } from '../../../page/state/quiz.ts';
-import { currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
 import { notifyToolsChanged } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { getMessages } from '../../../texts/index.ts';
@@ -46,7 +45,7 @@ function handleArrowKey(direction: 1 | -1): boolean {
   if (poll?.stage === 'asked') return stepPoll(state, classState, poll, direction);
   if (direction === -1 || !isClassPlayingServers(state, classState)) return false;
   if (getPendingDecisions(state, classState).length > 0) {
-    if (classState.deciding !== null && !hasJustAutoPaused(appStore))
+    if (classState.deciding !== null && !hasJustAutoPaused())
       updateClassroomState({ deciding: { ...classState.deciding, isOver: true } });
     return true;
   }

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { appStore } from '../../../page/state/hooks.ts';
 import { getStorageKey } from '../../../page/state/persisted.ts';
 import { overlayStore } from '../../../page/state/presentation-overlay.ts';
+import { appStore } from '../../../page/state/store.ts';
 import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { RunCursor } from '../../../page/state/types.ts';
 import type { ServerDecision } from '../model/decisions.ts';

@@ -1,11 +1,10 @@
 import { stateHash } from '../../../engine/cluster/encode.ts';
 import { deflateCompression } from '../../../page/state/compression.ts';
-import { appStore } from '../../../page/state/hooks.ts';
 import { overlayStore } from '../../../page/state/presentation-overlay.ts';
 import { compareCursors } from '../../../page/state/quiz.ts';
 import { getStopFinder } from '../../../page/state/scene-stops.ts';
 import { toScenarioWithActions } from '../../../page/state/session.ts';
-import { currentTimeline } from '../../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { createSceneTextLocalizer } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
 import { openPrintDialog } from '../../../page/shared/print-layout.tsx';
-import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
 import { closeDialog, openDialog } from '../../../page/state/open-dialog.ts';
 import { openSceneByRef } from '../../../page/state/playlist.ts';
 import { startPresenting } from '../../../page/state/presenting.ts';
@@ -169,7 +169,7 @@ function ServersSection() {
     updateClassroomState({ playsServers: wanted });
   };
   const openScene = async (): Promise<void> => {
-    await openSceneByRef(appStore, { id: 'class-is-the-cluster', variant: null });
+    await openSceneByRef({ id: 'class-is-the-cluster', variant: null });
     choose(true);
   };
   return (

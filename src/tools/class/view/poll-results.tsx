@@ -1,6 +1,5 @@
 import type { KeyboardEvent } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { appStore } from '../../../page/state/hooks.ts';
 import { navigateByArrowKey } from '../../../page/state/presenting.ts';
 import { useText } from '../../../page/state/text.ts';
 import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
@@ -97,7 +96,7 @@ function CountInput({
     else if (direction === undefined) return;
     else {
       field.blur();
-      navigateByArrowKey(appStore, direction);
+      navigateByArrowKey(direction);
     }
     event.preventDefault();
   };

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { startBackgroundJob } from '../../../page/shared/background-job.ts';
-import { appStore } from '../../../page/state/hooks.ts';
+import { appStore } from '../../../page/state/store.ts';
 import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
 import { getMessages, loadMessages } from '../../../texts/index.ts';

@@ -1,6 +1,5 @@
-import { appStore } from '../../../page/state/hooks.ts';
 import { closeRoute, routeStore } from '../../../page/state/route.ts';
-import { currentTimeline } from '../../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { runWithProgress } from '../../../page/state/yielding.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
@@ -31,7 +30,7 @@ function readWithProgress<T>(
 ) {
   const total = files.reduce((sum, { size }) => sum + size, 1);
   const progress = { bytes: 0, isWanted: true };
-  return runWithProgress(appStore, async (pause) => {
+  return runWithProgress(async (pause) => {
     const yieldToPage = async (): Promise<boolean> => {
       progress.isWanted &&= await pause(Math.min(0.99, progress.bytes / total));
       return progress.isWanted;
@@ -122,7 +121,7 @@ export async function openTraceAtLine(
 
 function replayToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
   const timeline = Timeline.of(spec);
-  return runWithProgress(appStore, async (pause) => {
+  return runWithProgress(async (pause) => {
     while (timeline.extendTo({ maxSteps: SLICE_SIZE.steps }) > 0) if (!(await pause(timeline.steps / steps))) break;
     return timeline;
   });

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { appStore } from '../../../page/state/hooks.ts';
 import { closeRoute } from '../../../page/state/route.ts';
+import { appStore } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import { CheckboxField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';

@@ -2,9 +2,9 @@ import './own-raft.css';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 
 import { Button } from '../../../page/shared/button.tsx';
-import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
 import { showRuleInSummary } from '../../../page/state/panels.ts';
-import { currentTimeline } from '../../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useHostNamer, useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { drawLogEntry } from '../../../picture/figure/log-row.ts';

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
+import { appStore } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import { SelectField, TextField } from '../../../page/windows/fields.tsx';
 import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';

@@ -5,7 +5,7 @@ import { persistedAnswers } from '../../../page/state/answers.ts';
 import { seekToStop } from '../../../page/state/presenting.ts';
 import { withLoadError } from '../../../page/state/resource-loading.ts';
 import { closeRoute } from '../../../page/state/route.ts';
-import type { App } from '../../../page/state/store.ts';
+import { appStore } from '../../../page/state/store.ts';
 import type { ScenarioOrigin } from '../../../page/state/types.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
@@ -54,33 +54,33 @@ function findUnansweredStop({ id, questions }: ListedScene): number | undefined 
 }
 
 /** Opens a scene at its first question that has not been asked yet or answered correctly. */
-export async function openSceneAtQuestion(app: App, scene: ListedScene): Promise<void> {
+export async function openSceneAtQuestion(scene: ListedScene): Promise<void> {
   const beat = findUnansweredStop(scene) ?? scene.questions[0] ?? 0;
   const found = await withLoadError('scene', loadSceneScenario(scene.id));
   if (!found.ok) return;
   asked.add(`${scene.id} ${beat}`);
   const source = { kind: 'scene', id: scene.id, variant: null, isPractised: true } as const;
-  app.getState().openScenario(found.value, source);
-  seekToStop(app, beat);
+  appStore.getState().openScenario(found.value, source);
+  seekToStop(beat);
   closeRoute();
 }
 
-export async function openNextQuizQuestion(app: App): Promise<void> {
+export async function openNextQuizQuestion(): Promise<void> {
   const { about, level } = quizPreferencesStore.getState();
   const scenes =
     about === '' ? LIBRARY.filter(({ isLesson }) => !isLesson) : CHAPTERS.find(({ title }) => title === about)?.scenes;
   const scene = scenes?.find((one) => findUnansweredStop(one) !== undefined);
   count++;
-  if (scene !== undefined && (about !== '' || count % RANDOM_EVERY !== 0)) return openSceneAtQuestion(app, scene);
+  if (scene !== undefined && (about !== '' || count % RANDOM_EVERY !== 0)) return openSceneAtQuestion(scene);
   const kind = RANDOM_QUESTION_KINDS.find((one) => one === about) ?? null;
   const continuesSequence = lastRandom?.inTurn === true && kind === null && lastRandom.order.level === level;
   const source =
     continuesSequence && lastRandom !== null
       ? nextRandomQuestionSource(lastRandom)
       : createRandomQuestionSource(kind, level);
-  app.getState().openScenario(await withLoadError('scene', loadRandomQuestionScenario(source.order)), source);
+  appStore.getState().openScenario(await withLoadError('scene', loadRandomQuestionScenario(source.order)), source);
   lastRandom = source;
-  seekToStop(app, 0);
+  seekToStop(0);
   closeRoute();
 }
 

@@ -1,9 +1,8 @@
 import { usToMs } from '../../../base/time.ts';
-import { appStore } from '../../../page/state/hooks.ts';
 import { persistedValue } from '../../../page/state/persisted.ts';
 import { closeRoute, openRoute } from '../../../page/state/route.ts';
 import { buildScenarioLinkHash, seekToLinkPosition } from '../../../page/state/share.ts';
-import { type App, currentTimeline } from '../../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
@@ -80,20 +79,16 @@ appStore.subscribe((state, before) => {
 });
 
 /** Opens a task at its start. If the scenario includes moves, playback starts immediately. */
-export function openTask(app: App, task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
-  const title = getMessages(app.getState().language).tasks.number(task.number, PRACTISE_TASKS.length);
-  app.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
+export function openTask(task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
+  const title = getMessages(appStore.getState().language).tasks.number(task.number, PRACTISE_TASKS.length);
+  appStore.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
   closeRoute();
-  if (start.actions !== undefined) app.getState().play();
+  if (start.actions !== undefined) appStore.getState().play();
 }
 
 /** Opens the task named in a link. Returns a message about any parts that were not understood, or null. */
-export async function openTaskLink(
-  app: App,
-  view: LinkViewOptions,
-  request: LinkToolRequest | null,
-): Promise<string | null> {
-  const { scenario, language } = app.getState();
+export async function openTaskLink(view: LinkViewOptions, request: LinkToolRequest | null): Promise<string | null> {
+  const { scenario, language } = appStore.getState();
   const { tasks, slipsText } = getMessages(language);
   const name = request?.kind === 'task' ? request.name : (view.task ?? '');
   const task = findTaskByNameOrNumber(name);
@@ -103,19 +98,19 @@ export async function openTaskLink(
   }
   if (request?.kind !== 'task') {
     // Take only the moves from the link, because its author could have changed the cluster.
-    const { cursor } = app.getState();
+    const { cursor } = appStore.getState();
     const read = parseScenario({
       ...createTaskStartScenario(task),
       ...(scenario.actions && { actions: scenario.actions }),
     });
     if (!read.ok) return null;
-    openTask(app, task, read.value);
-    if (cursor.step > 0) await seekToLinkPosition(app, { event: cursor.step });
+    openTask(task, read.value);
+    if (cursor.step > 0) await seekToLinkPosition({ event: cursor.step });
     return null;
   }
   const slips: LinkParamWarning[] = [];
-  openTask(app, task, createTaskScenarioWithMoves(task, request.acts, slips));
-  if (request.moment !== null) await seekToLinkPosition(app, request.moment);
+  openTask(task, createTaskScenarioWithMoves(task, request.acts, slips));
+  if (request.moment !== null) await seekToLinkPosition(request.moment);
   return slipsText(slips);
 }
 
@@ -131,11 +126,11 @@ export function buildReadableTaskHash(state: AppState, name: string, until?: num
 }
 
 /** Builds the URL fragment for the current position of an attempt, for the address bar and for sharing. */
-export async function buildTaskAttemptHash(app: App, name: string, view: LinkViewOptions): Promise<string> {
-  const state = app.getState();
+export async function buildTaskAttemptHash(name: string, view: LinkViewOptions): Promise<string> {
+  const state = appStore.getState();
   const hash = buildReadableTaskHash(state, name);
-  if (hash === null) return buildScenarioLinkHash(app, { ...view, task: name });
-  const { step, atUs } = app.playhead.position();
+  if (hash === null) return buildScenarioLinkHash({ ...view, task: name });
+  const { step, atUs } = appStore.playhead.position();
   const isAtEvent = atUs === currentTimeline(state).index.atUs(step);
   const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;
   const viewParams = (['language', 'mode', 'theme'] as const).flatMap((one) =>

@@ -4,11 +4,11 @@ import '../../../page/windows/dialogs.css';
 import { useEffect, useState } from 'react';
 import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
-import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
 import { showRuleInSummary } from '../../../page/state/panels.ts';
 import { persistedValue } from '../../../page/state/persisted.ts';
 import { restoreSession, serializeSession } from '../../../page/state/session.ts';
-import { type App, currentTimeline } from '../../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { SelectField } from '../../../page/windows/fields.tsx';
@@ -56,10 +56,10 @@ function GuessForm() {
   const [wrong, setWrong] = useState<BrokenRuleName | null>(null);
   const isBroken = useAppState(hasViolation);
   useEffect(() => {
-    if (isBroken) revealBrokenRule(appStore, 'found');
+    if (isBroken) revealBrokenRule('found');
   }, [isBroken]);
   const commit = (): void => {
-    if (isBrokenRuleGuessCorrect(appStore.getState().scenario, guess)) revealBrokenRule(appStore, 'guessed');
+    if (isBrokenRuleGuessCorrect(appStore.getState().scenario, guess)) revealBrokenRule('guessed');
     else setWrong(guess);
   };
   return (
@@ -79,7 +79,7 @@ function GuessForm() {
         <Button className="way primary" onClick={commit}>
           {lab.commit}
         </Button>
-        <Button className="way" onClick={() => giveUp(appStore)}>
+        <Button className="way" onClick={() => giveUp()}>
           {lab.giveUp}
         </Button>
       </div>
@@ -110,11 +110,11 @@ function RevealedRule({ end }: { readonly end: LabOutcome }) {
           </Button>
         )}
         {rule !== undefined && end !== 'found' && (
-          <Button className="way" onClick={() => playFailingRun(appStore, rule, end)}>
+          <Button className="way" onClick={() => playFailingRun(rule, end)}>
             {lab.watch}
           </Button>
         )}
-        <Button className="way primary" onClick={() => openNextLabExercise(appStore, rule)}>
+        <Button className="way primary" onClick={() => openNextLabExercise(rule)}>
           {lab.next}
         </Button>
       </div>
@@ -126,24 +126,24 @@ function RevealedRule({ end }: { readonly end: LabOutcome }) {
  * Opens the exercise for the next rule that the user has not identified. A rule that was just revealed comes up again
  * last.
  */
-export function openNextLabExercise(app: App, after?: LabBrokenRule): void {
+export function openNextLabExercise(after?: LabBrokenRule): void {
   const from = after === undefined ? 0 : LAB_BROKEN_RULES.indexOf(after) + 1;
   const rotated = [...LAB_BROKEN_RULES.slice(from), ...LAB_BROKEN_RULES.slice(0, from)];
   const rule = rotated.find((one) => !labRulesFoundByUser.get().includes(one)) ?? at(rotated, 0);
   const scenario = { ...createLabScenario(getMessages('en').lab.title, rule), secret: true };
-  app.getState().openScenario(scenario, { kind: 'lab', end: null });
+  appStore.getState().openScenario(scenario, { kind: 'lab', end: null });
 }
 
 /** Plays the run that violates an invariant. Playback stops at the violation by itself. */
-function playFailingRun(app: App, rule: LabBrokenRule, end: LabOutcome): void {
-  app.getState().openScenario(createFailingLabScenario(getMessages('en').lab.title, rule), { kind: 'lab', end });
-  app.getState().play();
+function playFailingRun(rule: LabBrokenRule, end: LabOutcome): void {
+  appStore.getState().openScenario(createFailingLabScenario(getMessages('en').lab.title, rule), { kind: 'lab', end });
+  appStore.getState().play();
 }
 
-function giveUp(app: App): void {
-  const rule = findLabBrokenRule(app.getState().scenario);
-  if (rule === undefined) revealBrokenRule(app, 'gaveUp');
-  else playFailingRun(app, rule, 'gaveUp');
+function giveUp(): void {
+  const rule = findLabBrokenRule(appStore.getState().scenario);
+  if (rule === undefined) revealBrokenRule('gaveUp');
+  else playFailingRun(rule, 'gaveUp');
 }
 
 /** Whether an invariant has been violated up to the current step, without any manual state edits. */
@@ -156,11 +156,11 @@ function hasViolation(state: AppState): boolean {
 }
 
 /** Reveals which rule is broken, which also applies to the events that have already happened. */
-function revealBrokenRule(app: App, end: LabOutcome): void {
-  const state = app.getState();
+function revealBrokenRule(end: LabOutcome): void {
+  const state = appStore.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;
   const session = restoreSession(
-    serializeSession({ ...state, scenario, source: { kind: 'lab', end } }, app.playhead.settle()),
+    serializeSession({ ...state, scenario, source: { kind: 'lab', end } }, appStore.playhead.settle()),
   );
   if (session !== null) state.openSession(session);
   const rule = findLabBrokenRule(scenario);

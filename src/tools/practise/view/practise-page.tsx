@@ -5,7 +5,7 @@ import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { RouteLink } from '../../../page/shell/top-bar.tsx';
 import { persistedAnswers } from '../../../page/state/answers.ts';
-import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
 import { openRoute } from '../../../page/state/route.ts';
 import { sceneHasQuestions } from '../../../page/state/scene-stops.ts';
 import { useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
@@ -55,7 +55,7 @@ function TaskOverview() {
                 const used = solved[task.name];
                 return (
                   <li key={task.name}>
-                    <Button aria-current={task === next} onClick={() => openTask(appStore, task)}>
+                    <Button aria-current={task === next} onClick={() => openTask(task)}>
                       <b className={used === undefined ? 'task-number' : 'task-number done'}>{task.number}</b>
                       <span>{localize(task.title)}</span>
                       <small>{used === undefined ? tasks.acts(task.acts) : tasks.solvedBefore(used)}</small>
@@ -94,7 +94,7 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
         <small>{text.tasks.number(task.number, PRACTISE_TASKS.length)}</small>
         <h2>{localize(task.title)}</h2>
         <p>{text.tasks.youHave(task.acts)}</p>
-        <Button className="button primary" onClick={() => openTask(appStore, task)}>
+        <Button className="button primary" onClick={() => openTask(task)}>
           {text.tasks.begin}
         </Button>
       </div>
@@ -121,9 +121,9 @@ function OtherExercises() {
       title: messages.questions,
       about: useAnswers().about,
       start: messages.answer,
-      open: () => void openNextQuizQuestion(appStore),
+      open: () => void openNextQuizQuestion(),
     },
-    { title: lab.title, about: aboutLab, start: messages.lab.start, open: () => openNextLabExercise(appStore) },
+    { title: lab.title, about: aboutLab, start: messages.lab.start, open: () => openNextLabExercise() },
     { title: drawnLogs.title, ...messages.logs, open: () => openRoute('practise', 'logs') },
   ];
   return (
@@ -169,7 +169,7 @@ function QuestionOverview() {
               .filter(({ questions }) => questions.length > 0)
               .map((scene) => (
                 <li key={scene.id}>
-                  <Button onClick={() => void openSceneAtQuestion(appStore, scene)}>
+                  <Button onClick={() => void openSceneAtQuestion(scene)}>
                     {localize(scene.title)}{' '}
                     <small>{messages.count(getCorrectStops(scene).length, scene.questions.length)}</small>
                   </Button>

@@ -5,10 +5,10 @@ import { createStore } from 'zustand/vanilla';
 import { Button } from '../../../page/shared/button.tsx';
 import { openPrintDialog, PrintOnlyContent } from '../../../page/shared/print-layout.tsx';
 import { getSceneAnswerKey, persistedAnswers } from '../../../page/state/answers.ts';
-import { appStore } from '../../../page/state/hooks.ts';
 import { seekToStop } from '../../../page/state/presenting.ts';
 import { closeRoute } from '../../../page/state/route.ts';
 import { titleToFileName } from '../../../page/state/share.ts';
+import { appStore } from '../../../page/state/store.ts';
 import { useHostNamer, useScenarioTitle, useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
 import { SandboxWarning } from '../../../page/windows/modal-dialog.tsx';
 import { buildQuizItems } from '../../../page/windows/quiz-items.ts';
@@ -39,7 +39,7 @@ export function SceneQuestionList() {
             <Button
               onClick={() => {
                 closeRoute();
-                seekToStop(appStore, beat);
+                seekToStop(beat);
               }}
             >
               {question}

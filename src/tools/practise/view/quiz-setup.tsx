@@ -2,9 +2,10 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { type TextContext, useTextContext } from '../../../page/headline/headline-content.ts';
 import { Button } from '../../../page/shared/button.tsx';
-import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
 import { withReplacedScenario } from '../../../page/state/quiz.ts';
 import { withLoadError } from '../../../page/state/resource-loading.ts';
+import { appStore } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { SelectField } from '../../../page/windows/fields.tsx';
@@ -60,7 +61,7 @@ export function QuizSetupForm() {
         }
       />
       <div className="place-row">
-        <Button className="button primary" onClick={() => void openNextQuizQuestion(appStore)}>
+        <Button className="button primary" onClick={() => void openNextQuizQuestion()}>
           {randomQuestions.start}
         </Button>
         <Button className="button" onClick={() => void makeSheet()}>
@@ -111,7 +112,7 @@ export default function NextQuestionControls() {
     <>
       {all > 0 && <p>{quiz.score(right, all)}</p>}
       {isAnswered && (
-        <Button className="way primary" onClick={() => void openNextQuizQuestion(appStore)}>
+        <Button className="way primary" onClick={() => void openNextQuizQuestion()}>
           {randomQuestions.next}
         </Button>
       )}

@@ -4,8 +4,9 @@ import { usToMs } from '../../../base/time.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
 import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
-import { appStore, useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
+import { useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
 import { openRoute } from '../../../page/state/route.ts';
+import { appStore } from '../../../page/state/store.ts';
 import { useHostNamer, useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
 import { TextField } from '../../../page/windows/fields.tsx';
 import {
@@ -75,10 +76,10 @@ function MoveList({ task, acts, state, given }: TaskAttempt) {
 function AttemptControls({ task, state, given }: TaskAttempt) {
   const { tasks, menus } = useText();
   const localize = useSceneTextLocalizer();
-  const playing = useAppState((app) => app.playing);
+  const playing = useAppState((state) => state.playing);
   const [isHinted, setHinted] = useState(false);
   const { play, pause, undo } = appStore.getState();
-  const showSolution = (): void => openTask(appStore, task, createTaskScenarioWithMoves(task, task.solution));
+  const showSolution = (): void => openTask(task, createTaskScenarioWithMoves(task, task.solution));
   return (
     <>
       <div className="ways">
@@ -91,7 +92,7 @@ function AttemptControls({ task, state, given }: TaskAttempt) {
             {menus.undo}
           </Button>
         )}
-        <Button className="way" onClick={() => openTask(appStore, task)}>
+        <Button className="way" onClick={() => openTask(task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
         </Button>
         {given === 0 && (
@@ -118,10 +119,10 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
         {isLonger ? tasks.canBeShorter(fewest) : acts.length === fewest ? tasks.isShortest : tasks.isRecord(fewest)}
       </p>
       <div className="ways">
-        <Button className="way primary" onClick={() => (next ? openTask(appStore, next) : openRoute('practise'))}>
+        <Button className="way primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
           {next ? tasks.next(localize(next.title)) : tasks.all}
         </Button>
-        <Button className="way" onClick={() => openTask(appStore, task)}>
+        <Button className="way" onClick={() => openTask(task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
         </Button>
       </div>
@@ -146,7 +147,7 @@ function useSolutionHash(name: string, reachedAt: number): string {
   const readableHash = useAppState((state) => buildReadableTaskHash(state, name, reachedAt));
   const [packed, setPacked] = useState('');
   useEffect(() => {
-    if (readableHash === null) void buildTaskAttemptHash(appStore, name, {}).then(setPacked);
+    if (readableHash === null) void buildTaskAttemptHash(name, {}).then(setPacked);
   }, [readableHash, name]);
   return readableHash ?? packed;
 }

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '../../../page/state/form.ts';
-import { appStore } from '../../../page/state/hooks.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../../../page/state/settings-form.ts';
-import { type App, currentTimeline } from '../../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
@@ -18,10 +17,7 @@ import { setUpcomingFoundEvent } from './search-slots.tsx';
 /** Lists the events of a found run. The last one is the event that the search was looking for. */
 export function FoundRunEventList({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
   const text = useText();
-  const steps = useMemo(
-    () => narrateSteps(createFoundTimeline(appStore, task, found), found.step, found.length),
-    [task, found],
-  );
+  const steps = useMemo(() => narrateSteps(createFoundTimeline(task, found), found.step, found.length), [task, found]);
   const settings = task.breaking === null ? [] : describeNonDefaultSettings(found.scenario, text);
   return (
     <>
@@ -83,13 +79,13 @@ function formatUnit(field: FormFieldSpec, messages: Messages['dialogs']['setting
 }
 
 /** Creates the timeline of a found run: a new one if it has its own settings, otherwise a branch of the current run. */
-function createFoundTimeline(app: App, task: SearchTask, found: FoundScenario): Timeline {
+function createFoundTimeline(task: SearchTask, found: FoundScenario): Timeline {
   const spec = scenarioToSpec(found.scenario);
   // The search causes each event through an action, and those are the last actions of the spec.
   const chosen = spec.actions.slice(-(found.length + found.later));
   const timeline =
     task.breaking === null
-      ? currentTimeline(app.getState()).branchWithOnly(getForkStep(task), chosen)
+      ? currentTimeline(appStore.getState()).branchWithOnly(getForkStep(task), chosen)
       : Timeline.of(spec);
   timeline.extendTo({ steps: found.step });
   return timeline;
@@ -99,13 +95,13 @@ function createFoundTimeline(app: App, task: SearchTask, found: FoundScenario): 
  * Opens a found run just before its decisive event, or a minimised run at its end. A found run gets stops in English
  * and the page's language, so that a shared link or file explains itself.
  */
-export function openFoundRun(app: App, task: SearchTask, found: FoundScenario, name: string): void {
+export function openFoundRun(task: SearchTask, found: FoundScenario, name: string): void {
   const { aim, breaking } = task;
-  const { changeScenario, openBranch, seekStep, language } = app.getState();
-  const run = createFoundTimeline(app, task, found);
+  const { changeScenario, openBranch, seekStep, language } = appStore.getState();
+  const run = createFoundTimeline(task, found);
   if (isMinimizationObjective(aim)) {
     openBranch(run, getForkStep(task), name);
-    app.setState({ firstVisit: false });
+    appStore.setState({ firstVisit: false });
     return seekStep(found.step);
   }
   const texts = getMessages(language);
@@ -117,13 +113,13 @@ export function openFoundRun(app: App, task: SearchTask, found: FoundScenario, n
     textsByLanguage,
   );
   if (breaking === null) {
-    const own = listStopsReachedBy(currentTimeline(app.getState()), task.scenario.beats ?? [], task.step);
+    const own = listStopsReachedBy(currentTimeline(appStore.getState()), task.scenario.beats ?? [], task.step);
     openBranch(run, task.step, name, [...own, ...stops]);
   } else {
     changeScenario(() => ({ ...scenario, title: texts.brokenRules[breaking], beats: stops }));
   }
-  app.setState({ firstVisit: false });
-  const timeline = currentTimeline(app.getState());
+  appStore.setState({ firstVisit: false });
+  const timeline = currentTimeline(appStore.getState());
   timeline.extendTo({ steps: found.step });
   seekStep(found.step - 1);
   setUpcomingFoundEvent({ harm, timeline, step: found.step });

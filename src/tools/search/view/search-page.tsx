@@ -4,10 +4,10 @@ import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { appStore, useAppState } from '../../../page/state/hooks.ts';
+import { useAppState } from '../../../page/state/hooks.ts';
 import { openDialog } from '../../../page/state/open-dialog.ts';
 import { closeRoute } from '../../../page/state/route.ts';
-import { currentTimeline } from '../../../page/state/store.ts';
+import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useText } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import { SelectField } from '../../../page/windows/fields.tsx';
@@ -231,7 +231,7 @@ function FoundResult(props: { readonly task: SearchTask; readonly found: FoundSc
         className="button primary"
         onClick={() => {
           closeRoute();
-          openFoundRun(appStore, task, found, getFoundRunBranchName(task.aim, found.broken, text));
+          openFoundRun(task, found, getFoundRunBranchName(task.aim, found.broken, text));
         }}
       >
         {messages.show}

@@ -1,0 +1,9 @@
+import { appStore } from '../../src/page/state/store.ts';
+import type { Scenario } from '../../src/run/scenario/types.ts';
+
+/** Puts the store into the state of a fresh page that shows this scenario. */
+export function resetAppStore(scenario: Scenario): void {
+  appStore.playhead.stopTask();
+  appStore.setState(appStore.getInitialState(), true);
+  appStore.getState().openScenario(scenario, { kind: 'first' });
+}
