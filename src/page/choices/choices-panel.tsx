@@ -6,10 +6,10 @@ import { type Address, isClient, type StepChoice } from '../../engine/simulation
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { getMessageAppearance } from '../../picture/figure/message-appearance.ts';
 import { drawMessageGlyph } from '../../picture/figure/message-glyph.ts';
-import { hoverHighlightProps } from '../../picture/gestures/pointing.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { previewActionEvents } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
+import { hoverHighlightProps } from '../gestures/pointing.ts';
 import { Button } from '../shared/button.tsx';
 import { useThrottledStep } from '../shared/throttled-step.ts';
 import { useAppState } from '../state/hooks.ts';

@@ -1,7 +1,7 @@
 import { type MouseEvent, useEffect, useState } from 'react';
-import { interceptSelectionClicks } from '../../picture/gestures/pointing.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
+import { interceptSelectionClicks } from '../gestures/pointing.ts';
 import { Button } from '../shared/button.tsx';
 import { useAppState, useAppStateShallow, useWorldAtCursor } from '../state/hooks.ts';
 import {

@@ -1,8 +1,8 @@
 import './context-menu.css';
 import { Fragment, type KeyboardEvent, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { SELECTABLE_ELEMENT_SELECTOR } from '../../picture/gestures/pointing.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
+import { SELECTABLE_ELEMENT_SELECTOR } from '../gestures/pointing.ts';
 import { Button } from '../shared/button.tsx';
 import { createCommandContext } from '../state/command.ts';
 import { getWorldAtCursor, useAppState } from '../state/hooks.ts';

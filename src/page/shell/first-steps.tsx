@@ -3,6 +3,10 @@ import { useStore } from 'zustand';
 import { findCurrentLeader, highestTerm } from '../../engine/cluster/leader.ts';
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { countVotersAmong, majorityOf } from '../../raft/configuration.ts';
+import type { Leader, Server } from '../../raft/server.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { fillTemplate } from '../../texts/text.ts';
 import {
   getPredictedLeader,
   getTutorialAction,
@@ -10,11 +14,7 @@ import {
   leaderBetStore,
   runTutorialAction,
   type TutorialAction,
-} from '../../picture/cluster/tutorial-actions.ts';
-import { countVotersAmong, majorityOf } from '../../raft/configuration.ts';
-import type { Leader, Server } from '../../raft/server.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
-import { fillTemplate } from '../../texts/text.ts';
+} from '../cluster/tutorial-actions.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from '../menus/topology.ts';
 import { Button } from '../shared/button.tsx';
 import { lazyComponent } from '../shared/lazy-component.ts';
@@ -24,7 +24,7 @@ import { withLoadError } from '../state/resource-loading.ts';
 import { appStore, currentTimeline } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 
-const LogsView = lazyComponent(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView }));
+const LogsView = lazyComponent(async () => ({ default: (await import('../logs/logs-view.tsx')).LogsView }));
 
 /**
  * Playback speeds in virtual seconds per real second: while only a timer runs, while a response is pending, and

@@ -1,6 +1,6 @@
 import { type ComponentType, type KeyboardEvent, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
+import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';
@@ -29,10 +29,8 @@ export type ScreenLayout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' |
 
 type View = PanelId | 'cluster';
 
-const LogsView = preload(
-  lazyComponent(async () => ({ default: (await import('../../picture/logs/logs-view.tsx')).LogsView })),
-);
-const ProcessesView = lazyComponent(() => import('../../picture/protocols/processes-view.tsx'));
+const LogsView = preload(lazyComponent(async () => ({ default: (await import('../logs/logs-view.tsx')).LogsView })));
+const ProcessesView = lazyComponent(() => import('../protocols/processes-view.tsx'));
 
 const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
 
@@ -43,9 +41,9 @@ function LogsOrProcesses() {
 
 const VIEWS: { readonly [V in View]: ComponentType } = {
   cluster: ClusterView,
-  picture: lazyComponent(() => import('../../picture/protocols/picture-panel.tsx')),
+  picture: lazyComponent(() => import('../protocols/picture-panel.tsx')),
   logs: LogsOrProcesses,
-  spaceTime: preload(lazyComponent(() => import('../../picture/space-time/space-time-view.tsx'))),
+  spaceTime: preload(lazyComponent(() => import('../space-time/space-time-view.tsx'))),
   events: preload(lazyComponent(() => import('../events/events-view.tsx'))),
   details: preload(lazyComponent(() => import('../details/inspector.tsx'))),
   rules: lazyComponent(() => import('../rules/summary-view.tsx')),

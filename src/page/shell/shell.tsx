@@ -2,7 +2,7 @@ import './shell.css';
 import { type MouseEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
-import { ClusterView } from '../../picture/cluster/cluster-view.tsx';
+import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { ErrorBoundary, LoadErrorNotice, NOTICE_AREA_ID } from '../shared/error-boundary.tsx';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';

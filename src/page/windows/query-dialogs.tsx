@@ -1,9 +1,9 @@
 import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useRef, useState } from 'react';
-import { ClaimStatus } from '../../picture/marks/claim-state.tsx';
 import { parseClaim, parseQuery, type Query } from '../../run/query/compile.ts';
 import { getQueryCompletions } from '../../run/query/complete.ts';
 import { claimToSearchGoal } from '../../run/query/goal.ts';
 import { Button } from '../shared/button.tsx';
+import { ClaimStatus } from '../shared/claim-state.tsx';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { setClaims, setWatches, useClaims, useWatches } from '../state/debug-queries.ts';
 import { useCurrentTimeline } from '../state/hooks.ts';

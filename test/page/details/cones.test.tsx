@@ -1,10 +1,10 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import Inspector from '../../../src/page/details/inspector.tsx';
+import { LogsView } from '../../../src/page/logs/logs-view.tsx';
 import { toggleCurrentEventSelection } from '../../../src/page/menus/commands.ts';
-import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
-import { LogsView } from '../../../src/picture/logs/logs-view.tsx';
 import { computeCausalCones } from '../../../src/run/timeline/cones.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep, select, timeline } from '../page.tsx';

@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { selectAndOpenMenu } from '../../../src/page/gestures/pointing.ts';
 import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
 import { openMenu } from '../../../src/page/state/open-menu.ts';
-import { selectAndOpenMenu } from '../../../src/picture/gestures/pointing.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, factTypesAtCursor, openDefaultRun, serverUpStates } from '../page.tsx';
 

@@ -1,10 +1,10 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { handleTutorialClick, leaderBetStore } from '../../../src/page/cluster/tutorial-actions.ts';
 import FirstSteps from '../../../src/page/shell/first-steps.tsx';
 import { persistedOpenPanels } from '../../../src/page/state/panels.ts';
 import { appStore } from '../../../src/page/state/store.ts';
-import { handleTutorialClick, leaderBetStore } from '../../../src/picture/cluster/tutorial-actions.ts';
 import { app, currentLeaderId, factTypesAtCursor, openDefaultRun } from '../page.tsx';
 
 beforeEach(() => {

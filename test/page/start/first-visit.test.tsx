@@ -8,7 +8,7 @@ stubElementSize(620, 460);
 async function firstVisit() {
   const { appStore } = await import('../../../src/page/state/store.ts');
   const { startFirstVisitRun, handOverToEngine } = await import('../../../src/page/start/first-visit.ts');
-  const { ClusterView } = await import('../../../src/picture/cluster/cluster-view.tsx');
+  const { ClusterView } = await import('../../../src/page/cluster/cluster-view.tsx');
   appStore.playhead.reducedMotion = () => true;
   startFirstVisitRun();
   const { container } = render(<ClusterView />);

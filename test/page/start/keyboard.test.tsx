@@ -1,10 +1,10 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/shell/keyboard-shortcuts.ts';
 import { closeDialog, openDialogStore } from '../../../src/page/state/open-dialog.ts';
 import { appStore } from '../../../src/page/state/store.ts';
-import { ClusterView } from '../../../src/picture/cluster/cluster-view.tsx';
 import { app, openDefaultRun } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

@@ -1,8 +1,8 @@
+import { ariaRoleProps } from '../../../page/gestures/pointing.ts';
 import { useElementSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
 import { drawFrozenBadge } from '../../../picture/figure/annotations.ts';
 import { drawRoleBadge, drawServerDisc } from '../../../picture/figure/hosts.ts';
-import { ariaRoleProps } from '../../../picture/gestures/pointing.ts';
 import { getBadgeOffset, SERVER_RADIUS } from '../../../picture/layout/ring.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import type { LaneChange } from '../../../run/timeline/changes.ts';

@@ -9,12 +9,12 @@ import {
   useMemo,
   useRef,
 } from 'react';
+import { ariaRoleProps } from '../../../page/gestures/pointing.ts';
+import { type TimeZoomController, watchTimeZoom } from '../../../page/gestures/time-window.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useElementSize } from '../../../page/shared/use-size.ts';
 import { useText } from '../../../page/state/text.ts';
 import { drawLanes } from '../../../picture/figure/lanes.ts';
-import { ariaRoleProps } from '../../../picture/gestures/pointing.ts';
-import { type TimeZoomController, watchTimeZoom } from '../../../picture/gestures/time-window.ts';
 import type { Size } from '../../../picture/layout/point.ts';
 import {
   createSpaceTimeFrame,

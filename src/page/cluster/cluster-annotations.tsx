@@ -1,0 +1,83 @@
+import { memo, useLayoutEffect, useMemo } from 'react';
+import { createPortal } from 'react-dom';
+import { buildClusterAnnotations, buildProcessFigure, listViolatingServers } from '../../picture/figure/cluster.ts';
+import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../picture/figure/connections.ts';
+import type { ClusterDrawContext } from '../../picture/figure/hosts.ts';
+import { SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useSelectableProps } from '../gestures/pointing.ts';
+import type { RenderedStep } from '../shared/rendered-step.ts';
+import { useAppState } from '../state/hooks.ts';
+import type { ClusterAnimator } from './cluster-animator.ts';
+import { GaugeNode, HostNode } from './host-node.tsx';
+
+interface Props {
+  readonly drawn: RenderedStep;
+  readonly setting: ClusterDrawContext;
+  readonly parts: ClusterAnimator;
+  /** The layer above the servers and the message trails. */
+  readonly above: SVGGElement;
+  readonly isDragging: boolean;
+}
+
+/** The lazily loaded layers of the cluster: links, cuts, annotations and lesson processes. */
+export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging }: Props) {
+  const { world, timeline, step } = drawn;
+  const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
+  const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
+  // Hide message traces during playback, when they would flicker.
+  const events = useAppState((state) => state.playing) ? [] : timeline.eventsOf(step);
+  const { lines, notes } = buildClusterAnnotations(world, network, setting, {
+    atFault: listViolatingServers(drawn),
+    events,
+    selected,
+  });
+  useLayoutEffect(() => parts.setLayout(setting, notes.taken));
+  const processes = world.hosts.filter(({ state }) => state.kind === 'process');
+  return (
+    <>
+      {!isDragging && <NetworkNode network={network} />}
+      <g pointerEvents="none">
+        <SvgMarks marks={lines} />
+        {notes.gauges.map((gauge) => (
+          <GaugeNode key={gauge.mark.d} gauge={gauge} parts={parts} />
+        ))}
+      </g>
+      {createPortal(
+        <>
+          {processes.map((host) => (
+            <HostNode key={host.address} host={host} setting={setting} draw={buildProcessFigure} parts={parts} />
+          ))}
+          <SvgMarks marks={notes.marks} />
+        </>,
+        above,
+      )}
+    </>
+  );
+}
+
+/** A cut between groups represents many links, so clicking it opens the cluster's menu. */
+const NetworkNode = memo(function NetworkNode({ network }: { readonly network: NetworkFigure }) {
+  return (
+    <g>
+      <SvgMarks marks={network.partition} />
+      {[...network.connections]
+        .sort((a, b) => a.marks.length - b.marks.length)
+        .map((connection) => (
+          <ConnectionNode key={`${connection.from} ${connection.to}`} {...connection} />
+        ))}
+      <SvgMarks marks={network.cuts.map(({ points }) => ({ kind: 'line', points, className: 'cut-hit' }))} />
+    </g>
+  );
+});
+
+/** A link is invisible unless it is cut, hovered over or selected. */
+function ConnectionNode({ from, to, label, path, marks }: LinkFigure) {
+  const selectableProps = useSelectableProps({ item: { kind: 'link', from, to }, label, classes: ['link'] });
+  return (
+    <g {...selectableProps} data-link={`${from} ${to}`}>
+      <path className="link-line" d={path} />
+      <SvgMarks marks={marks} />
+      <path className="link-hit" d={path} />
+    </g>
+  );
+}

@@ -1,0 +1,177 @@
+import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { toMessageRef } from '../../engine/simulation/world.ts';
+import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
+import type { Point } from '../../picture/layout/point.ts';
+import { SvgCanvas } from '../../picture/marks/drawing.tsx';
+import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import type { ServerDrag } from '../gestures/drag-server.ts';
+import {
+  ariaRoleProps,
+  findSelectionForElement,
+  getElementCentre,
+  isContextMenuKey,
+  openMenuAtPointer,
+  selectAndOpenMenu,
+} from '../gestures/pointing.ts';
+import type { ZoomController } from '../gestures/zoom.ts';
+import { Button } from '../shared/button.tsx';
+import { lazyComponent } from '../shared/lazy-component.ts';
+import { useClusterRenderedStep } from '../shared/rendered-step.ts';
+import { useElementSize } from '../shared/use-size.ts';
+import { type MenuTarget, openMenu } from '../state/open-menu.ts';
+import { loadWithRetry } from '../state/resource-loading.ts';
+import { appStore } from '../state/store.ts';
+import { useText } from '../state/text.ts';
+import type { Selection } from '../state/types.ts';
+import { ClusterAnimator } from './cluster-animator.ts';
+import { ClusterRing, useClusterLayout } from './ring.tsx';
+import { handleTutorialClick } from './tutorial-actions.ts';
+
+const ServerDragLayer = lazyComponent(() => import('./dragging.tsx'), 'picture');
+
+/** In a container larger than this, the whole picture is scaled up, including text and messages. */
+const MAX_UNSCALED_SIZE = { width: 640, height: 540 };
+
+/** Draws all servers, clients and in-flight messages at the cursor, sized to the container. */
+export function ClusterView() {
+  const text = useText();
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const zoom = Math.max(1, Math.min(size.width / MAX_UNSCALED_SIZE.width, size.height / MAX_UNSCALED_SIZE.height));
+  const drawn = useClusterRenderedStep();
+  const baseScene = useClusterLayout(drawn, { width: size.width / zoom, height: size.height / zoom });
+  const svg = useRef<SVGSVGElement>(null);
+  const drawing = useRef<SVGGElement>(null);
+  const [drag, setDrag] = useState<ServerDrag | null>(null);
+  const scene = useMemo(
+    () =>
+      drag === null ? baseScene : { ...baseScene, places: new Map(baseScene.places).set(drag.server, drag.point) },
+    [baseScene, drag],
+  );
+  const [parts] = useState(() => new ClusterAnimator());
+  useEffect(() => parts.start(), [parts]);
+  const { isAway: isZoomed, reset } = useTouchGestures(svg, drawing);
+  useSvgPatterns();
+  return (
+    <div className="cluster-view" ref={box}>
+      <SvgCanvas
+        ref={svg}
+        className="cluster-drawing"
+        {...size}
+        viewBox={`0 0 ${scene.ring.width} ${scene.ring.height}`}
+        {...ariaRoleProps('group', text.cluster.ring)}
+        aria-description={text.cluster.keys}
+        onMouseDown={preventFocusOnClick}
+        onClick={({ target, clientX, clientY }) => handleClick(target as Element, parts, { x: clientX, y: clientY })}
+        onContextMenu={(event) => openMenuAtPointer(event, findMenuTarget(event.target, parts) ?? { kind: 'cluster' })}
+        onKeyDown={(event) => onKeyDown(event, scene, parts)}
+      >
+        {size.width > 0 && (
+          <g ref={drawing}>
+            <ServerDragLayer svg={svg} drawing={drawing} scene={baseScene} moved={scene} drag={drag} onDrag={setDrag} />
+            <ClusterRing drawn={drawn} scene={scene} parts={parts} isDragging={drag !== null} />
+          </g>
+        )}
+      </SvgCanvas>
+      {isZoomed && (
+        <Button className="zoom-reset" onClick={reset}>
+          {text.cluster.resetZoom}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** Adds zoom and long-press gestures. They are loaded lazily, since the first render does not need them. */
+function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: React.RefObject<SVGGElement | null>) {
+  const [isZoomed, setZoomed] = useState(false);
+  const zooming = useRef<ZoomController | null>(null);
+  useEffect(() => {
+    let isUnmounted = false;
+    let stopPresses = (): void => undefined;
+    void loadWithRetry('picture', () => import('../gestures/zoom.ts')).then(({ watchZoom, watchLongPress }) => {
+      if (isUnmounted || svg.current === null) return;
+      stopPresses = watchLongPress(svg.current);
+      zooming.current = watchZoom(svg.current, (transform, zoomed) => {
+        drawing.current?.setAttribute('transform', transform);
+        setZoomed(zoomed);
+      });
+    });
+    return () => {
+      isUnmounted = true;
+      stopPresses();
+      zooming.current?.destroy();
+    };
+  }, [svg, drawing]);
+  return { isAway: isZoomed, reset: () => zooming.current?.reset() };
+}
+
+/** Returns the menu target for an element. A glyph with a count represents all of its messages. */
+function findMenuTarget(target: EventTarget, parts: ClusterAnimator): MenuTarget | null {
+  const item = findSelectionForElement(target);
+  const messages = item?.kind === 'message' ? parts.getGroupedMessages(item.ref) : [];
+  return messages.length > 1 ? { kind: 'messages', refs: messages.map(toMessageRef) } : item;
+}
+
+/** Handles a click. During the first-visit tutorial, clicking a server or client triggers a tutorial action. */
+function handleClick(target: Element, parts: ClusterAnimator, point?: Point): void {
+  const item = findMenuTarget(target, parts);
+  const isHost = item?.kind === 'server' || item?.kind === 'client';
+  if (isHost && appStore.getState().firstVisit) handleTutorialClick(item.id);
+  else selectAndOpenMenu(item, target, point);
+}
+
+/**
+ * Keeps a click on a server, client or link from taking the focus, so that the arrow keys keep stepping through events.
+ */
+function preventFocusOnClick(event: MouseEvent<SVGSVGElement>): void {
+  const kind = findSelectionForElement(event.target)?.kind;
+  if (kind !== 'server' && kind !== 'client' && kind !== 'link') return;
+  event.preventDefault();
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+}
+
+function onKeyDown(event: KeyboardEvent<SVGSVGElement>, scene: ClusterLayout, parts: ClusterAnimator): void {
+  const target = event.target as SVGElement;
+  const item = findSelectionForElement(target);
+  if (item === null) return;
+  if (item.kind === 'server') parts.focusedServer = item.id;
+  const { key } = event;
+  const { act } = appStore.getState();
+  const [message] = item.kind === 'message' ? parts.getGroupedMessages(item.ref) : [];
+  const next = getNextFocusTarget(event, item, scene, parts);
+  if (isContextMenuKey(event)) openMenu(findMenuTarget(target, parts) ?? item, getElementCentre(target));
+  else if (key === 'Enter' || key === ' ') handleClick(target, parts);
+  else if (message && (key === 'Delete' || key === 'Backspace')) act({ do: 'drop', message: toMessageRef(message) });
+  else if (message && key.toLowerCase() === 'h')
+    act({ do: message.held ? 'release' : 'hold', message: toMessageRef(message) });
+  else if (next) next.focus();
+  else return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+const ARROW_DIRECTIONS: { readonly [key: string]: number } = {
+  ArrowRight: 1,
+  ArrowDown: 1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+};
+
+/** Arrow keys cycle through the hosts, or through a server's messages. Tab moves from a server to its messages. */
+function getNextFocusTarget(
+  { key, shiftKey, target }: KeyboardEvent,
+  item: Selection,
+  scene: ClusterLayout,
+  parts: ClusterAnimator,
+) {
+  const messages = parts.getMessageElements(parts.focusedServer);
+  if (key === 'Tab' && (item.kind === 'server' || item.kind === 'message')) {
+    const row = [parts.hostElement(parts.focusedServer), ...messages];
+    return row[row.indexOf(target as SVGElement) + (shiftKey ? -1 : 1)];
+  }
+  const direction = ARROW_DIRECTIONS[key];
+  if (direction === undefined) return null;
+  const around =
+    item.kind === 'message' ? messages : [...scene.order, ...scene.clients].map((one) => parts.hostElement(one));
+  return around.at((around.indexOf(target as SVGElement) + direction) % around.length);
+}

@@ -1,0 +1,98 @@
+import { type RefObject, useEffect } from 'react';
+import type { Address } from '../../engine/simulation/types.ts';
+import { drawPartitionRegion } from '../../picture/figure/connections.ts';
+import { labelAt } from '../../picture/figure/mark.ts';
+import { type ClusterLayout, getHostPosition } from '../../picture/layout/cluster-layout.ts';
+import { findGroupAtPoint } from '../../picture/layout/partition-shapes.ts';
+import { clampInsideBounds, type Point } from '../../picture/layout/point.ts';
+import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
+import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
+import { SvgMarks } from '../../picture/marks/drawing.tsx';
+import { type ServerDrag, watchServerDrag } from '../gestures/drag-server.ts';
+import { appStore } from '../state/store.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+
+type Groups = readonly (readonly Address[])[];
+
+/** Returns the partition groups that would result from dropping the dragged server here. */
+function getGroupsAfterDrop(scene: ClusterLayout, drag: ServerDrag): Groups {
+  const others = scene.groups
+    .map((group) => group.filter((server) => server !== drag.server))
+    .filter((group) => group.length > 0);
+  const positions = others.map((group) => group.map((server) => getHostPosition(scene, server)));
+  const joined = findGroupAtPoint(drag.point, positions, scene.ring.scale);
+  const groups = others.map((group, index) =>
+    index === joined ? [...group, drag.server].sort((a, b) => a - b) : group,
+  );
+  return joined === -1 ? [...groups, [drag.server]] : groups;
+}
+
+function sameGroups(a: Groups, b: Groups): boolean {
+  const named = (groups: Groups): string =>
+    groups
+      .map((group) => group.join(' '))
+      .sort()
+      .join('|');
+  return named(a) === named(b);
+}
+
+/**
+ * Lets the user drag servers. Dropping one partitions the cluster or rejoins a group. `scene` is the undragged layout.
+ */
+export default function ServerDragLayer(props: {
+  readonly svg: RefObject<SVGSVGElement | null>;
+  readonly drawing: RefObject<SVGGElement | null>;
+  readonly scene: ClusterLayout;
+  /** The layout with the dragged server at the pointer. */
+  readonly moved: ClusterLayout;
+  readonly drag: ServerDrag | null;
+  readonly onDrag: (drag: ServerDrag | null) => void;
+}) {
+  const { svg, drawing, scene, moved, drag, onDrag } = props;
+  useEffect(() => {
+    if (svg.current === null || scene.servers.length < 2) return;
+    const reach = OUTER_RADIUS * scene.ring.scale;
+    const toPosition = (clientX: number, clientY: number): Point =>
+      clampInsideBounds(toDrawing(drawing.current, clientX, clientY), { width: reach, height: reach }, scene.ring);
+    return watchServerDrag(svg.current, toPosition, onDrag, (dropped) => {
+      const groups = getGroupsAfterDrop(scene, dropped);
+      if (sameGroups(groups, scene.groups)) return;
+      // A single group is not a partition, so heal the network instead.
+      appStore.getState().act(groups.length === 1 ? { do: 'healAll' } : { do: 'partition', groups });
+    });
+  }, [svg, drawing, scene, onDrag]);
+  return drag && <DragPreview drag={drag} scene={moved} />;
+}
+
+function toDrawing(drawing: SVGGElement | null, clientX: number, clientY: number): Point {
+  const matrix = drawing?.getScreenCTM()?.inverse();
+  if (matrix === undefined) return { x: clientX, y: clientY };
+  const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(matrix);
+  return { x, y };
+}
+
+/** Previews the partition that the drop would create, with a label that describes it. */
+function DragPreview({ drag, scene }: { readonly drag: ServerDrag; readonly scene: ClusterLayout }) {
+  const { cluster: text, common } = useText();
+  const name = useHostNamer();
+  const groups = getGroupsAfterDrop(scene, drag);
+  const own = groups.find((group) => group.includes(drag.server)) ?? [];
+  const others = own.filter((server) => server !== drag.server).map(name);
+  const changes = !sameGroups(groups, scene.groups);
+  const label =
+    others.length === 0
+      ? text.dropToCutOff(name(drag.server))
+      : text.dropToJoin(name(drag.server), others.join(common.signs.name));
+  const { ring } = scene;
+  const { x, y } = drag.point;
+  // Put the label below the dragged server, or above it near the bottom edge.
+  const offset = (y + 80 * ring.scale < ring.height ? 68 : -68) * ring.scale;
+  const position = clampInsideBounds(
+    { x, y: y + offset },
+    { width: estimateTextWidth(label, 13) / 2, height: 8 },
+    ring,
+  );
+  const marks = groups.map((group) => drawPartitionRegion(scene, group, group === own && changes ? 'lit' : 'region'));
+  if (changes) marks.push(labelAt(position, label, 13, { ink: 'accent-text', hasHalo: true }));
+  return <SvgMarks marks={marks} />;
+}

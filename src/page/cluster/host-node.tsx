@@ -1,0 +1,70 @@
+import { memo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { ClusterHost } from '../../engine/cluster/types.ts';
+import type { ClusterDrawContext, HostFigure, TimeGauge } from '../../picture/figure/hosts.ts';
+import { getHostPosition } from '../../picture/layout/cluster-layout.ts';
+import { expandBox, ORIGIN } from '../../picture/layout/point.ts';
+import { clientBox, OUTER_RADIUS, SERVER_RADIUS } from '../../picture/layout/ring.ts';
+import { SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useSelectableProps } from '../gestures/pointing.ts';
+import { useCausalConeClassName } from '../shared/cones.ts';
+import { useAppState } from '../state/hooks.ts';
+import type { ClusterAnimator } from './cluster-animator.ts';
+import { getPredictedLeader, isLeaderBetOpen, leaderBetStore } from './tutorial-actions.ts';
+
+/** Most events do not visibly change a server, and a deep comparison is cheaper than rendering. */
+const MemoizedMarks = memo(SvgMarks, (before, after) => JSON.stringify(before) === JSON.stringify(after));
+
+interface Props {
+  readonly host: ClusterHost;
+  readonly setting: ClusterDrawContext;
+  readonly draw: (host: ClusterHost, setting: ClusterDrawContext) => HostFigure;
+  readonly parts: ClusterAnimator;
+}
+
+/** Renders a server, process or client as a button, with selection, hover and focus highlights. */
+export const HostNode = memo(function HostNode({ host, setting, draw, parts }: Props) {
+  const { address } = host;
+  const { ring, order } = setting.scene;
+  const { label, disc, marks, timer } = draw(host, setting);
+  const kind = disc === null ? 'client' : 'server';
+  // Do not animate the role that a server has when it first appears.
+  const [firstDisc, setFirstDisc] = useState<typeof disc | 'changed'>(disc);
+  if (firstDisc !== disc && firstDisc !== 'changed') setFirstDisc('changed');
+  const currentBet = useStore(leaderBetStore);
+  const isInviting = useAppState((state) => disc === 'follower' && isLeaderBetOpen(state, currentBet));
+  const isFavourite = useAppState((state) => getPredictedLeader(state, currentBet) === address);
+  const isTabStop = useAppState(
+    ({ selection }) =>
+      address === (selection?.kind === 'server' && order.includes(selection.id) ? selection.id : order[0]),
+  );
+  const classes = [
+    `${kind}-node`,
+    useCausalConeClassName(address),
+    isInviting && 'inviting',
+    isFavourite && 'marked',
+    firstDisc === 'changed' && 'role-changed',
+  ];
+  const selectableProps = useSelectableProps({ item: { kind, id: address }, label, classes, isTabStop });
+  const { x, y } = getHostPosition(setting.scene, address);
+  return (
+    <g {...selectableProps} {...{ [`data-${kind}`]: address }} transform={`translate(${x} ${y})`}>
+      {disc === null ? (
+        <rect className="halo" {...expandBox(clientBox(ORIGIN, ring), 5)} rx={10} />
+      ) : (
+        <circle className="halo" r={((timer ? OUTER_RADIUS : SERVER_RADIUS) + 4) * ring.scale} />
+      )}
+      {timer && <SvgMarks marks={[timer.track]} />}
+      {timer && <GaugeNode gauge={timer.gauge} parts={parts} />}
+      <MemoizedMarks marks={marks} />
+    </g>
+  );
+});
+
+export function GaugeNode({ gauge, parts }: { readonly gauge: TimeGauge; readonly parts: ClusterAnimator }) {
+  return (
+    <g ref={(element: SVGGElement) => parts.trackGauge(element, gauge)}>
+      <SvgMarks marks={[gauge.mark]} />
+    </g>
+  );
+}

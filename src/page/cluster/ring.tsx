@@ -1,0 +1,64 @@
+import './cluster.css';
+import { useLayoutEffect, useMemo, useState } from 'react';
+import { buildHostFigure, type ClusterDrawContext } from '../../picture/figure/hosts.ts';
+import { type ClusterLayout, findHostByAddress, layOutCluster } from '../../picture/layout/cluster-layout.ts';
+import type { Size } from '../../picture/layout/point.ts';
+import { findSelectionForElement } from '../gestures/pointing.ts';
+import { lazyComponent } from '../shared/lazy-component.ts';
+import type { RenderedStep } from '../shared/rendered-step.ts';
+import { appStore } from '../state/store.ts';
+import { useHostNamer, useText } from '../state/text.ts';
+import type { ClusterAnimator } from './cluster-animator.ts';
+import { HostNode } from './host-node.tsx';
+
+const ClusterAnnotations = lazyComponent(() => import('./cluster-annotations.tsx'), 'picture');
+
+export function useClusterLayout({ world }: RenderedStep, { width, height }: Size): ClusterLayout {
+  const addresses = world.hosts.map((host) => host.address).join();
+  const { links } = world;
+  return useMemo(
+    () => layOutCluster(addresses.split(',').map(Number), links, { width, height }),
+    [addresses, links, width, height],
+  );
+}
+
+interface Props {
+  readonly drawn: RenderedStep;
+  readonly scene: ClusterLayout;
+  readonly parts: ClusterAnimator;
+  /** While a server is dragged, the partition preview replaces the current partition. */
+  readonly isDragging?: boolean;
+}
+
+/** Renders the cluster's layers, bottom to top. The first render needs only servers, clients and messages. */
+export function ClusterRing({ drawn, scene, parts, isDragging = false }: Props) {
+  const text = useText();
+  const name = useHostNamer();
+  const { spec } = drawn.timeline;
+  const setting = useMemo((): ClusterDrawContext => ({ scene, spec, name, text }), [scene, spec, name, text]);
+  const [above, setAbove] = useState<SVGGElement | null>(null);
+  useLayoutEffect(() => parts.setLayout(setting), [parts, setting]);
+  const hosts = [...scene.clients, ...scene.order].flatMap(
+    (address) => findHostByAddress(drawn.world, scene, address) ?? [],
+  );
+  const { setHover } = appStore.getState();
+  return (
+    <g>
+      {above && <ClusterAnnotations {...{ drawn, setting, parts, above, isDragging }} />}
+      <g ref={parts.roads} />
+      {hosts
+        .filter(({ state }) => state.kind !== 'process')
+        .map((host) => (
+          <HostNode key={host.address} host={host} setting={setting} draw={buildHostFigure} parts={parts} />
+        ))}
+      <g ref={setAbove} />
+      <g
+        ref={parts.messages}
+        onPointerOver={({ pointerType, target }) =>
+          setHover(pointerType === 'touch' ? null : findSelectionForElement(target))
+        }
+        onPointerOut={() => setHover(null)}
+      />
+    </g>
+  );
+}

@@ -1,0 +1,168 @@
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it } from 'vitest';
+import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
+import Roles from '../../../src/page/protocols/roles.tsx';
+import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
+import { appStore } from '../../../src/page/state/store.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, applyActions, factTypesAtCursor, openDefaultRun, seekToMs, world } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(620, 460);
+
+const server = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name}, `) });
+
+beforeEach(() => {
+  openDefaultRun();
+});
+
+it('names every server with its role and term', () => {
+  render(<ClusterView />);
+  seekToMs(200);
+  expect(server('S1')).toHaveAccessibleName('S1, leader, term 1');
+  for (const name of ['S2', 'S3', 'S4', 'S5']) expect(server(name)).toHaveAccessibleName(`${name}, follower, term 1`);
+});
+
+it('shows a candidate with its votes', async () => {
+  render(<ClusterView />);
+  seekToMs(175);
+  const tally = await screen.findByRole('img', { name: /^S1: 1 of 3 votes; S1: granted/ });
+  expect(tally.querySelectorAll('.pip')).toHaveLength(5);
+  expect(tally.querySelector('.majority-line')).not.toBeNull();
+});
+
+it('moves a message with virtual time, on the same node', () => {
+  render(<ClusterView />);
+  seekToMs(188);
+  const heartbeat = screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' });
+  const place = () => heartbeat.getAttribute('transform');
+  const before = place();
+  act(() => notifyFrameListeners({ world: world(), displayUs: 190_000 }));
+  expect(place()).not.toBe(before);
+  expect(screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' })).toBe(heartbeat);
+  act(() => notifyFrameListeners({ world: world(), displayUs: 188_000 }));
+  expect(place()).toBe(before);
+});
+
+it('crashes and restarts a server that is clicked on the first visit, and selects it later', async () => {
+  render(<ClusterView />);
+  seekToMs(200);
+  act(() => appStore.setState({ firstVisit: true }));
+  await userEvent.click(server('S1'));
+  expect(factTypesAtCursor()).toContain('Crashed');
+  expect(server('S1')).toHaveAccessibleName('S1, crashed, term 1');
+  await userEvent.click(server('S1'));
+  expect(factTypesAtCursor()).toContain('Restarted');
+  act(() => appStore.setState({ firstVisit: false }));
+  await userEvent.click(server('S3'));
+  expect(app().selection).toEqual({ kind: 'server', id: 3 });
+  expect(server('S3')).toHaveAttribute('aria-pressed', 'true');
+});
+
+it('goes around the ring by arrows, into messages by Tab, and holds and drops them', async () => {
+  render(<ClusterView />);
+  seekToMs(188);
+  act(() => server('S5').focus());
+  await userEvent.keyboard('{ArrowRight}{ArrowRight}');
+  expect(screen.getByRole('button', { name: /^Client C1/ })).not.toHaveFocus();
+  act(() => server('S1').focus());
+  await userEvent.keyboard('{ArrowRight}');
+  expect(server('S2')).toHaveFocus();
+  await userEvent.keyboard('{Tab}');
+  expect(screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' })).toHaveFocus();
+  await userEvent.keyboard('h');
+  expect(factTypesAtCursor()).toContain('MessageHeld');
+  expect(screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1, held' })).toHaveFocus();
+  await userEvent.keyboard('{Delete}');
+  expect(factTypesAtCursor()).toContain('MessageLost');
+  expect(screen.queryByRole('button', { name: /^S1 to S2/ })).toBeNull();
+  expect(server('S2')).toHaveFocus();
+});
+
+it('selects a link, and says when it is cut in one direction', async () => {
+  render(<ClusterView />);
+  applyActions({ do: 'cut', from: 3, to: 1 });
+  const link = screen.getByRole('button', { name: 'Connection S1 to S3, cut from S3 to S1' });
+  await userEvent.click(link);
+  expect(app().selection).toEqual({ kind: 'link', from: 1, to: 3 });
+});
+
+it('cuts a server off that is dragged out of its group, and joins it again', () => {
+  render(<ClusterView />);
+  seekToMs(200);
+  const drag = (name: string, x: number, y: number): void => {
+    fireEvent.pointerDown(server(name), { clientX: 300, clientY: 60, button: 0, isPrimary: true });
+    fireEvent.pointerMove(server(name), { clientX: x, clientY: y, isPrimary: true });
+    fireEvent.pointerUp(server(name), { clientX: x, clientY: y, isPrimary: true });
+  };
+  drag('S1', 590, 60);
+  expect(factTypesAtCursor()).toContain('Partitioned');
+  expect(screen.getByRole('button', { name: 'Connection S1 to S2, cut' })).toBeInTheDocument();
+  expect(screen.getByRole('button', { name: 'Connection S2 to S3' })).toBeInTheDocument();
+  drag('S1', 310, 300);
+  expect(screen.queryByRole('button', { name: /^Link .* cut/ })).toBeNull();
+});
+
+it('lights the arrow of the role change of this event', () => {
+  render(<Roles />);
+  act(() => app().jump(['roleChanged'], 1));
+  expect(screen.getByRole('img', { name: 'Roles and how they change: S1 times out' })).toBeInTheDocument();
+  act(() => app().jump(['roleChanged'], 1));
+  expect(screen.getByRole('img', { name: 'Roles and how they change: S1 wins' })).toBeInTheDocument();
+});
+
+it('moves only the disc of a server whose role has changed', () => {
+  seekToMs(100);
+  render(<ClusterView />);
+  expect(document.querySelector('.role-changed')).toBeNull();
+  seekToMs(200);
+  expect([...document.querySelectorAll('.role-changed')]).toEqual([server('S1')]);
+});
+
+it('says beside a client what it waits for, and then what it was told', async () => {
+  openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'get x' }] });
+  render(<ClusterView />);
+  seekToMs(205);
+  expect(await screen.findByText(en.cluster.waitsFor('x?'))).toBeInTheDocument();
+  seekToMs(400);
+  expect(document.querySelector('.client-words')).toHaveTextContent(`get x: ${en.notes.told.empty}`);
+});
+
+it('shows to whom a leader hands over', async () => {
+  openDefaultRun({ raft: { leadershipTransfer: true } });
+  render(<ClusterView />);
+  seekToMs(200);
+  expect(document.querySelector('.transfer-badge')).toBeNull();
+  applyActions({ do: 'tell', address: 1, order: { type: 'TransferLeadership', to: 3 } });
+  expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, hands over to S3');
+  await waitFor(() => expect(document.querySelector('.transfer-badge')).toHaveTextContent('S3'));
+});
+
+it('draws a lease around the leader’s timer, and takes it along with time', async () => {
+  const raft = { reads: 'lease', stickiness: true } as const;
+  render(<ClusterView />);
+  seekToMs(300);
+  expect(document.querySelector('.lease-arc')).toBeNull();
+  openDefaultRun({ raft });
+  seekToMs(300);
+  await waitFor(() => expect(document.querySelector('.lease-arc')).not.toBeNull());
+  const arc = document.querySelector('.lease-arc');
+  const shown = () => Number.parseInt(arc?.parentElement?.getAttribute('stroke-dasharray') ?? '', 10);
+  const before = shown();
+  expect(before).toBeGreaterThan(0);
+  act(() => notifyFrameListeners({ world: world(), displayUs: 330_000 }));
+  expect(shown()).toBeLessThan(before);
+  expect(document.querySelectorAll('.lease-arc')).toHaveLength(1);
+});
+
+it('makes nodes for some of very many messages only', () => {
+  const scenario: Scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 5000 } };
+  app().openScenario(scenario, { kind: 'custom' });
+  act(() => app().seekStep(1_000));
+  const { container } = render(<ClusterView />);
+  expect(world().queue.length).toBeGreaterThan(5_000);
+  const nodes = container.querySelectorAll('[data-message]').length;
+  expect(nodes).toBeLessThanOrEqual(40);
+});

@@ -1,0 +1,82 @@
+import { act, render, screen, waitFor } from '@testing-library/react';
+import { beforeEach, expect, it } from 'vitest';
+import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
+import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(620, 460);
+
+/** S1 receives the command at 315 ms and writes it until 345 ms. */
+const scenario: Scenario = {
+  raftlight: 1,
+  seed: 1,
+  servers: 3,
+  raft: { electionTimeoutMs: [600, 1200], heartbeatMs: 300 },
+  network: { latencyMs: 15 },
+  disks: { writeMs: 30 },
+  timers: { scriptMs: { S1: [50], S2: [900], S3: [900] } },
+  actions: [
+    { at: 300, do: 'submit', client: 'C1', command: 'set x 3', server: 'S1' },
+    { at: 302, do: 'submit', client: 'C1', command: 'set x 4', server: 'S1' },
+  ],
+};
+
+const server = (name: string) => screen.getByRole('button', { name: new RegExp(`^${name}, `) });
+const badge = (name: string) => document.querySelector(`.disk-badge[data-of="${name.slice(1)}"]`);
+/** Returns how many of the first disk gauge's 12 px are filled. */
+const filled = () =>
+  Number(document.querySelector('.disk-fill')?.parentElement?.getAttribute('stroke-dasharray')?.split(' ')[0]);
+
+/** The disk badge is loaded after the first render. */
+beforeEach(async () => {
+  openDefaultRun(scenario);
+  render(<ClusterView />);
+  seekToMs(320);
+  await waitFor(() => expect(badge('S1')).not.toBeNull());
+});
+
+it('shows a disk while something is on its way to it, and none else', () => {
+  seekToMs(310);
+  expect(badge('S1')).toBeNull();
+  seekToMs(320);
+  expect(badge('S1')).not.toBeNull();
+  expect(badge('S2')).toBeNull();
+  seekToMs(380);
+  expect(badge('S1')).toBeNull();
+  expect(badge('S2')).not.toBeNull();
+});
+
+it('fills with virtual time, frame by frame, on the same node', () => {
+  seekToMs(320);
+  const node = document.querySelector('.disk-fill');
+  const shown = [315, 330, 345].map((ms) => {
+    act(() => notifyFrameListeners({ world: world(), displayUs: ms * 1000 }));
+    return filled();
+  });
+  expect(shown).toEqual([0, 6, 12]);
+  expect(document.querySelector('.disk-fill')).toBe(node);
+});
+
+it('is as full as it should be when it comes after the frame that it belongs to, and no other follows', () => {
+  seekToMs(310);
+  timeline().extendTo({ atUs: 330_000 });
+  act(() => notifyFrameListeners({ world: timeline().worldAt(timeline().steps), displayUs: 330_000 }));
+  expect(badge('S1')).toBeNull();
+  seekToMs(330);
+  expect(filled()).toBe(6);
+});
+
+it('has a bar for each write that waits its turn, and the messages that wait for the disk', () => {
+  seekToMs(316);
+  expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, 1 write under way, 2 messages wait for the disk');
+  expect(badge('S1')?.querySelectorAll('.disk-queued')).toHaveLength(0);
+  expect(badge('S1')).toHaveTextContent('2×');
+  seekToMs(320);
+  expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, 2 writes under way, 2 messages wait for the disk');
+  expect(badge('S1')?.querySelectorAll('.disk-queued')).toHaveLength(1);
+  seekToMs(361);
+  expect(server('S2')).toHaveAccessibleName('S2, follower, term 1, 1 write under way, 1 message waits for the disk');
+  expect(badge('S2')).not.toHaveTextContent('×');
+});
