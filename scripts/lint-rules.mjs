@@ -1,57 +1,20 @@
 // Two lint rules that only this project needs; oxlint.config.mjs turns them on.
+import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
-/**
- * The layers of src, from the lowest to the highest. A layer may import itself and the layers of earlier rows; layers
- * in the same row may not import each other. A file belongs to the layer with the longest matching name.
- */
-const LAYERS = [
-  ['base'],
-  ['raft', 'engine/simulation'],
-  ['engine/broken-rules', 'engine/protocols'],
-  ['engine/cluster'],
-  ['engine/safety', 'run/scenario'],
-  ['run/timeline'],
-  ['run/query', 'run/why-not'],
-  ['run/questions'],
-  ['texts'],
-  ['picture/layout'],
-  ['picture/figure'],
-  ['page/state'],
-  ['page/shared'],
-  ['picture/marks', 'picture/gestures'],
-  ['picture'],
-  ['page'],
-  ['package'],
-  ['tools/*'], // one layer per tool
-  ['tools'], // the lists of all tools
-  ['page/main.tsx', 'package/cli/main.ts'],
-];
+/** The top-level folders of src, from the lowest layer to the highest. The manual's table comes from the same file. */
+const LAYERS = Object.keys(JSON.parse(readFileSync(new URL('layers.json', import.meta.url), 'utf8')));
 
-/**
- * Lower layers that these must still not import: lesson protocols are independent of Raft, and the package does not
- * need the page.
- */
-const FORBIDDEN_LOWER_LAYERS = { 'engine/protocols': ['raft'], package: ['page'] };
+/** The entry points wire the tools into the page and the command line, so they may import any layer. */
+const ENTRY_POINTS = ['src/page/main.tsx', 'src/package/cli/main.ts'];
 
-const UI_LAYERS = [
-  'page',
-  'page/main.tsx',
-  'page/state',
-  'page/shared',
-  'picture',
-  'picture/marks',
-  'picture/gestures',
-  'tools/*',
-];
-
-/** The layers, or folders of a layer, that may import each npm package. No other package may be imported in src. */
+/** The folders of src that may import each npm package. No other package may be imported in src. */
 const allowedImporters = {
-  react: UI_LAYERS,
-  'react-dom': UI_LAYERS,
-  'framer-motion': ['page', 'picture', 'tools/*'],
-  d3: ['picture/layout', 'picture/gestures', 'tools/*'],
-  zustand: UI_LAYERS,
+  react: ['picture/marks', 'page', 'tools'],
+  'react-dom': ['page', 'tools'],
+  'framer-motion': ['page', 'tools'],
+  d3: ['picture/layout', 'page/gestures', 'tools'],
+  zustand: ['page', 'tools'],
   valibot: ['run/scenario', 'run/timeline', 'tools/class'],
   'jsonc-parser': ['run/scenario'],
   fflate: ['tools/diagnose'],
@@ -65,41 +28,33 @@ const allowedImporters = {
 /** Only the command line and the tools' commands run in Node. */
 const mayUseNode = (file) => /^src\/(package\/cli|tools\/[^/]+\/command)/.test(file);
 
-/** Returns a file's layer and its row. `name` is as in `LAYERS`, and `folder` is the actual folder that matched. */
-function findLayer(path) {
-  const matches = LAYERS.flatMap((names, row) =>
-    names.flatMap((name) => {
-      const [folder] = new RegExp(`^src/${name.replace('*', '[^/.]+')}(?=/|$)`).exec(path) ?? [];
-      return folder === undefined ? [] : { name, row, folder };
-    }),
-  );
-  return matches.sort((a, b) => b.name.length - a.name.length)[0];
-}
+const layerOf = (path) => LAYERS.find((layer) => path.startsWith(`src/${layer}/`));
+const toolOf = (path) => /^src\/tools\/([^/]+)\//.exec(path)?.[1];
 
-/** Returns the lower layers that this file must still not import. */
-function forbiddenLayers(file, { name }) {
-  return mayUseNode(file) ? ['page'] : (FORBIDDEN_LOWER_LAYERS[name] ?? []);
+/** Returns why one file may not import another, or undefined if it may. Both paths are relative to the project root. */
+function layerViolation(file, target) {
+  if (target === 'package.json')
+    return file.startsWith('src/package/cli/') ? undefined : 'Only src/package/cli may import package.json.';
+  const from = layerOf(file);
+  const to = layerOf(target);
+  if (to === undefined) return `${target} is in no layer of src.`;
+  if (ENTRY_POINTS.includes(file)) return undefined;
+  if (LAYERS.indexOf(to) > LAYERS.indexOf(from)) return `${from} may not import the higher layer ${to}.`;
+  if (to === 'page' && (from === 'package' || mayUseNode(file))) return 'The package and commands may not import page.';
+  if (to === 'tools' && toolOf(file) !== undefined && toolOf(file) !== toolOf(target))
+    return 'A tool may not import another tool or the lists of tools.';
+  return undefined;
 }
 
 /** Returns why the file may not have this import, or undefined if it may. `file` is relative to the project root. */
 function importViolation(file, imported) {
-  const layer = findLayer(file);
-  if (layer === undefined) return `${file} stands in no room: scripts/lint-rules.mjs has the list.`;
-  if (imported.startsWith('.')) {
-    const target = join(file, '..', imported).split(sep).join('/');
-    if (target === 'package.json')
-      return file.startsWith('src/package/cli/') ? undefined : 'Only src/package/cli tells its version.';
-    const other = findLayer(target);
-    if (other === undefined) return `${target} stands in no room of src.`;
-    const isBelow = other.row < layer.row && !forbiddenLayers(file, layer).some((name) => other.name.startsWith(name));
-    return isBelow || other.folder === layer.folder ? undefined : `${layer.folder} may not import ${other.folder}.`;
-  }
+  if (layerOf(file) === undefined) return `${file} is in no layer: scripts/layers.json has the list.`;
+  if (imported.startsWith('.')) return layerViolation(file, join(file, '..', imported).split(sep).join('/'));
   if (imported.startsWith('virtual:')) return undefined; // generated by scripts/lib/scenes.mjs
   if (imported.startsWith('node:')) return mayUseNode(file) ? undefined : 'Only commands run in Node.';
   const name = imported.split('/')[0];
   const users = allowedImporters[name] ?? [];
-  const isUser = (user) => user === layer.name || (file.startsWith(`src/${user}/`) && !LAYERS.flat().includes(user));
-  if (users.some(isUser)) return undefined;
+  if (users.some((user) => file.startsWith(`src/${user}/`))) return undefined;
   return users.length === 0
     ? `No file of src may import ${imported}.`
     : `Only ${users.map((user) => `src/${user}`).join(' and ')} may import ${name}.`;

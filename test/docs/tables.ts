@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import LAYERS from '../../scripts/layers.json' with { type: 'json' };
 import { type BrokenRuleName, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { INVARIANTS } from '../../src/engine/safety/invariants.ts';
 import { buildHelpText } from '../../src/package/cli/command.ts';
@@ -18,11 +19,22 @@ const TABLES: { readonly [name: string]: () => string } = {
   broken: brokenTable,
   switches: switchesTable,
   events: eventsTable,
+  layers: () =>
+    table(
+      ['Layer', 'Contents'],
+      Object.entries(LAYERS).map(([name, contents]) => [`\`${name}\``, contents]),
+    ),
   usage: () => `\`\`\`\n${buildHelpText(TOOL_CLI_COMMANDS)}\n\`\`\``,
 };
 
 /** The pages of the manual that contain generated tables. */
-export const PAGES_WITH_TABLES = ['docs/raft.md', 'docs/scenario-format.md', 'docs/traces.md', 'docs/cli.md'] as const;
+export const PAGES_WITH_TABLES = [
+  'docs/architecture.md',
+  'docs/raft.md',
+  'docs/scenario-format.md',
+  'docs/traces.md',
+  'docs/cli.md',
+] as const;
 
 export function regenerateTables(page: string): string {
   return page.replace(

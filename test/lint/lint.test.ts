@@ -7,19 +7,12 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 /** Forbidden imports: the importing file, and what it imports. */
 const forbiddenImports: readonly (readonly [file: string, imported: string])[] = [
   ['src/base/up.ts', '../raft/a.ts'],
-  ['src/engine/simulation/sideways.ts', '../../raft/a.ts'],
-  ['src/raft/sideways.ts', '../engine/simulation/a.ts'],
-  ['src/engine/protocols/stranger.ts', '../../raft/a.ts'],
-  ['src/engine/cluster/up.ts', '../safety/a.ts'],
-  ['src/engine/safety/sideways.ts', '../../run/scenario/a.ts'],
-  ['src/run/timeline/up.ts', '../../page/state/a.ts'],
-  ['src/run/why-not/sideways.ts', '../query/a.ts'],
+  ['src/raft/up.ts', '../engine/simulation/a.ts'],
+  ['src/engine/safety/up.ts', '../../run/scenario/a.ts'],
   ['src/run/questions/up.ts', '../../texts/a.ts'],
   ['src/texts/up.ts', '../picture/layout/a.ts'],
-  ['src/picture/layout/up.ts', '../figure/a.ts'],
-  ['src/picture/figure/up.ts', '../../page/state/a.ts'],
-  ['src/page/cluster/up.ts', '../../page/shell/a.ts'],
-  ['src/page/state/up.ts', '../shared/a.ts'],
+  ['src/picture/marks/up.ts', '../../page/state/a.ts'],
+  ['src/picture/marks/store.ts', 'zustand'],
   ['src/package/to-page.ts', '../page/state/a.ts'],
   ['src/page/to-tool.ts', '../tools/search/a.ts'],
   ['src/run/timeline/to-tool.ts', '../../tools/search/a.ts'],
@@ -35,14 +28,13 @@ const forbiddenImports: readonly (readonly [file: string, imported: string])[] =
   ['src/raft/valibot.ts', 'valibot'],
   ['src/run/timeline/node.ts', 'node:fs'],
   ['src/raft/test-library.ts', 'fast-check'],
-  ['src/raft/cycle.ts', './cycle2.ts'],
 ];
 
 const allowedImports: typeof forbiddenImports = [
   ['src/page/view.ts', '../picture/layout/a.ts'],
   ['src/tools/search/of-page.ts', '../../page/state/a.ts'],
   ['src/tools/a-list.ts', './search/a.ts'],
-  ['src/page/cluster/hook.ts', '../../page/state/a.ts'],
+  ['src/page/main.tsx', '../tools/a.ts'],
   ['src/page/component.ts', 'react'],
   ['src/page/gestures/zoom.ts', 'd3'],
   ['src/picture/layout/scale.ts', 'd3'],
@@ -105,7 +97,6 @@ beforeAll(() => {
     if (imported.endsWith('a.ts')) write(join(dirname(file), imported), 'export const a = 1;\n');
     write(file, `import '${imported}';\n`);
   }
-  write('src/raft/cycle2.ts', "import './cycle.ts';\n");
   impure.forEach((code, nth) => {
     write(`src/raft/impure${nth}.ts`, code);
   });
@@ -115,7 +106,8 @@ beforeAll(() => {
   for (const layer of [...pureLayers, 'page']) write(`src/${layer}/chance.ts`, 'export const x = Date.now();');
   for (const [file, code] of Object.entries(tooLong)) write(file, code);
 
-  for (const file of ['oxlint.config.mjs', 'scripts/lint-rules.mjs']) cpSync(file, join(root, file));
+  for (const file of ['oxlint.config.mjs', 'scripts/lint-rules.mjs', 'scripts/layers.json'])
+    cpSync(file, join(root, file));
   const args = [resolveOxlint(), '-c', 'oxlint.config.mjs', '-f', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   if (!stdout.startsWith('{')) throw new Error(stdout + stderr);

@@ -15,9 +15,9 @@ import { useSvgPatterns } from '../../picture/marks/patterns.ts';
 import { Button } from '../shared/button.tsx';
 import { useTimeSlicedWork } from '../shared/time-slicing.ts';
 import { useElementSize } from '../shared/use-size.ts';
+import type { SceneDiagramProps } from '../state/diagram-options.ts';
 import { useCurrentTimeline } from '../state/hooks.ts';
 import { useText } from '../state/text.ts';
-import type { SceneDiagramProps } from './picture-panel.tsx';
 
 /** The slider's values for the timeout T, in ms. The scenario's own value is added. */
 const TIMEOUTS_MS: readonly number[] = [15, 20, 30, 45, 60, 90, 120, 150, 225, 300, 450, 600];

@@ -4,16 +4,11 @@ import { listLogRows } from '../../picture/figure/log-facts.ts';
 import type { PictureName } from '../../run/scenario/types.ts';
 import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../gestures/pointing.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
-import { useSceneDiagram } from '../state/diagram-options.ts';
+import { type SceneDiagramProps, useSceneDiagram } from '../state/diagram-options.ts';
 import { useAppState, useWorldAtCursor } from '../state/hooks.ts';
 import { wouldDiagramSpoilQuestion } from '../state/spoiler-guards.ts';
 import { appStore, isPresentationMode } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
-
-export interface SceneDiagramProps {
-  /** True while a question is open, in which case anything that gives away its answer is hidden. */
-  readonly isAsking: boolean;
-}
 
 const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<SceneDiagramProps> } = {
   elections: lazyComponent(() => import('./elections.tsx')),

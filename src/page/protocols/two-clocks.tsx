@@ -4,9 +4,9 @@ import { type LamportAndTermRow, listLamportAndTermRows } from '../../run/timeli
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { Button } from '../shared/button.tsx';
 import { useThrottledStep } from '../shared/throttled-step.ts';
+import type { SceneDiagramProps } from '../state/diagram-options.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
-import type { SceneDiagramProps } from './picture-panel.tsx';
 
 /** Number of steps listed up to the cursor. Limited because describing each one requires replaying the run up to it. */
 const MAX_ROWS = 80;

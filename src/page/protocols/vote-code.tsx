@@ -14,8 +14,8 @@ import { findLastVoteDecision, type VoteDecisionStep } from '../../run/timeline/
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { useThrottledStep } from '../shared/throttled-step.ts';
+import type { SceneDiagramProps } from '../state/diagram-options.ts';
 import { useHostNamer, useText } from '../state/text.ts';
-import type { SceneDiagramProps } from './picture-panel.tsx';
 
 /** The rule that each line of the Raft listing implements. */
 const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {

@@ -30,3 +30,8 @@ export function setSceneDiagram(scenario: Scenario, picture: PictureName): void 
   if (scenario.lesson === undefined) pictures.choose(scenario, picture);
   openPanel(picture === 'none' ? 'logs' : 'picture');
 }
+
+export interface SceneDiagramProps {
+  /** True while a question is open, in which case anything that gives away its answer is hidden. */
+  readonly isAsking: boolean;
+}

@@ -1,0 +1,39 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+
+/** The linter's rule against cycles does not follow dynamic imports. This follows every kind, type imports included. */
+
+type ImportGraph = ReadonlyMap<string, readonly string[]>;
+
+function listImports(file: string, source: string): string[] {
+  const matches = source.matchAll(/\b(?:from|import)[\s(]*'(\.[^'?]+\.tsx?)(?:\?[^']*)?'/g);
+  return [...matches].map(([, path = '']) => join(dirname(file), path));
+}
+
+function findCycles(graph: ImportGraph): string[] {
+  const cycles: string[] = [];
+  const finished = new Set<string>();
+  const visit = (file: string, path: readonly string[]): void => {
+    if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(' > '));
+    else if (!finished.has(file)) {
+      for (const imported of graph.get(file) ?? []) visit(imported, [...path, file]);
+      finished.add(file);
+    }
+  };
+  for (const file of graph.keys()) visit(file, []);
+  return cycles;
+}
+
+it('finds a cycle through a dynamic import and a type import', () => {
+  const sources = { 'a.ts': "const b = () => import(\n'./b.ts?worker');", 'b.ts': "import type { A } from './a.ts';" };
+  const graph = new Map(Object.entries(sources).map(([file, source]) => [file, listImports(file, source)]));
+  expect(findCycles(graph)).toEqual(['a.ts > b.ts > a.ts']);
+});
+
+it('src has no import cycle', () => {
+  const files = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.tsx?$/.test(name))
+    .map((name) => join('src', name));
+  expect(findCycles(new Map(files.map((file) => [file, listImports(file, readFileSync(file, 'utf8'))])))).toEqual([]);
+});
