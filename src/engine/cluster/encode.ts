@@ -6,6 +6,7 @@ import {
   type LazyRecord,
 } from '../../base/canonical.ts';
 import { Fnv64, hash64 } from '../../base/hash.ts';
+import type { Work } from '../../base/work.ts';
 import type { Durable } from '../../raft/server.ts';
 import { type HostClock, NOMINAL_CLOCK_RATE_PPM, readClockAt } from '../simulation/clock.ts';
 import type { Envelope, PendingWrite } from '../simulation/types.ts';
@@ -73,19 +74,17 @@ export function stateHash(world: World): string {
   return hash64(canonicalJson(encodeWorldLazily(world)));
 }
 
-/**
- * Computes `stateHash` incrementally, awaiting `pause` between chunks, because long logs take about a second to hash.
- */
-export async function stateHashInSlices(world: World, pause: (done: number) => Promise<unknown>): Promise<string> {
+/** Computes `stateHash` as long work, because long logs take about a second to hash. */
+export function* stateHashIncrementally(world: World): Work<string> {
   const hash = new Fnv64();
   for (const chunk of canonicalJsonChunks(encodeWorldLazily(world))) {
     hash.add(chunk);
-    if (chunk.length > PAUSE_AFTER_CHUNK_LENGTH) await pause(0);
+    if (chunk.length > YIELD_AFTER_CHUNK_LENGTH) yield;
   }
   return hash.hex();
 }
 
-const PAUSE_AFTER_CHUNK_LENGTH = 200;
+const YIELD_AFTER_CHUNK_LENGTH = 200;
 
 function cutLinks(world: World): string[] {
   const names = world.hosts.map((host) => formatAddress(host.address));

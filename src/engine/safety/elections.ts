@@ -1,3 +1,4 @@
+import type { Work } from '../../base/work.ts';
 import { openClusterRun } from '../cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec, ClusterStep } from '../cluster/types.ts';
 
@@ -81,9 +82,12 @@ export class ElectionSeries {
     return this.outcomes.length >= ELECTION_SAMPLE_COUNT;
   }
 
-  /** Simulates at most `steps` steps, starting new runs as needed. */
-  advance(steps: number): void {
-    for (let remaining = steps; remaining > 0 && !this.isComplete; remaining--) this.step();
+  /** Simulates the remaining elections, yielding after each batch of steps. */
+  *simulate(batchSize = 50): Work {
+    for (let steps = 1; !this.isComplete; steps++) {
+      this.step();
+      if (steps % batchSize === 0) yield;
+    }
   }
 
   private step(): void {

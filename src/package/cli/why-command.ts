@@ -77,10 +77,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   }
   const answer = answerWhyNotQuestion(spec, world, question.value);
   const outlook = new WhyNotForecast(spec, world, question.value);
-  while (!outlook.isComplete) {
-    outlook.advance();
-    io.progress?.('Trying what would help');
-  }
+  for (const _ of outlook.work) io.progress?.('Trying what would help');
   const leader = findCurrentLeader(world)?.raft.id ?? null;
   const committed = commitments.getActualCommitPoint(spec, world);
   const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);

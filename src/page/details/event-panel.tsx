@@ -1,5 +1,6 @@
 import { useCallback, useMemo } from 'react';
 import { formatMs } from '../../base/time.ts';
+import type { Work } from '../../base/work.ts';
 import { getCitedRule } from '../../engine/cluster/cited-rule.ts';
 import { HEARTBEAT_TIMER, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
@@ -13,7 +14,7 @@ import { getElementCentre } from '../gestures/pointing.ts';
 import { buildHeadline, useTextContext } from '../headline/headline-content.ts';
 import { Button } from '../shared/button.tsx';
 import { isRunLong, type TimelineStep, type TimelineStepWithLength } from '../shared/throttled-step.ts';
-import { type TimeSlicedWork, useTimeSlicedResult } from '../shared/time-slicing.ts';
+import { useWork } from '../shared/use-work.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
 import { showRuleInSummary } from '../state/panels.ts';
@@ -228,8 +229,8 @@ function CausalChain(props: { readonly event: TraceEvent; readonly timeline: Tim
   // Explaining dozens of steps takes longer than one frame, so the work is time-sliced.
   const findCauses = useCallback(() => collectCauses(event, timeline), [event, timeline]);
   const findEffects = useCallback(() => collectEffects(event, timeline, steps), [event, timeline, steps]);
-  const causes = useTimeSlicedResult(isPlaying ? null : findCauses) ?? [];
-  const effects = useTimeSlicedResult(isPlaying ? null : findEffects) ?? [];
+  const causes = useWork(isPlaying ? null : findCauses) ?? [];
+  const effects = useWork(isPlaying ? null : findEffects) ?? [];
   return (
     <>
       {causes.length > 0 && (
@@ -257,7 +258,7 @@ function Links({ events }: { readonly events: readonly TraceEvent[] }) {
  * Traces an event's causes through earlier steps and returns the principal event of each step, oldest first. If a
  * server heard nothing from a peer, the event that silenced the peer is a cause and ends the trace.
  */
-function* collectCauses(event: TraceEvent, timeline: Timeline): TimeSlicedWork<TraceEvent[]> {
+function* collectCauses(event: TraceEvent, timeline: Timeline): Work<TraceEvent[]> {
   const found = new Map<number, TraceEvent[]>();
   const seen = new Set<string>();
   const queue = [event];
@@ -293,7 +294,7 @@ function pickPrincipalEvents(found: ReadonlyMap<number, TraceEvent[]>): TraceEve
 }
 
 /** Finds events in later steps that were caused by this event or by one of its consequences in the same step. */
-function* collectEffects(event: TraceEvent, timeline: Timeline, untilStep: number): TimeSlicedWork<TraceEvent[]> {
+function* collectEffects(event: TraceEvent, timeline: Timeline, untilStep: number): Work<TraceEvent[]> {
   const own = new Set<number>([event.i]);
   for (const other of timeline.eventsOf(event.step)) {
     if (other.causes.some((cause) => cause.step === event.step && own.has(cause.i))) own.add(other.i);

@@ -1,4 +1,5 @@
 import { useCallback, useMemo } from 'react';
+import type { Work } from '../../base/work.ts';
 import { diffWorlds } from '../../engine/cluster/differences.ts';
 import {
   type CausalChainLink,
@@ -16,7 +17,7 @@ import {
   useDeferredIfRunIsLong,
   useDeferredMount,
 } from '../shared/throttled-step.ts';
-import { type TimeSlicedWork, useTimeSlicedResult } from '../shared/time-slicing.ts';
+import { useWork } from '../shared/use-work.ts';
 import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -39,7 +40,7 @@ function useComparedEvent(): { readonly step: number; readonly branch: Branch } 
 /** Number of steps whose logical clocks are computed per time slice, which takes a few milliseconds. */
 const CLOCK_BATCH_STEPS = 5000;
 
-function* computeClocksInSlices(timeline: Timeline, step: number): TimeSlicedWork<true> {
+function* computeClocksInSlices(timeline: Timeline, step: number): Work<true> {
   for (let to = CLOCK_BATCH_STEPS; to < step; to += CLOCK_BATCH_STEPS) {
     getLogicalClocks(timeline).growTo(to);
     yield;
@@ -53,7 +54,7 @@ function* computeClocksInSlices(timeline: Timeline, step: number): TimeSlicedWor
  */
 function useHasClocks(timeline: Timeline, step: number): boolean {
   const grow = useCallback(() => computeClocksInSlices(timeline, step), [timeline, step]);
-  return useTimeSlicedResult(useAppState((state) => state.playing) ? null : grow) !== null;
+  return useWork(useAppState((state) => state.playing) ? null : grow) !== null;
 }
 
 /**

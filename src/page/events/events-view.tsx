@@ -1,3 +1,4 @@
+import { useWork } from '../shared/use-work.ts';
 import '../windows/controls.css';
 import './events.css';
 import { memo, type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
@@ -12,7 +13,6 @@ import { Button } from '../shared/button.tsx';
 import { useSelectedCausalCones } from '../shared/cones.ts';
 import { useScans } from '../shared/scan-progress.tsx';
 import { useThrottledStep } from '../shared/throttled-step.ts';
-import { useTimeSlicedWork } from '../shared/time-slicing.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -100,8 +100,6 @@ export default function EventsView() {
   );
 }
 
-const advancePreviewScan = (glance: { readonly advance: () => void }): void => glance.advance();
-
 /** Builds the rows of the list and tracks which are expanded. */
 function useRows(timeline: Timeline, filter: EventListFilter, searchInput: string) {
   const text = useText();
@@ -112,7 +110,8 @@ function useRows(timeline: Timeline, filter: EventListFilter, searchInput: strin
     [searchInput, timeline, text, name],
   );
   const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
-  useTimeSlicedWork(search?.glance ?? null, advancePreviewScan, scanning.progress === 1 || scanning.isStopped);
+  const sample = useMemo(() => (search === null ? null : () => search.glance.search()), [search]);
+  useWork(sample, { isPaused: scanning.progress === 1 || scanning.isStopped, renderSliceMs: 0 });
   const list = useMemo(() => {
     // Search results are listed individually, even if heartbeats are normally collapsed.
     const chosen = search === null ? filter : { ...filter, folds: false };

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useState } from 'react';
+import { type KeyboardEvent, useCallback, useState } from 'react';
 import { weakMemoize } from '../../base/memoize.ts';
 import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import {
@@ -13,8 +13,8 @@ import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/te
 import { layOutElectionHistogram } from '../../picture/layout/elections.ts';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
 import { Button } from '../shared/button.tsx';
-import { useTimeSlicedWork } from '../shared/time-slicing.ts';
 import { useElementSize } from '../shared/use-size.ts';
+import { useWork } from '../shared/use-work.ts';
 import type { SceneDiagramProps } from '../state/diagram-options.ts';
 import { useCurrentTimeline } from '../state/hooks.ts';
 import { useText } from '../state/text.ts';
@@ -35,7 +35,6 @@ function getSpecKey(spec: ClusterSpec): string {
 }
 
 const getSeriesCache = weakMemoize((_: ClusterSpec) => new Map<string, ElectionSeries>());
-const advanceSeries = (series: ElectionSeries): void => series.advance(50);
 
 /** Returns the election series for these settings, cached so that earlier results reappear immediately. */
 function getSeries(spec: ClusterSpec, times: ElectionTiming): ElectionSeries {
@@ -62,7 +61,8 @@ function ElectionExperiment({ spec, isAsking }: SceneDiagramProps & { readonly s
   const shown = getSeries(spec, times);
   const [stopped, setStopped] = useState<ElectionSeries | null>(null);
   const isStopped = stopped === shown;
-  useTimeSlicedWork(shown, advanceSeries, isStopped || isAsking);
+  const simulate = useCallback(() => shown.simulate(), [shown]);
+  useWork(simulate, { isPaused: isStopped || isAsking, renderSliceMs: 0 });
   if (isAsking) return null;
   const range = labels.range(String(timeoutMs), String(2 * timeoutMs));
   return (

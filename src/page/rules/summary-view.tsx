@@ -1,3 +1,4 @@
+import { useWork } from '../shared/use-work.ts';
 import './summary.css';
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
@@ -20,7 +21,6 @@ import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { EventLinkList } from '../details/inspector-components.tsx';
 import { Button } from '../shared/button.tsx';
 import { useThrottledStep } from '../shared/throttled-step.ts';
-import { useTimeSlicedWork } from '../shared/time-slicing.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { openPanel, requestedRuleStore } from '../state/panels.ts';
@@ -117,12 +117,13 @@ export default function RaftSummaryView() {
 }
 
 const getTally = weakMemoize((timeline: Timeline) => new ClauseTally(timeline));
-const advanceTally = (tally: ClauseTally): void => tally.extend(64);
 
 /** Returns the occurrences of each clause in the current run, which are counted incrementally in the background. */
 function useTally(): ClauseTally {
   const tally = getTally(useCurrentTimeline());
-  useTimeSlicedWork(tally, advanceTally);
+  const { isComplete } = tally;
+  const scan = useMemo(() => (isComplete ? null : () => tally.scan()), [tally, isComplete]);
+  useWork(scan, { renderSliceMs: 0 });
   return tally;
 }
 

@@ -1,8 +1,8 @@
-import { useEffect, useReducer, useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { IncrementalScan } from '../../run/query/scan.ts';
 import { useText } from '../state/text.ts';
 import { Button } from './button.tsx';
-import { PROGRESS_RENDER_INTERVAL_MS, runTimeSlice } from './time-slicing.ts';
+import { useWork } from './use-work.ts';
 
 /** Shows the progress of a scan over the run, with a stop/resume button. Renders nothing once it is complete. */
 export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress }) {
@@ -20,14 +20,6 @@ export function ScanProgressBar({ scanning }: { readonly scanning: ScanProgress 
   );
 }
 
-/**
- * Returns how many steps a scan can process in a few milliseconds. A backlog of a few batches is processed
- * synchronously.
- */
-function getBatchSize({ query }: IncrementalScan): number {
-  return query.usesEvents ? 64 : 512;
-}
-
 export interface ScanProgress {
   /** Fraction from 0 to 1. Equals 1 when all scans have reached the target step. */
   readonly progress: number;
@@ -38,22 +30,13 @@ export interface ScanProgress {
 
 /** Advances scans to a step in time slices, so that the page stays responsive. */
 export function useScans(scans: readonly IncrementalScan[], step: number): ScanProgress {
-  const [, forceRender] = useReducer((count: number) => count + 1, 0);
   const [isStopped, setStopped] = useState(false);
-  for (const scan of scans) if (!isStopped && step - scan.step <= 4 * getBatchSize(scan)) scan.scanTo(step, Infinity);
+  // A backlog of a few batches is scanned during render.
+  for (const scan of scans) if (!isStopped && step - scan.step <= 4 * scan.batchSize) scan.scanTo(step);
   const behind = scans.find((scan) => scan.step < step);
   const minStep = Math.min(step, ...scans.map((scan) => scan.step));
-  useEffect(() => {
-    if (behind === undefined || isStopped) return;
-    const showAtMs = performance.now() + PROGRESS_RENDER_INTERVAL_MS;
-    const slice = (): void => {
-      runTimeSlice(() => behind.scanTo(step, getBatchSize(behind)));
-      if (behind.step >= step || performance.now() > showAtMs) forceRender();
-      else timer = setTimeout(slice);
-    };
-    let timer = setTimeout(slice);
-    return () => clearTimeout(timer);
-  });
+  const catchUp = useMemo(() => (behind === undefined ? null : () => behind.scanIncrementally(step)), [behind, step]);
+  useWork(catchUp, { isPaused: isStopped, renderSliceMs: 0, isUrgent: true });
   const progress = step <= 0 || behind === undefined ? 1 : (minStep + 1) / (step + 1);
   return { progress, isStopped, stop: () => setStopped(true), resume: () => setStopped(false) };
 }

@@ -1,3 +1,4 @@
+import type { Work } from '../../base/work.ts';
 import type { Query } from '../../run/query/compile.ts';
 import { findHitsBetween, getHitScan, type QueryHit } from '../../run/query/scan.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -32,74 +33,52 @@ function findBreakpointHits(
     .slice(0, maxHits);
 }
 
-/**
- * Time-sliced search for the nearest breakpoint hit before or after a step. Searching forward extends the run as
- * needed.
- */
-export class BreakpointSearch {
-  private readonly timeline: Timeline;
-  private readonly breakpoints: readonly Breakpoint[];
-  private readonly start: number;
-  private readonly limits: { readonly atUs: number; readonly steps: number };
-  private readonly sliceSteps: number;
-  private position: number;
+/** Steps are several times slower when their events must be explained, so batches are smaller then. */
+function getBatchSize(breakpoints: readonly Breakpoint[]): number {
+  return breakpoints.some(({ query }) => query.usesEvents) ? 352 : 704;
+}
 
-  constructor(
-    timeline: Timeline,
-    breakpoints: readonly Breakpoint[],
-    step: number,
-    ahead: { readonly us: number; readonly steps: number },
-  ) {
-    this.timeline = timeline;
-    this.breakpoints = breakpoints.filter(({ isOn }) => isOn);
-    this.start = step;
-    this.position = step;
-    this.limits = { atUs: timeline.index.atUs(Math.min(step, timeline.steps)) + ahead.us, steps: step + ahead.steps };
-    // Steps are several times slower when their events must be explained, so use smaller slices then.
-    this.sliceSteps = this.breakpoints.some(({ query }) => query.usesEvents) ? 352 : 704;
+/** Counts the hits up to `step` for the breakpoints that skip their first hits. */
+function* countHits(timeline: Timeline, breakpoints: readonly Breakpoint[], step: number): Work<void, number> {
+  for (const { query, fromHit } of breakpoints) {
+    if (fromHit > 1) for (const _ of getHitScan(timeline, query).scanIncrementally(step)) yield 0;
   }
+}
 
-  /** Returns the progress of the search, from 0 to 1. */
-  progress(direction: 1 | -1): number {
-    if (direction === -1) return this.start === 0 ? 1 : 1 - this.position / this.start;
-    return (this.position - this.start) / (this.limits.steps - this.start);
-  }
-
-  /**
-   * Searches one slice. Returns the step to stop at, null if there is none, or undefined if the search is not finished.
-   */
-  runSlice(direction: 1 | -1): number | null | undefined {
-    if (!this.countHitsUpTo(direction === 1 ? this.start : this.start - 1)) return undefined;
-    return direction === 1 ? this.searchForward() : this.searchBackward();
-  }
-
-  /** Advances the hit counts, which need all earlier steps, by one slice. Returns whether they have reached `step`. */
-  private countHitsUpTo(step: number): boolean {
-    return this.breakpoints
-      .filter(({ fromHit }) => fromHit > 1)
-      .every(({ query }) => getHitScan(this.timeline, query).scanTo(step, this.sliceSteps));
-  }
-
-  private searchForward(): number | null | undefined {
-    const { timeline, limits, sliceSteps } = this;
-    const goal = Math.min(limits.steps, this.position + sliceSteps);
-    timeline.extendTo({ atUs: limits.atUs, steps: goal });
+/** Finds the first step after `start` at which one of the breakpoints stops, extending the run by at most `ahead`. */
+export function* findNextBreakpointHit(
+  timeline: Timeline,
+  breakpoints: readonly Breakpoint[],
+  start: number,
+  ahead: { readonly us: number; readonly steps: number },
+): Work<number | null, number> {
+  const batchSize = getBatchSize(breakpoints);
+  const atUs = timeline.index.atUs(Math.min(start, timeline.steps)) + ahead.us;
+  yield* countHits(timeline, breakpoints, start);
+  for (let searched = start; ; searched += batchSize) {
+    const goal = Math.min(start + ahead.steps, searched + batchSize);
+    timeline.extendTo({ atUs, steps: goal });
     const to = Math.min(timeline.steps, goal);
-    const steps = this.breakpoints.map((breakpoint) => breakpoint.firstStop(timeline, this.position + 1, to));
-    const found = steps.filter((step) => step !== null);
+    const found = breakpoints.flatMap(({ firstStop }) => firstStop(timeline, searched + 1, to) ?? []);
     if (found.length > 0) return Math.min(...found);
-    if (to < this.position + sliceSteps) return null;
-    this.position = to;
-    return undefined;
+    if (to < searched + batchSize) return null;
+    yield (to - start) / ahead.steps;
   }
+}
 
-  private searchBackward(): number | null | undefined {
-    const to = this.position - 1;
-    if (to < 0) return null;
-    this.position = Math.max(0, to - this.sliceSteps + 1);
-    const found = this.breakpoints.flatMap((breakpoint) =>
-      findBreakpointHits(this.timeline, breakpoint, this.position, to),
-    );
-    return found.length === 0 ? undefined : Math.max(...found.map(({ step }) => step));
+/** Finds the last step before `start` at which one of the breakpoints stops. */
+export function* findPreviousBreakpointHit(
+  timeline: Timeline,
+  breakpoints: readonly Breakpoint[],
+  start: number,
+): Work<number | null, number> {
+  const batchSize = getBatchSize(breakpoints);
+  yield* countHits(timeline, breakpoints, start - 1);
+  for (let to = start - 1; to >= 0; to -= batchSize) {
+    const from = Math.max(0, to - batchSize + 1);
+    const found = breakpoints.flatMap((breakpoint) => findBreakpointHits(timeline, breakpoint, from, to));
+    if (found.length > 0) return Math.max(...found.map(({ step }) => step));
+    if (from > 0) yield 1 - from / start;
   }
+  return null;
 }

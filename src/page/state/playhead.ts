@@ -1,6 +1,8 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { US_PER_SECOND } from '../../base/time.ts';
+import type { AsyncWork, Work } from '../../base/work.ts';
 import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
+import { runSlice, runWork } from '../../runner/run-work.ts';
 import { getStopFinderFromEngine, precomputeStepData } from './engine.ts';
 import { notifyFrameListeners } from './frame.ts';
 import type { AppStore, RunCursor } from './types.ts';
@@ -10,17 +12,17 @@ const GLIDE_MS = 320;
 /** Caps a frame's elapsed wall-clock time, so that playback does not jump after the tab was suspended. */
 const MAX_FRAME_MS = 100;
 /** Wall-clock time that a frame may spend simulating. The clock is checked every `STEPS_PER_BUDGET_CHECK` steps. */
-export const SIMULATION_BUDGET_PER_FRAME_MS = 15;
+const SIMULATION_BUDGET_PER_FRAME_MS = 15;
 export const STEPS_PER_BUDGET_CHECK = 100;
 
-/** A task that takes longer than one frame and runs in slices. */
-export interface LongRunningTask {
-  /** Runs one slice. Returns the progress from 0 to 1, or null once the task has finished and applied its result. */
-  readonly runSlice: () => number | null;
-  /** Called when the user cancels the task. */
-  readonly stop: () => void;
-  /** Called when another task or a cursor change replaces this one. */
-  readonly onSuperseded?: () => void;
+/** Long work that the user is waiting for. The page shows its progress and a button to cancel it. */
+interface Task {
+  /** Advanced by one slice per frame. Absent for asynchronous work, which `runWork` advances. */
+  readonly work?: Work<void, number>;
+  /** Aborted when the user cancels the task, or when another task or a cursor change replaces it. */
+  readonly controller?: AbortController;
+  /** Called only when the user cancels the task. */
+  readonly onCancel?: () => void;
 }
 
 interface Glide {
@@ -30,13 +32,17 @@ interface Glide {
   readonly elapsedMs: number;
 }
 
-/** Extends the timeline until the frame's time budget is used up. Later frames do the rest. */
-function extendWithinBudget(timeline: Timeline, limit: SimulationLimit): void {
-  const beginMs = performance.now();
+/** Extends the timeline up to the limit, and yields the progress from 0 to 1. */
+function* extendTimeline(timeline: Timeline, limit: SimulationLimit): Work<void, number> {
+  const { steps = Infinity, atUs = Infinity } = limit;
   while (timeline.extendTo({ ...limit, maxSteps: STEPS_PER_BUDGET_CHECK }) === STEPS_PER_BUDGET_CHECK) {
     precomputeStepData(timeline);
-    if (performance.now() - beginMs > SIMULATION_BUDGET_PER_FRAME_MS) return;
+    yield Math.max(timeline.steps / steps, timeline.endUs / atUs);
   }
+}
+
+function* withCallback<Result>(work: Work<Result, number>, onDone: (result: Result) => void): Work<void, number> {
+  onDone(yield* work);
 }
 
 /** Clamps a cursor to the simulated steps, and its time to the interval between its step and the next. */
@@ -54,7 +60,7 @@ export function clampCursorToRun(timeline: Timeline, { step, atUs }: RunCursor):
 export class Playhead {
   private atUs = 0;
   private glide: Glide | null = null;
-  private work: LongRunningTask | null = null;
+  private task: Task | null = null;
   private readonly api: StoreApi<AppStore>;
   private wake: () => void = () => undefined;
   /** Wall-clock time in ms at which playback last stopped automatically. */
@@ -80,7 +86,7 @@ export class Playhead {
   }
 
   get isMoving(): boolean {
-    return this.glide !== null || this.work !== null || this.api.getState().playing;
+    return this.glide !== null || this.task !== null || this.api.getState().playing;
   }
 
   get displayUs(): number {
@@ -108,43 +114,66 @@ export class Playhead {
   /** Starts a time-sliced seek to a distant step, or only as far as `untilUs`. */
   playTo(goal: RunCursor, offsetUs = 0, untilUs = Infinity): void {
     const timeline = this.timeline();
+    const seek = extendTimeline(timeline, { steps: goal.step, atUs: untilUs });
     this.startTask({
-      runSlice: () => {
-        const before = timeline.steps;
-        extendWithinBudget(timeline, { steps: goal.step, atUs: untilUs });
-        // Render the destination in a frame of its own.
-        if (timeline.steps > before) return Math.max(timeline.steps / goal.step, timeline.endUs / untilUs);
-        this.finishLongSeek(goal, offsetUs);
-        return null;
-      },
-      stop: () => this.finishLongSeek({ step: timeline.steps, atUs: 0 }, 0),
+      work: withCallback(seek, () => this.finishLongSeek(goal, offsetUs)),
+      onCancel: () => this.finishLongSeek({ step: timeline.steps, atUs: 0 }, 0),
     });
   }
 
-  /** Runs a task one slice per frame, so that the page stays responsive, and publishes its `progress` in the store. */
-  startTask(work: LongRunningTask): void {
-    this.settle();
-    this.work?.onSuperseded?.();
-    this.work = work;
-    this.api.setState({ playing: false, progress: 0 });
-    this.wake();
+  /**
+   * Runs work that yields its progress from 0 to 1. If the first slice does not finish it, it continues as a task with
+   * one slice per frame. `onDone` is not called if the task is cancelled.
+   */
+  runTask<Result>(work: Work<Result, number>, onDone: (result: Result) => void): void {
+    const whole = withCallback(work, onDone);
+    if (runSlice(whole, SIMULATION_BUDGET_PER_FRAME_MS).done !== true) this.startTask({ work: whole });
+  }
+
+  /** Like `runTask`, for work that may await its input. Resolves to undefined if the task is cancelled. */
+  async runAsyncTask<Result>(work: Work<Result, number> | AsyncWork<Result, number>): Promise<Result | undefined> {
+    const controller = new AbortController();
+    const task: Task = { controller };
+    const onProgress = (progress: number): void => {
+      if (this.task !== task) this.startTask(task);
+      this.api.setState({ progress });
+    };
+    try {
+      return await runWork(work, { signal: controller.signal, sliceMs: SIMULATION_BUDGET_PER_FRAME_MS, onProgress });
+    } finally {
+      if (this.task === task) this.dropTask();
+    }
   }
 
   /** Cancels the running task and keeps what it has done so far. */
   stopTask(): void {
-    const { work } = this;
-    this.work = null;
-    if (work === null) return;
-    this.api.setState({ progress: null });
-    work.stop();
+    const { task } = this;
+    this.dropTask();
+    task?.onCancel?.();
   }
 
-  private advanceTask(work: LongRunningTask): void {
-    const progress = work.runSlice();
+  private startTask(task: Task): void {
+    this.settle();
+    this.task?.controller?.abort();
+    this.task = task;
+    this.api.setState({ playing: false, progress: 0 });
+    this.wake();
+  }
+
+  private dropTask(): void {
+    if (this.task === null) return;
+    this.task.controller?.abort();
+    this.task = null;
+    this.api.setState({ progress: null });
+  }
+
+  private advanceTask(task: Task): void {
+    if (task.work === undefined) return;
+    const next = runSlice(task.work, SIMULATION_BUDGET_PER_FRAME_MS);
     // The task may have started another one when it finished.
-    if (this.work !== work) return;
-    if (progress === null) this.work = null;
-    this.api.setState((state) => ({ progress, revision: state.revision + 1 }));
+    if (this.task !== task) return;
+    if (next.done === true) this.task = null;
+    this.api.setState((state) => ({ progress: next.done === true ? null : next.value, revision: state.revision + 1 }));
   }
 
   private finishLongSeek(goal: RunCursor, offsetUs: number): void {
@@ -166,9 +195,7 @@ export class Playhead {
   /** Resynchronizes with the store's cursor after it was set elsewhere, cancelling any animation or task. */
   refresh(): void {
     this.glide = null;
-    if (this.work !== null) this.api.setState({ progress: null });
-    this.work?.onSuperseded?.();
-    this.work = null;
+    this.dropTask();
     this.atUs = this.api.getState().cursor.atUs;
     this.notifyListeners();
   }
@@ -176,7 +203,7 @@ export class Playhead {
   /** Advances by one frame of `elapsedMs` wall-clock milliseconds. */
   frame(elapsedMs: number): void {
     const ms = Math.min(elapsedMs, MAX_FRAME_MS);
-    if (this.work !== null) this.advanceTask(this.work);
+    if (this.task !== null) this.advanceTask(this.task);
     else if (this.glide !== null) this.advanceGlide(this.glide, ms);
     else if (this.api.getState().playing) this.advancePlayback(ms);
   }
@@ -197,7 +224,8 @@ export class Playhead {
     const { cursor, speed } = this.api.getState();
     const timeline = this.timeline();
     const goalUs = this.atUs + Math.round((ms * speed * US_PER_SECOND) / 1000);
-    extendWithinBudget(timeline, { atUs: goalUs });
+    // If the frame's budget does not suffice, later frames do the rest.
+    runSlice(extendTimeline(timeline, { atUs: goalUs }), SIMULATION_BUDGET_PER_FRAME_MS);
     const broken = timeline.violations.find((violation) => violation.step > cursor.step && violation.atUs <= goalUs);
     if (broken !== undefined) {
       this.stopAt({ step: broken.step, atUs: broken.atUs });

@@ -1,3 +1,4 @@
+import { runToCompletion } from '../../base/work.ts';
 import { type CorrectAnswer, evaluateQuestion, isGuessCorrect } from '../../run/questions/answer.ts';
 import { type ParsedQuestion, parseQuestionOfStop } from '../../run/questions/question.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
@@ -27,12 +28,6 @@ type QuestionStage = 'asked' | 'running' | 'resolved';
 export interface ActiveQuestion {
   readonly beat: number;
   readonly stage: QuestionStage;
-}
-
-function runToCompletion<T>(search: Generator<number, T>): T {
-  let next = search.next();
-  while (next.done !== true) next = search.next();
-  return next.value;
 }
 
 /** Returns where a question is answered, extending the run as needed. Null if the run never gets there. */

@@ -1,5 +1,6 @@
 import { US_PER_MS } from '../../base/time.ts';
-import { stateHashInSlices } from '../../engine/cluster/encode.ts';
+import type { AsyncWork } from '../../base/work.ts';
+import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
 import { listQuestionParseErrors } from '../../run/questions/question.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
 import type {
@@ -9,15 +10,21 @@ import type {
   LinkToolRequest,
 } from '../../run/scenario/handwritten-link.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
-import { encodeRunLink, isLinkTooLong, type PageLink, parseLink } from '../../run/scenario/link.ts';
+import {
+  encodeRunLinkIncrementally,
+  isLinkTooLong,
+  type PageLink,
+  parseLinkIncrementally,
+} from '../../run/scenario/link.ts';
 import type { LinkProblem } from '../../run/scenario/mangled-link.ts';
-import type { ProgressYield } from '../../run/scenario/packed-choices.ts';
+import { failWithLinkProblem } from '../../run/scenario/mangled-link.ts';
 import { parseScenarioFile } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
+import { runWork } from '../../runner/run-work.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { findOriginalSceneBranch } from './branching.ts';
@@ -29,7 +36,6 @@ import { toScenarioWithActions } from './session.ts';
 import { appStore, currentBranch } from './store.ts';
 import { getTools } from './tool.ts';
 import type { AppState } from './types.ts';
-import { createBackgroundYielder, runWithProgress } from './yielding.ts';
 
 /** The result of opening a link or file. The caller turns it into a notice. */
 export type OpenLinkResult =
@@ -66,7 +72,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   if (timeline.spec.recorded !== undefined)
     return timeline.spec.recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
-  const fingerprint = await stateHashInSlices(timeline.worldAt(cursor.step), createBackgroundYielder());
+  const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
   const { source } = state;
   const isScene = source.kind === 'scene' && parent === null && isUntouched(state.scenario, timeline.spec.actions);
   if (isScene) {
@@ -81,7 +87,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
   }
   const scenario = toScenarioWithActions(state.scenario, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
-  return encodeRunLink(link, deflateCompression, createBackgroundYielder());
+  return runWork(encodeRunLinkIncrementally(link, deflateCompression));
 }
 
 /** Compares the expanded actions, because a file can express the same thing differently, such as one two-way cut. */
@@ -104,12 +110,17 @@ export async function buildShareUrl(page: string, view: LinkViewOptions = {}): P
 }
 
 /** Opens a URL hash. If the link is invalid, the page is left unchanged. */
-export async function openUrlHash(hash: string): Promise<OpenLinkResult> {
-  const pause = createBackgroundYielder();
-  const read = await runWithProgress((shown) => parseLink(hash, deflateCompression, shown));
+export function openUrlHash(hash: string): Promise<OpenLinkResult> {
+  return runWork(parseAndOpenLink(hash));
+}
+
+async function* parseAndOpenLink(hash: string): AsyncWork<OpenLinkResult> {
+  const read =
+    (await appStore.playhead.runAsyncTask(parseLinkIncrementally(hash, deflateCompression))) ??
+    failWithLinkProblem('stopped');
   // Yield between parsing, opening and hashing, since each is slow for a large scenario.
-  await pause(0);
-  if (read.ok) return openLink(read.value, pause);
+  yield;
+  if (read.ok) return yield* openLink(read.value);
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
 }
@@ -131,12 +142,12 @@ function getFallbackFingerprint({ scene, variant }: SceneLink): string {
   return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
 }
 
-async function openLink(link: PageLink, pause: ProgressYield): Promise<OpenLinkResult> {
+async function* openLink(link: PageLink): AsyncWork<OpenLinkResult> {
   if (link.kind === 'home') return link;
   await applyLinkLanguage(link.view.language);
   const { openScenario } = appStore.getState();
   appStore.setState({ view: link.view });
-  if (link.kind === 'written') return openHandwrittenLink(link, pause);
+  if (link.kind === 'written') return yield* openHandwrittenLink(link);
   if (link.kind === 'scene') {
     const variant = await resolveLinkVariant(link);
     const scene = await loadSceneScenario(link.scene, variant);
@@ -144,26 +155,23 @@ async function openLink(link: PageLink, pause: ProgressYield): Promise<OpenLinkR
     openScenario(scene.value, { kind: 'scene', id: link.scene, variant });
     if (link.position === null) return { kind: 'fine' };
     appStore.getState().openAt(link.position.step, link.position.offsetUs);
-    return verifyFingerprint(link.position.step, pause, link.fingerprint ?? getFallbackFingerprint(link));
+    return yield* verifyFingerprint(link.position.step, link.fingerprint ?? getFallbackFingerprint(link));
   }
-  const problem = await validateQuestions(link.scenario);
+  const problem = yield* validateQuestions(link.scenario);
   if (problem !== null) return { kind: 'problem', message: problem };
   openScenario(link.scenario, { kind: 'link' });
   if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
   const { step, offsetUs } = link.position;
   appStore.getState().openAt(step, offsetUs);
-  const result = await verifyFingerprint(step, pause, link.fingerprint);
+  const result = yield* verifyFingerprint(step, link.fingerprint);
   return result.kind === 'fine' && link.choicesDiffer === true ? { kind: 'differs', step } : result;
 }
 
-async function openHandwrittenLink(
-  { opens, moment, request, slips }: HandwrittenLink,
-  pause: ProgressYield,
-): Promise<OpenLinkResult> {
+async function* openHandwrittenLink({ opens, moment, request, slips }: HandwrittenLink): AsyncWork<OpenLinkResult> {
   const opened = { kind: 'written', slips, request } as const;
   if (opens === null) return opened;
   if ('kind' in opens) {
-    const result = await openLink(opens, pause);
+    const result = yield* openLink(opens);
     if (result.kind !== 'fine') return result;
   } else {
     appStore.getState().openScenario(opens, { kind: 'link' });
@@ -185,15 +193,15 @@ export async function seekToLinkPosition(moment: LinkMoment): Promise<boolean> {
 }
 
 /** Checks that the state at `step` matches the link's fingerprint. */
-async function verifyFingerprint(step: number, pause: ProgressYield, fingerprint: string): Promise<OpenLinkResult> {
+async function* verifyFingerprint(step: number, fingerprint: string): AsyncWork<OpenLinkResult> {
   if (fingerprint === '') return { kind: 'fine' };
   const { timeline } = currentBranch(appStore.getState());
   await waitForSeekToFinish();
-  await pause(1);
+  yield;
   const isThere = step <= timeline.steps;
   // The user cancelled the seek, or the run hit its size limit, which is reported separately.
   if (!isThere && (timeline.isFull || timeline.nextAtUs < Infinity)) return { kind: 'fine' };
-  const isSame = isThere && (await stateHashInSlices(timeline.worldAt(step), pause)).startsWith(fingerprint);
+  const isSame = isThere && (yield* stateHashIncrementally(timeline.worldAt(step))).startsWith(fingerprint);
   return isSame ? { kind: 'fine' } : { kind: 'differs', step };
 }
 
@@ -228,9 +236,8 @@ export function titleToFileName(title: string): string {
 }
 
 /** Returns an error message that locates the scenario's first invalid question, or null if all are valid. */
-async function validateQuestions(scenario: Scenario): Promise<string | null> {
+async function* validateQuestions(scenario: Scenario): AsyncWork<string | null> {
   const servers = finalServerCount(scenario);
-  const pause = createBackgroundYielder();
   for (const [index, beat] of (scenario.beats ?? []).entries()) {
     const [found] = listQuestionParseErrors({ ...scenario, beats: [beat] }, servers);
     if (found !== undefined) {
@@ -238,7 +245,7 @@ async function validateQuestions(scenario: Scenario): Promise<string | null> {
       const { queryProblem } = getMessages(appStore.getState().language);
       return `beats[${index}].${found.member}, “${found.source}”: ${queryProblem(found.problem)}`;
     }
-    await pause(index);
+    yield;
   }
   return null;
 }
@@ -255,7 +262,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
   const { scenario, warnings } = read.value;
   await loadLesson(scenario);
-  const problem = await validateQuestions(scenario);
+  const problem = await runWork(validateQuestions(scenario));
   if (problem !== null) return { kind: 'problem', message: problem };
   appStore.getState().openScenario(scenario, { kind: 'file', name: file.name });
   if (warnings.length > 0) {

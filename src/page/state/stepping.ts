@@ -4,7 +4,7 @@ import { findLogDivergence } from '../../run/query/values.ts';
 import { findFirstCausalReply } from '../../run/timeline/cones.ts';
 import type { StepIndex } from '../../run/timeline/step-index.ts';
 import { getMessages } from '../../texts/index.ts';
-import { BreakpointSearch, createBreakpoint } from './breakpoints.ts';
+import { createBreakpoint, findNextBreakpointHit, findPreviousBreakpointHit } from './breakpoints.ts';
 import { openPanel } from './panels.ts';
 import { appStore, currentTimeline, searchRunAhead } from './store.ts';
 import { getHostNamer } from './text.ts';
@@ -45,8 +45,6 @@ function findNextStepOfHost(index: StepIndex, host: number | null, from: number)
 
 /** How far a breakpoint search extends the run, in virtual time and in steps. */
 const BREAKPOINT_SEARCH_LIMIT = { us: 60 * US_PER_SECOND, steps: 200_000 };
-/** Wall-clock time per search slice. A search that needs longer continues in the following frames. */
-const SLICE_MS = 15;
 
 /** Seeks to the next or previous breakpoint hit. Searching forward extends the run by at most 60 virtual seconds. */
 export function runToBreakpointHit(direction: 1 | -1): void {
@@ -54,9 +52,14 @@ export function runToBreakpointHit(direction: 1 | -1): void {
   const { breakpoints, language } = appStore.getState();
   const labels = getMessages(language).dialogs.breakpoints;
   const notify = (text: string): void => appStore.setState({ playing: false, notice: { kind: 'info', text } });
-  if (!breakpoints.some(({ isOn }) => isOn)) return notify(labels.noneOn);
-  const search = new BreakpointSearch(currentTimeline(appStore.getState()), breakpoints, step, BREAKPOINT_SEARCH_LIMIT);
-  runSearch(search, direction, (found) => {
+  const enabled = breakpoints.filter(({ isOn }) => isOn);
+  if (enabled.length === 0) return notify(labels.noneOn);
+  const timeline = currentTimeline(appStore.getState());
+  const search =
+    direction === 1
+      ? findNextBreakpointHit(timeline, enabled, step, BREAKPOINT_SEARCH_LIMIT)
+      : findPreviousBreakpointHit(timeline, enabled, step);
+  appStore.playhead.runTask(search, (found) => {
     if (found !== null) appStore.getState().seekStep(found);
     else notify(direction === 1 ? labels.noneAhead : labels.noneBefore);
   });
@@ -86,17 +89,5 @@ export function runToFirstLogDivergence(): void {
   // Also search up to one second past the last scripted action, even if that has not been simulated yet.
   const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
   const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + BREAKPOINT_SEARCH_LIMIT.steps };
-  runSearch(new BreakpointSearch(timeline, [createBreakpoint(parsed.query)], 0, whole), 1, onDone);
-}
-
-function runSearch(search: BreakpointSearch, direction: 1 | -1, onDone: (found: number | null) => void): void {
-  const runSlice = (): number | null => {
-    const untilMs = performance.now() + SLICE_MS;
-    let found = search.runSlice(direction);
-    while (found === undefined && performance.now() < untilMs) found = search.runSlice(direction);
-    if (found === undefined) return search.progress(direction);
-    onDone(found);
-    return null;
-  };
-  if (runSlice() !== null) appStore.playhead.startTask({ runSlice, stop: () => undefined });
+  appStore.playhead.runTask(findNextBreakpointHit(timeline, [createBreakpoint(parsed.query)], 0, whole), onDone);
 }

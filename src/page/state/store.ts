@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { at } from '../../base/assert.ts';
 import { US_PER_SECOND } from '../../base/time.ts';
+import type { Work } from '../../base/work.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
@@ -15,7 +16,7 @@ import {
   withoutBranch,
 } from './branching.ts';
 import { createTimeline, getStopFinderFromEngine, precomputeStepData } from './engine.ts';
-import { clampCursorToRun, Playhead, SIMULATION_BUDGET_PER_FRAME_MS, STEPS_PER_BUDGET_CHECK } from './playhead.ts';
+import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playhead.ts';
 import { getInitialLanguage, persistedPreferences } from './preferences.ts';
 import type {
   AppActions,
@@ -213,24 +214,8 @@ export function searchRunAhead<T>(
   onDone: (found: T | null) => void,
   searchLimit = EVENT_SEARCH_LIMIT,
 ): void {
-  const search = simulateUntilFound(
-    currentTimeline(appStore.getState()),
-    find,
-    searchLimit,
-    appStore.playhead.settle().step,
-  );
-  let next = search.next();
-  const runSlice = (): number | null => {
-    const wasFound = next.done === true;
-    const beginMs = performance.now();
-    while (next.done !== true && performance.now() < beginMs + SIMULATION_BUDGET_PER_FRAME_MS) next = search.next();
-    if (next.done !== true) return next.value;
-    // If this slice did substantial work, render the result in the next frame.
-    if (!wasFound && performance.now() > beginMs + SIMULATION_BUDGET_PER_FRAME_MS / 3) return 1;
-    onDone(next.value);
-    return null;
-  };
-  if (runSlice() !== null) appStore.playhead.startTask({ runSlice, stop: () => undefined });
+  const { step } = appStore.playhead.settle();
+  appStore.playhead.runTask(simulateUntilFound(currentTimeline(appStore.getState()), find, searchLimit, step), onDone);
 }
 
 /** Seeks to the next or previous stop of a scene, if there is one. Extends the run when searching forward. */
@@ -254,7 +239,7 @@ export function* simulateUntilFound<T>(
   find: (lastChecked: number) => T | null,
   { maxUs, syncSteps } = STOP_SEARCH_LIMIT,
   lastChecked = 0,
-): Generator<number, T | null> {
+): Work<T | null, number> {
   const { steps: first, endUs } = timeline;
   const limit = { atUs: endUs + maxUs, steps: first + MAX_SEARCH_STEPS, maxSteps: STEPS_PER_BUDGET_CHECK };
   let found = find(lastChecked);

@@ -1,13 +1,14 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
+import type { Work } from '../../base/work.ts';
 import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
 import { useThrottledStep } from '../shared/throttled-step.ts';
-import { type TimeSlicedWork, useTimeSlicedResult } from '../shared/time-slicing.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useElementSize } from '../shared/use-size.ts';
+import { useWork } from '../shared/use-work.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getStopFinderFromEngine } from '../state/engine.ts';
 import { subscribeFrame } from '../state/frame.ts';
@@ -46,7 +47,7 @@ export function useSceneProgress(): SceneProgress | null {
   const current = useAppState(currentBranch);
   const { id: branchId, timeline } = original ?? current;
   const beats = useAppState((state) => original?.beats ?? state.scenario.beats);
-  const ahead = useTimeSlicedResult(
+  const ahead = useWork(
     useMemo(() => (beats === undefined ? null : () => locateStops(timeline, beats)), [timeline, beats]),
   );
   return useAppStateShallow(({ cursor, guesses }) => {
@@ -62,10 +63,7 @@ export function useSceneProgress(): SceneProgress | null {
 }
 
 /** Simulates a copy of the run, because the panels would reveal everything simulated on the original. */
-function* locateStops(
-  timeline: Timeline,
-  beats: readonly StopJson[],
-): TimeSlicedWork<Pick<SceneProgress, 'run' | 'stops'>> {
+function* locateStops(timeline: Timeline, beats: readonly StopJson[]): Work<Pick<SceneProgress, 'run' | 'stops'>> {
   const state = appStore.getState();
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const branches = [{ ...currentBranch(state), timeline: run }];

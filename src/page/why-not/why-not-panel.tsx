@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { assertNever } from '../../base/assert.ts';
 import { formatMs } from '../../base/time.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
@@ -21,13 +21,14 @@ import {
 } from '../../run/why-not/display.ts';
 import { WhyNotForecast } from '../../run/why-not/forecast.ts';
 import { answerWhyNotQuestion, type WhyNotAnswer, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
+import { SLICE_MS } from '../../runner/run-work.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { InspectorSection } from '../details/inspector-components.tsx';
 import { findMessageInFlight } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
 import { isRunLong, useThrottledStep } from '../shared/throttled-step.ts';
-import { runTimeSlice, useTimeSlicedWork } from '../shared/time-slicing.ts';
+import { useWork } from '../shared/use-work.ts';
 import { useWorldAtCursor } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { appStore } from '../state/store.ts';
@@ -108,22 +109,15 @@ function describeFirstUnmetCondition(conditions: readonly WhyNotCondition[], tex
   return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
 }
 
-const advanceSearch = (search: WhyNotForecast | ConditionLastChangeFinder): void => search.advance();
-
 /** Forecasts, in time slices, what happens if nobody intervenes. Null for questions about votes and candidacy. */
 export function useWhyNotForecast(timeline: Timeline, step: number, question: WhyNotQuestion): WhyNotForecast | null {
   const outlook = useMemo(() => {
     if (question.kind === 'stand' || question.kind === 'vote') return null;
-    const created = new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
-    // One slice usually suffices. Skip it in a long run, where computing the answer has already used up the frame.
-    if (!isRunLong())
-      runTimeSlice(() => {
-        created.advance();
-        return created.isKnown;
-      });
-    return created;
+    return new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
   }, [timeline, step, question]);
-  useTimeSlicedWork(outlook, advanceSearch);
+  const start = useMemo(() => (outlook === null ? null : () => outlook.work), [outlook]);
+  // One slice usually suffices. Skip it in a long run, where computing the answer has already used up the frame.
+  useWork(start, { renderSliceMs: isRunLong() ? 0 : SLICE_MS });
   return outlook;
 }
 
@@ -160,9 +154,10 @@ function OutlookSection({ outlook, nowUs }: OutlookProps) {
 
 /** Searches backwards from `step`, in time slices, for when each condition last changed. */
 function useSinceSteps(timeline: Timeline, step: number, answer: WhyNotAnswer): SinceSteps {
-  const search = useMemo(() => new ConditionLastChangeFinder(timeline, step, answer), [timeline, step, answer]);
-  useTimeSlicedWork(search, advanceSearch);
-  return search.found;
+  const finder = useMemo(() => new ConditionLastChangeFinder(timeline, step, answer), [timeline, step, answer]);
+  const search = useCallback(() => finder.search(), [finder]);
+  useWork(search, { renderSliceMs: 0 });
+  return finder.found;
 }
 
 /** For each condition found so far, the step since which it has had its current value. */

@@ -1,4 +1,5 @@
 import { weakMemoize } from '../../base/memoize.ts';
+import type { Work } from '../../base/work.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import type { Query } from './compile.ts';
 import { findHitsBetween, getQueryScopeAt, type QueryHit } from './scan.ts';
@@ -36,8 +37,7 @@ export class SamplingSearch {
   /** The matches found so far, sorted by step. */
   readonly hits: QueryHit[] = [];
   private readonly hitsAt: (step: number) => readonly QueryHit[];
-  private readonly steps: Iterator<number | null>;
-  isComplete = false;
+  private readonly steps: Generator<number | null>;
 
   /** Pass `hitsAt` to match on something that the query cannot express. */
   constructor(timeline: Timeline, query: Query, hitsAt?: SamplingSearch['hitsAt']) {
@@ -45,12 +45,14 @@ export class SamplingSearch {
     this.steps = likelySteps(timeline, query);
   }
 
-  advance(): void {
-    const next = this.steps.next();
-    if (next.done === true) this.isComplete = true;
-    else if (next.value !== null && this.hits.every(({ step }) => step !== next.value)) {
-      this.hits.push(...this.hitsAt(next.value));
-      this.hits.sort((a, b) => a.step - b.step);
+  /** Fills in `hits`, yielding after each sample. */
+  *search(): Work {
+    for (const sample of this.steps) {
+      if (sample !== null && this.hits.every(({ step }) => step !== sample)) {
+        this.hits.push(...this.hitsAt(sample));
+        this.hits.sort((a, b) => a.step - b.step);
+      }
+      yield;
     }
   }
 }

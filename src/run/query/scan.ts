@@ -1,3 +1,4 @@
+import type { Work } from '../../base/work.ts';
 import type { ClusterRun, TraceEvent } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
@@ -64,6 +65,11 @@ export abstract class IncrementalScan {
     return this.seen - 1;
   }
 
+  /** The number of steps that take a few milliseconds to scan. */
+  get batchSize(): number {
+    return this.query.usesEvents ? 64 : 512;
+  }
+
   /** Scans up to an already simulated step, but at most `limit` steps. Returns whether it got there. */
   scanTo(step: number, limit = Infinity): boolean {
     const to = Math.min(step, this.seen + limit - 1);
@@ -72,6 +78,11 @@ export abstract class IncrementalScan {
       this.seen = to + 1;
     }
     return this.seen > step;
+  }
+
+  /** Scans up to an already simulated step, yielding between batches. */
+  *scanIncrementally(step: number): Work {
+    while (!this.scanTo(step, this.batchSize)) yield;
   }
 }
 

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { canonicalJsonChunks, type Json } from '../../base/canonical.ts';
 import { hash64 } from '../../base/hash.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { type AsyncWork, runToCompletionAsync, type Work } from '../../base/work.ts';
 import { canonicalScenario } from './format.ts';
 import { type HandwrittenLink, parseHandwrittenLink } from './handwritten-link.ts';
 import { loadLesson } from './lessons.ts';
@@ -12,14 +13,7 @@ import {
   type LinkProblem,
   runLinkCandidates,
 } from './mangled-link.ts';
-import {
-  noYield,
-  type PackedChoices,
-  type ProgressYield,
-  packChoices,
-  UNPACKING_CANCELLED,
-  unpackChoices,
-} from './packed-choices.ts';
+import { type PackedChoices, packChoices, unpackChoices } from './packed-choices.ts';
 import { parseScenario } from './parse.ts';
 import { formatScenarioProblem } from './problem.ts';
 import {
@@ -88,15 +82,19 @@ export function isLinkTooLong(address: string): boolean {
 }
 
 /** Returns the URL hash of a link that embeds the run's scenario. */
-export async function encodeRunLink(
+export function encodeRunLink(link: Omit<RunLink, 'kind' | 'engine'>, compression: Compression): Promise<string> {
+  return runToCompletionAsync(encodeRunLinkIncrementally(link, compression));
+}
+
+/** `encodeRunLink` as long work. */
+export async function* encodeRunLinkIncrementally(
   link: Omit<RunLink, 'kind' | 'engine'>,
   compression: Compression,
-  pause = noYield,
-): Promise<string> {
+): AsyncWork<string> {
   const { position, fingerprint, branch } = link;
   const { list: _, ...view } = link.view;
-  const scenario = await canonicalizeInSlices(link.scenario, pause);
-  const packedChoices = await packChoices(scenario, pause);
+  const scenario = yield* canonicalizeInBatches(link.scenario);
+  const packedChoices = yield* packChoices(scenario);
   const payload = canonicalJsonChunks({
     scenario: (packedChoices?.scenario ?? scenario) as unknown as Json,
     choices: packedChoices?.choices as unknown as Json | undefined,
@@ -110,25 +108,25 @@ export async function encodeRunLink(
   let json = '';
   for (const part of payload) {
     json += part;
-    if (part.length > 1000) await pause(0);
+    if (part.length > 1000) yield;
   }
   const packed = toBase64url(await compression.deflate(asciiBytes(json)));
-  await pause(1);
+  yield;
   const version = packedChoices === null ? LINK_VERSION : LINK_VERSION_WITH_CHOICES;
   return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
 }
 
-const ACTIONS_PER_SLICE = 500;
+const ACTIONS_PER_BATCH = 500;
 
-/** Canonicalizes a scenario with pauses between batches of actions, because a generated one may have 20,000 of them. */
-async function canonicalizeInSlices(scenario: Scenario, pause: ProgressYield): Promise<Scenario> {
+/** Canonicalizes a scenario in batches of actions, because a generated one may have 20,000 of them. */
+function* canonicalizeInBatches(scenario: Scenario): Work<Scenario> {
   const { actions: all = [] } = scenario;
-  if (all.length <= ACTIONS_PER_SLICE) return canonicalScenario(scenario);
+  if (all.length <= ACTIONS_PER_BATCH) return canonicalScenario(scenario);
   const actions: ScheduledActionJson[] = [];
-  for (let first = 0; first < all.length; first += ACTIONS_PER_SLICE) {
-    const slice = all.slice(first, first + ACTIONS_PER_SLICE);
+  for (let first = 0; first < all.length; first += ACTIONS_PER_BATCH) {
+    const slice = all.slice(first, first + ACTIONS_PER_BATCH);
     actions.push(...(canonicalScenario({ ...scenario, actions: slice }).actions ?? []));
-    await pause(0);
+    yield;
   }
   return { ...canonicalScenario({ ...scenario, actions: [] }), actions };
 }
@@ -146,11 +144,15 @@ function asciiBytes(json: string): Uint8Array {
 }
 
 /** Parses a URL hash, including the `#`. Any input yields either a link or a problem with a message. */
-export async function parseLink(
+export function parseLink(hash: string, compression: Compression): Promise<Result<PageLink, LinkProblem>> {
+  return runToCompletionAsync(parseLinkIncrementally(hash, compression));
+}
+
+/** `parseLink` as long work, which yields its progress from 0 to 1. */
+export async function* parseLinkIncrementally(
   hash: string,
   compression: Compression,
-  pause = noYield,
-): Promise<Result<PageLink, LinkProblem>> {
+): AsyncWork<Result<PageLink, LinkProblem>, number> {
   if (hash.length > MAX_DECODED_LENGTH) return failWithLinkProblem('tooLarge');
   const written = parseHandwrittenLink(hash);
   if (written !== null) return written;
@@ -158,17 +160,16 @@ export async function parseLink(
   const scene = /^#\/scene\/([^#]*)$/.exec(hash)?.[1] ?? extractLinkPath('scene', plain);
   if (scene !== null) return parseSceneLink(scene);
   const run = extractLinkPath('run', plain);
-  if (run !== null) return parseRunLink(run, compression, pause);
+  if (run !== null) return yield* parseRunLink(run, compression);
   // Treat as the home page: only punctuation, or a query or text fragment that the referring site appended.
   if (/^[^A-Za-z0-9?]*(?:(?:\?|:~:).*)?$/s.test(plain)) return ok({ kind: 'home' });
   return failWithLinkProblem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run)$/.test(plain) ? 'cutOff' : 'foreign');
 }
 
-async function parseRunLink(
+async function* parseRunLink(
   received: string,
   compression: Compression,
-  pause: ProgressYield,
-): Promise<Result<PageLink, LinkProblem>> {
+): AsyncWork<Result<PageLink, LinkProblem>, number> {
   const parts = findRunParts(received);
   if (!parts.ok) return parts;
   const { packed, version } = parts.value;
@@ -176,7 +177,7 @@ async function parseRunLink(
   if (!bytes.ok) return failWithLinkProblem('foreign');
   const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
   if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
-  return parsePayload(inflated.value, version === LINK_VERSION_WITH_CHOICES, pause);
+  return yield* parsePayload(inflated.value, version === LINK_VERSION_WITH_CHOICES);
 }
 
 interface RunParts {
@@ -224,11 +225,7 @@ const payloadSchema = objectSchema({
   view: v.exactOptional(linkViewSchema),
 });
 
-async function parsePayload(
-  bytes: Uint8Array,
-  hasChoices: boolean,
-  pause: ProgressYield,
-): Promise<Result<PageLink, LinkProblem>> {
+async function* parsePayload(bytes: Uint8Array, hasChoices: boolean): AsyncWork<Result<PageLink, LinkProblem>, number> {
   const json = readJson(bytes);
   if (json === null) return failWithLinkProblem('foreign');
   const payload = v.safeParse(payloadSchema, json);
@@ -237,11 +234,8 @@ async function parsePayload(
   if (hasChoices !== (choices !== undefined)) return failWithLinkProblem('foreign');
   const read = parseLinkedScenario(payload.output.scenario);
   if (read.ok) await loadLesson(read.value.scenario);
-  const restored = read.ok && choices !== undefined ? await restoreChoices(read.value, choices, pause) : read;
-  if (!restored.ok)
-    return restored.error === UNPACKING_CANCELLED
-      ? failWithLinkProblem(UNPACKING_CANCELLED)
-      : fail({ kind: 'scenario', message: restored.error });
+  const restored = read.ok && choices !== undefined ? yield* restoreChoices(read.value, choices) : read;
+  if (!restored.ok) return fail({ kind: 'scenario', message: restored.error });
   const { scenario, same } = restored.value;
   const position = { step, offsetUs };
   const differ = same ? {} : { choicesDiffer: true };
@@ -259,12 +253,11 @@ function parseLinkedScenario(json: unknown): LinkedScenario {
 }
 
 /** Restores the packed choices by replaying the run, and validates the result like any other scenario. */
-async function restoreChoices(
+function* restoreChoices(
   { scenario }: { readonly scenario: Scenario },
   choices: PackedChoices,
-  pause: ProgressYield,
-): Promise<LinkedScenario> {
-  const unpacked = await unpackChoices(scenario, choices, pause);
+): Work<LinkedScenario, number> {
+  const unpacked = yield* unpackChoices(scenario, choices);
   if (!unpacked.ok) return unpacked;
   const read = parseLinkedScenario(unpacked.value.scenario);
   return read.ok ? ok({ scenario: read.value.scenario, same: unpacked.value.same }) : read;

@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '../../base/result.ts';
+import type { Work } from '../../base/work.ts';
 import { createEngine, exceedsRunLimits } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import type { ClusterAction, ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
@@ -22,13 +23,6 @@ export interface PackedChoices {
   /** The first digits of `stateHash` right after the last choice. */
   readonly after: string;
 }
-
-/**
- * Awaited between slices of long work, with the progress from 0 to 1. Resolves to false if the work has been cancelled.
- */
-export type ProgressYield = (done: number) => Promise<boolean>;
-
-export const noYield: ProgressYield = () => Promise.resolve(true);
 
 /** The limit on steps replayed for packing or unpacking. Later choices are stored in the link unpacked. */
 const MAX_REPLAYED_STEPS = 20_000;
@@ -93,17 +87,14 @@ function choiceAfterStep(action: ScheduledActionJson | undefined): number | null
 }
 
 /** Splits a scenario into its packed choices and the rest. Returns null if there is nothing to pack. */
-export async function packChoices(
-  scenario: Scenario,
-  pause: ProgressYield,
-): Promise<{ scenario: Scenario; choices: PackedChoices } | null> {
+export function* packChoices(scenario: Scenario): Work<{ scenario: Scenario; choices: PackedChoices } | null, number> {
   const list = scenario.actions ?? [];
   const sequences = findChoiceSequences(list);
   const count = sequences.reduce((sum, { first, end }) => sum + end - first, 0);
   if (count === 0 || count > MAX_CHOICES) return null;
   const actions = list.map(scheduledActionsFromJson);
   const chosen = sequences.map(({ first, end }) => actions.slice(first, end).flat());
-  const replayed = await replayForRanks(specWith(scenario, actions.flat()), new Set(chosen.flat()), pause);
+  const replayed = yield* replayForRanks(specWith(scenario, actions.flat()), new Set(chosen.flat()));
   // If any choice is impossible or beyond the replay limit, leave all of them unpacked.
   if (replayed.ranks.size < count) return null;
   const runs = sequences.map(({ first, afterStep }, index) => {
@@ -129,11 +120,7 @@ interface ReplayedRanks {
  * Replays the run until all these choices are made, and returns the rank of each among the steps possible at that
  * point.
  */
-async function replayForRanks(
-  spec: ClusterSpec,
-  wanted: ReadonlySet<ClusterPlacedAction>,
-  pause: ProgressYield,
-): Promise<ReplayedRanks> {
+function* replayForRanks(spec: ClusterSpec, wanted: ReadonlySet<ClusterPlacedAction>): Work<ReplayedRanks, number> {
   const ranks = new Map<ClusterPlacedAction, number>();
   const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < wanted.size && run.step < MAX_REPLAYED_STEPS; ) {
@@ -146,7 +133,8 @@ async function replayForRanks(
       if (rank >= 0 && rank < RANK_COUNT) ranks.set(next, rank);
       seen++;
     }
-    if (exceedsRunLimits(run) || !run.advance() || !(await pause(seen / wanted.size))) break;
+    if (exceedsRunLimits(run) || !run.advance()) break;
+    yield seen / wanted.size;
   }
   return { ranks, after: stateHash(run.world()).slice(0, HASH_DIGITS) };
 }
@@ -162,11 +150,10 @@ interface UnresolvedChoice {
  * Restores a scenario's packed choices by replaying it. On failure, the error says why they cannot be resolved. `same`
  * says whether the run reaches the same state as when they were packed.
  */
-export async function unpackChoices(
+export function* unpackChoices(
   scenario: Scenario,
   { runs, after }: PackedChoices,
-  pause: ProgressYield,
-): Promise<Result<{ readonly scenario: Scenario; readonly same: boolean }, string>> {
+): Work<Result<{ readonly scenario: Scenario; readonly same: boolean }, string>, number> {
   const sequences: UnresolvedChoice[][] = [];
   for (const [, afterStep, text] of runs) {
     const ranks = text.length > 2 * MAX_CHOICES ? null : decodeRanks(text);
@@ -175,10 +162,9 @@ export async function unpackChoices(
   }
   const all = sequences.flat();
   if (all.length > MAX_CHOICES) return fail(UNREADABLE_MESSAGE);
-  const found = await resolveChoices(
+  const found = yield* resolveChoices(
     specWith(scenario, spliceSequences(scenario, runs, sequences, scheduledActionsFromJson).flat()),
     new Set(all),
-    pause,
   );
   if (!found.ok) return found;
   const named = sequences.map((sequence) =>
@@ -203,15 +189,11 @@ function spliceSequences<T, U>(
 const UNREADABLE_MESSAGE =
   'This link holds steps that were chosen by hand, and that part of it cannot be read. Ask for the scenario as a file.';
 
-/** The error value, in place of a message, when unpacking was cancelled. */
-export const UNPACKING_CANCELLED = 'stopped';
-
 /** Replays the run and resolves each choice when it is due. Returns the hash prefix of the state after the last one. */
-async function resolveChoices(
+function* resolveChoices(
   spec: ClusterSpec,
   unknown: ReadonlySet<UnresolvedChoice>,
-  pause: ProgressYield,
-): Promise<Result<string, string>> {
+): Work<Result<string, string>, number> {
   const run = createEngine(spec).open(null, false);
   for (let seen = 0; seen < unknown.size; ) {
     const next = run.nextAction() as UnresolvedChoice | null;
@@ -223,9 +205,9 @@ async function resolveChoices(
       seen++;
     }
     if (run.step >= MAX_REPLAYED_STEPS || !run.advance()) return fail(UNREADABLE_MESSAGE);
-    if (!(await pause(seen / unknown.size))) return fail(UNPACKING_CANCELLED);
+    yield seen / unknown.size;
   }
-  return (await pause(1)) ? ok(stateHash(run.world()).slice(0, HASH_DIGITS)) : fail(UNPACKING_CANCELLED);
+  return ok(stateHash(run.world()).slice(0, HASH_DIGITS));
 }
 
 function formatUnresolvedMessage(step: number, possible: number): string {

@@ -1,4 +1,5 @@
 import { lowerBound } from '../../base/arrays.ts';
+import type { Work } from '../../base/work.ts';
 import { CLAUSE_IDS, type ClauseId, listActiveClauses } from '../../engine/cluster/clauses.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Timeline } from './timeline.ts';
@@ -28,12 +29,14 @@ export class ClauseTally {
     return this.upTo >= this.timeline.steps;
   }
 
-  /** Scans up to this many further steps. */
-  extend(steps: number): void {
-    const to = Math.min(this.timeline.steps, this.upTo + steps);
-    if (to <= this.upTo) return;
-    this.timeline.visitEvents(this.upTo + 1, to, (step, events) => this.record(step, events));
-    this.upTo = to;
+  /** Scans to the end of the run, yielding after each batch of steps. */
+  *scan(batchSize = 64): Work {
+    while (!this.isComplete) {
+      const to = Math.min(this.timeline.steps, this.upTo + batchSize);
+      this.timeline.visitEvents(this.upTo + 1, to, (step, events) => this.record(step, events));
+      this.upTo = to;
+      yield;
+    }
   }
 
   private record(step: number, events: readonly TraceEvent[]): void {

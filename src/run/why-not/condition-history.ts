@@ -1,3 +1,4 @@
+import type { Work } from '../../base/work.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
 import { type Timeline, WAYPOINT_INTERVAL_STEPS } from '../timeline/timeline.ts';
@@ -46,14 +47,16 @@ export class ConditionLastChangeFinder {
     this.from = step;
   }
 
-  get isComplete(): boolean {
-    return this.unresolved.size === 0;
+  /** Fills in `found`, yielding after each state. */
+  *search(): Work {
+    while (this.unresolved.size > 0 && this.from > 0) {
+      this.examinePreviousState();
+      yield;
+    }
+    for (const id of this.unresolved) this.resolve(id, 0);
   }
 
-  /** Examines the next earlier step. */
-  advance(): void {
-    if (this.isComplete) return;
-    if (this.from === 0) return this.end();
+  private examinePreviousState(): void {
     const { spec } = this.timeline;
     const world = this.worldBefore();
     const view = new ClusterView(spec, world);
@@ -81,10 +84,6 @@ export class ConditionLastChangeFinder {
       );
     }
     return before.pop() ?? timeline.worldAt(0);
-  }
-
-  private end(): void {
-    for (const id of this.unresolved) this.resolve(id, 0);
   }
 
   private resolve(id: string, step: number): void {

@@ -1,11 +1,11 @@
 import { US_PER_SECOND } from '../../base/time.ts';
+import type { Work } from '../../base/work.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import { getActionPlan, listTakenActions } from '../../engine/simulation/plan.ts';
 import { filterUnmetConditions, type WhyNotCondition } from './condition.ts';
 import {
   type GoalOccurrence,
   isEntryOrClientQuestion,
-  type SlicedComputation,
   simulateUntilGoal,
   type TrialStartState,
   withoutUpcomingActions,
@@ -73,21 +73,18 @@ export class WhyNotForecast {
   aim: 'comes' | 'stays' | null = null;
   /** The smallest repairs, each sufficient on its own. Empty until they are found. */
   readonly repairs: SuggestedRepair[] = [];
+  /** Whether the search for repairs has ended. */
   isComplete = false;
+  /** Fills in the fields above. */
+  readonly work: Work;
   private readonly question: WhyNotQuestion;
-  private readonly work: SlicedComputation<void>;
 
   constructor(spec: ClusterSpec, world: World, question: WhyNotQuestion) {
     this.question = question;
     this.work = this.compute({ spec, world });
   }
 
-  /** Computes the next slice of a few hundred steps. */
-  advance(): void {
-    this.isComplete = this.work.next().done === true;
-  }
-
-  private *compute(planned: TrialStartState): SlicedComputation<void> {
+  private *compute(planned: TrialStartState): Work {
     const { spec, world } = planned;
     // The same state as it would be if the user took over.
     const own = withoutUpcomingActions(planned);
@@ -96,12 +93,14 @@ export class WhyNotForecast {
     if (hasClientStoppedWaiting(now)) this.lasting = filterUnmetConditions(now);
     else yield* this.forecastWaiting(planned, own);
     this.isKnown = true;
-    if (this.aim === null) return;
-    const repairs = listCandidateRepairs(spec, world, this.question, this.causes);
-    yield* this.testRepairs(this.aim === 'comes' ? enumerateSingleAndPairedRepairs(repairs) : repairs, own);
+    if (this.aim !== null) {
+      const repairs = listCandidateRepairs(spec, world, this.question, this.causes);
+      yield* this.testRepairs(this.aim === 'comes' ? enumerateSingleAndPairedRepairs(repairs) : repairs, own);
+    }
+    this.isComplete = true;
   }
 
-  private *forecastWaiting(planned: TrialStartState, taken: TrialStartState): SlicedComputation<void> {
+  private *forecastWaiting(planned: TrialStartState, taken: TrialStartState): Work {
     const { question } = this;
     const { spec } = planned;
     const { waiting, later } = yield* predictOutcome(planned, question);
@@ -129,7 +128,7 @@ export class WhyNotForecast {
   }
 
   /** Tests single repairs first. Pairs count only if no single repair is enough. */
-  private *testRepairs(trials: Iterable<SuggestedRepair>, own: TrialStartState): SlicedComputation<void> {
+  private *testRepairs(trials: Iterable<SuggestedRepair>, own: TrialStartState): Work {
     let tried = 0;
     for (const repair of trials) {
       const size = this.repairs[0]?.size ?? 0;
@@ -141,14 +140,14 @@ export class WhyNotForecast {
   }
 
   /** Whether the repaired run reaches the aim. On a lossy network it must do so with three seeds, to rule out luck. */
-  private *helps({ spec, world }: TrialStartState): SlicedComputation<boolean> {
+  private *helps({ spec, world }: TrialStartState): Work<boolean> {
     for (const more of world.links.some(({ lossPpm }) => lossPpm > 0) ? [0, 1, 2] : [0]) {
       if (!(yield* this.isReached({ spec: { ...spec, seed: spec.seed + more }, world }))) return false;
     }
     return true;
   }
 
-  private *isReached(start: TrialStartState): SlicedComputation<boolean> {
+  private *isReached(start: TrialStartState): Work<boolean> {
     const { question, aim } = this;
     if (!isEntryOrClientQuestion(question))
       return (
@@ -175,7 +174,7 @@ function* happensPromptly(
   { outcome = 'ok', atUs, leads }: PredictedOutcome,
   planned: TrialStartState,
   question: WhyNotQuestion,
-): SlicedComputation<boolean> {
+): Work<boolean> {
   if (!isEntryOrClientQuestion(question))
     return leads === 'now' && (yield* RunObservation.observe(planned)).health === ClusterHealth.calm;
   return outcome === 'ok' && atUs <= planned.world.nowUs + LATE_TIMEOUTS * planned.spec.electionTimeout.highUs;
@@ -185,7 +184,7 @@ function* happensPromptly(
  * Observes the run in which to look for causes. A single future fault cannot explain the present, so scripted actions
  * are dropped, unless they make a link flap.
  */
-function* observeForCauses(planned: TrialStartState): SlicedComputation<RunObservation> {
+function* observeForCauses(planned: TrialStartState): Work<RunObservation> {
   const observation = yield* RunObservation.observe(planned);
   if (observation.flapping.length > 0 || observation.firstActionUs === Infinity) return observation;
   return yield* RunObservation.observe(withoutUpcomingActions(planned));
@@ -195,7 +194,7 @@ function* observeForCauses(planned: TrialStartState): SlicedComputation<RunObser
 function* predictOutcome(
   start: TrialStartState,
   question: WhyNotQuestion,
-): SlicedComputation<{ waiting: PredictedOutcome | null; later: World }> {
+): Work<{ waiting: PredictedOutcome | null; later: World }> {
   const { spec, world } = start;
   const timeoutUs = spec.electionTimeout.highUs;
   const forUs = Math.max(FORECAST_HORIZON.leastUs, FORECAST_HORIZON.electionTimeouts * timeoutUs);

@@ -1,3 +1,4 @@
+import type { Work } from '../../base/work.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type {
   ClusterAction,
@@ -28,8 +29,7 @@ export interface TrialStartState {
 /** The step limit of a trial run, so that an answer takes only seconds even for a heavily loaded cluster. */
 export const MAX_TRIAL_STEPS = 150_000;
 
-/** A simulation that yields every `TRIAL_STEPS_PER_SLICE` steps, so that the page can render in between. */
-export type SlicedComputation<T> = Generator<void, T, void>;
+/** A trial run yields after this many steps. */
 export const TRIAL_STEPS_PER_SLICE = 250;
 
 /** Returns the same state with the scripted actions filtered, and with extra actions that run immediately. */
@@ -82,7 +82,7 @@ export function* simulateUntilGoal(
   { spec, world }: TrialStartState,
   question: EntryOrClientQuestion,
   forUs: number,
-): SlicedComputation<TrialOutcome> {
+): Work<TrialOutcome> {
   const run = openClusterRun(spec, world);
   const reaches = createReachTest(question);
   let isPlanned = false;

@@ -1,4 +1,5 @@
 import type { TaggedUnion } from '../../base/variants.ts';
+import type { Work } from '../../base/work.ts';
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import {
   type ClusterAction,
@@ -11,7 +12,7 @@ import { getActionPlan, listTakenActions } from '../../engine/simulation/plan.ts
 import type { NetworkLink } from '../../engine/simulation/types.ts';
 import { isQuorum, type ServerId } from '../../raft/configuration.ts';
 import { ClusterView } from './cluster-view.ts';
-import { type SlicedComputation, type TrialStartState, withReplannedActions } from './future.ts';
+import { type TrialStartState, withReplannedActions } from './future.ts';
 import { ClusterHealth, RunObservation, type ServerPair } from './run-observation.ts';
 import { findStallCause, type StallCause } from './stall.ts';
 
@@ -55,7 +56,7 @@ interface Suspect {
  * Finds why no leader lasts in this run. A suspect is blamed only if the run does better when replayed without it, so
  * slight message loss is not blamed for what a removed server does.
  */
-export function* findInstabilityCauses(observation: RunObservation): SlicedComputation<readonly InstabilityCause[]> {
+export function* findInstabilityCauses(observation: RunObservation): Work<readonly InstabilityCause[]> {
   if (observation.health === ClusterHealth.calm) return [];
   const { start, world } = observation;
   const suspects = SUSPECT_FINDERS.flatMap((find) => find(observation));
@@ -76,10 +77,7 @@ export function* findInstabilityCauses(observation: RunObservation): SlicedCompu
 /**
  * Returns a minimal set of suspects whose removal helps as much as removing all. Empty if removing all does not help.
  */
-function* blame(
-  { start, health }: RunObservation,
-  suspects: readonly Suspect[],
-): SlicedComputation<InstabilityCause[]> {
+function* blame({ start, health }: RunObservation, suspects: readonly Suspect[]): Work<InstabilityCause[]> {
   const without = (some: readonly Suspect[]) =>
     RunObservation.observe(some.reduce((at, one) => one.without(at), start));
   const best = suspects.length === 0 ? health : (yield* without(suspects)).health;

@@ -1,9 +1,10 @@
+import type { Work } from '../../base/work.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterAction, ClusterEnvelope, ClusterHost, ClusterRun, World } from '../../engine/cluster/types.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import { type Configuration, isQuorum, membersOf, type ServerId } from '../../raft/configuration.ts';
 import type { Leader } from '../../raft/server.ts';
-import { MAX_TRIAL_STEPS, type SlicedComputation, TRIAL_STEPS_PER_SLICE, type TrialStartState } from './future.ts';
+import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE, type TrialStartState } from './future.ts';
 
 /** A run is observed for this many election timeouts to decide whether it has a working leader. */
 const WATCHED_TIMEOUTS = 20;
@@ -82,7 +83,7 @@ export class RunObservation {
     for (const host of world.hosts) this.onHostChanged(host, null);
   }
 
-  static *observe(start: TrialStartState): SlicedComputation<RunObservation> {
+  static *observe(start: TrialStartState): Work<RunObservation> {
     const { spec, world } = start;
     const observation = new RunObservation(start);
     const untilUs = world.nowUs + WATCHED_TIMEOUTS * spec.electionTimeout.highUs;
@@ -140,13 +141,13 @@ export class RunObservation {
   }
 
   /** Advances until a majority has responded to some leader, or until the given time. */
-  *awaitLeader(untilUs: number): SlicedComputation<void> {
+  *awaitLeader(untilUs: number): Work {
     const isFound = () => [...this.leading.values()].some(({ rounds }) => rounds.length > 0);
     if (this.firstFollowedLeader === null) yield* this.advanceUntil(untilUs, isFound);
   }
 
   /** Advances until the given time or until `isEnough` is true. Returns false if the step limit was hit. */
-  private *advanceUntil(untilUs: number, isEnough: () => boolean): SlicedComputation<boolean> {
+  private *advanceUntil(untilUs: number, isEnough: () => boolean): Work<boolean> {
     const { run } = this;
     for (let steps = 0; steps < MAX_TRIAL_STEPS; steps++) {
       if (steps % TRIAL_STEPS_PER_SLICE === 0) yield;

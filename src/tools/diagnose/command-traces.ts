@@ -1,3 +1,4 @@
+import { runToCompletionAsync } from '../../base/work.ts';
 import { type CliIo, ExitCode } from '../../package/cli/io.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { fillTemplate } from '../../texts/text.ts';
@@ -35,12 +36,12 @@ export async function checkFilesIfTraces(
     (path) => new TraceFileReader(path === '-' ? 'standard input' : getShortLogFileName(path), io.readChunks(path)),
   );
   const others: TraceFileReader[] = [];
-  for (const source of sources) if (!(await source.begin())) others.push(source);
+  for (const source of sources) if (!(await runToCompletionAsync(source.begin()))) others.push(source);
   const unread = new Map(files.map((path, nth) => [path, sources[nth]?.allParts()]));
   if (others.length === sources.length) return { ...io, readChunks: (path) => unread.get(path) ?? io.readChunks(path) };
   for (const { name } of others) io.err(`${fillTemplate(messages.noTrace, { file: name })}\n`);
   if (others.length > 0) return ExitCode.badInput;
-  const found = await checkTraces(sources);
+  const found = await runToCompletionAsync(checkTraces(sources));
   const clusters = neutral ? found.map((one) => ({ ...one, names: one.names.map((_, nth) => `${nth + 1}`) })) : found;
   for (const { name, error } of sources)
     if (error !== null) io.err(`${fillTemplate(messages.cutOff, { file: name })}\n`);

@@ -1,3 +1,5 @@
+import type { AsyncWork } from '../../base/work.ts';
+import { runWork } from '../../runner/run-work.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type TextContext, useTextContext } from '../../page/headline/headline-content.ts';
@@ -10,7 +12,6 @@ import { loadWithRetry } from '../../page/state/resource-loading.ts';
 import { titleToFileName } from '../../page/state/share.ts';
 import { appStore } from '../../page/state/store.ts';
 import { getHostNamer, useText } from '../../page/state/text.ts';
-import { createBackgroundYielder } from '../../page/state/yielding.ts';
 import { ModalDialog, SandboxWarning } from '../../page/windows/modal-dialog.tsx';
 import { downloadFile } from '../../page/windows/save-file.ts';
 import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
@@ -168,13 +169,12 @@ function usePrintedStops(list: Playlist): readonly (readonly PrintedStop[])[] | 
   const [words] = useState(useTextContext());
   const [stops, setStops] = useState<readonly (readonly PrintedStop[])[] | null>(null);
   useEffect(() => {
-    void loadWithRetry('scene', () => simulateScenes(list, words)).then(setStops);
+    void loadWithRetry('scene', () => runWork(simulateScenes(list, words))).then(setStops);
   }, [list, words]);
   return stops;
 }
 
-async function simulateScenes(list: Playlist, words: TextContext): Promise<readonly (readonly PrintedStop[])[]> {
-  const pause = createBackgroundYielder();
+async function* simulateScenes(list: Playlist, words: TextContext): AsyncWork<readonly (readonly PrintedStop[])[]> {
   const all: (readonly PrintedStop[])[] = [];
   for (const ref of list) {
     const scene = await loadSceneScenario(ref.id, ref.variant);
@@ -183,7 +183,7 @@ async function simulateScenes(list: Playlist, words: TextContext): Promise<reado
     if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
     const alone = { ...withReplacedScenario(state, scene.value), source: { kind: 'scene', ...ref } as const };
     all.push(await buildPrintedStops(alone, { ...words, name: getHostNamer(scene.value) }, null, false));
-    await pause(0);
+    yield;
   }
   return all;
 }

@@ -1,4 +1,5 @@
 import { formatMs } from '../../base/time.ts';
+import type { AsyncWork } from '../../base/work.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import type { Figure, FigureMark, FigureTheme } from '../../picture/figure/mark.ts';
 import { FIGURE_BUILDERS, type FigureName } from '../../picture/figure/picture.ts';
@@ -6,6 +7,7 @@ import type { FigureInput, RunPosition } from '../../picture/figure/subject.ts';
 import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Size } from '../../picture/layout/point.ts';
 import { loadSvgImage } from '../../picture/marks/svg-file.ts';
+import { runWork } from '../../runner/run-work.ts';
 
 /** What an exported animation shows, and at what speed. */
 export interface AnimationSpec {
@@ -50,14 +52,15 @@ function yieldToEventLoop(): Promise<void> {
 }
 
 /**
- * Renders and encodes an animation frame by frame, yielding between frames. `onProgress` receives the fraction done and
- * cancels by returning false. `createEncoder` returns null if the browser lacks support.
+ * Renders and encodes an animation frame by frame, yielding between frames. `onProgress` receives the fraction done.
+ * `createEncoder` returns null if the browser lacks support.
  */
 export async function recordAnimation(
   recording: AnimationSpec,
   { perSecond, width }: AnimationFrameFormat,
   createEncoder: (canvas: HTMLCanvasElement) => Promise<AnimationEncoder | null>,
-  onProgress: (progress: number) => boolean,
+  onProgress: (progress: number) => void,
+  signal: AbortSignal,
 ): Promise<Blob | 'stopped' | 'impossible'> {
   const { subject, view, theme, paceUs } = recording;
   const layout = computeAnimationLayout(subject, view);
@@ -70,18 +73,19 @@ export async function recordAnimation(
   const encoder = await createEncoder(canvas);
   if (encoder === null) return 'impossible';
   const frames = Math.ceil(getAnimationSeconds(recording) * perSecond);
-  for (let frame = 0; frame < frames; frame++) {
-    const atUs = Math.min(subject.atUs, subject.fromUs + Math.round((frame * paceUs) / perSecond));
-    const image = await loadSvgImage(figureToSvg(renderAnimationFrame(layout, atUs), theme));
-    context?.drawImage(image, 0, 0, canvas.width, canvas.height);
-    await encoder.add(frame);
-    if (!onProgress((frame + 1) / frames)) {
-      await encoder.drop();
-      return 'stopped';
+  async function* encodeFrames(output: AnimationEncoder): AsyncWork<void, number> {
+    for (let frame = 0; frame < frames; frame++) {
+      const atUs = Math.min(subject.atUs, subject.fromUs + Math.round((frame * paceUs) / perSecond));
+      const image = await loadSvgImage(figureToSvg(renderAnimationFrame(layout, atUs), theme));
+      context?.drawImage(image, 0, 0, canvas.width, canvas.height);
+      await output.add(frame);
+      yield (frame + 1) / frames;
     }
-    await yieldToEventLoop();
   }
-  return encoder.finish();
+  await runWork(encodeFrames(encoder), { signal, sliceMs: 0, pause: yieldToEventLoop, onProgress });
+  if (!signal.aborted) return encoder.finish();
+  await encoder.drop();
+  return 'stopped';
 }
 
 /** The space below the picture for the progress bar and the time. */

@@ -29,13 +29,8 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
   const [chosen, setPace] = useState<number | null>(null);
   /** The format being recorded and the fraction done, or null when idle. */
   const [progress, setProgress] = useState<{ readonly kind: AnimationFormat; readonly share: number } | null>(null);
-  const isWanted = useRef(false);
-  useEffect(
-    () => () => {
-      isWanted.current = false;
-    },
-    [],
-  );
+  const controller = useRef<AbortController | null>(null);
+  useEffect(() => () => controller.current?.abort(), []);
   const subject = getCurrentFigureSubject(settings);
   const possible = PACES_US.filter((paceUs) => getAnimationSeconds({ subject, paceUs }) <= MAX_LENGTH_SECONDS);
   const usual =
@@ -43,20 +38,18 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
   const paceUs = chosen !== null && possible.includes(chosen) ? chosen : usual;
   if (paceUs === undefined) return null;
   const exportAnimation = async (kind: AnimationFormat): Promise<void> => {
-    isWanted.current = true;
+    controller.current = new AbortController();
+    const { signal } = controller.current;
     onProblem(null);
     setProgress({ kind, share: 0 });
-    const onShare = (drawn: number): boolean => {
-      if (isWanted.current) setProgress({ kind, share: drawn });
-      return isWanted.current;
-    };
     try {
       const [frameFormat, open] = await loadEncoder(kind);
       const result = await recordAnimation(
         { subject, view, theme: settings.theme, paceUs },
         frameFormat,
         open,
-        onShare,
+        (share) => setProgress({ kind, share }),
+        signal,
       );
       if (result instanceof Blob) downloadFile(`${getPictureFileName(settings)}.${kind}`, result, result.type);
       else if (result === 'impossible') onProblem(recording.impossible(FORMAT_LABELS[kind]));
@@ -85,7 +78,7 @@ export function AnimationExportSection({ settings, view, onProblem }: Props) {
               className="button"
               onClick={() => {
                 if (progress === null) void exportAnimation(kind);
-                else isWanted.current = false;
+                else controller.current?.abort();
               }}
             >
               {progress === null ? FORMAT_LABELS[kind] : recording.stop}

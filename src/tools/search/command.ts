@@ -12,6 +12,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
+import { startJob } from '../../runner/background-job.ts';
 import { en } from '../../texts/en/index.ts';
 import { describeQueryError } from '../../texts/say/problems.ts';
 import { affectsLivenessOnly } from './model/methods.ts';
@@ -27,13 +28,10 @@ import {
   runSearchStrategiesInParallel,
   type SearchStrategyLauncher,
 } from './state/parallel-search.ts';
-import { runSearchInSlices } from './state/search-in-slices.ts';
+import { searchJob } from './state/search-job.ts';
 import type { FoundScenario, SearchProgressReport, SearchTask } from './state/task.ts';
 
 const messages = en.findRun;
-
-/** How long a search method runs before it yields. */
-const SLICE_MS = 50;
 
 const DEFAULT_SECONDS = '30';
 
@@ -97,8 +95,7 @@ export const searchCliCommand: Subcommand = {
     };
     return { file, strict, execute: (io, scenario) => runSearchCommand(scenario, args, io) };
   },
-  runInWorker: (task, onReport) =>
-    void runSearchInSlices(task as Parameters<SearchStrategyLauncher>[0], SLICE_MS, onReport),
+  runInWorker: (task, onReport) => void startJob(searchJob, task as Parameters<SearchStrategyLauncher>[0], onReport),
 };
 
 const MAX_SEED = 999;
@@ -198,7 +195,7 @@ function runSearch(
 ): Promise<ReportsBySearchStrategy> {
   const startMethod: SearchStrategyLauncher = (methodTask, onReport) =>
     spawnWorker?.(searchCliCommand.name, methodTask, (message) => onReport(message as SearchProgressReport)) ??
-    runSearchInSlices(methodTask, SLICE_MS, onReport);
+    startJob(searchJob, methodTask, onReport);
   let awaitsFirst = task.aim.kind === 'anyRule' && !affectsLivenessOnly(task.breaking);
   return new Promise((resolve) => {
     const work = runSearchStrategiesInParallel(task, startMethod, (reports, isDone) => {

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { runToCompletion } from '../../../src/base/work.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import {
   computeElectionStats,
@@ -28,7 +29,7 @@ function elections(timeoutMs: number, latencyMs: number): readonly ElectionTrial
 
 function play(timeoutMs: number, latencyMs: number, slice: number): readonly ElectionTrialResult[] {
   const series = new ElectionSeries(spec, { timeoutUs: timeoutMs * 1000, latencyUs: latencyMs * 1000 });
-  while (!series.isComplete) series.advance(slice);
+  runToCompletion(series.simulate(slice));
   return series.outcomes;
 }
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { stateHash, stateHashInSlices } from '../../../src/engine/cluster/encode.ts';
+import { runToCompletion } from '../../../src/base/work.ts';
+import { stateHash, stateHashIncrementally } from '../../../src/engine/cluster/encode.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
 import { SamplingSearch } from '../../../src/run/query/sampling-search.ts';
 import { findHitsBetween } from '../../../src/run/query/scan.ts';
@@ -24,15 +25,15 @@ it.each(['event.type == "Crashed"', 'S2.commitIndex > 700'])('a glance finds %s 
   const parsed = parseCondition(written, 5);
   if ('problem' in parsed) throw new Error(written);
   const glance = new SamplingSearch(timeline, parsed.query);
-  for (let looks = 0; looks < 64; looks++) glance.advance();
+  const search = glance.search();
+  for (let looks = 0; looks < 64; looks++) search.next();
   const all = findHitsBetween(timeline, parsed.query, 0, timeline.steps);
   expect(all[0]?.step).toBeGreaterThan(2000);
   expect(glance.hits).toEqual(all);
 });
 
-it('the hash of a long run is the same with pauses', async () => {
+it('the hash of a long run is the same with pauses', () => {
   const world = timeline.worldAt(timeline.steps);
-  let pauses = 0;
-  expect(await stateHashInSlices(world, () => Promise.resolve(pauses++))).toBe(stateHash(world));
-  expect(pauses).toBeGreaterThan(10);
+  expect(runToCompletion(stateHashIncrementally(world))).toBe(stateHash(world));
+  expect([...stateHashIncrementally(world)].length).toBeGreaterThan(10);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runToCompletion } from '../../../src/base/work.ts';
 import {
   CLAUSE_IDS,
   type ClauseId,
@@ -16,7 +17,7 @@ import { loadScene, simulateScene } from '../../scenes/support.ts';
 
 /** Advances the tally to the end of the timeline, `steps` steps at a time. */
 function finish(tally: ClauseTally, steps: number): void {
-  while (!tally.isComplete) tally.extend(steps);
+  runToCompletion(tally.scan(steps));
 }
 
 const NOBODY = (): boolean => false;
@@ -89,7 +90,7 @@ describe('the count of a run', () => {
     timeline.extendTo({ steps: 100 });
     const slices = new ClauseTally(timeline);
     const counts = (tally: ClauseTally): number[] => CLAUSE_IDS.map((id) => tally.count(id));
-    slices.extend(33);
+    slices.scan(33).next();
     expect(slices.upTo).toBe(32);
     expect(slices.isComplete).toBe(false);
     finish(slices, 33);
@@ -97,7 +98,7 @@ describe('the count of a run', () => {
     expect(slices.isComplete).toBe(false);
     finish(slices, 33);
     const whole = new ClauseTally(timeline);
-    whole.extend(Infinity);
+    finish(whole, Infinity);
     expect(counts(slices)).toEqual(counts(whole));
     expect(Math.max(...counts(whole))).toBeGreaterThan(50);
   });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { runToCompletion } from '../../../src/base/work.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
@@ -24,7 +25,7 @@ it('says that a cut link has been cut since the step in which it was', () => {
   const other = leader === 1 ? 2 : 1;
   const answer = answerWhyNotQuestion(cut.spec, cut.worldAt(cut.steps), { kind: 'lead', server: other });
   const since = new ConditionLastChangeFinder(cut, cut.steps, answer);
-  while (!since.isComplete) since.advance();
+  runToCompletion(since.search());
   const links = all(answer.conditions).filter(({ claim }) => claim.key === 'linked');
   expect(links.length).toBeGreaterThan(0);
   for (const link of links) expect(since.found.get(getConditionId(link))).toBe(steps + 1);

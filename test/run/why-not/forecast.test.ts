@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { runToCompletion } from '../../../src/base/work.ts';
 import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
 import { caseCount } from '../../full-suite.ts';
 import { runTimeline } from '../../run-timeline.ts';
@@ -8,7 +9,7 @@ import { generateRandomOutage } from './outages.ts';
 function forecastAt(ms: number, members: object): WhyNotForecast {
   const timeline = runTimeline({ raftlight: 1, ...members }, { atUs: ms * 1000 });
   const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
-  while (!outlook.isComplete) outlook.advance();
+  runToCompletion(outlook.work);
   return outlook;
 }
 
@@ -26,7 +27,7 @@ describe('who leads if everybody waits', () => {
     const timeline = runTimeline({ raftlight: 1, servers: 5, actions: crash('S1', 'S2', 'S3') }, { atUs: 1_000_000 });
     const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
     let looks = 0;
-    for (; !outlook.isKnown; looks++) outlook.advance();
+    for (; !outlook.isKnown; looks++) outlook.work.next();
     expect(looks).toBeGreaterThan(10);
     expect([outlook.causes.length, outlook.repairs.length, outlook.isComplete]).toEqual([1, 0, false]);
   });

@@ -1,3 +1,4 @@
+import { runToCompletion } from '../../../src/base/work.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
@@ -50,7 +51,7 @@ export function pickQuestionsToJudge(timeline: Timeline, seed: number): WhyNotQu
 export function judgeWhyNotAnswer(timeline: Timeline, question: WhyNotQuestion): AnswerVerdict {
   const { spec, world } = getMomentAtStep(timeline);
   const outlook = new WhyNotForecast(spec, world, question);
-  while (!outlook.isComplete) outlook.advance();
+  runToCompletion(outlook.work);
   const leader = findCurrentLeader(world)?.raft.id ?? null;
   const committed = timeline.commitments.getActualCommitPoint(spec, world);
   const answer = formatter.answerText(

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { runToCompletion } from '../../../src/base/work.ts';
 import { triggerFromJson } from '../../../src/run/scenario/action-json.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { StopFinder } from '../../../src/run/timeline/stop-finder.ts';
@@ -28,7 +29,7 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
   for (const question of questions) {
     const answer = answerWhyNotQuestion(timeline.spec, world, question);
     const since = new ConditionLastChangeFinder(timeline, step, answer);
-    while (withSince && !since.isComplete) since.advance();
+    if (withSince) runToCompletion(since.search());
     for (const condition of all(answer.conditions)) {
       const { claim, holds } = condition;
       const truth = evaluateClaimFromState(claim, world);

@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
+import { runToCompletionAsync } from '../../../src/base/work.ts';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
 import {
@@ -99,7 +100,7 @@ it.each([1, 511, 1000, 1_000_000])('the logs in an archive are read like files, 
 it('the page finds the lines of a finding in an archive and in the files beside it', async () => {
   const [first, ...others] = LOGS.map((log) => new File([textOf(log)], log.name));
   const files = [new File([ARCHIVE], 'logs.tar'), ...(first === undefined ? [] : [first]), ...others];
-  const { report } = await analyzeLogFiles({ files, format: null }, () => undefined);
+  const { report } = await runToCompletionAsync(analyzeLogFiles({ files, format: null }));
   const evidence = await readEvidenceLines(files, report);
   expect(evidence.size).toBeGreaterThan(20);
   for (const [place, text] of evidence) {

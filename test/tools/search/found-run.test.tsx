@@ -8,8 +8,9 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { startJob } from '../../../src/runner/background-job.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { runSearchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
+import { searchJob } from '../../../src/tools/search/state/search-job.ts';
 import { createSearchTask } from '../../../src/tools/search/state/search-store.ts';
 import type { FoundScenario, SearchTask } from '../../../src/tools/search/state/task.ts';
 import { describeNonDefaultSettings, openFoundRun } from '../../../src/tools/search/view/found-run.tsx';
@@ -27,7 +28,7 @@ function showRunTo(term: number): Promise<FoundScenario> {
 /** Passes the result as a copy, as a worker would. */
 async function show(task: SearchTask): Promise<FoundScenario> {
   const found = await new Promise<FoundScenario>((resolve) => {
-    const work = runSearchInSlices({ ...task, way: 'random' }, 5, (report) => {
+    const work = startJob(searchJob, { ...task, way: 'random' }, (report) => {
       if (report.found === null || !report.isComplete) return;
       work.stop();
       resolve(structuredClone(report.found));

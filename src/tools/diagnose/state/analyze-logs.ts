@@ -1,4 +1,5 @@
-import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
+import { type AsyncWork, mapProgress, runToCompletionAsync } from '../../../base/work.ts';
+import type { UpdateBuilder } from '../../../runner/background-job.ts';
 import { diagnoseClusterLogs } from '../model/conclusions/investigate.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';
@@ -20,24 +21,19 @@ export function getLineLocationKey({ file, line }: LogLineLocation): string {
   return `${file} ${line}`;
 }
 
-type ProgressCallback = (share: number) => void;
-
 /** The log files to analyse, with an optional user-defined format. */
 export interface LogAnalysisTask {
   readonly files: readonly File[];
   readonly format: CustomLogFormat | null;
 }
 
-/** Streams and analyses files of any size. `onProgress` receives the fraction read, from 0 to 1. */
-export async function analyzeLogFiles(
-  { files, format }: LogAnalysisTask,
-  onProgress: ProgressCallback,
-): Promise<LogAnalysisResult> {
+/** Streams and analyses files of any size. Yields the fraction read, from 0 to 1. */
+export async function* analyzeLogFiles({ files, format }: LogAnalysisTask): AsyncWork<LogAnalysisResult, number> {
   const reader = new ClusterLogReader(format);
   const total = files.reduce((sum, { size }) => sum + size, 0) || 1;
   let done = 0;
   for (const file of files) {
-    await streamFile(file, reader.open(file.name), (read) => onProgress((done + read) / total));
+    for await (const read of streamFile(file, reader.open(file.name))) yield (done + read) / total;
     done += file.size;
   }
   const recording = reader.finish();
@@ -72,7 +68,7 @@ export async function readEvidenceLines(
       if (wanted.has(key)) found.set(key, text.slice(0, MAX_QUOTED_LENGTH));
     });
   };
-  for (const file of files) await streamFile(file, openFileOrTarArchive(file.name, open));
+  for (const file of files) await runToCompletionAsync(streamFile(file, openFileOrTarArchive(file.name, open)));
   return found;
 }
 
@@ -87,7 +83,8 @@ export function sliceFileHead(file: File): File {
 export async function readFirstLines(files: readonly File[]): Promise<readonly string[]> {
   const found: string[] = [];
   const open = (): LineSplitter => new LineSplitter((text) => found.push(text.slice(0, MAX_QUOTED_LENGTH)));
-  for (const file of files) await streamFile(sliceFileHead(file), openFileOrTarArchive(file.name, open));
+  for (const file of files)
+    await runToCompletionAsync(streamFile(sliceFileHead(file), openFileOrTarArchive(file.name, open)));
   return found;
 }
 
@@ -96,15 +93,14 @@ const MAX_QUOTED_LENGTH = 2_000;
 /** Gzip files are detected by these first bytes, regardless of their name. */
 const GZIP_MAGIC = [0x1f, 0x8b];
 
-/** Streams a whole file into the sink, decompressing it if needed, and then ends the sink. */
-async function streamFile(file: File, sink: ByteSink, onProgress?: ProgressCallback): Promise<void> {
+/** Streams a whole file into the sink, decompressing it if needed, and then ends the sink. Yields the bytes read. */
+async function* streamFile(file: File, sink: ByteSink): AsyncWork<void, number> {
   const start = new Uint8Array(await file.slice(0, GZIP_MAGIC.length).arrayBuffer());
   let read = 0;
   const counted = file.stream().pipeThrough(
     new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>({
       transform: (bytes, controller) => {
         read += bytes.length;
-        onProgress?.(read);
         controller.enqueue(bytes);
       },
     }),
@@ -123,6 +119,7 @@ async function streamFile(file: File, sink: ByteSink, onProgress?: ProgressCallb
       if (isEmpty) throw error;
       break;
     }
+    yield read;
   }
   sink.end();
 }
@@ -173,30 +170,19 @@ export type LogWorkerMessage =
   | { readonly kind: 'quoted'; readonly quoted: LogLineTextByLocation }
   | { readonly kind: 'failed'; readonly message: string };
 
-/** Progress is reported once per percent. */
-const PROGRESS_STEPS = 100;
-
-/**
- * Runs an analysis and posts its progress and results. It needs no time slicing, because it yields between file chunks.
- */
-export function runLogAnalysisTask(
+/** The background job that analyses log files. It sends the report first, and then the lines that the report cites. */
+export async function* logAnalysisJob(
   task: LogAnalysisTask,
-  _sliceMs: number,
-  post: (message: LogWorkerMessage) => void,
-): BackgroundJobHandle {
-  let lastPercent = -1;
-  analyzeLogFiles(task, (share) => {
-    if (Math.floor(share * PROGRESS_STEPS) !== lastPercent) post({ kind: 'progress', share });
-    lastPercent = Math.floor(share * PROGRESS_STEPS);
-  })
-    .then(async (incident) => {
-      post({ kind: 'incident', incident: withEmptyResultLists(incident) });
-      for (const batch of splitResultIntoBatches(incident)) post({ kind: 'batch', batch });
-      post({ kind: 'whole' });
-      post({ kind: 'quoted', quoted: await readEvidenceLines(task.files, incident.report) });
-    })
-    .catch((error: unknown) =>
-      post({ kind: 'failed', message: error instanceof Error ? error.message : String(error) }),
-    );
-  return { stop: () => undefined };
+  send: (message: LogWorkerMessage) => void,
+): AsyncWork<UpdateBuilder<LogWorkerMessage>, UpdateBuilder<LogWorkerMessage>> {
+  try {
+    const incident = yield* mapProgress(analyzeLogFiles(task), (share) => () => ({ kind: 'progress', share }) as const);
+    send({ kind: 'incident', incident: withEmptyResultLists(incident) });
+    for (const batch of splitResultIntoBatches(incident)) send({ kind: 'batch', batch });
+    send({ kind: 'whole' });
+    const quoted = await readEvidenceLines(task.files, incident.report);
+    return () => ({ kind: 'quoted', quoted });
+  } catch (error) {
+    return () => ({ kind: 'failed', message: error instanceof Error ? error.message : String(error) });
+  }
 }

@@ -1,10 +1,11 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { fail, ok, type Result } from '../../../base/result.ts';
-import { startBackgroundJob } from '../../../page/shared/background-job.ts';
+import { runToCompletionAsync } from '../../../base/work.ts';
 import { appStore } from '../../../page/state/store.ts';
 import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
+import { startBackgroundJob } from '../../../runner/background-job.ts';
 import { getMessages, loadMessages } from '../../../texts/index.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';
 import { parseLogFormatWithMessages } from '../say/custom-format.ts';
@@ -15,7 +16,7 @@ import {
   type LogAnalysisTask,
   type LogLineTextByLocation,
   type LogWorkerMessage,
-  runLogAnalysisTask,
+  logAnalysisJob,
   sliceFileHead,
 } from './analyze-logs.ts';
 import { openFilesIfTraces } from './opened-trace.ts';
@@ -85,7 +86,7 @@ function startAnalysis(task: LogAnalysisTask): void {
   setLogsState({ kind: 'reading', names: task.files.map(({ name }) => name), share: 0 });
   stopReading = startBackgroundJob(
     import('./worker.ts?worker&inline'),
-    () => Promise.resolve(runLogAnalysisTask),
+    () => Promise.resolve(logAnalysisJob),
     task,
     handleWorkerMessage,
   ).stop;
@@ -96,7 +97,9 @@ export async function looksLikeLogFile(file: File): Promise<boolean> {
   if (/\.log(?:\.gz|\.\d+)*$/i.test(file.name)) return true;
   const sorted = await classifyFiles([file]);
   if (!sorted.ok || sorted.value.format !== null) return true;
-  const { report } = await analyzeLogFiles({ files: [sliceFileHead(file)], format: lastTask.format }, () => undefined);
+  const { report } = await runToCompletionAsync(
+    analyzeLogFiles({ files: [sliceFileHead(file)], format: lastTask.format }),
+  );
   return report.files.some(({ telling }) => telling > 0);
 }
 

@@ -1,18 +1,18 @@
+import { type AsyncWork, mapProgress, type Work } from '../../../base/work.ts';
 import { closeRoute, routeStore } from '../../../page/state/route.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { runWithProgress } from '../../../page/state/yielding.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
+import { delay } from '../../../runner/run-work.ts';
 import { getMessages, loadMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { type ClusterTraceResult, compareResultsBySeverity } from '../model/own-raft/findings.ts';
 import { checkTraces, TraceFileReader } from '../model/own-raft/read-trace.ts';
-import { buildRunFromTrace, findStepOfTraceLine } from '../model/own-raft/recorded-run.ts';
+import { buildRunFromTrace, findStepOfTraceLine, type TraceRun } from '../model/own-raft/recorded-run.ts';
 import { formatTracedServerName } from '../say/own-raft.ts';
 
 type CheckedTraceFiles = { readonly files: readonly File[]; readonly clusters: readonly ClusterTraceResult[] };
-export type OpenedTrace = CheckedTraceFiles &
-  Awaited<ReturnType<typeof buildRunFromTrace>> & { readonly cluster: ClusterTraceResult };
+export type OpenedTrace = CheckedTraceFiles & TraceRun & { readonly cluster: ClusterTraceResult };
 
 /** Keyed by the run's `recorded` object, so that undo restores the trace together with the run. */
 const tracesByRecording = new WeakMap<object, OpenedTrace>();
@@ -24,37 +24,33 @@ export function getOpenedTrace(state: AppState): OpenedTrace | undefined {
 }
 
 /** Reads files while showing a progress bar. Resolves to null if the user cancels. */
-function readWithProgress<T>(
+async function readWithProgress<T>(
   files: readonly File[],
-  read: (sources: TraceFileReader[], others: string[]) => Promise<T>,
-) {
+  read: (sources: TraceFileReader[], others: string[]) => AsyncWork<T>,
+): Promise<T | null> {
   const total = files.reduce((sum, { size }) => sum + size, 1);
-  const progress = { bytes: 0, isWanted: true };
-  return runWithProgress(async (pause) => {
-    const yieldToPage = async (): Promise<boolean> => {
-      progress.isWanted &&= await pause(Math.min(0.99, progress.bytes / total));
-      return progress.isWanted;
-    };
-    async function* readChunks(file: File): AsyncIterable<Uint8Array> {
-      const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-      const isGzipped = first === 0x1f && second === 0x8b;
-      const reader = (
-        isGzipped ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()
-      ).getReader();
-      for (let part = await reader.read(); !part.done && progress.isWanted; part = await reader.read()) {
-        // Gzip compresses a trace to about a thirtieth of its size.
-        progress.bytes += part.value.length / (isGzipped ? 30 : 1);
-        for (let from = 0; from < part.value.length && (await yieldToPage()); from += SLICE_SIZE.bytes) {
-          yield part.value.subarray(from, from + SLICE_SIZE.bytes);
-        }
+  let bytesRead = 0;
+  async function* readChunks(file: File): AsyncIterable<Uint8Array> {
+    const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+    const isGzipped = first === 0x1f && second === 0x8b;
+    const reader = (isGzipped ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()).getReader();
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      // Gzip compresses a trace to about a thirtieth of its size.
+      bytesRead += part.value.length / (isGzipped ? 30 : 1);
+      for (let from = 0; from < part.value.length; from += SLICE_SIZE.bytes) {
+        yield part.value.subarray(from, from + SLICE_SIZE.bytes);
       }
     }
-    const sources = files.map((file) => new TraceFileReader(file.name, readChunks(file), yieldToPage));
+  }
+  async function* readAll(): AsyncWork<T> {
+    const sources = files.map((file) => new TraceFileReader(file.name, readChunks(file)));
     const others: string[] = [];
-    for (const source of sources) if (!(await source.begin())) others.push(source.name);
-    const result = await read(sources, others);
-    return progress.isWanted ? result : null;
-  });
+    for (const source of sources) if (!(yield* source.begin())) others.push(source.name);
+    return yield* read(sources, others);
+  }
+  return (
+    (await appStore.playhead.runAsyncTask(mapProgress(readAll(), () => Math.min(0.99, bytesRead / total)))) ?? null
+  );
 }
 
 /**
@@ -64,8 +60,8 @@ function readWithProgress<T>(
 export async function openFilesIfTraces(files: readonly File[]): Promise<boolean> {
   const { language, setNotice } = appStore.getState();
   const linked = Number(/^trace-(\d+)$/.exec(routeStore.getState()?.part ?? '')?.[1]);
-  const found = await readWithProgress(files, async (sources, others) => {
-    const clusters = others.length === 0 ? await checkTraces(sources) : [];
+  const found = await readWithProgress(files, async function* (sources, others) {
+    const clusters = others.length === 0 ? yield* checkTraces(sources) : [];
     return { others, clusters, cutOff: sources.find(({ error }) => error !== null)?.name };
   });
   if (found === null || found.others.length === files.length) return found === null;
@@ -112,17 +108,19 @@ export async function openTraceAtLine(
     timeline = await replayToEnd(spec, played.length);
   }
   // Yield, so that rendering the page does not add to the last slice's task.
-  await new Promise((resolve) => setTimeout(resolve));
+  await delay();
   tracesByRecording.set(spec.recorded, { ...run, files, clusters, cluster });
   appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
   appStore.getState().seekStep(findStepOfTraceLine(run.played, nth));
   closeRoute();
 }
 
-function replayToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
+/** If the user cancels, resolves to the timeline as far as it has been replayed. */
+async function replayToEnd(spec: Timeline['spec'], steps: number): Promise<Timeline> {
   const timeline = Timeline.of(spec);
-  return runWithProgress(async (pause) => {
-    while (timeline.extendTo({ maxSteps: SLICE_SIZE.steps }) > 0) if (!(await pause(timeline.steps / steps))) break;
-    return timeline;
-  });
+  function* replay(): Work<void, number> {
+    while (timeline.extendTo({ maxSteps: SLICE_SIZE.steps }) > 0) yield timeline.steps / steps;
+  }
+  await appStore.playhead.runAsyncTask(replay());
+  return timeline;
 }

@@ -1,4 +1,4 @@
-import { serveJobInWorker } from '../../../page/shared/background-job.ts';
-import { runLogAnalysisTask } from './analyze-logs.ts';
+import { serveJobInWorker } from '../../../runner/background-job.ts';
+import { logAnalysisJob } from './analyze-logs.ts';
 
-serveJobInWorker(runLogAnalysisTask);
+serveJobInWorker(logAnalysisJob);

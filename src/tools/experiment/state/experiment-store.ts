@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { type BackgroundJobHandle, startBackgroundJob } from '../../../page/shared/background-job.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';
 import { type Experiment, listSettingCombinations } from '../model/experiment.ts';
 import type { ExperimentError } from '../model/settings.ts';
-import type { PackedMeasurements } from './run-in-slices.ts';
+import type { PackedMeasurements } from './experiment-job.ts';
 
 /** The progress and results of the experiment that runs in the page. */
 export interface ExperimentProgress {
@@ -41,7 +41,7 @@ export function startExperiment(experiment: Experiment): void {
   const numbers = combinations.value.map(() => new Float64Array(experiment.runs).fill(Number.NaN));
   experimentStore.setState({ now: { experiment, numbers, done: 0, isOver: false }, problem: null });
   const every = Math.max(1, Math.min(MAX_WORKERS, navigator.hardwareConcurrency || 1));
-  const load = async () => (await import('./run-in-slices.ts')).runExperimentInSlices;
+  const load = async () => (await import('./experiment-job.ts')).experimentJob;
   workers = Array.from({ length: every }, (_, first) =>
     startBackgroundJob(import('./worker.ts?worker&inline'), load, { experiment, first, every }, storeResults),
   );

@@ -1,4 +1,4 @@
-import { serveJobInWorker } from '../../../page/shared/background-job.ts';
-import { runExperimentInSlices } from './run-in-slices.ts';
+import { serveJobInWorker } from '../../../runner/background-job.ts';
+import { experimentJob } from './experiment-job.ts';
 
-serveJobInWorker(runExperimentInSlices);
+serveJobInWorker(experimentJob);

@@ -1,8 +1,8 @@
 import type { FoundRun } from './moves.ts';
 
 /**
- * A search that runs in small increments, so that its caller can show progress, pause and stop it. It is deterministic:
- * the same calls find the same run.
+ * The state of a search algorithm. Searches are nested and advance each other by a budget of events; `searchJob` turns
+ * the outermost one into long work. It is deterministic: the same calls find the same run.
  */
 export interface IncrementalSearch {
   /** Tries about this many more events. */

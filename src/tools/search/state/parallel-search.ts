@@ -1,7 +1,7 @@
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
+import type { BackgroundJobHandle } from '../../../runner/background-job.ts';
 import { affectsLivenessOnly } from '../model/methods.ts';
 import { pickBetterResult } from '../model/moves.ts';
 import { cannotFindShorterRun } from '../model/search.ts';

@@ -1,12 +1,12 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { type BackgroundJobHandle, startBackgroundJob } from '../../../page/shared/background-job.ts';
 import { closeDialog } from '../../../page/state/open-dialog.ts';
 import { openRoute, routeStore } from '../../../page/state/route.ts';
 import { toScenarioWithActions } from '../../../page/state/session.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
+import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';
 import {
   createBrokenRuleSearchTask,
   DEFAULT_SEARCH_SEED,
@@ -99,6 +99,6 @@ export function clearSearch(): void {
 }
 
 export const startSearchWorker: SearchStrategyLauncher = (task, onReport) => {
-  const load = async () => (await import('./search-in-slices.ts')).runSearchInSlices;
+  const load = async () => (await import('./search-job.ts')).searchJob;
   return startBackgroundJob(import('./worker.ts?worker&inline'), load, task, onReport);
 };

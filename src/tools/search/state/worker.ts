@@ -1,4 +1,4 @@
-import { serveJobInWorker } from '../../../page/shared/background-job.ts';
-import { runSearchInSlices } from './search-in-slices.ts';
+import { serveJobInWorker } from '../../../runner/background-job.ts';
+import { searchJob } from './search-job.ts';
 
-serveJobInWorker(runSearchInSlices);
+serveJobInWorker(searchJob);

@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useCurrentTimeline } from '../../../page/state/hooks.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
@@ -10,6 +9,7 @@ import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
+import type { BackgroundJobHandle } from '../../../runner/background-job.ts';
 import type { Messages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runToCompletionAsync } from '../../../../src/base/work.ts';
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import { checkTraces } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
@@ -36,7 +37,9 @@ describe('a correct Raft is not accused', () => {
   it('for threads that outlive their server, also into the next test', async () => {
     const late = { ...correctTrace.find(({ type }) => type === 'TimerFired') };
     const next = correctTrace.map((line) => ({ ...line, run: Number(line['run']) + 10 }));
-    const clusters = await checkTraces(await createTraceSources([...correctTrace, late, ...next, late]));
+    const clusters = await runToCompletionAsync(
+      checkTraces(await createTraceSources([...correctTrace, late, ...next, late])),
+    );
     expect(clusters).toMatchObject([
       { ...CLEAN, outlived: 1 },
       { ...CLEAN, outlived: 1 },
@@ -128,7 +131,9 @@ describe('a file for each process, with clocks that differ by hours', () => {
 
   it('gives no alarm', async () => {
     for (const lines of [correctTrace, minimalTrace, createRandomTrace(2).lines, createRandomTrace(3).lines])
-      expect(await checkTraces(await createTraceSources(...filesOf(lines)))).toMatchObject([CLEAN]);
+      expect(await runToCompletionAsync(checkTraces(await createTraceSources(...filesOf(lines))))).toMatchObject([
+        CLEAN,
+      ]);
   });
 
   it('shows a bug', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runToCompletionAsync } from '../../../../src/base/work.ts';
 import { runCommandLine } from '../../../../src/package/cli/command.ts';
 import { Timeline } from '../../../../src/run/timeline/timeline.ts';
 import { en } from '../../../../src/texts/en/index.ts';
@@ -61,11 +62,13 @@ describe('a recorded run', () => {
   async function played(lines: readonly WrittenTraceLine[]) {
     const cluster = await checkTraceLines(lines);
     const { nth } = (cluster.dangers[0] ?? cluster).place;
-    const run = await buildRunFromTrace(await createTraceSources(lines), cluster, nth, {
-      raftlight: 1,
-      servers: 3,
-      clients: 0,
-    });
+    const run = await runToCompletionAsync(
+      buildRunFromTrace(await createTraceSources(lines), cluster, nth, {
+        raftlight: 1,
+        servers: 3,
+        clients: 0,
+      }),
+    );
     const timeline = Timeline.of(run.spec);
     timeline.extendTo({ steps: 10_000 });
     return { timeline, events: run.played, step: findStepOfTraceLine(run.played, nth) };

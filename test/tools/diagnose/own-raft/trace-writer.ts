@@ -1,3 +1,4 @@
+import { runToCompletionAsync } from '../../../../src/base/work.ts';
 import { createEngine, openClusterRun } from '../../../../src/engine/cluster/cluster.ts';
 import { formatCommand } from '../../../../src/engine/cluster/command-text.ts';
 import {
@@ -186,13 +187,13 @@ export async function createTraceSources(
   ...files: readonly (readonly TraceJsonObject[])[]
 ): Promise<TraceFileReader[]> {
   const sources = files.map((lines, nth) => new TraceFileReader(`${nth}.jsonl`, streamInChunks(toJsonLines(lines))));
-  for (const source of sources) await source.begin();
+  for (const source of sources) await runToCompletionAsync(source.begin());
   return sources;
 }
 
 /** Runs the trace checker on these files and returns the result for the first cluster. */
 export async function checkTraceLines(...files: readonly (readonly TraceJsonObject[])[]) {
-  const [cluster] = await checkTraces(await createTraceSources(...files));
+  const [cluster] = await runToCompletionAsync(checkTraces(await createTraceSources(...files)));
   if (cluster === undefined) throw new Error('the files have no cluster');
   return cluster;
 }

@@ -1,3 +1,4 @@
+import type { AsyncWork } from '../../../../base/work.ts';
 import type { Server } from '../../../../raft/server.ts';
 import { LineSplitter } from '../read/file-lines.ts';
 import type { UnknownJsonObject } from '../read/server-line.ts';
@@ -18,7 +19,7 @@ const TRACE_LINE = new RegExp(`"type"\\s*:\\s*"(${TRACE_LINE_TYPES.join('|')})"`
 const BEGINS_LINE = /^\{\s*"(atUs|type)"/;
 /** This many bytes are read to detect a file's format and index conventions. */
 const SAMPLE_BYTES = 500_000;
-/** The number of lines processed between two pauses. */
+/** The number of lines processed between two yields. */
 export const TRACE_LINES_PER_SLICE = 100;
 const QUOTED_LENGTH = 600;
 
@@ -42,23 +43,19 @@ export class TraceFileReader {
   private next = 0;
   private count = 0;
   private isOver = false;
-  readonly pause: (() => Promise<unknown>) | undefined;
 
-  /**
-   * `pause` is awaited every few lines, because checking the first megabyte, which is read ahead, takes about 100 ms.
-   */
-  constructor(name: string, parts: AsyncIterable<Uint8Array>, pause?: () => Promise<unknown>) {
+  constructor(name: string, parts: AsyncIterable<Uint8Array>) {
     this.name = name;
-    this.pause = pause;
     this.parts = parts[Symbol.asyncIterator]();
   }
 
   /** Reads the start of the file and returns whether it is a trace. */
-  async begin(): Promise<boolean> {
+  async *begin(): AsyncWork<boolean> {
     for (let size = 0; size < SAMPLE_BYTES && !this.isOver; ) {
       const bytes = await this.readPart();
       if (bytes.length > 0) this.beginning.push(bytes);
       size += bytes.length;
+      yield;
     }
     this.sample = this.lines.map(({ json }) => json).filter((json) => json !== null);
     return this.sample.some((json) => !('i' in json) && (json['type'] === 'Cluster' || 'currentterm' in json));
@@ -81,17 +78,20 @@ export class TraceFileReader {
     return servers.size === 1 ? String([...servers][0]) : null;
   }
 
-  /** Moves to the next line. Returns false if `readMore` must be awaited first. */
+  /** Moves to the next line. Returns false if `readMore` must run first. */
   advance(): boolean {
     return ++this.next < this.lines.length && this.next % TRACE_LINES_PER_SLICE !== 0;
   }
 
-  async readMore(): Promise<void> {
-    await this.pause?.();
+  async *readMore(): AsyncWork {
+    yield;
     if (this.head !== undefined) return;
     this.lines = [];
     this.next = 0;
-    while (this.lines.length === 0 && !this.isOver) await this.readPart();
+    while (this.lines.length === 0 && !this.isOver) {
+      await this.readPart();
+      yield;
+    }
   }
 
   private async readPart(): Promise<Uint8Array> {
@@ -125,15 +125,15 @@ export class TraceFileReader {
 export type TraceLineVisitor = (line: ParsedTraceLine, server: Server) => boolean;
 
 /** Checks traces against Raft. Single-server files are merged; every other file contains its own clusters. */
-export async function checkTraces(
+export async function* checkTraces(
   sources: readonly TraceFileReader[],
   visit?: TraceLineVisitor,
-): Promise<readonly ClusterTraceResult[]> {
+): AsyncWork<readonly ClusterTraceResult[]> {
   const singleServerFiles = sources.filter((source) => source.getSingleServer() !== null);
   singleServerFiles.sort((one, other) => getHeadTimeUs(one) - getHeadTimeUs(other));
   const reading = new TraceCheckSession(visit);
-  for (const source of sources) if (!singleServerFiles.includes(source)) await reading.read([source]);
-  await reading.read(singleServerFiles);
+  for (const source of sources) if (!singleServerFiles.includes(source)) yield* reading.read([source]);
+  yield* reading.read(singleServerFiles);
   const { clusters } = reading;
   // All clusters in a file were logged by the same code, so a systematic defect invalidates them all.
   const spoilt = new Set(
@@ -184,7 +184,7 @@ class TraceCheckSession {
     this.visit = visit;
   }
 
-  async read(sources: readonly TraceFileReader[]): Promise<void> {
+  async *read(sources: readonly TraceFileReader[]): AsyncWork {
     const counting = detectIndexConventions(sources.flatMap(({ sample }) => sample));
     const owners = sources.map((source) => source.getSingleServer());
     let streams = [...new Set(owners)].map(
@@ -199,7 +199,7 @@ class TraceCheckSession {
       if (json?.['type'] !== 'Cluster') this.take(json, place, getHeadTimeUs(source) + stream.offsetUs, counting);
       else if (sources.length === 1 || this.beginsCluster(json)) this.begin(json, place, counting);
       this.nth++;
-      if (!source.advance()) await source.readMore();
+      if (!source.advance()) yield* source.readMore();
       if (stream.files[0]?.head === undefined) stream.files.shift();
       if (stream.files.length === 0) streams = streams.filter((other) => other !== stream);
     }

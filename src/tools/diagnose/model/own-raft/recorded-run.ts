@@ -1,3 +1,4 @@
+import type { AsyncWork } from '../../../../base/work.ts';
 import { type ClusterAction, type ClusterSpec, ELECTION_TIMER } from '../../../../engine/cluster/types.ts';
 import { NO_CONFIGURATION } from '../../../../raft/configuration.ts';
 import { createDurableState, restoreFromDisk } from '../../../../raft/server.ts';
@@ -15,19 +16,27 @@ import {
 /** For a long trace, only this many lines before and after the requested one are replayed. */
 const CONTEXT_LINES = 10_000;
 
+/** A replayable run that was built from a trace. */
+export interface TraceRun {
+  readonly spec: ClusterSpec & { readonly recorded: NonNullable<ClusterSpec['recorded']> & { isWhole: boolean } };
+  readonly played: readonly TraceReplayEvent[];
+  /** The range of lines that the run covers, or null if it covers the cluster's whole trace. */
+  readonly part: { readonly from: number; readonly to: number } | null;
+}
+
 /** Rereads the trace and builds a replayable run from the lines around line `nth`. */
-export async function buildRunFromTrace(
+export async function* buildRunFromTrace(
   sources: readonly TraceFileReader[],
   cluster: ClusterTraceResult,
   nth: number,
   scenario: Scenario,
-) {
+): AsyncWork<TraceRun> {
   const frames: TraceLineWithState[] = [];
   const first = cluster.names.map((_, place): TraceReplaySimulation['first'][number] => {
     return { server: restoreFromDisk(place + 1, createDurableState(NO_CONFIGURATION)), up: false };
   });
   const end = Math.min(cluster.place.nth + cluster.lines, nth + CONTEXT_LINES);
-  await checkTraces(sources, (line, server) => {
+  yield* checkTraces(sources, (line, server) => {
     const { nth: here } = line.place;
     if (here < cluster.place.nth || here >= end) return here < end;
     const isOpening = frames.length === 0 && (line.type === 'Started' || line.type === 'WriteCompleted');
@@ -36,7 +45,7 @@ export async function buildRunFromTrace(
     return true;
   });
   const marked = [nth, ...cluster.dangers.map(({ place }) => place.nth)];
-  const played = await buildTraceReplayEvents(frames, first, marked, sources[0]?.pause);
+  const played = yield* buildTraceReplayEvents(frames, first, marked);
   const timing = scenarioToSpec(scenario);
   const spec = {
     ...timing,

@@ -1,3 +1,4 @@
+import type { Work } from '../../../../base/work.ts';
 import { createServerMember } from '../../../../engine/cluster/member.ts';
 import {
   type ClusterMember,
@@ -15,7 +16,7 @@ import { StepKind } from '../../../../engine/simulation/simulation-core.ts';
 import { extractDurableState, restoreFromDisk, type Server } from '../../../../raft/server.ts';
 import { getRpcMatchKey } from './handled-requests.ts';
 import { isPositiveResponse, type ParsedTraceLine, type RaftRpcMessage } from './line-parser.ts';
-import { TRACE_LINES_PER_SLICE, type TraceFileReader } from './read-trace.ts';
+import { TRACE_LINES_PER_SLICE } from './read-trace.ts';
 import { normalizeResponseTerm } from './steps.ts';
 
 /** A trace line and the state of its server after it. */
@@ -43,12 +44,11 @@ export interface TraceReplayEvent extends TraceLineWithState {
 const SEND_WINDOW_US = 3_000;
 
 /** Converts trace lines to replay events. Lines listed in `marked` get an event even if they change nothing. */
-export async function buildTraceReplayEvents(
+export function* buildTraceReplayEvents(
   frames: readonly TraceLineWithState[],
   first: TraceReplaySimulation['first'],
   marked: readonly number[],
-  pause: TraceFileReader['pause'],
-): Promise<TraceReplayEvent[]> {
+): Work<TraceReplayEvent[]> {
   const played: TraceReplayEvent[] = [];
   const latest = new Map<number, TraceReplayEvent>();
   const counts = new Map<string, number>();
@@ -91,7 +91,8 @@ export async function buildTraceReplayEvents(
     event.sends.push(flight);
     findMatchingFlights(from, to, message, request).push(flight);
   };
-  for await (const { line, server } of withPauses(frames, pause)) {
+  for (const [index, { line, server }] of frames.entries()) {
+    if (index % TRACE_LINES_PER_SLICE === 0) yield;
     const { type, peer, message, request, answer } = line;
     const atUs = line.atUs - startUs;
     const equal =
@@ -232,15 +233,5 @@ export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireM
     if (toIndex > log.baseIndex)
       this.emit(server.id, { type: 'LogDiscarded', toIndex, count: toIndex - log.baseIndex }, []);
     return state;
-  }
-}
-
-async function* withPauses(
-  frames: readonly TraceLineWithState[],
-  pause: TraceFileReader['pause'],
-): AsyncIterable<TraceLineWithState> {
-  for (const [nth, frame] of frames.entries()) {
-    if (nth % TRACE_LINES_PER_SLICE === 0) await pause?.();
-    yield frame;
   }
 }

@@ -1,8 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
-import { runSearchInSlices } from '../../../src/tools/search/state/search-in-slices.ts';
+import { startJob } from '../../../src/runner/background-job.ts';
+import { searchJob } from '../../../src/tools/search/state/search-job.ts';
 
-it('ends when somebody who hears of its progress stops it', () => {
+it('ends when somebody who hears of its progress stops it', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const task = {
@@ -13,8 +14,8 @@ it('ends when somebody who hears of its progress stops it', () => {
     seed: 1,
   } as const;
   const tell = vi.fn(() => search.stop());
-  const search = runSearchInSlices({ ...task, way: 'random' }, 0, tell);
-  vi.advanceTimersToNextTimer();
+  const search = startJob(searchJob, { ...task, way: 'random' }, tell, 0);
+  await vi.advanceTimersToNextTimerAsync();
   expect(tell).toHaveBeenCalledOnce();
   expect(vi.getTimerCount()).toBe(0);
 });

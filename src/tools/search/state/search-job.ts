@@ -1,6 +1,7 @@
-import type { BackgroundJobHandle } from '../../../page/shared/background-job.ts';
+import type { Work } from '../../../base/work.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
+import type { UpdateBuilder } from '../../../runner/background-job.ts';
 import { SEARCH_METHODS } from '../model/methods.ts';
 import { minimizeRunPreserving } from '../model/minimize-run.ts';
 import type { FoundRun } from '../model/moves.ts';
@@ -13,46 +14,24 @@ import {
   type SearchTask,
 } from './task.ts';
 
-/** The number of events tried between two checks of the clock. */
-const EVENTS_PER_CLOCK_CHECK = 100;
-const REPORT_INTERVAL_MS = 100;
+/** The number of events tried between two yields. */
+const EVENTS_PER_BATCH = 100;
 
-export function runSearchInSlices(
-  { way, ...task }: SearchTask & { readonly way: SearchStrategyName },
-  sliceMs: number,
-  onReport: (report: SearchProgressReport) => void,
-): Required<BackgroundJobHandle> {
+/** The background job that runs one search strategy until nothing is left to try. */
+export function* searchJob({
+  way,
+  ...task
+}: SearchTask & { readonly way: SearchStrategyName }): Work<
+  UpdateBuilder<SearchProgressReport>,
+  UpdateBuilder<SearchProgressReport>
+> {
   const search = createSearch(way, task);
-  let spentMs = 0;
-  let lastReportMs = -Infinity;
-  let timer = 0;
-  const slice = (): void => {
-    const beginMs = performance.now();
-    let nowMs = beginMs;
-    while (nowMs - beginMs < sliceMs && !search.progress.isComplete) {
-      search.advance(EVENTS_PER_CLOCK_CHECK);
-      nowMs = performance.now();
-    }
-    spentMs += nowMs - beginMs;
-    const { isComplete } = search.progress;
-    if (!isComplete) scheduleSlice(); // Schedule before reporting, because the callback may stop the search.
-    if (isComplete || spentMs - lastReportMs >= REPORT_INTERVAL_MS) {
-      lastReportMs = spentMs;
-      onReport(buildReport(search, task, spentMs));
-    }
-  };
-  const scheduleSlice = (): void => {
-    timer = setTimeout(slice) as unknown as number;
-  };
-  const stop = (): void => clearTimeout(timer);
-  scheduleSlice();
-  return {
-    stop,
-    setPaused: (isPaused) => {
-      stop();
-      if (!isPaused && !search.progress.isComplete) scheduleSlice();
-    },
-  };
+  const report = (spentMs: number): SearchProgressReport => buildReport(search, task, spentMs);
+  while (!search.progress.isComplete) {
+    search.advance(EVENTS_PER_BATCH);
+    yield report;
+  }
+  return report;
 }
 
 function createSearch(

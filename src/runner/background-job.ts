@@ -1,0 +1,107 @@
+import type { AsyncWork, Work } from '../base/work.ts';
+import { delay, runWork } from './run-work.ts';
+
+/** Builds an update. It is called only for updates that are sent. `spentMs` is the job's running time, without pauses. */
+export type UpdateBuilder<Update> = (spentMs: number) => Update;
+
+/**
+ * Long work that can run in a worker, so the task and the updates must be plain data. The update that it returns is
+ * always sent, and those that it yields only about ten times a second. `send` is for others that must not be skipped.
+ */
+export type BackgroundJob<Task, Update> = (
+  task: Task,
+  send: (update: Update) => void,
+) => Work<UpdateBuilder<Update>, UpdateBuilder<Update>> | AsyncWork<UpdateBuilder<Update>, UpdateBuilder<Update>>;
+
+/** Controls a running background job. */
+export interface BackgroundJobHandle {
+  readonly stop: () => void;
+  readonly setPaused?: (isPaused: boolean) => void;
+}
+
+/** On the main thread, slices must be short enough not to delay frames. In a worker they only delay a pause request. */
+const SLICE_MS = { page: 6, worker: 100 };
+const UPDATE_INTERVAL_MS = 100;
+
+/** Runs a job on this thread, starting in a later task. */
+export function startJob<Task, Update>(
+  job: BackgroundJob<Task, Update>,
+  task: Task,
+  send: (update: Update) => void,
+  sliceMs = SLICE_MS.worker,
+): Required<BackgroundJobHandle> {
+  const controller = new AbortController();
+  let isPaused = false;
+  let resume = (): void => undefined;
+  let startMs = performance.now();
+  const pause = async (): Promise<void> => {
+    const pausedAtMs = performance.now();
+    await delay();
+    if (isPaused) await new Promise<void>((resolve) => (resume = resolve));
+    startMs += performance.now() - pausedAtMs;
+  };
+  const onProgress = (build: UpdateBuilder<Update>): void => send(build(performance.now() - startMs));
+  const options = { signal: controller.signal, sliceMs, pause, onProgress, progressIntervalMs: UPDATE_INTERVAL_MS };
+  pause()
+    .then(() => runWork(job(task, send), options))
+    .then((last) => last && onProgress(last))
+    // A worker's `error` event fires for uncaught exceptions, but not for rejected promises.
+    .catch((error: unknown) =>
+      setTimeout(() => {
+        throw error;
+      }),
+    );
+  return {
+    stop: () => controller.abort(),
+    setPaused: (paused) => {
+      isPaused = paused;
+      if (!paused) resume();
+    },
+  };
+}
+
+/** Entry point of a worker. The first message is the task; later boolean messages pause or resume it. */
+export function serveJobInWorker<Task extends object, Update>(job: BackgroundJob<Task, Update>): void {
+  let running: Required<BackgroundJobHandle> | null = null;
+  self.onmessage = ({ data }: MessageEvent<Task | boolean>) => {
+    if (typeof data === 'boolean') running?.setPaused(data);
+    else running = startJob(job, data, (update) => self.postMessage(update));
+  };
+}
+
+/**
+ * Runs a job in a worker, or in time slices on the main thread if workers are unavailable. Reports no updates after
+ * `stop`.
+ */
+export function startBackgroundJob<Task, Update>(
+  loadingWorker: Promise<{ readonly default: new () => Worker }>,
+  loadJob: () => Promise<BackgroundJob<Task, Update>>,
+  task: Task,
+  report: (update: Update) => void,
+): BackgroundJobHandle {
+  let isStopped = false;
+  const onUpdate = (update: Update): void => {
+    if (!isStopped) report(update);
+  };
+  const runOnMainThread = async (): Promise<BackgroundJobHandle> =>
+    startJob(await loadJob(), task, onUpdate, SLICE_MS.page);
+  let running: Promise<BackgroundJobHandle> = loadingWorker
+    .then(({ default: JobWorker }): BackgroundJobHandle => {
+      const worker = new JobWorker();
+      worker.onmessage = ({ data }: MessageEvent<Update>) => onUpdate(data);
+      worker.onerror = () => {
+        worker.terminate();
+        if (!isStopped) running = runOnMainThread();
+      };
+      worker.postMessage(task);
+      return { stop: () => worker.terminate(), setPaused: (isPaused) => worker.postMessage(isPaused) };
+    })
+    .catch(runOnMainThread);
+  return {
+    setPaused: (isPaused) => void running.then(({ setPaused }) => setPaused?.(isPaused)),
+    stop: () => {
+      isStopped = true;
+      void running.then(({ stop }) => stop());
+    },
+  };
+}
