@@ -2,7 +2,7 @@
 // the browser tests without Vite.
 import { resolve as absolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { moduleOf } from './scenes.mjs';
+import { generateVirtualModule } from './scenes.mjs';
 
 const importJson = (file) => `import(${JSON.stringify(pathToFileURL(absolute(file)))}, { with: { type: 'json' } })`;
 
@@ -11,6 +11,6 @@ export function resolve(name, context, next) {
 }
 
 export function load(url, context, next) {
-  const source = url.startsWith('virtual:') ? moduleOf(url, importJson) : undefined;
+  const source = url.startsWith('virtual:') ? generateVirtualModule(url, importJson) : undefined;
   return source === undefined ? next(url, context) : { format: 'module', source, shortCircuit: true };
 }

@@ -2,8 +2,7 @@
 // that the rest still passes the type checker, the linter and the build; with --tests, also the unit tests.
 //
 // A tool consists of its folder in src/tools, its entries in the tool lists, and its tests: those in test/tools and any
-// others that import it. Its texts stay. So does the manual, which describes all tools, so the manual's tests are left
-// out.
+// others that import it. The manual describes all tools, so its tests are left out.
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,

@@ -1,5 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
+import { speaker } from '../../src/tools/lecture/texts/en/speaker.ts';
+import { practise } from '../../src/tools/practise/texts/en/practise.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { advanceToQuestion, getCursorPosition, getStateHash, openScenePage } from './raftlight.ts';
@@ -17,7 +19,7 @@ const asking = (page: Page) => page.evaluate(() => document.documentElement.hasA
 test('from the first page to a prediction of one’s choice in three clicks', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: en.topbar.places.practise }).click();
-  await page.getByRole('link', { name: en.practise.choose }).click();
+  await page.getByRole('link', { name: practise.choose }).click();
   await page.getByRole('button', { name: 'How many servers may crash?' }).click();
   await expect(page.locator('.live')).toContainText(
     'How many of the four servers can crash without stopping the writes?',
@@ -54,7 +56,6 @@ for (const [width, height] of [
 
 test('the speaker’s window leads, the room’s follows, and can be frozen', async ({ page, context }) => {
   await page.goto('/#/scene/old-term-trap?m=speaker');
-  const { speaker } = stage;
   await expect(page.getByRole('button', { name: speaker.next, exact: true })).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
   const opening = context.waitForEvent('page');
@@ -102,7 +103,7 @@ test('on a phone, without keys and without a full screen, one can go on and leav
   for (const mode of ['stage', 'speaker']) {
     await page.goto('about:blank');
     await page.goto(`${baseURL ?? ''}#/scene/old-term-trap?m=${mode}`);
-    await page.getByRole('button', { name: stage.speaker.next, exact: true }).tap();
+    await page.getByRole('button', { name: speaker.next, exact: true }).tap();
     await expect(page.locator('.stage-box .headline-main')).toHaveText(/^All five logs/);
     await expect(page.getByText(stage.fullScreen)).toHaveCount(0);
     const leave = page.getByRole('button', { name: stage.leave });

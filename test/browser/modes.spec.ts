@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
-import { zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { author } from '../../src/tools/lecture/texts/en/author.ts';
+import { author as chineseAuthor } from '../../src/tools/lecture/texts/zh-Hans/author.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { openScenePage } from './raftlight.ts';
@@ -51,7 +51,7 @@ const STATES: { readonly [language in 'en' | 'zh-Hans']: readonly State[] } = {
     QUESTION,
   ],
 };
-const MESSAGES = { en, 'zh-Hans': zhHans } as const;
+const AUTHOR_TEXTS = { en: author, 'zh-Hans': chineseAuthor } as const;
 
 async function goTo(page: Page, { hash, keys = [], shows }: State, language: string): Promise<void> {
   await openScenePage(page, `${hash}&l=${language}`);
@@ -80,7 +80,7 @@ for (const language of ['en', 'zh-Hans'] as const) {
       await goTo(page, state, language);
       await expectAccessible(page, state.what);
     }
-    await openAuthor(page, MESSAGES[language].author);
+    await openAuthor(page, AUTHOR_TEXTS[language]);
     await expectAccessible(page, 'writing a scene');
   });
 }

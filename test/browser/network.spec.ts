@@ -1,6 +1,8 @@
 import type { BrowserContext, Frame, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { author } from '../../src/tools/lecture/texts/en/author.ts';
+import { speaker } from '../../src/tools/lecture/texts/en/speaker.ts';
 import { expect, test } from './fixture.ts';
 
 // The browser logs every failed request.
@@ -58,7 +60,7 @@ interface Moment {
   readonly end?: (user: User) => Promise<unknown>;
 }
 
-const { menus, pictures, stage } = en;
+const { menus, pictures } = en;
 const DIALOG_SELECTOR = 'dialog[open]:not(:has(.palette-input))';
 async function close(user: User): Promise<void> {
   await user.press('Escape');
@@ -88,7 +90,7 @@ const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture):
 const MOMENTS: readonly Moment[] = [
   { name: 'the list of commands', deed: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
   ...[menus.share, menus.settings, menus.branches, menus.breakpoints, menus.watches].map(dialogCase),
-  ...[menus.properties, menus.help, menus.partition, menus.sendCommand, en.author.title].map(dialogCase),
+  ...[menus.properties, menus.help, menus.partition, menus.sendCommand, author.title].map(dialogCase),
   ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(dialogCase),
   { name: 'Practise', deed: (user) => user.command(en.quiz.window), shows: '.place-list' },
   { name: 'Learn', deed: (user) => user.follow('#/learn/elections'), shows: '.learn-scenes' },
@@ -174,7 +176,7 @@ const MOMENTS: readonly Moment[] = [
   { name: 'the stage', deed: (user) => user.press('f'), shows: '.stage-enlarged .headline', end: leaveStage },
   {
     name: 'the speaker’s window',
-    deed: (user) => user.command(stage.speaker.title),
+    deed: (user) => user.command(speaker.title),
     shows: '.shell-speaker .headline',
     end: leaveStage,
   },

@@ -2,8 +2,11 @@ import { readFileSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
+import { figures } from '../../src/tools/pictures/texts/en/figures.ts';
+import { findRun } from '../../src/tools/search/texts/en/find-run.ts';
+import { startCounterexampleSearch } from '../tools/search/start-search.ts';
 import { expect, test } from './fixture.ts';
-import { runPaletteCommand, startCounterexampleSearch } from './palette.ts';
+import { runPaletteCommand } from './palette.ts';
 import { getCursorPosition, getCursorStep, getStateHash } from './raftlight.ts';
 import { expectControlled, serveStaticFiles } from './serve.ts';
 
@@ -208,7 +211,7 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
   });
   await test.step('it finds a run that breaks a rule', async () => {
     await startCounterexampleSearch(page, en.brokenRules.voteTwice);
-    await expect(page.getByRole('button', { name: en.findRun.show })).toBeFocused();
+    await expect(page.getByRole('button', { name: findRun.show })).toBeFocused();
     await page.keyboard.press('Escape');
   });
   await test.step('it recommends a timeout', async () => {
@@ -219,8 +222,8 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
   await test.step('it records', async () => {
     await runPaletteCommand(page, en.palette.goToTime('300'));
     await runPaletteCommand(page, en.menus.picture);
-    await page.getByLabel(en.figures.picture.stretch).selectOption('100 ms');
-    await page.getByLabel(en.figures.recording.pace).selectOption('1 s');
+    await page.getByLabel(figures.picture.stretch).selectOption('100 ms');
+    await page.getByLabel(figures.recording.pace).selectOption('1 s');
     for (const [kind, width] of [
       ['GIF', 800],
       ['WebM', 1280],

@@ -2,6 +2,8 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import type { RouteName } from '../../src/page/state/route.ts';
 import { en } from '../../src/texts/en/index.ts';
+import { experiments } from '../../src/tools/experiment/texts/en/experiments.ts';
+import { messages as practiseTexts } from '../../src/tools/practise/texts/en/index.ts';
 import { findAxeViolations, findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition, getCursorStep, getStateHash } from './raftlight.ts';
@@ -98,7 +100,7 @@ test('on a phone no place is wider than the screen, and axe finds nothing seriou
     await expectRoute(page, route);
     if (route === 'experiment') {
       await page.locator('.experiment-plot').waitFor();
-      await page.getByRole('button', { name: en.experiments.stop }).click();
+      await page.getByRole('button', { name: experiments.stop }).click();
     }
     const widths = await page.locator('html, main, .topbar').evaluateAll((all) => all.map((one) => one.scrollWidth));
     expect(Math.max(...widths), route + part).toBe(390);
@@ -107,9 +109,9 @@ test('on a phone no place is wider than the screen, and axe finds nothing seriou
 });
 
 test('a random question is answered by a key, and the next one follows', async ({ page }) => {
-  const { randomQuestions: words } = en;
+  const { randomQuestions: words } = { ...en, ...practiseTexts };
   await page.goto('./#/practise/questions');
-  await page.getByLabel(en.practise.subject, { exact: true }).selectOption(words.legalLog.title);
+  await page.getByLabel(practiseTexts.practise.subject, { exact: true }).selectOption(words.legalLog.title);
   await page.getByRole('button', { name: words.start }).click();
   await expect(page.locator('.live')).toContainText('Which of these logs');
   expect(await findAxeViolations(page)).toEqual([]);
@@ -122,9 +124,9 @@ test('a random question is answered by a key, and the next one follows', async (
 });
 
 test('on a laptop, the way to answer a long question is in sight as soon as an index is chosen', async ({ page }) => {
-  const { randomQuestions: words } = en;
+  const { randomQuestions: words } = { ...en, ...practiseTexts };
   await page.goto('./#/practise/questions');
-  await page.getByLabel(en.practise.subject, { exact: true }).selectOption(words.safeIndex.title);
+  await page.getByLabel(practiseTexts.practise.subject, { exact: true }).selectOption(words.safeIndex.title);
   await page.getByLabel(words.level, { exact: true }).selectOption(words.levels[3]);
   await page.getByRole('button', { name: words.start }).click();
   await page.getByRole('button', { name: en.quiz.index(1), exact: true }).click();
@@ -132,12 +134,12 @@ test('on a laptop, the way to answer a long question is in sight as soon as an i
 });
 
 test('the lab does not say which rule is broken before somebody gives up', async ({ page }) => {
-  const { lab } = en;
+  const { lab } = { ...en, ...practiseTexts };
   await page.goto('./#/practise');
-  await page.getByRole('button', { name: en.practise.lab.start }).click();
-  await expect(page.getByText(lab.unknown)).toBeVisible();
+  await page.getByRole('button', { name: practiseTexts.practise.lab.start }).click();
+  await expect(page.getByText(en.secretBrokenRule)).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: lab.giveUp }).click();
   await expect(page.getByRole('heading', { name: lab.ends.gaveUp })).toBeVisible();
-  await expect(page.getByText(lab.unknown)).toHaveCount(0);
+  await expect(page.getByText(en.secretBrokenRule)).toHaveCount(0);
 });

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
+import { playlistCards } from '../../src/tools/learn/texts/en/playlist-cards.ts';
 import { expectControlled } from '../browser/serve.ts';
 import { CURRENT, RELEASES, releaseFolder, startServer } from './releases.ts';
 
@@ -45,7 +45,7 @@ for (const release of RELEASES) {
       await test.step('progress, playlist and preferences are intact', async () => {
         await page.goto(`${old.url}#/learn`);
         await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-        const lists = page.getByRole('region', { name: en.playlists.heading });
+        const lists = page.getByRole('region', { name: playlistCards.heading });
         await expect(lists.locator('details[open] li')).toHaveCount(2);
         expect(await page.evaluate(() => Object.fromEntries(Object.entries(localStorage)))).toMatchObject(STORED);
       });

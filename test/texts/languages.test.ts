@@ -9,7 +9,7 @@ import { PRESETS } from '../../src/run/scenario/presets.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { texts } from '../../src/texts/en/texts.ts';
 import { createTextFormatters } from '../../src/texts/formatters.ts';
-import { listLanguages, matchLanguageTag } from '../../src/texts/index.ts';
+import { getMessages, type Language, listLanguages, matchLanguageTag } from '../../src/texts/index.ts';
 import { loadLessonTexts } from '../../src/texts/lessons.ts';
 import { LANGUAGE_NAMES } from '../../src/texts/names.ts';
 import { zhHans } from '../../src/texts/zh-Hans/index.ts';
@@ -71,6 +71,7 @@ function sampleText(format: TextFunction): string {
   throw new Error(`no sample values for ${format.toString()}`);
 }
 
+const isChinese = (language: Language): boolean => language.startsWith('zh');
 const HAN = /\p{Script=Han}/u;
 /** Chinese must be separated from Latin letters and digits by a space. */
 const MISSING_SPACE = /\p{Script=Han}[A-Za-z0-9]|[A-Za-z0-9]\p{Script=Han}/u;
@@ -83,27 +84,54 @@ const EXTRA_SPACE = /\p{Script=Han} \p{Script=Han}/u;
 const hasBadTypography = (text: string): boolean =>
   MISSING_SPACE.test(text) || HALF_WIDTH.test(text) || EXTRA_SPACE.test(text);
 
-const english = flattenTexts(en);
+const TOOL_MODULES = import.meta.glob<Table>('../../src/tools/*/texts/*/{index,labels}.ts', { eager: true });
+const listToolFiles = (language: Language): readonly string[] =>
+  Object.keys(TOOL_MODULES).filter((path) => path.includes(`/texts/${language}/`));
 
-describe.each([['zh-Hans', zhHans]] as const)('the table %s', (_, table) => {
-  const texts = flattenTexts(table);
+/** Returns the texts of the page and of all tools. */
+function flattenLanguage(language: Language): ReadonlyMap<string, string> {
+  const toolTexts = listToolFiles(language).flatMap((path) => {
+    const { messages = {}, labels = {} } = TOOL_MODULES[path] ?? {};
+    return [...flattenTexts(messages as Table), ...flattenTexts(labels as Table, `${path.split('/')[4]}.labels`)];
+  });
+  return new Map([...flattenTexts(getMessages(language)), ...toolTexts]);
+}
 
-  it('has no empty text', () => {
+const english = flattenLanguage('en');
+const TRANSLATIONS = listLanguages().filter((language) => language !== 'en');
+
+it('no tool hides a table of the page', () => {
+  const names = listToolFiles('en').flatMap((path) => Object.keys(TOOL_MODULES[path]?.['messages'] ?? {}));
+  expect(names.filter((name) => name in en)).toEqual([]);
+});
+
+describe.each(TRANSLATIONS)('the texts in %s', (language) => {
+  const texts = flattenLanguage(language);
+
+  it('cover every tool', () => {
+    const expected = listToolFiles('en').map((path) => path.replace('/en/', `/${language}/`));
+    expect(listToolFiles(language)).toEqual(expected);
+  });
+
+  it('are never empty', () => {
     const isEmpty = (path: string, text: string): boolean => text.trim() === '' && english.get(path)?.trim() !== '';
     expect([...texts].filter(([path, text]) => isEmpty(path, text)).map(([path]) => path)).toEqual([]);
   });
 
-  it('says nothing in English', () => {
+  it('are not English', () => {
     const left = [...texts].filter(([path, text]) => {
       const words = english.get(path) ?? '';
-      return /[A-Za-z]{2}/.test(words.replace(NOT_ENGLISH, '')) && (text === words || !HAN.test(text));
+      return (
+        /[A-Za-z]{2}/.test(words.replace(NOT_ENGLISH, '')) &&
+        (text === words || (isChinese(language) && !HAN.test(text)))
+      );
     });
     expect(
       left.map(([path]) => path).filter((path) => !SAME_EVERYWHERE.has(path) && !UNTRANSLATED_PATTERN.test(path)),
     ).toEqual([]);
   });
 
-  it('is set as Chinese is set', () => {
+  it.runIf(isChinese(language))('follow Chinese typography', () => {
     const wrong = [...texts].filter(([, text]) => hasBadTypography(text));
     expect(wrong.map(([path, text]) => `${path}: ${text}`)).toEqual([]);
   });
@@ -155,7 +183,7 @@ describe('what is done by hand, in Chinese', () => {
   it('is set as Chinese is set, without words of the engine', () => {
     const sampleText = actions.map((action) => zhHans.actionText(action, formatAddress));
     const vain = { kind: 'vain', step: 3, action: 'freezeTimer', reason: 'nothing would change' } as const;
-    const all = [...sampleText, zhHans.sceneProblem(vain), zhHans.author.revealAt(zhHans.author.after(3))];
+    const all = [...sampleText, zhHans.sceneProblem(vain)];
     expect(all.filter((text) => hasBadTypography(text) || /[a-z]{4}/.test(text.replace(/votedFor/, '')))).toEqual([]);
   });
 });

@@ -14,7 +14,7 @@ import './room.css';
 
 /** Presentation mode: the picture fills the window. Touch devices get buttons in place of the keys. */
 export default function PresentationView() {
-  const { fullScreen, leave, speaker } = useText().stage;
+  const { fullScreen, leave, next } = useText().stage;
   const isSecond = useAppState(isAudienceWindow);
   const isFrozen = useOverlayState((state) => state.frozen);
   useEffect(() => (isSecond ? syncPresentationWindows() : undefined), [isSecond]);
@@ -26,7 +26,7 @@ export default function PresentationView() {
       <div className="ways stage-foot">
         {document.fullscreenEnabled && <p>{fullScreen}</p>}
         <Button className="quiet stage-touch" onClick={() => navigateByArrowKey(1)}>
-          {speaker.next}
+          {next}
         </Button>
         {!isSecond && (
           <Button className="quiet" onClick={() => exitPresentationMode()}>

@@ -9,12 +9,9 @@ export function useText(): Messages {
   return getMessages(useAppState((state) => state.language));
 }
 
-/**
- * Picks the user's language from a tool's inline translations, so that a few texts need no file in src/texts.
- * @public
- */
-export function useToolTexts<T>(translations: { readonly [L in Language]: T }): T {
-  return translations[useAppState((state) => state.language)];
+/** Returns a tool's texts in the user's language. `getTexts` comes from the tool's `texts` folder. */
+export function useToolTexts<T>(getTexts: (language: Language) => T): T {
+  return getTexts(useAppState((state) => state.language));
 }
 
 /** Returns a function that translates a scenario's text into the user's language, falling back to the original. */

@@ -108,7 +108,7 @@ export function buildSpaceTimeFigure(subject: FigureInput): Figure {
   const passages = step - fromStep > MAX_DRAWN_EVENTS ? null : listMessageTransits(timeline, fromStep, step);
   const notes = [
     name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
-    ...(passages === null ? [text.figures.bars(step - fromStep)] : []),
+    ...(passages === null ? [text.figureLabels.bars(step - fromStep)] : []),
   ].flatMap((note) => (estimateMaxTextWidth(note, 12) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
   const picture = drawSpaceTimeDiagram(subject, frame, { fromStep, toStep: step, passages });
   const marks = [

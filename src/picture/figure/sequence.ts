@@ -86,7 +86,7 @@ export function toMermaidSequenceDiagram(subject: FigureInput): string {
 /** Exports the time range as a Markdown table, which is also readable as plain text. */
 export function toMarkdownEventTable(subject: FigureInput): string {
   const { name, text } = subject;
-  const { figures, cluster } = text;
+  const { figureLabels, cluster } = text;
   const rows = listSequenceItems(subject).map((line) => {
     const who =
       line.kind === 'note' ? name(line.who) : `${name(line.passage.envelope.from)} → ${name(line.passage.envelope.to)}`;
@@ -97,7 +97,7 @@ export function toMarkdownEventTable(subject: FigureInput): string {
   });
   const warning = formatNotRaftWarning(subject);
   const above = warning === '' ? [] : [escapeMarkdown(warning), ''];
-  return `${[...above, `| ms | ${figures.who} | ${figures.what} |`, '|--:|---|---|', ...rows].join('\n')}\n`;
+  return `${[...above, `| ms | ${figureLabels.who} | ${figureLabels.what} |`, '|--:|---|---|', ...rows].join('\n')}\n`;
 }
 
 /**

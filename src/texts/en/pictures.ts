@@ -193,3 +193,14 @@ export const notes = {
   /** The outcome of a client's last command. */
   told: { ok: 'done', empty: 'no value', failed: 'failed', unknown: 'result unknown' },
 };
+
+/** Texts inside exported figures. */
+export const figureLabels = {
+  bars: (events: number) => `${events} events are too many to draw one by one: the bars show how many each server has.`,
+  /** Column headers of the exported event table. */
+  who: 'Who',
+  what: 'What',
+};
+
+/** Stands in for the name of a broken rule that the scenario keeps secret. */
+export const secretBrokenRule: string = 'one rule is broken, and you are to find it';

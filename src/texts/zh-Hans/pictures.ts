@@ -175,3 +175,12 @@ export const notes: Messages['notes'] = {
   attempt: (number) => `第 ${number} 轮`,
   told: { ok: '完成', empty: '没有值', failed: '失败', unknown: '结果未知' },
 };
+
+export const figureLabels: Messages['figureLabels'] = {
+  bars: (events) => `${events} 个事件太多，无法逐个画出：竖条表示每台服务器各有多少。`,
+  /** The heads of a table of what happened. */
+  who: '谁',
+  what: '发生了什么',
+};
+
+export const secretBrokenRule = '有一条规则被违反，由您来找';

@@ -1,69 +1,12 @@
 import type { Messages } from '../table.ts';
-import { normalizeCjkSpacing } from '../text.ts';
-
-export const learn: Messages['learn'] = {
-  title: '十个场景学会 Raft',
-  about: (minutes, done) =>
-    `共需 ${minutes} 分钟。${done === 0 ? '每个场景都通向下一个。' : `您已完成其中 ${done} 个。`}`,
-  onPath: (place, all) => `场景 ${place}，共 ${all} 个`,
-  toPractise: '练习你学到的内容',
-  search: '查找场景',
-  examples: '查找场景：votedFor、图 8、§5.4.2',
-  none: '没有场景含有这些词。请试试下面的主题。',
-  subjects: (scenes) => `按主题浏览全部 ${scenes} 个场景`,
-  others: '其他协议',
-  aboutOthers: '时钟、对等网络、更简单的选举和 Paxos',
-  myths: '对还是错？',
-  aboutMyths: '人们常这样说。每句话都会打开检验它的场景。',
-  goal: (goal, minutes, slide) => `${goal} ${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
-  quoted: (statement) => `这样说对吗？“${statement}”`,
-};
-
-export const practise: Messages['practise'] = {
-  questions: '题目',
-  about: (right, all) =>
-    right === 0
-      ? '先说出会发生什么，再看集群怎么做。题目永远做不完。'
-      : `场景的 ${all} 道题中您答对了 ${right} 道。之后是随机的题目。`,
-  answer: '回答一道',
-  choose: '选择主题，或打印题目',
-  subject: '出题范围',
-  anything: '关于 Raft 的任何内容',
-  found: (found, all) => `${all} 条中您已找到 ${found} 条。`,
-  count: (right, all) => (right > 0 ? `${all} 题中答对 ${right} 题` : `${all} 道题`),
-  lab: { about: '所有服务器都违反了 Raft 的同一条规则。请找出是哪一条。', start: '启动服务器' },
-  logs: { about: '写下几份日志，看看 Raft 如何得到它们，或为什么不可能。', start: '写日志' },
-};
 
 /** Scenes in a row, for a lecture. */
 export const playlists: Messages['playlists'] = {
   region: '播放列表',
-  heading: '播放列表',
-  shortLecture: '45 分钟讲座',
-  lecture: '90 分钟讲座',
-  own: '您的播放列表',
-  about: (scenes, minutes) => `${scenes} 个场景，${minutes} 分钟`,
-  empty: '打开一个主题并添加场景。打开其链接的人会按同样的顺序看到同样的场景。',
-  open: '打开',
-  openList: (name) => `打开：${name}`,
-  present: '演示',
-  presentList: (name) => `演示：${name}`,
-  copy: '复制链接',
-  copyList: (name) => `复制链接：${name}`,
   copied: '链接已复制。',
   notCopied: (link) => `浏览器不允许复制链接。链接如下：${link}`,
-  clear: '清空',
-  add: '加入播放列表',
-  addThis: (title) => `将“${title}”加入您的播放列表`,
-  full: (most) => `一个播放列表最多包含 ${most} 个场景。`,
-  isIn: '已在您的播放列表中',
-  remove: (title) => `移除“${title}”`,
-  earlier: (title) => `将“${title}”前移`,
-  later: (title) => `将“${title}”后移`,
   from: (minute) => `第 ${minute} 分钟起`,
-  place: (place, all) => `${place} / ${all}`,
   placeSaid: (place, all) => `播放列表的第 ${place} 个场景，共 ${all} 个`,
-  previous: (title) => `上一个场景：${title}`,
   next: (title) => `下一个场景：${title}`,
   noPrevious: '这是播放列表的第一个场景',
   noNext: '这是播放列表的最后一个场景',
@@ -71,7 +14,6 @@ export const playlists: Messages['playlists'] = {
   previousScene: '播放列表的上一个场景',
   leave: '离开播放列表',
   notIn: '本页不是随播放列表打开的。',
-  planned: (from, to, all) => `计划：第 ${from} 至 ${to} 分钟，共 ${all} 分钟`,
 };
 
 /** 场景还缺什么。各站从 1 数起。 */
@@ -86,52 +28,6 @@ export const sceneProblems = {
   noBeats: '还没有任何一站。',
   noTitle: '场景没有标题。',
 } as const;
-
-/** A scene is written by playing it. */
-export const author: Messages['author'] = {
-  title: '编写场景',
-  about: '播放运行，在要说话之处加一站。场景就是这次运行以及其中所做的一切；写好后存为文件。',
-  sceneTitle: '场景标题',
-  stops: '各站',
-  stop: (number) => `第 ${number} 站`,
-  addHere: '在此加一站',
-  go: '转到那里',
-  remove: '删除这一站',
-  text: '要说的话',
-  question: '问题',
-  because: '为什么如此',
-  notes: '给讲者的讲稿',
-  choices: '回答',
-  answeredBy: '回答方式',
-  ways: {
-    choices: '从这些答案中选一个',
-    servers: '在图中选服务器',
-    index: '选日志的一个索引',
-  },
-  choice: (letter) => `选项 ${letter}`,
-  holds: (letter) => `${letter} 正确的条件`,
-  holdsExample: 'leader(S2)',
-  reply: (letter) => `有人选 ${letter} 却答错时要说的话`,
-  rightServers: '正确答案是满足此条件的所有服务器',
-  rightIndex: '正确的索引是',
-  wrongAnswer: '错误答案',
-  replyToIt: '对它要说的话',
-  addReply: '回应一个错误答案',
-  removeReply: '删除这条回应',
-  secret: '不说明哪些规则被违反，让人自己找出来',
-  addChoice: '加一个选项',
-  removeChoice: (letter) => `删除选项 ${letter}`,
-  revealHere: '在此揭晓，即时间光标处',
-  revealAt: (place) => normalizeCjkSpacing(`揭晓于${place}`),
-  lightSelected: '照亮选中的',
-  lit: (what) => `照亮 ${what}`,
-  at: (ms) => `${ms} ms`,
-  after: (step) => `事件 ${step} 之后`,
-  onEvent: (type) => `${type} 类事件处`,
-  check: '播放并检查',
-  fine: '什么也不缺：每一站都到达，每个问题都有定论。',
-  save: '保存场景',
-};
 
 /** The strip above the transport bar. */
 export const narration: Messages['narration'] = {
@@ -210,34 +106,5 @@ export const stage: Messages['stage'] = {
   letter: (place) => String.fromCharCode(65 + place),
   fullScreen: 'F：全屏，?：全部按键',
   leave: '离开',
-
-  speaker: {
-    title: '讲者',
-    open: '打开给全场看的窗口',
-    opened: '全场的窗口跟随本窗口。把它移到投影仪上，在其中按 F。',
-    refused: '浏览器不允许打开窗口。请为本页放行，再试一次。',
-    previous: '后退',
-    next: '前进',
-    blank: '关闭画面 (B)',
-    unblank: '恢复画面 (B)',
-    hold: '定住全场的画面',
-    unhold: '让全场看到这里',
-    held: '全场的画面已定住：可以从容准备。',
-    pointer: '指示',
-    pen: '画笔',
-    wipe: '擦除笔迹',
-    back: '回到这一站',
-    beat: (number, all) => `第 ${number} 站，共 ${all} 站`,
-    noBeat: '两站之间',
-    notes: '讲稿',
-    resting: '“假如”期间场景暂停。按 R 回到离开的地方。',
-    noNotes: '这里没有讲稿。',
-    expected: '答案',
-    nextUp: '接下来',
-    nothingNext: '没有了：这是最后一站。',
-    overview: '全部各站',
-    elapsed: '已用时间',
-    clock: '时钟',
-    restart: '重新计时',
-  },
+  next: '前进',
 };

@@ -5,9 +5,10 @@ import { isAudienceWindow } from '../../page/state/audience.ts';
 import { createMenuCommand } from '../../page/state/command.ts';
 import { useAppState } from '../../page/state/hooks.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
 import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
+import { getClassLabels } from './texts/labels.ts';
 
 declare module '../../page/state/open-dialog.ts' {
   interface DialogParams {
@@ -30,8 +31,8 @@ export const classTool: ToolPlugin = {
     cards: lazyComponent(() => import('./view/cards.tsx'), 'window'),
   },
   parts: { head: Head, answers: Answers, speakerNotes: Notes },
-  commands: ({ kind }, { text }) =>
-    kind === 'cluster' ? [createMenuCommand('class', text.theClass.command, openClassDialog)] : [],
+  commands: ({ kind }, { store }) =>
+    kind === 'cluster' ? [createMenuCommand('class', getClassLabels(store.language).command, openClassDialog)] : [],
   headline: (state, headline) => classToolHooks.hooks.headline?.(state, headline) ?? null,
   onArrowKey: (direction) => classToolHooks.hooks.onArrowKey?.(direction) ?? false,
   openLink: ({ panels }) => {
@@ -58,13 +59,13 @@ function Answers({ children }: ToolSlotProps['answers']) {
 }
 
 function Notes() {
-  const { theClass: messages } = useText();
+  const labels = useToolTexts(getClassLabels);
   return (
     <>
       {useIsClassRunning() && <ClassNotes />}
       <p>
         <Button className="quiet" onClick={openClassDialog}>
-          {messages.command}
+          {labels.command}
         </Button>
       </p>
     </>

@@ -1,6 +1,5 @@
 import { runToCompletionAsync } from '../../base/work.ts';
 import { type CliIo, ExitCode } from '../../package/cli/io.ts';
-import { texts } from '../../texts/en/texts.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import {
   type ClusterTraceResult,
@@ -17,6 +16,7 @@ import {
   formatTracedClusterName,
   summarizeTraceResult,
 } from './say/own-raft.ts';
+import { englishTexts as texts } from './texts/english.ts';
 
 type TraceCheckOptions = { readonly files: readonly string[] } & Readonly<
   Record<'json' | 'markdown' | 'neutral', boolean>

@@ -4,7 +4,6 @@ import { type CliIo, ExitCode } from '../../package/cli/io.ts';
 import { describeReadError, formatScenarioProblems } from '../../package/cli/source.ts';
 import { type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { parseLenientJsonFile } from '../../run/scenario/json-text.ts';
-import { texts } from '../../texts/en/texts.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { checkFilesIfTraces } from './command-traces.ts';
 import { diagnoseClusterLogs } from './model/conclusions/investigate.ts';
@@ -21,6 +20,7 @@ import {
   type LocalizedLogReport,
   localizeLogReport,
 } from './say/report.ts';
+import { englishTexts as texts } from './texts/english.ts';
 
 interface LogsArguments {
   readonly files: readonly string[];

@@ -4,7 +4,6 @@ import { type CliIo, ExitCode, printResult, writeOutputFile } from '../../packag
 import { getFileArgument, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { en } from '../../texts/en/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import {
   type Experiment,
@@ -40,6 +39,7 @@ import {
 } from './model/timeout-advice.ts';
 import { buildExperimentPlot, layOutLinePlot } from './plot.ts';
 import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './say.ts';
+import { englishTexts as en } from './texts/english.ts';
 
 const messages = en.experiments;
 /** The number of runs simulated between two checks of the clock. */

@@ -1,7 +1,6 @@
 import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '../../picture/figure/mark.ts';
 import { estimateMaxTextWidth } from '../../picture/figure/subject.ts';
 import type { Point, Size } from '../../picture/layout/point.ts';
-import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { createAxisWithTicksAt, createCategoryAxis, createNumericAxis, type PlotAxis } from './axes.ts';
 import type { Experiment } from './model/experiment.ts';
@@ -11,6 +10,7 @@ import { computeMeasurementStatistics, quantile } from './model/results.ts';
 import { formatSettingValue, type SettingValue } from './model/settings.ts';
 import type { ElectionTimeoutAdvice } from './model/timeout-advice.ts';
 import { formatCurveLabel, formatLegendCaption, formatLongDuration, getSettingLabel } from './say.ts';
+import type { ExperimentTexts } from './texts/index.ts';
 
 /** The data and labels of a line plot. */
 export interface LinePlot {
@@ -309,7 +309,7 @@ const CDF_STEPS = 200;
 /** The slowest runs are left out, because they would squeeze the rest against the edge. */
 const MAX_PLOTTED_QUANTILE = 0.995;
 
-export function buildExperimentPlot(measured: ExperimentPlotData, text: Messages): LinePlot {
+export function buildExperimentPlot(measured: ExperimentPlotData, text: ExperimentTexts): LinePlot {
   const { experiment, numbers, published = [] } = measured;
   const { measure, vary } = experiment;
   const { measures, units, shareOfRuns, publishedPoints } = text.experiments;
@@ -349,7 +349,10 @@ export function buildExperimentPlot(measured: ExperimentPlotData, text: Messages
  * Adds the timeout marker and cliff zones, and caps the y axis: failing timeouts are a million times worse and would
  * flatten the rest.
  */
-function buildAdviceAnnotations({ advice = null, chosenMs }: ExperimentPlotData, text: Messages): Partial<LinePlot> {
+function buildAdviceAnnotations(
+  { advice = null, chosenMs }: ExperimentPlotData,
+  text: ExperimentTexts,
+): Partial<LinePlot> {
   if (advice === null) return {};
   const { recommended, tried, cliffs } = advice;
   const { experiments: messages } = text;

@@ -1,5 +1,4 @@
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
-import type { TextTemplates } from '../../texts/texts.ts';
 import type { PreVoteComparison } from './model/results.ts';
 import { type ExperimentError, formatSettingValue, type SettingValue } from './model/settings.ts';
 import {
@@ -8,11 +7,12 @@ import {
   MODERATE_SLOWDOWN_FACTOR,
   SEVERE_SLOWDOWN_FACTOR,
 } from './model/timeout-advice.ts';
+import type { ExperimentTexts } from './texts/index.ts';
 
 /** Describes why an experiment cannot be run, and how to fix it. */
 export function describeExperimentError(
   problem: ExperimentError,
-  { experiments: { problems } }: TextTemplates,
+  { experiments: { problems } }: ExperimentTexts,
 ): string {
   if (problem.kind === 'scenario') return problem.message;
   const text = fillTemplateUnchecked(problems[problem.kind], problem as never);
@@ -26,7 +26,7 @@ const MAX_ACCEPTABLE_LEADERLESS_SECONDS = 3600;
 /** Describes the recommended timeouts and the reasons for them. */
 export function describeTimeoutAdvice(
   { recommended, cliffs }: ElectionTimeoutAdvice,
-  texts: TextTemplates,
+  texts: ExperimentTexts,
 ): readonly string[] {
   const { experiments: messages } = texts;
   const { timeoutMs: low, longestMs: high, heartbeatMs, secondsIfSlowest } = recommended;
@@ -51,7 +51,7 @@ export function describeTimeoutAdvice(
 }
 
 /** Describes how long the cluster has no leader with this timeout. */
-export function describeTimeoutCost(timeout: ElectionTimeoutCost, texts: TextTemplates): string {
+export function describeTimeoutCost(timeout: ElectionTimeoutCost, texts: ExperimentTexts): string {
   return fillTemplate(texts.experiments.costs, {
     low: timeout.timeoutMs,
     high: timeout.longestMs,
@@ -66,7 +66,7 @@ export function describeTimeoutCost(timeout: ElectionTimeoutCost, texts: TextTem
 const SECONDS_PER_UNIT = { days: 86_400, hours: 3600, minutes: 60 } as const;
 
 /** Formats a duration in a suitable unit, such as `25 s` or `6.2 days`. */
-export function formatLongDuration(seconds: number, { experiments: { durations } }: TextTemplates): string {
+export function formatLongDuration(seconds: number, { experiments: { durations } }: ExperimentTexts): string {
   const unit = (['days', 'hours', 'minutes'] as const).find((name) => seconds >= 2 * SECONDS_PER_UNIT[name]);
   const count = unit === undefined ? seconds : seconds / SECONDS_PER_UNIT[unit];
   return fillTemplate(durations[unit ?? 'seconds'], {
@@ -77,7 +77,7 @@ export function formatLongDuration(seconds: number, { experiments: { durations }
 /** Describes how many leader losses PreVote prevents. */
 export function describePreVoteComparison(
   { runs, without, with: withIt }: PreVoteComparison,
-  { experiments: messages }: TextTemplates,
+  { experiments: messages }: ExperimentTexts,
 ): readonly string[] {
   const percent = Math.floor((100 * (without - withIt)) / Math.max(1, without));
   const counts = {
@@ -92,14 +92,14 @@ export function describePreVoteComparison(
 }
 
 /** Returns a setting's display name. Raft switches keep their name from scenario files. */
-export function getSettingLabel(name: string, { experiments: { settings, connection } }: TextTemplates): string {
+export function getSettingLabel(name: string, { experiments: { settings, connection } }: ExperimentTexts): string {
   const [from, to] = name.split('-');
   if (from !== undefined && to !== undefined) return fillTemplate(connection, { from, to });
   return Object.hasOwn(settings, name) ? settings[name as keyof typeof settings] : name;
 }
 
 /** Formats a setting's value as the label of its curve. */
-export function formatCurveLabel(setting: string, value: SettingValue, texts: TextTemplates): string {
+export function formatCurveLabel(setting: string, value: SettingValue, texts: ExperimentTexts): string {
   const { planned, slower } = texts.experiments;
   if (setting === 'slowdown')
     return value === 1 ? planned : fillTemplate(slower, { factor: formatSettingValue(value) });
@@ -107,6 +107,6 @@ export function formatCurveLabel(setting: string, value: SettingValue, texts: Te
 }
 
 /** Returns the caption in front of the curve labels, or undefined if the labels explain themselves. */
-export function formatLegendCaption(setting: string, texts: TextTemplates): string | undefined {
+export function formatLegendCaption(setting: string, texts: ExperimentTexts): string | undefined {
   return setting === 'slowdown' ? undefined : `${getSettingLabel(setting, texts)}:`;
 }

@@ -11,10 +11,11 @@ import { persistedAnswers } from '../../page/state/answers.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
 import { openPlaylist, openSceneByRef } from '../../page/state/playlist.ts';
 import { titleToFileName } from '../../page/state/share.ts';
-import { useSceneTextLocalizer, useText } from '../../page/state/text.ts';
+import { useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
 import type { ToolSlotProps } from '../../page/state/tool.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { AddToPlaylistButton, PlaylistsSection } from './playlists.tsx';
+import { getLearnTexts } from './texts/index.ts';
 
 /** A titled group of scenes and common misconceptions. */
 interface Subject {
@@ -29,7 +30,7 @@ const OTHER_PROTOCOLS = LIBRARY.filter(({ isLesson }) => isLesson);
 
 /** The scene library page. It shows the learning path, the scenes of one subject, or search results. */
 export default function LearnPage({ part }: ToolSlotProps['learn']) {
-  const { learn: messages } = useText();
+  const { learn: messages } = useToolTexts(getLearnTexts);
   const [query, setQuery] = useState('');
   const subjects = useSubjects();
   const subject = useSearchResults(query) ?? subjects.get(part);
@@ -76,7 +77,7 @@ export default function LearnPage({ part }: ToolSlotProps['learn']) {
 
 /** Returns the subjects by URL segment. The part of a chapter title after the colon is its description. */
 function useSubjects(): ReadonlyMap<string, Subject> {
-  const { learn: messages } = useText();
+  const { learn: messages } = useToolTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   const subjects = new Map<string, Subject>();
   for (const chapter of CHAPTERS.filter(({ scenes }) => scenes.some(isRaft))) {
@@ -92,7 +93,7 @@ function useSubjects(): ReadonlyMap<string, Subject> {
 }
 
 function useSearchResults(query: string): Subject | null {
-  const { learn: messages, palette } = useText();
+  const { learn: messages, palette } = useToolTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   if (query.trim() === '') return null;
   const all = [
@@ -133,7 +134,7 @@ function LearningPath({ done }: { readonly done: readonly boolean[] }) {
 }
 
 function SubjectScenes({ scenes, myths = [] }: Subject) {
-  const { learn: messages } = useText();
+  const { learn: messages } = useToolTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   return (
     <>
@@ -154,7 +155,7 @@ function SubjectScenes({ scenes, myths = [] }: Subject) {
 }
 
 function SceneCard({ id, goal, minutes, slide, variants }: ListedScene) {
-  const { learn: messages, embed } = useText();
+  const { learn: messages, embed } = useToolTexts(getLearnTexts);
   const localize = useSceneTextLocalizer();
   const getTitle = useSceneTitle();
   const { url, isPublic } = getPageBaseUrl();

@@ -5,11 +5,11 @@ import { isAtSceneEnd } from '../../page/state/presenting.ts';
 import { openRoute } from '../../page/state/route.ts';
 import { getStopAtCursor } from '../../page/state/scene-stops.ts';
 import { isEmbedded } from '../../page/state/store.ts';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
 import type { AppState } from '../../page/state/types.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
-import { getMessages } from '../../texts/index.ts';
+import { getLearnLabels } from './texts/labels.ts';
 
 const { path: PATH } = NAMED_PLAYLISTS;
 
@@ -24,25 +24,25 @@ function getPathIndex(state: AppState): number | null {
 export function getLearningPathHeadline(state: AppState): ReturnType<NonNullable<ToolPlugin['headline']>> {
   const index = getPathIndex(state);
   if (index === null || state.playing) return null;
-  const { path, learn } = getMessages(state.language);
+  const { path, onPath } = getLearnLabels(state.language);
   const story = Object.entries(path).find(([id]) => id === PATH[index]?.id)?.[1];
   if (story === undefined) return null;
   if (state.cursor.step === 0 && state.cursor.atUs === 0) {
-    return { tag: learn.onPath(index + 1, PATH.length), above: story.before, main: story.stake };
+    return { tag: onPath(index + 1, PATH.length), above: story.before, main: story.stake };
   }
   return getStopAtCursor(state) !== null && isAtSceneEnd(state) ? { below: story.handOver } : null;
 }
 
 /** A button that leads to the Practise page at the end of the learning path. */
 export function ContinueToPractiseButton() {
-  const { learn } = useText();
+  const { toPractise } = useToolTexts(getLearnLabels);
   const isDone = useAppState(
     (state) => getPathIndex(state) === PATH.length - 1 && isAtSceneEnd(state) && !isEmbedded(state),
   );
   return (
     isDone && (
       <Button className="way primary" onClick={() => openRoute('practise')}>
-        {learn.toPractise}
+        {toPractise}
       </Button>
     )
   );

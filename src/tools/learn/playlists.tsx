@@ -14,7 +14,7 @@ import {
   persistedUserPlaylist,
 } from '../../page/state/playlist.ts';
 import { startPresenting } from '../../page/state/presenting.ts';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import {
   formatPlaylist,
@@ -24,6 +24,7 @@ import {
   type Playlist,
   type SceneRef,
 } from '../../run/scenario/playlist.ts';
+import { getLearnTexts } from './texts/index.ts';
 
 function useOwnPlaylist(): Playlist {
   return useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
@@ -31,7 +32,7 @@ function useOwnPlaylist(): Playlist {
 
 /** Shows the lecture playlists and the user's own, each with buttons to open, present and share it. */
 export function PlaylistsSection() {
-  const { playlists: messages } = useText();
+  const { playlistCards: messages } = useToolTexts(getLearnTexts);
   return (
     <section className="place-box place-grid learn-lists" aria-label={messages.heading}>
       <PlaylistCard name={messages.shortLecture} list={NAMED_PLAYLISTS['lecture-45']} isOwn={false} />
@@ -50,7 +51,7 @@ function PlaylistCard({
   readonly list: Playlist;
   readonly isOwn: boolean;
 }) {
-  const { playlists: messages } = useText();
+  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
   const getTitle = useSceneTitle();
   const plan = buildPlaylistSchedule(list);
   const isOpen = useAppState(({ view }) => view.list === formatPlaylist(list));
@@ -63,7 +64,7 @@ function PlaylistCard({
       run: () => open().then(() => startPresenting('stage')),
     },
     { label: messages.copyList(name), text: messages.copy, run: () => copyLinkToClipboard(buildPlaylistHash(list)) },
-    ...(isOpen ? [{ label: messages.leave, text: messages.leave, run: () => leavePlaylist() }] : []),
+    ...(isOpen ? [{ label: playlists.leave, text: playlists.leave, run: () => leavePlaylist() }] : []),
     ...(isOwn
       ? [{ label: messages.clear, text: messages.clear, run: () => persistedUserPlaylist.update(() => []) }]
       : []),
@@ -89,7 +90,7 @@ function PlaylistCard({
                 <Button className="place-link" onClick={() => void open(index)}>
                   {getTitle(ref)}
                 </Button>{' '}
-                <small>{messages.from(from)}</small> {isOwn && <PlaylistItemButtons scene={ref} list={list} />}
+                <small>{playlists.from(from)}</small> {isOwn && <PlaylistItemButtons scene={ref} list={list} />}
               </li>
             ))}
           </ol>
@@ -100,7 +101,7 @@ function PlaylistCard({
 }
 
 function PlaylistItemButtons({ scene, list }: { readonly scene: SceneRef; readonly list: Playlist }) {
-  const { playlists: messages } = useText();
+  const { playlistCards: messages } = useToolTexts(getLearnTexts);
   const title = useSceneTitle()(scene);
   const edits = [
     { sign: '↑', label: messages.earlier(title), isOff: scene === list[0], by: -1 },
@@ -130,7 +131,7 @@ function moveScene(scene: SceneRef, by: number | null): void {
 
 /** A button that appends a scene to the user's own playlist. */
 export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef; readonly title: string }) {
-  const { playlists: messages, common } = useText();
+  const { playlistCards: messages, common } = useToolTexts(getLearnTexts);
   const own = useOwnPlaylist();
   const isIn = findSceneIndex(own, scene) >= 0;
   const isFull = own.length >= MAX_PLAYLIST_LENGTH;
@@ -151,16 +152,16 @@ export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef
 
 /** Shows the position in the current playlist, with buttons for the previous and next scene. */
 export default function PlaylistNavigation() {
-  const { playlists: messages } = useText();
+  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
   const here = getPlaylistPosition({ view, source });
   if (here === null) return null;
   const { list, index } = here;
   return (
-    <nav aria-label={messages.region}>
+    <nav aria-label={playlists.region}>
       <AdjacentSceneButton list={list} to={index - 1} isNext={false} />
-      <RouteLink route="learn" aria-label={messages.placeSaid(index + 1, list.length)}>
+      <RouteLink route="learn" aria-label={playlists.placeSaid(index + 1, list.length)}>
         {messages.place(index + 1, list.length)}
       </RouteLink>
       <AdjacentSceneButton list={list} to={index + 1} isNext />
@@ -169,13 +170,13 @@ export default function PlaylistNavigation() {
 }
 
 function AdjacentSceneButton(props: { readonly list: Playlist; readonly to: number; readonly isNext: boolean }) {
-  const { playlists: messages } = useText();
+  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
   const getTitle = useSceneTitle();
   const ref = props.list[props.to];
   const label =
     ref === undefined
-      ? messages[props.isNext ? 'noNext' : 'noPrevious']
-      : messages[props.isNext ? 'next' : 'previous'](getTitle(ref));
+      ? playlists[props.isNext ? 'noNext' : 'noPrevious']
+      : (props.isNext ? playlists.next : messages.previous)(getTitle(ref));
   return (
     <Button
       aria-label={label}

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Button } from '../../page/shared/button.tsx';
 import { useCurrentTimeline } from '../../page/state/hooks.ts';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import { SelectField } from '../../page/windows/fields.tsx';
 import { parseQuestionQuery } from '../../run/questions/question.ts';
 import {
@@ -11,6 +11,7 @@ import {
   isClaimChoice,
   type StopJson,
 } from '../../run/scenario/types.ts';
+import { getLectureTexts } from './texts/index.ts';
 
 type Tap = NonNullable<StopJson['tap']>;
 type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
@@ -21,7 +22,7 @@ const DEFAULT_TAPS = { servers: { servers: 'couldWin' }, index: { index: 'safeIn
 
 /** Edits how a question is answered: by multiple choice, or by clicking in the diagram. */
 export function QuestionAnswerEditor(props: { readonly beat: StopJson; readonly onChange: (beat: StopJson) => void }) {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   const { choices = [], answer, tap, ...rest } = props.beat;
   const answerMode = tap === undefined ? 'choices' : 'index' in tap ? 'index' : 'servers';
   // Remember the input for each answer mode, so that it is restored when the author switches back.
@@ -61,7 +62,7 @@ function ChoiceListEditor(props: {
   readonly choices: readonly AnswerChoiceJson[];
   readonly onChange: (choices: readonly AnswerChoiceJson[]) => void;
 }) {
-  const { author, stage } = useText();
+  const { author, stage } = useToolTexts(getLectureTexts);
   const { choices, onChange } = props;
   const fresh = { says: { en: '…' }, holds: 'leader(S1)' };
   return (
@@ -99,7 +100,7 @@ interface ChoiceProps {
 }
 
 function ChoiceEditor({ letter, choice, onChange, onRemove }: ChoiceProps) {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   const { reply, ...claim } = asClaim(choice);
   const says = getChoiceText(choice);
   return (
@@ -132,7 +133,7 @@ function ChoiceEditor({ letter, choice, onChange, onRemove }: ChoiceProps) {
 
 /** Edits the correct answer for a question answered in the diagram, and the replies to specific wrong answers. */
 function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (tap: Tap) => void }) {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   const isIndex = 'index' in tap;
   const replies: readonly Reply[] = tap.replies ?? [];
   const set = (next: readonly Reply[]): void => {
@@ -183,7 +184,7 @@ function WrongAnswerField(props: {
   readonly isIndex: boolean;
   readonly onChange: (reply: Reply) => void;
 }) {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   const { reply, isIndex } = props;
   const [written, setWritten] = useState(() => (Array.isArray(reply.to) ? reply.to.join(', ') : String(reply.to)));
   const read = (text: string): Reply['to'] | null => {
@@ -222,7 +223,7 @@ interface ConditionFieldProps {
 
 /** An input for an expression about the run, with live validation. */
 function ConditionField({ label, value, example, kind, isPerServer, onChange }: ConditionFieldProps) {
-  const { queryProblem } = useText();
+  const { queryProblem } = useToolTexts(getLectureTexts);
   const { servers } = useCurrentTimeline().spec;
   const [written, setWritten] = useState(value);
   const read = (text: string) => parseQuestionQuery(text, servers, kind, isPerServer);

@@ -1,6 +1,6 @@
-import { omit } from '../../base/omit.ts';
 import './author.css';
 import { useId, useState } from 'react';
+import { omit } from '../../base/omit.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { useAppState } from '../../page/state/hooks.ts';
@@ -8,7 +8,7 @@ import { closeDialog } from '../../page/state/open-dialog.ts';
 import { seekToStop } from '../../page/state/presenting.ts';
 import { toScenarioWithActions } from '../../page/state/session.ts';
 import { appStore, currentTimeline } from '../../page/state/store.ts';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import { CheckboxField } from '../../page/windows/fields.tsx';
 import { ModalDialog, ValidationErrorList } from '../../page/windows/modal-dialog.tsx';
 import { downloadScenario } from '../../page/windows/save-file.ts';
@@ -21,6 +21,7 @@ import type { Scenario, StopJson, TriggerJson } from '../../run/scenario/types.t
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { QuestionAnswerEditor } from './answer-fields.tsx';
+import { getLectureTexts } from './texts/index.ts';
 
 const NO_BEATS: readonly StopJson[] = [];
 
@@ -28,7 +29,7 @@ const NO_BEATS: readonly StopJson[] = [];
  * The scene editor. Stops are added at the current position of the run, and the scene is validated by simulating it.
  */
 export default function SceneEditorDialog() {
-  const { author, sceneProblem } = useText();
+  const { author, sceneProblem } = useToolTexts(getLectureTexts);
   const formatPosition = usePositionFormatter();
   const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
   const title = useAppState((state) => state.scenario.title) ?? '';
@@ -117,7 +118,7 @@ interface Props {
 
 /** Edits a stop's text and question. Changes apply immediately, and invalid input is reported at its field. */
 function StopEditor({ beat, onChange }: Props) {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   const { text, question } = beat;
   const line = (member: 'because' | 'notes') => (
     <TextAreaField
@@ -174,7 +175,7 @@ function TextAreaField(props: {
 
 /** A button that makes the stop highlight whatever is currently selected in the diagram. */
 function HighlightField({ beat, onChange }: Props) {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   const highlightSelection = (): void => {
     const { selection } = appStore.getState();
     const light =
@@ -198,7 +199,7 @@ function HighlightField({ beat, onChange }: Props) {
 
 /** Edits how the question is answered, and at which point of the run the answer is revealed. */
 function AnswerSection({ beat, onChange }: Props) {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   const formatPosition = usePositionFormatter();
   return (
     <fieldset className="author-choices">
@@ -248,7 +249,7 @@ function checkScene(): readonly SceneProblem[] {
 
 /** Returns a function that formats a stop's position. */
 function usePositionFormatter(): (position: TriggerJson) => string {
-  const { author } = useText();
+  const { author } = useToolTexts(getLectureTexts);
   return ({ at, afterStep, when }) => {
     if (at !== undefined) return author.at(at);
     if (afterStep !== undefined) return author.after(afterStep);

@@ -27,14 +27,15 @@ import {
 } from '../../page/state/presenting.ts';
 import { computeCorrectAnswer } from '../../page/state/quiz.ts';
 import { appStore } from '../../page/state/store.ts';
-import { useSceneTextLocalizer, useText } from '../../page/state/text.ts';
+import { useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
+import { getLectureTexts } from './texts/index.ts';
 
 /** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */
 export default function SpeakerView() {
-  const { leave, speaker } = useText().stage;
+  const { stage, speaker } = useToolTexts(getLectureTexts);
   const isHeld = useOverlayState((state) => state.frozen);
   const isOnBranch = useAppState((state) => findOriginalSceneBranch(state) !== null);
   useEffect(() => syncPresentationWindows(), []);
@@ -43,7 +44,7 @@ export default function SpeakerView() {
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
         <Button className="quiet" onClick={() => exitPresentationMode()}>
-          {leave}
+          {stage.leave}
         </Button>
       </header>
       <section className="speaker-picture">
@@ -64,8 +65,7 @@ export default function SpeakerView() {
 }
 
 function Controls({ isHeld }: { readonly isHeld: boolean }) {
-  const { stage } = useText();
-  const { speaker } = stage;
+  const { speaker } = useToolTexts(getLectureTexts);
   const isBlank = useOverlayState((state) => state.blank);
   const hand = useOverlayState((state) => state.hand);
   const [status, setStatus] = useState('');
@@ -111,7 +111,7 @@ const NO_BEATS = [] as const;
 
 /** Lists all stops, each as a button that jumps to it. */
 function StopList() {
-  const { speaker } = useText().stage;
+  const { speaker } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
   return (
@@ -146,7 +146,7 @@ function loadOrInitStartTime(): number {
 
 /** Shows the time of day and the elapsed lecture time. */
 function SpeakerClock() {
-  const { speaker } = useText().stage;
+  const { speaker } = useToolTexts(getLectureTexts);
   const [start, setStart] = useState(loadOrInitStartTime);
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
@@ -184,7 +184,7 @@ function SpeakerClock() {
 
 /** Shows the scene's position and planned time in the lecture, with links to all other scenes. */
 function SpeakerPlaylist() {
-  const { playlists: messages } = useText();
+  const { playlists: messages, speaker } = useToolTexts(getLectureTexts);
   const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
@@ -195,7 +195,7 @@ function SpeakerPlaylist() {
   const all = plan[plan.length - 1]?.to ?? 0;
   return (
     <nav className="speaker-playlist" aria-label={messages.region}>
-      <p>{due !== undefined && messages.planned(due.from, due.to, all)}</p>
+      <p>{due !== undefined && speaker.planned(due.from, due.to, all)}</p>
       <details>
         <summary>{messages.placeSaid(here.index + 1, here.list.length)}</summary>
         <ol>
@@ -214,8 +214,7 @@ function SpeakerPlaylist() {
 
 /** Shows the speaker-only information for the current stop: the expected answer, the notes and what comes next. */
 function SpeakerNotes() {
-  const { stage } = useText();
-  const { speaker } = stage;
+  const { speaker } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const beats = useAppState((state) => state.scenario.beats) ?? [];
   const index = useAppState(() => findStopAtOrBeforeCursor()?.beat ?? -1);
@@ -270,17 +269,17 @@ function SuggestedActions({ beat }: { readonly beat: StopJson }) {
 
 /** Returns the text for what follows the scene's last stop. */
 function useAfterLastStopText(): string {
-  const { stage, playlists } = useText();
+  const { speaker, playlists } = useToolTexts(getLectureTexts);
   const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
   const next = getAdjacentScene({ view, source }, 1);
-  return next === null ? stage.speaker.nothingNext : playlists.next(getTitle(next));
+  return next === null ? speaker.nothingNext : playlists.next(getTitle(next));
 }
 
 /** Shows the correct answer to a stop's question, as determined by the run. */
 function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
-  const { stage, quiz } = useText();
+  const { speaker, quiz } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const words = useTextContext();
   const branch = useAppState((state) => state.branchId);
@@ -293,7 +292,7 @@ function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: 
   return (
     <>
       <p>
-        <b>{stage.speaker.expected}:</b> {right === null ? quiz.undecided : formatGuess(words, json, right)}
+        <b>{speaker.expected}:</b> {right === null ? quiz.undecided : formatGuess(words, json, right)}
       </p>
       {json.because !== undefined && <p>{localize(json.because)}</p>}
     </>

@@ -1,7 +1,6 @@
-import type { AsyncWork } from '../../base/work.ts';
-import { runWork } from '../../runner/run-work.ts';
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import type { AsyncWork } from '../../base/work.ts';
 import { type TextContext, useTextContext } from '../../page/headline/headline-content.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { buildIframeHtml, escapeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
@@ -11,17 +10,18 @@ import { withReplacedScenario } from '../../page/state/quiz.ts';
 import { loadWithRetry } from '../../page/state/resource-loading.ts';
 import { titleToFileName } from '../../page/state/share.ts';
 import { appStore } from '../../page/state/store.ts';
-import { getHostNamer, useText } from '../../page/state/text.ts';
+import { getHostNamer, useToolTexts } from '../../page/state/text.ts';
 import { ModalDialog, SandboxWarning } from '../../page/windows/modal-dialog.tsx';
 import { downloadFile } from '../../page/windows/save-file.ts';
 import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
 import { formatPlaylist, formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
-import type { Messages } from '../../texts/index.ts';
+import { runWork } from '../../runner/run-work.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';
 import { buildPrintedStops, type PrintedStop } from './printed-stops.ts';
+import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 
 type CourseRequest = Extract<DialogRequest, { readonly kind: 'course' }>;
 
@@ -37,7 +37,7 @@ const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => it
 
 /** Exports course material for one or more scenes: a schedule, a link, embed code, quiz questions and handouts. */
 export default function CourseExportDialog({ request: { name, list } }: { readonly request: CourseRequest }) {
-  const text = useText();
+  const text = useToolTexts(getPicturesTexts);
   const { course, handout } = text.figures;
   const { quiz, embed } = text;
   const getTitle = useSceneTitle();
@@ -100,7 +100,7 @@ function SchedulePlan({
   readonly scenes: readonly PlannedScene[];
   readonly isCounted: boolean;
 }) {
-  const { columns } = useText().figures.course;
+  const { columns } = useToolTexts(getPicturesTexts).figures.course;
   return (
     <table className="course-plan">
       <thead>
@@ -130,7 +130,7 @@ function CopyField(props: {
   readonly rows: number;
   readonly children?: ReactNode;
 }) {
-  const { figures, dialogs } = useText();
+  const { figures, dialogs } = useToolTexts(getPicturesTexts);
   const field = useRef<HTMLTextAreaElement>(null);
   const [status, setStatus] = useState('');
   const copy = async (): Promise<void> => {
@@ -200,7 +200,7 @@ function buildSceneHash({ id, variant }: SceneRef, view: LinkViewOptions): strin
 }
 
 /** Builds the iframe code. An iframe shows one scene, so a list gets a heading and an iframe for each. */
-function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: Messages): string {
+function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: PicturesTexts): string {
   const frames = scenes.map(({ ref, title }) => {
     const frame = buildIframeHtml(
       getPageBaseUrl().url + buildSceneHash(ref, { mode: 'embed' }),
@@ -212,7 +212,7 @@ function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: Messages): s
 }
 
 /** Builds a standalone HTML page with the link, the schedule and the embedded scenes. */
-function buildCoursePageHtml(name: string, link: string, scenes: readonly PlannedScene[], text: Messages): string {
+function buildCoursePageHtml(name: string, link: string, scenes: readonly PlannedScene[], text: PicturesTexts): string {
   const { columns, plan } = text.figures.course;
   const row = (tag: string, cells: readonly string[]): string =>
     `<tr>${cells.map((cell) => `<${tag}>${escapeHtml(cell)}</${tag}>`).join('')}</tr>`;

@@ -7,7 +7,7 @@ import { openPrintDialog, PrintOnlyContent } from '../../page/shared/print-layou
 import { useAppState } from '../../page/state/hooks.ts';
 import { sceneHasQuestions } from '../../page/state/scene-stops.ts';
 import { appStore } from '../../page/state/store.ts';
-import { useScenarioTitle, useText } from '../../page/state/text.ts';
+import { useScenarioTitle, useToolTexts } from '../../page/state/text.ts';
 import { SelectField } from '../../page/windows/fields.tsx';
 import { fitsInQrCode, QrCode } from '../../page/windows/qr-code.tsx';
 import type { FigureName } from '../../picture/figure/picture.ts';
@@ -20,6 +20,7 @@ import {
   type PrintedStop,
   splitQuestionsIntoSheets,
 } from './printed-stops.ts';
+import { getPicturesTexts } from './texts/index.ts';
 
 /** What to print: a handout with questions, its answer key, all stops as a picture strip, or one picture as a slide. */
 export type PrintJob =
@@ -36,7 +37,7 @@ export type PrintJob =
 export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob) => void }) {
   const words = useTextContext();
   const title = useScenarioTitle();
-  const { handout } = words.text.figures;
+  const { handout } = useToolTexts(getPicturesTexts).figures;
   const [view, setView] = useState<FigureName | null>(null);
   const kinds = useAppState(sceneHasQuestions) ? (['handout', 'key', 'strip'] as const) : (['strip'] as const);
   const names = getFigureDisplayNames(words.text, words.name.isLesson === true);
@@ -101,7 +102,7 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
 
 /** The page header: the title, a line for the student's name, and a link to the scenes. */
 function PrintHeader({ kind, title, hash }: Exclude<PrintJob, { readonly kind: 'slide' }>) {
-  const { quiz, embed, figures, common } = useText();
+  const { quiz, embed, figures, common } = useToolTexts(getPicturesTexts);
   const { url } = getPageBaseUrl();
   const link = isLocalUrl(url) || hash === null ? null : url + hash;
   return (
@@ -138,7 +139,7 @@ function Pictures({ pictures }: Pick<PrintedStop, 'pictures'>) {
 }
 
 function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
-  const { spacetime } = useText();
+  const { spacetime } = useToolTexts(getPicturesTexts);
   return (
     <ol className="printed-stops">
       {stops.map(({ beat, time, text, pictures }, nth) => (
@@ -158,7 +159,7 @@ function QuestionSheet(props: {
   readonly nth: number;
   readonly isList: boolean;
 }) {
-  const { figures, stage, betweenSentences } = useText();
+  const { figures, stage, betweenSentences } = useToolTexts(getPicturesTexts);
   return (
     <section className="printed-part">
       {props.nth > 0 && <h2>{figures.handout.part(props.nth + 1, props.nth)}</h2>}
@@ -190,7 +191,7 @@ function QuestionSheet(props: {
 }
 
 function AnswerKeyEntry({ number, item: { question, right, because, key } }: PrintedQuestion) {
-  const { stage } = useText();
+  const { stage } = useToolTexts(getPicturesTexts);
   return (
     <div className="printed-key">
       <p>

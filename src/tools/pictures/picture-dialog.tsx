@@ -2,7 +2,7 @@ import './pictures.css';
 import { useState } from 'react';
 import { Button } from '../../page/shared/button.tsx';
 import { appStore } from '../../page/state/store.ts';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import { SelectField } from '../../page/windows/fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/windows/modal-dialog.tsx';
 import { downloadFile } from '../../page/windows/save-file.ts';
@@ -17,10 +17,11 @@ import {
   usePictureExportSettings,
 } from './picture-settings.tsx';
 import { AnimationExportSection } from './recording-section.tsx';
+import { getPicturesTexts } from './texts/index.ts';
 
 /** The dialog for exporting a run as pictures, recordings or printed handouts. */
 export default function PictureExportDialog() {
-  const { figures } = useText();
+  const { figures } = useToolTexts(getPicturesTexts);
   // Pause playback, so that the export matches the preview.
   const [{ scenario, cursor }] = useState(() => {
     appStore.getState().pause();
@@ -74,7 +75,7 @@ function StillPictureSection({
   readonly onPrint: (paper: PrintJob) => void;
   readonly onProblem: (text: string | null) => void;
 }) {
-  const { picture } = useText().figures;
+  const { picture } = useToolTexts(getPicturesTexts).figures;
   const [width, setWidth] = useState(1920);
   const { source, theme } = settings;
   const isFigure = typeof source === 'string';

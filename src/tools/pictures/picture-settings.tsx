@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { getSceneDiagram, getTimestampMode } from '../../page/state/diagram-options.ts';
 import { appStore, currentTimeline } from '../../page/state/store.ts';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import { SelectField } from '../../page/windows/fields.tsx';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
@@ -15,6 +15,7 @@ import { createFigureInput, type FigureInput } from '../../picture/figure/subjec
 import { captureAsSvg, serializeSvg } from '../../picture/marks/svg-file.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import { capturePresentationSvg } from './presentation-svg.ts';
+import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 
 const PRESENTATION_VIEW = Symbol('room');
 const SCENE_PICTURE = Symbol('the picture that a scene brings');
@@ -38,7 +39,7 @@ const SPANS_US = [100_000, DEFAULT_FIGURE_SPAN_US, 2_000_000, 10_000_000, 60_000
 
 /** Returns the settings shared by all pictures and recordings, and the form fields that edit them. */
 export function usePictureExportSettings() {
-  const text = useText();
+  const text = useToolTexts(getPicturesTexts);
   const { picture } = text.figures;
   const [choices] = useState(() => listExportSources(text));
   const [selectedIndex, setSelectedIndex] = useState(0);
@@ -85,7 +86,7 @@ export function getFigureDisplayNames(
   return { cluster: shell.cluster, logs: isLesson ? lessons.processes : shell.logs, diagram: shell.spaceTime };
 }
 
-function listExportSources(text: Messages): readonly ExportSource[] {
+function listExportSources(text: PicturesTexts): readonly ExportSource[] {
   const names = getFigureDisplayNames(text, appStore.getState().scenario.lesson !== undefined);
   const picture = getSceneDiagram(appStore.getState().scenario);
   const parts: ExportSource[] =

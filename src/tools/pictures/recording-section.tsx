@@ -1,11 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../../page/shared/button.tsx';
-import { useText } from '../../page/state/text.ts';
+import { useToolTexts } from '../../page/state/text.ts';
 import { SelectField } from '../../page/windows/fields.tsx';
 import { downloadFile } from '../../page/windows/save-file.ts';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';
+import { getPicturesTexts } from './texts/index.ts';
 
 /** The selectable speeds, as virtual time per second of the animation. */
 const PACES_US = [10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000, 10_000_000, 100_000_000, 1_000_000_000];
@@ -25,7 +26,7 @@ interface Props {
 
 /** The dialog section for exporting the time up to the current moment as an animation. */
 export function AnimationExportSection({ settings, view, onProblem }: Props) {
-  const { recording, picture } = useText().figures;
+  const { recording, picture } = useToolTexts(getPicturesTexts).figures;
   const [chosen, setPace] = useState<number | null>(null);
   /** The format being recorded and the fraction done, or null when idle. */
   const [progress, setProgress] = useState<{ readonly kind: AnimationFormat; readonly share: number } | null>(null);

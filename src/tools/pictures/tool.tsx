@@ -2,8 +2,9 @@ import { Button } from '../../page/shared/button.tsx';
 import { lazyComponent } from '../../page/shared/lazy-component.ts';
 import { useAppState } from '../../page/state/hooks.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
-import { useScenarioTitle, useText } from '../../page/state/text.ts';
+import { useScenarioTitle, useText, useToolTexts } from '../../page/state/text.ts';
 import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
+import { getPicturesLabels } from './texts/labels.ts';
 
 declare module '../../page/state/open-dialog.ts' {
   interface DialogParams {
@@ -29,29 +30,30 @@ function CourseExportButton({
   list,
   isButton = list.length > 1,
 }: ToolSlotProps['scenes'] & { readonly isButton?: boolean }) {
-  const { figures, common } = useText();
+  const { common } = useText();
+  const labels = useToolTexts(getPicturesLabels);
   return (
     <Button
       className={isButton ? 'button' : 'place-link'}
-      aria-label={figures.course.title + common.signs.colon + name}
+      aria-label={labels.course + common.signs.colon + name}
       onClick={() => openDialog({ kind: 'course', name, list })}
     >
-      {figures.course.title}
+      {labels.course}
     </Button>
   );
 }
 
 function PictureExportSection() {
-  const { figures } = useText();
+  const labels = useToolTexts(getPicturesLabels);
   const source = useAppState((state) => state.source);
   const title = useScenarioTitle();
   return (
     <>
-      <h3>{figures.title}</h3>
-      <p className="window-note">{figures.about}</p>
+      <h3>{labels.title}</h3>
+      <p className="window-note">{labels.about}</p>
       <div className="share-row">
         <Button className="button" onClick={openPictureDialog}>
-          {figures.open}
+          {labels.open}
         </Button>
         {source.kind === 'scene' && (
           <CourseExportButton name={title} list={[{ id: source.id, variant: source.variant }]} isButton />

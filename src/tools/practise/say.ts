@@ -2,7 +2,6 @@ import { formatAddress } from '../../engine/cluster/names.ts';
 import { majorityOf } from '../../raft/configuration.ts';
 import { formatHostList } from '../../texts/say/event-context.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
-import type { TextTemplates } from '../../texts/texts.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { TermPlan, UnreachableReason } from './model/possible/reachability.ts';
 import type { LogContradiction } from './model/possible/tree.ts';
@@ -12,12 +11,13 @@ import {
   type RandomQuestion,
   type RandomQuestionTexts,
 } from './model/random/question.ts';
+import type { PractiseTexts } from './texts/index.ts';
 
 /** Explains why no Raft run can produce the drawn logs. */
 export function describeImpossibleLogs(
   why: LogContradiction | UnreachableReason,
   name: HostNamer,
-  { drawnLogs }: TextTemplates,
+  { drawnLogs }: PractiseTexts,
 ): string {
   const text = drawnLogs.impossible[why.because];
   if (!('cells' in why)) return text.replace('{term}', 'term' in why ? String(why.term) : '');
@@ -35,7 +35,7 @@ export function describeImpossibleLogs(
 export function describeTermPlan(
   { term, leader, voters, appends, followers }: TermPlan,
   name: HostNamer,
-  texts: TextTemplates,
+  texts: PractiseTexts,
 ): string {
   const { elected, appends: appended, sends } = texts.drawnLogs;
   return [
@@ -48,7 +48,7 @@ export function describeTermPlan(
 /** Builds the texts of a random question in one language. */
 export function buildRandomQuestionTexts(
   question: RandomQuestion,
-  { randomQuestions: texts }: TextTemplates,
+  { randomQuestions: texts }: PractiseTexts,
 ): RandomQuestionTexts {
   const { logs, leader, term } = question.moment;
   const values = {

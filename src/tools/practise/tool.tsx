@@ -14,6 +14,7 @@ import type { ToolPlugin } from '../../page/state/tool.ts';
 import type { ScenarioOrigin } from '../../page/state/types.ts';
 import type { LabOutcome } from './model/lab.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';
+import { getPractiseLabels } from './texts/labels.ts';
 
 declare module '../../page/state/types.ts' {
   interface ScenarioOriginParams {
@@ -89,16 +90,17 @@ function NextQuestionSlot() {
 
 function commands({ kind }: MenuTarget, { store, text }: CommandContext): readonly MenuCommand[] {
   if (kind !== 'cluster') return [];
+  const labels = getPractiseLabels(store.language);
   return [
     createRouteCommand('practise', text),
-    createMenuCommand('questions', sceneHasQuestions(store) ? text.quiz.window : text.practise.questions, () =>
+    createMenuCommand('questions', sceneHasQuestions(store) ? text.quiz.window : labels.questions, () =>
       openRoute('practise', 'questions'),
     ),
     createMenuCommand(
       'lab',
-      text.lab.title,
+      labels.lab,
       () => void import('./view/lab-card.tsx').then(({ openNextLabExercise }) => openNextLabExercise()),
     ),
-    createMenuCommand('drawnLogs', text.drawnLogs.title, () => openRoute('practise', 'logs')),
+    createMenuCommand('drawnLogs', labels.drawnLogs, () => openRoute('practise', 'logs')),
   ];
 }

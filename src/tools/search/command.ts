@@ -13,7 +13,6 @@ import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { startJob } from '../../runner/background-job.ts';
-import { en } from '../../texts/en/index.ts';
 import { describeQueryError } from '../../texts/say/problems.ts';
 import { affectsLivenessOnly } from './model/methods.ts';
 import { buildNarrationStops, describeNarratedStep, narrateSteps } from './narration.ts';
@@ -30,6 +29,7 @@ import {
 } from './state/parallel-search.ts';
 import { searchJob } from './state/search-job.ts';
 import type { FoundScenario, SearchProgressReport, SearchTask } from './state/task.ts';
+import { englishTexts as en } from './texts/english.ts';
 
 const messages = en.findRun;
 

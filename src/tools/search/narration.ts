@@ -4,13 +4,12 @@ import { type Configuration, membersOf, type ServerId, votersOf } from '../../ra
 import type { Server } from '../../raft/server.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import type { createTextFormatters } from '../../texts/formatters.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { formatListWithAnd } from '../../texts/say/event-context.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
-import type { TextTemplates } from '../../texts/texts.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { describeDecisiveEvent, type FoundRunOutcome, getLostValuePlaceholders, type SearchTexts } from './say.ts';
+import { describeDecisiveEvent, type FoundRunOutcome, getLostValuePlaceholders } from './say.ts';
+import type { SearchTexts } from './texts/index.ts';
 
 /** One step of a found run, with what its narration needs. */
 
@@ -25,7 +24,7 @@ export interface NarratedStep {
 }
 
 interface Remark {
-  readonly kind: keyof TextTemplates['findRun']['remarks'];
+  readonly kind: keyof SearchTexts['findRun']['remarks'];
   readonly server: ServerId;
   readonly others: readonly ServerId[];
 }
@@ -103,14 +102,14 @@ function explainMissingResponses(
 }
 
 /** Formats a step as a list item: just its title, or full sentences if it has remarks. */
-export function describeNarratedStep(narrated: NarratedStep, name: HostNamer, texts: NarrationTexts): string {
+export function describeNarratedStep(narrated: NarratedStep, name: HostNamer, texts: SearchTexts): string {
   if (narrated.event === null) return '';
   const more = describeRemarks(narrated, name, texts);
   const { title } = texts.describe(narrated.event, name);
   return more.length === 0 ? title : [`${title}${texts.fullStop}`, ...more].join(texts.betweenSentences);
 }
 
-function describeRemarks({ remarks, falls }: NarratedStep, name: HostNamer, texts: NarrationTexts): readonly string[] {
+function describeRemarks({ remarks, falls }: NarratedStep, name: HostNamer, texts: SearchTexts): readonly string[] {
   const { findRun: messages, invariants } = texts;
   const sentences = remarks.map(({ kind, server, others }) =>
     fillTemplateUnchecked(messages.remarks[kind], {
@@ -131,13 +130,9 @@ export interface NarratedFoundRun extends FoundRunOutcome {
   readonly name: HostNamer;
 }
 
-type NarrationTexts = SearchTexts &
-  Pick<TextTemplates, 'fullStop'> &
-  Pick<ReturnType<typeof createTextFormatters>, 'describe'>;
-
 /** The texts of each language in which the stops are written. */
-export type NarrationTextsByLanguage = { readonly en: NarrationTexts } & {
-  readonly [language: string]: NarrationTexts;
+export type NarrationTextsByLanguage = { readonly en: SearchTexts } & {
+  readonly [language: string]: SearchTexts;
 };
 
 /** A scenario stop right after this step, with its text in each language. */
@@ -162,7 +157,7 @@ export function buildNarrationStops(
   const last = found.steps.at(-1);
   if (last === undefined) return [];
   const chapters = splitIntoChapters(found.steps.slice(0, -1)).slice(-MAX_STOPS);
-  const stopAt = (afterStep: number, getSentences: (texts: NarrationTexts) => readonly string[]): NarrationStop => {
+  const stopAt = (afterStep: number, getSentences: (texts: SearchTexts) => readonly string[]): NarrationStop => {
     const text = Object.entries(textsByLanguage).map(([language, texts]) => [
       language,
       getSentences(texts).join(texts.betweenSentences),
@@ -217,11 +212,7 @@ function startsChapter({ fact }: TraceEvent): boolean {
 }
 
 /** Describes which invariant the next event violates, and what happens in it. */
-function describeDecisiveStep(
-  found: NarratedFoundRun,
-  { event }: NarratedStep,
-  texts: NarrationTexts,
-): readonly string[] {
+function describeDecisiveStep(found: NarratedFoundRun, { event }: NarratedStep, texts: SearchTexts): readonly string[] {
   const what = describeDecisiveEvent(found.goal, found, found.name, texts, true);
   return event === null ? [what] : [what, texts.describe(event, found.name).sentence];
 }

@@ -2,12 +2,12 @@ import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import { formatListWithAnd } from '../../texts/say/event-context.ts';
 import { fillTemplate } from '../../texts/text.ts';
-import type { TextTemplates } from '../../texts/texts.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { MinimizationTarget } from './model/minimize-run.ts';
 import type { ClientVisibleHarm } from './model/moves.ts';
 import { type findDecisiveStep, getRolloutHitRate } from './model/outcome-probability.ts';
 import type { ExhaustiveSearchCoverage, StepRolloutCounts } from './model/search.ts';
+import type { SearchTexts } from './texts/index.ts';
 
 /** A predefined property that the page offers and describes in plain words. */
 export const TWO_LEADERS_PROPERTY = 'sometimes count(up && role == "leader") >= 2';
@@ -17,11 +17,6 @@ export interface FoundRunOutcome {
   readonly broken: readonly InvariantName[];
   readonly harm?: ClientVisibleHarm | undefined;
 }
-
-export type SearchTexts = Pick<
-  TextTemplates,
-  'findRun' | 'invariants' | 'results' | 'and' | 'betweenNames' | 'betweenSentences'
->;
 
 /** Describes the event that reaches the goal, as the run's last event or, if `isNext` is true, as the upcoming one. */
 export function describeDecisiveEvent(
@@ -60,7 +55,7 @@ export function getLostValuePlaceholders(
 export function getFoundRunBranchName(
   goal: SearchGoal | { readonly kind: MinimizationTarget },
   broken: readonly InvariantName[],
-  { findRun, invariants }: Pick<TextTemplates, 'findRun' | 'invariants'>,
+  { findRun, invariants }: Pick<SearchTexts, 'findRun' | 'invariants'>,
 ): string {
   if (goal.kind === 'event' || goal.kind === 'state') return findRun.branchNeeded;
   if ('source' in goal && goal.source === TWO_LEADERS_PROPERTY) return findRun.aims.twoLeaders;
@@ -71,7 +66,7 @@ export function getFoundRunBranchName(
 /** Describes what an exhaustive search has covered, and what it left out. */
 export function describeExhaustiveCoverage(
   { lateMessages, states, servers, ...limits }: ExhaustiveSearchCoverage,
-  { findRun, ...texts }: Pick<TextTemplates, 'findRun' | 'and' | 'betweenNames'>,
+  { findRun, ...texts }: Pick<SearchTexts, 'findRun' | 'and' | 'betweenNames'>,
 ): string {
   const names = Object.keys(findRun.bounds) as (keyof typeof findRun.bounds)[];
   const allowed = names.filter((name) => limits[name] > 0);
@@ -87,7 +82,7 @@ export function describeExhaustiveCoverage(
 export function describeProbabilityJump(
   { before, after }: NonNullable<ReturnType<typeof findDecisiveStep>>,
   rule: InvariantName,
-  { findRun, invariants }: Pick<TextTemplates, 'findRun' | 'invariants'>,
+  { findRun, invariants }: Pick<SearchTexts, 'findRun' | 'invariants'>,
 ): string {
   const percent = (chance: StepRolloutCounts): number => Math.round(getRolloutHitRate(chance) * 100);
   return fillTemplate(findRun.decidedBy, {

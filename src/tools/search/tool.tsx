@@ -9,6 +9,7 @@ import {
 import type { MenuTarget } from '../../page/state/open-menu.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
+import { getSearchLabels } from './texts/labels.ts';
 
 const loadComponents = () => import('./view/search-slots.tsx');
 const renderNothing = () => null;
@@ -50,12 +51,12 @@ export const searchTool: ToolPlugin = {
 };
 
 /** Returns the commands that search for a violation after the current position, or minimise the run up to it. */
-function searchCommands(target: MenuTarget, { text, store, why }: CommandContext): readonly MenuCommand[] {
+function searchCommands(target: MenuTarget, { store, why }: CommandContext): readonly MenuCommand[] {
   if (store.scenario.lesson !== undefined || (target.kind !== 'cluster' && target.kind !== 'event')) return [];
   const item = (kind: 'anyRule' | 'event' | 'state', reason: string | null = null): MenuCommand =>
     createMenuCommand(
       `search.${kind}`,
-      text.findRun.titles[kind],
+      getSearchLabels(store.language)[kind],
       () => {
         if (target.kind === 'event') {
           store.seekStep(target.step);

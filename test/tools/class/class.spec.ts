@@ -5,9 +5,8 @@ import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { NO_OPTION, type ServerDecision, YES_OPTION } from '../../../src/tools/class/model/decisions.ts';
+import { speaker as speakerTexts } from '../../../src/tools/lecture/texts/en/speaker.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { test as base, expect } from '../../browser/fixture.ts';
 import {
@@ -25,6 +24,7 @@ import {
   loadClassScene,
   simulateClassRounds,
 } from './support.ts';
+import { en, zhHans } from './texts.ts';
 
 /** Set by `npm run more -- class-lecture`, which writes its screenshots to .cache/class. */
 const IS_FULL_LECTURE = process.env['WHOLE_CLASS'] !== undefined;
@@ -282,7 +282,7 @@ if (IS_FULL_LECTURE) {
     const speaker = await laptop.newPage();
     const code = await openClass(speaker, server, 'snapshot', en.menus.speaker);
     const opening = laptop.waitForEvent('page');
-    await button(speaker, en.stage.speaker.open).click();
+    await button(speaker, speakerTexts.open).click();
     const room = await opening;
     await room.setViewportSize({ width: 1920, height: 1080 });
     await expect(room.locator('.class-large')).toContainText(words.nobody);

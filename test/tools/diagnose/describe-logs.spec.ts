@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { en } from '../../../src/texts/en/index.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
+import { en } from './texts.ts';
 
 const { form } = en.logFormat;
 

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { texts as en } from '../../../src/texts/en/texts.ts';
-import type { TextTemplates } from '../../../src/texts/texts.ts';
-import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
+import type { DiagnoseTexts } from '../../../src/tools/diagnose/texts/index.ts';
 import { caseCount } from '../../full-suite.ts';
 import { findFalseReportClaims } from './compare-reports.ts';
 import { damageLogs, LOG_DAMAGE_KINDS } from './damage.ts';
@@ -16,6 +14,7 @@ import {
   type SampleLogFile,
   toEnglishReportText,
 } from './samples.ts';
+import { en, zhHans } from './texts.ts';
 
 /** Seed range for the random log damage. Override it with `SEEDS=1000..1399`. */
 const [FIRST = 0, LAST = caseCount(4, 60) - 1] = (process.env['SEEDS']?.split('..') ?? []).map(Number);
@@ -120,7 +119,7 @@ it('counts what the log tells, in both languages, and not what happened', () => 
       name,
       lines: lines.filter((line, nth) => !line.includes('slow fdatasync') || nth % 2 === 0),
     }));
-  const textIn = (texts: TextTemplates): string =>
+  const textIn = (texts: DiagnoseTexts): string =>
     localizeLogReport(analyzeSampleLogs(log), texts)
       .findings.map(({ text }) => text)
       .join('\n');

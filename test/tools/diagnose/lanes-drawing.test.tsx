@@ -1,12 +1,12 @@
 import { render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { getMessages } from '../../../src/texts/index.ts';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
 import { buildClusterDiagramData } from '../../../src/tools/diagnose/state/lanes.ts';
 import { localizeReportForTicket } from '../../../src/tools/diagnose/view/copy-report.tsx';
 import { computeLogDiagramFrame, LogDiagramSvg } from '../../../src/tools/diagnose/view/lanes.tsx';
 import { getFirstPaletteResult, openDefaultRun } from '../../page/page.tsx';
+import { en } from './texts.ts';
 
 const SERVERS = ['s1', 's2', 's3'].map((id, nth) => `{Suffrage:Voter ID:${id} Address:10.0.0.${nth + 1}:83}`).join(' ');
 const LEADS = [
@@ -58,15 +58,12 @@ it('copies for a ticket the 500 events around the time in sight, and says that t
     .slice(0, 1)
     .flatMap((first) => Array.from({ length: 2000 }, (_, nth) => ({ ...first, fromUs: startUs + nth * 1_000_000 })));
   const copied = (fromUs: number) =>
-    localizeReportForTicket(
-      { report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } },
-      getMessages('en'),
-    );
+    localizeReportForTicket({ report: { ...report, findings }, window: { fromUs, spanUs: 2_000_000 } }, en);
   const times = copied(999_000_000).findings.map(({ time }) => time);
   expect([times.length, times[0], times.at(-1)]).toEqual([500, '03:16:40.0', '03:24:59.0']);
   expect(copied(0).findings).toHaveLength(500);
   expect(copied(0).about).toContain('The logs hold 2000 events. This text lists the 500');
-  expect(localizeReportForTicket({ report, window: { fromUs: 0, spanUs: 1 } }, getMessages('en')).about).not.toContain(
+  expect(localizeReportForTicket({ report, window: { fromUs: 0, spanUs: 1 } }, en).about).not.toContain(
     'This text lists',
   );
 });

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runCommandLine } from '../../../src/package/cli/command.ts';
 import type { CliIo } from '../../../src/package/cli/io.ts';
-import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
 import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import { analyzeSampleLogs, encodeUtf8, loadSampleLogs, SAMPLE_CLUSTERS } from './samples.ts';
+import { zhHans } from './texts.ts';
 
 /** Runs the `logs` command on in-memory files. */
 async function logs(line: string, files: Readonly<Record<string, string>> = {}) {

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { en } from '../../../src/texts/en/index.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { saveDocScreenshot } from '../../browser/doc-picture.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { getPageScenario } from '../../browser/raftlight.ts';
+import { en } from './texts.ts';
 
 const { logsWindow } = en;
 const FOLDER = 'test/tools/diagnose/logs/etcd-cluster';

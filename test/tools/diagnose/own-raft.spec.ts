@@ -1,8 +1,8 @@
-import { en } from '../../../src/texts/en/index.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createSampleTrace } from './own-raft/samples.ts';
 import { toJsonLines } from './own-raft/trace-writer.ts';
+import { en } from './texts.ts';
 
 const { ownRaft: words } = en;
 

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { en } from '../../../src/texts/en/index.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createMomentLink, defaultScenarioWith } from '../../browser/moments.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';
 import { openMoment } from '../../browser/raftlight.ts';
+import { en } from './texts.ts';
 
 test('an experiment is played beside the page, and can be taken along', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);

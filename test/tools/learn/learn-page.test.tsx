@@ -14,9 +14,10 @@ import { seekToStop } from '../../../src/page/state/presenting.ts';
 import { routeStore } from '../../../src/page/state/route.ts';
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { ContinueToPractiseButton, getLearningPathHeadline } from '../../../src/tools/learn/path.tsx';
+import { labels } from '../../../src/tools/learn/texts/en/labels.ts';
 import { app, renderDialog, renderRoute } from '../../page/page.tsx';
+import { en } from './texts.ts';
 
 const { learn: words, palette } = en;
 
@@ -53,9 +54,9 @@ it('leads through ten scenes of Raft, each to the next', async () => {
 });
 
 it('says on the path what is at stake, hands over at the last stop, and ends at Practise', async () => {
-  expect(Object.keys(en.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
+  expect(Object.keys(labels.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
   render(<ContinueToPractiseButton />);
-  for (const [place, { before, stake, handOver }] of Object.values(en.path).entries()) {
+  for (const [place, { before, stake, handOver }] of Object.values(labels.path).entries()) {
     expect(screen.queryByRole('button')).toBeNull();
     await act(() => openPlaylist(NAMED_PLAYLISTS.path, place));
     expect(getStopAtCursor(app())).toBeNull();
@@ -67,7 +68,7 @@ it('says on the path what is at stake, hands over at the last stop, and ends at 
     act(() => seekToStop(last));
     expect(getLearningPathHeadline(app())).toEqual({ below: handOver });
   }
-  await userEvent.click(screen.getByRole('button', { name: words.toPractise }));
+  await userEvent.click(screen.getByRole('button', { name: labels.toPractise }));
   expect(routeStore.getState()).toMatchObject({ place: 'practise' });
   act(() => leavePlaylist());
   expect(getLearningPathHeadline(app())).toBeNull();

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { figureToSvg } from '../../../src/picture/figure/svg.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { computeAnimationLayout, renderAnimationFrame } from '../../../src/tools/pictures/recorder.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
+import { en } from './texts.ts';
 
 /** Indexes of the recorded frames to check. Consecutive frames are 10 ms of simulated time apart. */
 const FRAMES = [0, 3, 6, 9];

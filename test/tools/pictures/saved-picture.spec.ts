@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
-import { en } from '../../../src/texts/en/index.ts';
+import { playlistCards } from '../../../src/tools/learn/texts/en/playlist-cards.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
+import { en } from './texts.ts';
 
 async function openDialog(page: Page): Promise<void> {
   await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
@@ -73,10 +74,10 @@ test('what a room sees is saved with its headline, as SVG and on a slide, and th
 });
 
 test('a lecture is taken into a course: its questions, a handout without answers, and the key', async ({ page }) => {
-  const { figures, playlists, quiz } = en;
+  const { figures, quiz } = en;
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/learn');
-  await page.getByRole('button', { name: `${figures.course.title}: ${playlists.shortLecture}` }).click();
+  await page.getByRole('button', { name: `${figures.course.title}: ${playlistCards.shortLecture}` }).click();
   const gift = String((await save(page, quiz.saveGift)).bytes);
   const questions = gift.match(/^::/gm)?.length ?? 0;
   expect(questions).toBeGreaterThanOrEqual(await page.locator('.course-plan tbody tr').count());

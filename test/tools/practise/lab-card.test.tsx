@@ -5,7 +5,6 @@ import NotRaft from '../../../src/page/shell/not-raft.tsx';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { getVisibleBrokenRules, type Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import {
   createFailingLabScenario,
   createLabScenario,
@@ -13,6 +12,7 @@ import {
 } from '../../../src/tools/practise/model/lab.ts';
 import LabCard, { labRulesFoundByUser, openNextLabExercise } from '../../../src/tools/practise/view/lab-card.tsx';
 import { app, openDefaultRun, playUntilPaused, timeline } from '../../page/page.tsx';
+import { en } from './texts.ts';
 
 const { lab, brokenRules, ruleTitle } = en;
 
@@ -47,7 +47,7 @@ it('does not say which rule is broken until a safety rule falls, and then says i
   const [fallen] = timeline().violations;
   act(() => app().seekStep((fallen?.step ?? 0) - 1));
   expect(allEvents()).not.toContain('voteTwice');
-  expect(screen.getByText(new RegExp(lab.unknown))).toBeInTheDocument();
+  expect(screen.getByText(new RegExp(en.secretBrokenRule))).toBeInTheDocument();
   act(() => app().seekStep(fallen?.step ?? 0));
   expect(await screen.findByRole('heading', { name: lab.ends.found })).toBeInTheDocument();
   expect(screen.getByText(lab.here(ruleTitle('oneVotePerTerm'), brokenRules.voteTwice))).toBeInTheDocument();

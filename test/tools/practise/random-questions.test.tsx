@@ -7,9 +7,9 @@ import { computeCorrectAnswer, getActiveQuestion, submitGuess } from '../../../s
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { isClaimChoice } from '../../../src/run/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { QuizSetupForm } from '../../../src/tools/practise/view/quiz-setup.tsx';
 import { app, playUntilPaused } from '../../page/page.tsx';
+import { en } from './texts.ts';
 
 const { randomQuestions: words, quiz } = en;
 

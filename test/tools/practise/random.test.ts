@@ -6,8 +6,6 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import { checkStateReachability } from '../../../src/tools/practise/model/possible/reachability.ts';
 import type { LogEntryTerms } from '../../../src/tools/practise/model/possible/tree.ts';
 import { commonLogPrefixLength, listPossibleWinners } from '../../../src/tools/practise/model/random/election.ts';
@@ -23,6 +21,7 @@ import {
 import { buildRandomQuestionTexts } from '../../../src/tools/practise/say.ts';
 import { isFullSuite } from '../../full-suite.ts';
 import { computeAnswer } from '../../scenes/answer-keys.ts';
+import { en, zhHans } from './texts.ts';
 
 const SEEDS = Array.from({ length: isFullSuite ? 40 : 2 }, (_, place) => place + 1);
 const EACH = RANDOM_QUESTION_KINDS.flatMap((kind) => DIFFICULTY_LEVELS.map((level) => [kind, level] as const));

@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
-import { en } from '../../../src/texts/en/index.ts';
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createInputMethod } from '../../browser/input-methods.ts';
 import { getCursorPosition, getPageScenario, openPage } from '../../browser/raftlight.ts';
 import { serverTarget } from '../../browser/targets.ts';
+import { en } from './texts.ts';
 
 const { tasks, menus } = en;
 const { crash, pause: freeze, timeOut, cutOff } = menus;

@@ -5,7 +5,6 @@ import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '../../../src/tools/practise/model/judge.ts';
 import {
   createTaskStartScenario,
@@ -21,6 +20,7 @@ import {
 } from '../../../src/tools/practise/state/task-attempt.ts';
 import { practiseTool } from '../../../src/tools/practise/tool.tsx';
 import { app, applyActions, playUntilPaused, seekToMs } from '../../page/page.tsx';
+import { en } from './texts.ts';
 
 const { tasks: words } = en;
 

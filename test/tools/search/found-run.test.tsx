@@ -9,12 +9,12 @@ import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { startJob } from '../../../src/runner/background-job.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { searchJob } from '../../../src/tools/search/state/search-job.ts';
 import { createSearchTask } from '../../../src/tools/search/state/search-store.ts';
 import type { FoundScenario, SearchTask } from '../../../src/tools/search/state/task.ts';
 import { describeNonDefaultSettings, openFoundRun } from '../../../src/tools/search/view/found-run.tsx';
 import { resetAppStore } from '../../page/reset-store.ts';
+import { en } from './texts.ts';
 
 const cluster: Scenario = { raftlight: 1, seed: 10, servers: 5, clients: 1 };
 

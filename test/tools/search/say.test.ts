@@ -2,8 +2,6 @@ import { expect, it } from 'vitest';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { en } from '../../../src/texts/en/index.ts';
-import { zhHans } from '../../../src/texts/zh-Hans/index.ts';
 import {
   buildNarrationStops,
   describeNarratedStep,
@@ -11,6 +9,7 @@ import {
   narrateSteps,
 } from '../../../src/tools/search/narration.ts';
 import { describeExhaustiveCoverage } from '../../../src/tools/search/say.ts';
+import { en, zhHans } from './texts.ts';
 
 it('says which runs were tried, and names only what could happen in them', () => {
   const all = { servers: 3, elections: 2, commands: 1, restarts: 0, changes: 0, lateMessages: false, states: 5105 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { findRun } from '../../../src/texts/en/find-run.ts';
+import { findRun } from '../../../src/tools/search/texts/en/find-run.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const THREE_SERVERS = { 'cluster.json': {} };

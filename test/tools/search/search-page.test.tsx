@@ -2,9 +2,9 @@ import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { currentBranch } from '../../../src/page/state/store.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { openSearchPage, type SearchPageRequest } from '../../../src/tools/search/state/search-store.ts';
 import { app, getFirstPaletteResult, getRaftState, openDefaultRun, renderRoute, timeline } from '../../page/page.tsx';
+import { en } from './texts.ts';
 
 /** No worker can start in this environment, so the search runs on the main thread. */
 beforeEach(() => openDefaultRun({}, 300));

@@ -1,10 +1,11 @@
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from '../../browser/moments.ts';
-import { runPaletteCommand, startCounterexampleSearch } from '../../browser/palette.ts';
+import { runPaletteCommand } from '../../browser/palette.ts';
 import { getCursorPosition, getCursorStep, openMoment } from '../../browser/raftlight.ts';
+import { startCounterexampleSearch } from './start-search.ts';
+import { en } from './texts.ts';
 
 const { findRun: words, invariants, menus } = en;
 

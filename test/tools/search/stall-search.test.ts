@@ -4,11 +4,11 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { detectPermanentStall, THOROUGH_STALL_CHECK } from '../../../src/tools/search/model/lasting-harm.ts';
 import { describeDecisiveEvent } from '../../../src/tools/search/say.ts';
 import { caseCount } from '../../full-suite.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
+import { en } from './texts.ts';
 
 /**
  * Builds actions for consecutive events: `S1` starts an election, `S1!` sends heartbeats, `S1>S2#1` delivers a message.

@@ -1,18 +1,24 @@
 import { createHash } from 'node:crypto';
 import type { ColourToken, FigureTheme } from '../../../picture/figure/mark.ts';
 import { resolveColour, TERM_COLOURS } from '../../../picture/figure/svg.ts';
-import { theClass as en } from '../../../texts/en/class.ts';
-import { theClass as zhHans } from '../../../texts/zh-Hans/class.ts';
+import { type Language, listLanguages } from '../../../texts/index.ts';
 import { JOIN_CODE_DIGITS, PHONE_POLL_INTERVAL_MS } from '../model/protocol.ts';
+import { getClassTexts } from '../texts/index.ts';
 import { PhoneClient, PhonePage, type PhonePageSettings } from './phone.ts';
 
 /** The phone page is one small file without fonts or libraries, because a whole lecture hall loads it at once. */
 
+const getPhoneTexts = (language: Language) => getClassTexts(language).theClass.phone;
+
 const SETTINGS: PhonePageSettings = {
-  words: { en: en.phone, 'zh-Hans': zhHans.phone },
+  words: { en: getPhoneTexts('en'), ...Object.fromEntries(listLanguages().map((tag) => [tag, getPhoneTexts(tag)])) },
   everyMs: PHONE_POLL_INTERVAL_MS,
   codeDigits: JOIN_CODE_DIGITS,
 };
+
+const NO_SCRIPT = Object.values(SETTINGS.words)
+  .map(({ noScript }) => noScript)
+  .join(' ');
 
 const SCRIPT = `new (${String(PhonePage)})(${String(PhoneClient)}, ${JSON.stringify(SETTINGS)})`;
 
@@ -81,7 +87,7 @@ export function renderPhonePageHtml(): string {
 <style>${STYLE}</style>
 <header></header>
 <main><div id="question"></div><p role="status"></p><div id="more"></div></main>
-<noscript>${en.phone.noScript} ${zhHans.phone.noScript}</noscript>
+<noscript>${NO_SCRIPT}</noscript>
 <script>${SCRIPT}</script>
 `;
 }

@@ -1,4 +1,3 @@
-import type { Messages } from '../../../texts/table.ts';
 import type {
   PhoneLogTable,
   PhoneQuestionView,
@@ -7,6 +6,7 @@ import type {
   PhoneScreen,
   RejectionReason,
 } from '../model/protocol.ts';
+import type { ClassTexts } from '../texts/index.ts';
 
 /**
  * The script that runs on students' phones. phone-page.ts inlines the source text of these two classes into the page,
@@ -84,7 +84,7 @@ export class PhoneClient {
   }
 }
 
-type PhoneMessages = Messages['theClass']['phone'];
+type PhoneMessages = ClassTexts['theClass']['phone'];
 
 export interface PhonePageSettings {
   readonly words: { readonly en: PhoneMessages; readonly [language: string]: PhoneMessages };

@@ -5,8 +5,8 @@ import { compareCursors } from '../../../page/state/quiz.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
 import { notifyToolsChanged } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { getMessages } from '../../../texts/index.ts';
 import { getRoundPosition } from '../model/decisions.ts';
+import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, classToolHooks, updateClassroomState } from './class-store.ts';
 import {
   applyGroupDecisions,
@@ -58,7 +58,7 @@ function handleArrowKey(direction: 1 | -1): boolean {
 function getClassHeadline(state: AppState): ReturnType<typeof getGroupDecisionHeadline> {
   const poll = getCurrentPoll(state, classroomStore.getState());
   if (poll === null) return getGroupDecisionHeadline(state, classroomStore.getState());
-  const { secondRound, talk } = getMessages(state.language).theClass;
+  const { secondRound, talk } = getClassTexts(state.language).theClass;
   return poll.isOpen && poll.round === 2 ? { tag: secondRound, below: talk } : null;
 }
 

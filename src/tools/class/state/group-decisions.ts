@@ -15,7 +15,6 @@ import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { entriesOf } from '../../../raft/log.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
-import { getMessages } from '../../../texts/index.ts';
 import {
   applyGroupAnswers,
   findDecisionsCausingViolation,
@@ -27,6 +26,7 @@ import {
   YES_OPTION,
 } from '../model/decisions.ts';
 import type { PhoneQuestionView } from '../model/protocol.ts';
+import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, type GroupVerdict, updateClassroomState } from './class-store.ts';
 import { buildPhoneLogTable, listServerStates } from './questions.ts';
 
@@ -116,13 +116,13 @@ function showTimeline(state: AppState, timeline: Timeline): void {
     appStore.setState({ branches: state.branches.map((one) => (one === branch ? { ...one, timeline } : one)) });
     return;
   }
-  const fresh = { timeline, forkStep: cursor.step, name: getMessages(state.language).theClass.servers, cursor };
+  const fresh = { timeline, forkStep: cursor.step, name: getClassTexts(state.language).theClass.servers, cursor };
   appStore.setState(withNewBranch(state, fresh, isSceneForClass(state) ? undefined : []));
 }
 
 /** Builds the phone view for each server's group: the server's own state and the decision it has to make. */
 export function buildGroupPhoneViews(state: AppState, round: readonly ServerDecision[]): PhoneQuestionView[] {
-  const messages = getMessages(state.language).theClass;
+  const messages = getClassTexts(state.language).theClass;
   return listServerStates(getWorldAtCursor(state)).map(({ raft, up }): PhoneQuestionView => {
     const choice = round.find(({ message }) => message.to === raft.id);
     const title = messages.youAre(getHostNamer(state.scenario)(raft.id));
@@ -133,13 +133,13 @@ export function buildGroupPhoneViews(state: AppState, round: readonly ServerDeci
     } as const;
     if (choice === undefined)
       return { ...own, above: '', question: up ? messages.idle : messages.crashed, options: [] };
-    const above = describeSituation(state, choice).join(getMessages(state.language).betweenSentences);
+    const above = describeSituation(state, choice).join(getClassTexts(state.language).betweenSentences);
     return { ...own, above, question: messages.ask[choice.kind], options: [messages.yes, messages.no] };
   });
 }
 
 function describeSituation(state: AppState, choice: ServerDecision): string[] {
-  const { theClass: messages, common } = getMessages(state.language);
+  const { theClass: messages, common } = getClassTexts(state.language);
   const name = getHostNamer(state.scenario);
   const { id, log, votedFor, currentTerm, configuration } = choice.server;
   const sender = name(choice.message.from);
@@ -175,7 +175,7 @@ export function describeViolationCause(
   classState: ClassroomState,
   violation: Violation,
 ): string | null {
-  const { theClass, betweenSentences } = getMessages(state.language);
+  const { theClass, betweenSentences } = getClassTexts(state.language);
   const name = getHostNamer(state.scenario);
   const culprits = getCachedCulprits(violation);
   const sentences = culprits
@@ -197,7 +197,7 @@ export function getGroupDecisionHeadline(
   state: AppState,
   classState: ClassroomState,
 ): ReturnType<NonNullable<ToolPlugin['headline']>> {
-  const { theClass: messages, betweenSentences, common } = getMessages(state.language);
+  const { theClass: messages, betweenSentences, common } = getClassTexts(state.language);
   const name = getHostNamer(state.scenario);
   const plain = { kind: 'question', tag: '', below: '' } as const;
   const [first] = getPendingDecisions(state, classState);

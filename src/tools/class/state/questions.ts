@@ -9,7 +9,6 @@ import { createSceneTextLocalizer, getHostNamer } from '../../../page/state/text
 import type { AppState } from '../../../page/state/types.ts';
 import type { Server } from '../../../raft/server.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
-import { getMessages } from '../../../texts/index.ts';
 import {
   computePercentCorrect,
   encodeGuessAsPhoneAnswer,
@@ -19,6 +18,7 @@ import {
   type PollTally,
 } from '../model/poll.ts';
 import { CLASS_SERVER_LIMITS, type PhoneLogTable, type PhoneQuestionView } from '../model/protocol.ts';
+import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, type PollProgress, updateClassroomState } from './class-store.ts';
 
 /** Peer instruction: students answer alone, optionally discuss and answer again, then see the results and the run. */
@@ -48,7 +48,7 @@ export function buildPhoneLogTable(
   servers: ReturnType<typeof listServerStates>,
 ): PhoneLogTable | null {
   if (servers.length === 0) return null;
-  const { theClass, common } = getMessages(state.language);
+  const { theClass, common } = getClassTexts(state.language);
   const firstIndex = Math.max(1, ...servers.map(({ raft }) => raft.log.lastIndex - MAX_LOG_CELLS + 1));
   const isShort = servers.every(({ raft }) => raft.log.lastIndex - firstIndex < MAX_CELLS_WITH_COMMANDS);
   const rows = servers.map(({ raft: { id, role, currentTerm, log }, up }) => ({
@@ -81,7 +81,7 @@ function buildQuestionView(state: AppState, { beat, json }: DisplayedQuestion): 
   if ('servers' in json.tap) {
     return { ...view, kind: 'many', options: servers.map(({ raft }) => getHostNamer(state.scenario)(raft.id)) };
   }
-  const { noEntry } = getMessages(state.language).theClass;
+  const { noEntry } = getClassTexts(state.language).theClass;
   const count = Math.max(0, ...servers.map(({ raft }) => raft.log.lastIndex)) + 1;
   const options = Array.from({ length: count > CLASS_SERVER_LIMITS.options ? 0 : count }, (_, index) =>
     String(index || noEntry),

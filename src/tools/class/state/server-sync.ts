@@ -9,9 +9,10 @@ import { createSceneTextLocalizer } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
-import { getMessages, type Language } from '../../../texts/index.ts';
+import type { Language } from '../../../texts/index.ts';
 import { sumCounts } from '../model/poll.ts';
 import type { AnswerCounts, ClassScreen, LecturerRequest, LecturerResponse } from '../model/protocol.ts';
+import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, INITIAL_CLASSROOM_STATE, updateClassroomState } from './class-store.ts';
 import {
   buildGroupPhoneViews,
@@ -88,7 +89,7 @@ async function buildScreen(state: AppState, classState: ClassroomState): Promise
   const idle = { poll: '', isOpen: false, language: state.language, right: null, home: null };
   const poll = getCurrentPoll(state, classState);
   if (poll !== null) {
-    const messages = getMessages(state.language).theClass;
+    const messages = getClassTexts(state.language).theClass;
     const views = [{ ...poll.view, title: poll.round === 2 ? messages.secondRound : '' }];
     const asked = { ...idle, poll: poll.name, isOpen: poll.isOpen, views };
     if (poll.stage !== 'resolved') return asked;
@@ -96,7 +97,7 @@ async function buildScreen(state: AppState, classState: ClassroomState): Promise
     return { ...asked, right: getCorrectPollAnswer(state, poll), home: takeHome.link };
   }
   if (!isClassPlayingServers(state, classState)) {
-    const question = getMessages(state.language).theClass.look;
+    const question = getClassTexts(state.language).theClass.look;
     return {
       ...idle,
       home: takeHome.link,

@@ -2,8 +2,9 @@ import './class.css';
 import { useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { PrintOnlyContent } from '../../../page/shared/print-layout.tsx';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { ModalDialog } from '../../../page/windows/modal-dialog.tsx';
+import { getClassTexts } from '../texts/index.ts';
 
 /**
  * The letters of the answer cards. Each has its own colour, so the lecturer can judge a full lecture hall at a glance.
@@ -19,14 +20,14 @@ export function PrintableAnswerCards() {
           {letter}
         </b>
       ))}
-      <p>{useText().theClass.fold}</p>
+      <p>{useToolTexts(getClassTexts).theClass.fold}</p>
     </PrintOnlyContent>
   );
 }
 
 /** Turns a phone into an answer card. It needs no network once loaded. */
 export default function AnswerCardDialog() {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const [shown, setShown] = useState('');
   return (
     <ModalDialog title={messages.cardsLink} full>

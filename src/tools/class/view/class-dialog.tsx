@@ -8,18 +8,19 @@ import { closeDialog, openDialog } from '../../../page/state/open-dialog.ts';
 import { openSceneByRef } from '../../../page/state/playlist.ts';
 import { startPresenting } from '../../../page/state/presenting.ts';
 import { isPresentationMode } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { CheckboxField } from '../../../page/windows/fields.tsx';
 import { ModalDialog, ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { QrCode } from '../../../page/windows/qr-code.tsx';
 import { beginClass, updateClassroomState, useClassroomStore } from '../state/class-store.ts';
 import { canClassPlayServers, isClassPlayingServers } from '../state/group-decisions.ts';
 import { endClass, getSelectedJoinUrl, listJoinUrls } from '../state/server-sync.ts';
+import { getClassTexts } from '../texts/index.ts';
 import { PrintableAnswerCards } from './cards.tsx';
 
 /** Dialog for starting and ending a class that uses phones or answer cards. */
 export default function ClassDialog() {
-  const { theClass: messages, menus } = useText();
+  const { theClass: messages, menus } = useToolTexts(getClassTexts);
   const isOn = useClassroomStore(({ salt }) => salt !== null);
   const isPresenting = useAppState(isPresentationMode);
   const enterMode = (mode: 'stage' | 'speaker'): void => {
@@ -54,7 +55,7 @@ const TROUBLESHOOTING_DELAY_MS = 20_000;
  * Shows the join code, its QR code and the number of connected phones, in the dialog or enlarged in presentation mode.
  */
 export function JoinInstructions() {
-  const { theClass: messages, embed } = useText();
+  const { theClass: messages, embed } = useToolTexts(getClassTexts);
   const classState = useClassroomStore((all) => all);
   const [hasWaited, setHasWaited] = useState(false);
   useEffect(() => {
@@ -82,7 +83,7 @@ export function JoinInstructions() {
 }
 
 function PhonesSection() {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const classState = useClassroomStore((all) => all);
   const { key, server, trouble } = classState;
   const addresses = listJoinUrls(classState);
@@ -126,7 +127,7 @@ function PhonesSection() {
 }
 
 function CardsSection() {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const isOn = useClassroomStore(({ salt }) => salt !== null);
   const { url, isPublic } = getPageBaseUrl();
   const link = `${url}#/scene/first-election?p=cards`;
@@ -160,7 +161,7 @@ function CardsSection() {
 }
 
 function ServersSection() {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const classState = useClassroomStore((all) => all);
   const isPossible = useAppState(canClassPlayServers);
   const plays = useAppState((state) => isClassPlayingServers(state, classState));

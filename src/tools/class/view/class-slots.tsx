@@ -5,7 +5,7 @@ import { isAudienceWindow } from '../../../page/state/audience.ts';
 import { useAppState } from '../../../page/state/hooks.ts';
 import { openDialog } from '../../../page/state/open-dialog.ts';
 import { currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
-import { useHostNamer, useText } from '../../../page/state/text.ts';
+import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { QrCode } from '../../../page/windows/qr-code.tsx';
@@ -32,6 +32,7 @@ import {
   setPollProgress,
 } from '../state/questions.ts';
 import { getSelectedJoinUrl } from '../state/server-sync.ts';
+import { getClassTexts } from '../texts/index.ts';
 import { JoinInstructions } from './class-dialog.tsx';
 import { PollResults } from './poll-results.tsx';
 
@@ -46,7 +47,7 @@ function useLecture(): { readonly state: AppState; readonly now: ClassroomState;
 
 /** Shows the join code and the number of answers next to the headline. */
 export function ClassHead() {
-  const { theClass: messages, embed } = useText();
+  const { theClass: messages, embed } = useToolTexts(getClassTexts);
   const { state, now: classState, poll } = useLecture();
   useEffect(startClassController, []);
   const { server, trouble } = classState;
@@ -104,7 +105,7 @@ function GroupDecisionList({
   readonly round: readonly ServerDecision[];
   readonly now: ClassroomState;
 }) {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const name = useHostNamer();
   const enter = (server: number, answer: boolean): void => {
     if (deciding !== null)
@@ -140,12 +141,16 @@ function Countdown({ endsAtMs }: { readonly endsAtMs: number }) {
     const timer = setInterval(() => setNowMs(Date.now()), 250);
     return () => clearInterval(timer);
   }, []);
-  return <p role="timer">{useText().theClass.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000)))}</p>;
+  return (
+    <p role="timer">
+      {useToolTexts(getClassTexts).theClass.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000)))}
+    </p>
+  );
 }
 
 /** Lists the groups' decisions, omitting groups that are too small to be named. */
 function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] }) {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const name = useHostNamer();
   return (
     <fieldset className="answers class-groups" aria-label={messages.servers}>
@@ -167,7 +172,7 @@ function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] 
  * Speaker-only notes: the answers so far with a recommended next step, and the decisions that violated an invariant.
  */
 export function ClassNotes() {
-  const { theClass: messages, invariants } = useText();
+  const { theClass: messages, invariants } = useToolTexts(getClassTexts);
   const { state, now: classState, poll } = useLecture();
   const broken = isClassPlayingServers(state, classState)
     ? currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step)
@@ -200,7 +205,7 @@ function PollNotes({
   readonly now: ClassroomState;
   readonly poll: ClassPoll;
 }) {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const evaluation = poll.isOpen ? evaluatePollRound(state, poll) : null;
   const asksAgain = evaluation !== null && evaluation.advice !== 'goOn';
   return (

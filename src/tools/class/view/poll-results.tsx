@@ -1,10 +1,11 @@
 import type { KeyboardEvent } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { navigateByArrowKey } from '../../../page/state/presenting.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
 import { classroomStore, updateClassroomState } from '../state/class-store.ts';
 import type { ClassPoll } from '../state/questions.ts';
+import { getClassTexts } from '../texts/index.ts';
 
 const MAX_COUNT = 9_999;
 
@@ -18,7 +19,7 @@ interface PollResultsProps {
 
 /** Lists the options of a question, with optional result bars and input fields for card counts. */
 export function PollResults({ poll, hasBars, hasFields, right }: PollResultsProps) {
-  const { theClass: messages, stage } = useText();
+  const { theClass: messages, stage } = useToolTexts(getClassTexts);
   const { view, tallies } = poll;
   const rounds = hasBars
     ? tallies.flatMap((tally, nth) => (hasAnswers(tally) ? { nth, bars: countVotesPerOption(view, tally) } : []))
@@ -77,7 +78,7 @@ function CountInput({
   readonly index: number;
   readonly name: string;
 }) {
-  const messages = useText().theClass;
+  const messages = useToolTexts(getClassTexts).theClass;
   const count = poll.tallies[poll.round - 1]?.typed[index] ?? 0;
   const set = (wanted: number): void => {
     const { typed } = classroomStore.getState();

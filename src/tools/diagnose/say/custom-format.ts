@@ -1,6 +1,5 @@
 import { fail, type Result } from '../../../base/result.ts';
 import { fillTemplate } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
 import {
   type CustomLogFormat,
   type LogFormatError,
@@ -8,18 +7,19 @@ import {
   parseCustomLogFormat,
 } from '../model/formats/custom-format.ts';
 import { LOG_PATTERN_PLACEHOLDERS } from '../model/formats/line-pattern.ts';
+import type { DiagnoseTexts } from '../texts/index.ts';
 
 /** Parses a custom log format from JSON. Each error has a path and a localised message. */
 export function parseLogFormatWithMessages(
   json: unknown,
-  texts: TextTemplates,
+  texts: DiagnoseTexts,
 ): Result<CustomLogFormat, readonly { readonly path: string; readonly message: string }[]> {
   const read = parseCustomLogFormat(json);
   if (read.ok) return read;
   return fail(read.error.map((problem) => ({ path: problem.path, message: describeFormatError(problem, texts) })));
 }
 
-function describeFormatError(problem: LogFormatError, texts: TextTemplates): string {
+function describeFormatError(problem: LogFormatError, texts: DiagnoseTexts): string {
   const { problems } = texts.logFormat;
   switch (problem.kind) {
     case 'notOneOf': {
@@ -40,7 +40,7 @@ function describeFormatError(problem: LogFormatError, texts: TextTemplates): str
 }
 
 /** Describes what is wrong with one line rule. */
-export function describeLineRuleError(problem: LogLineRuleError, texts: TextTemplates): string {
+export function describeLineRuleError(problem: LogLineRuleError, texts: DiagnoseTexts): string {
   const { problems } = texts.logFormat;
   switch (problem.kind) {
     case 'unknownPart': {
@@ -64,7 +64,7 @@ export function describeLineRuleError(problem: LogLineRuleError, texts: TextTemp
   }
 }
 
-function appendSuggestion(text: string, near: string | null, texts: TextTemplates): string {
+function appendSuggestion(text: string, near: string | null, texts: DiagnoseTexts): string {
   return near === null ? text : text + texts.betweenSentences + fillTemplate(texts.logFormat.problems.near, { near });
 }
 

@@ -1,5 +1,4 @@
 import { fillTemplate } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
 import type { LostElectionStreak } from '../model/conclusions/lost-elections.ts';
 import {
   type ElectionWinner,
@@ -10,6 +9,7 @@ import {
 } from '../model/conclusions/report.ts';
 import { isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
 import type { LogLineLocation, ServerKey } from '../model/recording.ts';
+import type { DiagnoseTexts } from '../texts/index.ts';
 
 /** One finding of a cluster log report, formatted for display. */
 export interface FormattedFinding {
@@ -21,7 +21,7 @@ export interface FormattedFinding {
 
 /** The localised texts, and the formatters for server names and times, that a report's sentences need. */
 export interface ReportFormatContext {
-  readonly texts: TextTemplates;
+  readonly texts: DiagnoseTexts;
   readonly name: (server: ServerKey) => string;
   readonly names: (servers: readonly ServerKey[]) => string;
   readonly clock: (us: number) => string;
@@ -75,7 +75,7 @@ type FindingOfType<Type extends LogFinding['type']> = Extract<LogFinding, { read
 
 function describeCountedLines(
   { times, elections, won, starts, longestUs }: FindingOfType<'counted'>,
-  texts: TextTemplates,
+  texts: DiagnoseTexts,
 ): string {
   const { counted } = texts.clusterLogs;
   const duration = formatReportDuration(times.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0));
@@ -129,7 +129,7 @@ function describePartition(finding: FaultFinding, to: string, { texts, names }: 
 /** Describes why a process exited, or returns null if no line gives a reason. */
 function describeExitReason(
   { why, exitCode }: { why?: ServerFault['why'] | null; exitCode?: number },
-  texts: TextTemplates,
+  texts: DiagnoseTexts,
 ): string | null {
   const { reasons } = texts.clusterLogs;
   if (why === 'diskFull' || why === 'closed') return null;
@@ -139,7 +139,7 @@ function describeExitReason(
 function describeFailedStarts(
   { failedStarts }: Pick<ServerFault, 'failedStarts'>,
   servers: string,
-  texts: TextTemplates,
+  texts: DiagnoseTexts,
 ): string[] {
   if (failedStarts === undefined) return [];
   const { found, reasons } = texts.clusterLogs;
@@ -156,7 +156,7 @@ function describeFailedStarts(
 const NEGLIGIBLE_RANGE_US = 500_000;
 
 /** Formats how long there was no leader, for example `3.3 s`, `11 to 13 s` or `at least 2.5 s`. */
-export function formatOutageDuration(change: LeaderChangeFinding, endUs: number, texts: TextTemplates): string {
+export function formatOutageDuration(change: LeaderChangeFinding, endUs: number, texts: DiagnoseTexts): string {
   const { fromUs, toUs, earliestUs, latestUs, before } = change;
   const { lengths } = texts.clusterLogs;
   const minUs = (toUs ?? endUs) - fromUs;

@@ -1,5 +1,4 @@
 import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
 import {
   type ClusterTraceResult,
   isDangerousDeviation,
@@ -7,6 +6,7 @@ import {
   RAFT_DEVIATION_KINDS,
   type RaftDeviation,
 } from '../model/own-raft/findings.ts';
+import type { DiagnoseTexts } from '../texts/index.ts';
 
 const SERVER_VALUE_NAMES = ['peer', 'votedFor', 'newVote', 'savedVote'];
 const INDEX_VALUE_NAME = /index$|commit$|^(majorityHas|confirmed|lastApplied)$/i;
@@ -16,14 +16,14 @@ export function formatTracedServerName({ names }: ClusterTraceResult, id: number
   return (names[id - 1] ?? '?').replace(/^\d+$/, 'S$&');
 }
 
-export function formatTracedClusterName({ name }: ClusterTraceResult, nth: number, { ownRaft }: TextTemplates): string {
+export function formatTracedClusterName({ name }: ClusterTraceResult, nth: number, { ownRaft }: DiagnoseTexts): string {
   return `${fillTemplate(ownRaft.cluster, { nth: nth + 1 })}${name === '' ? '' : ` (${name})`}`;
 }
 
 export function describeRaftDeviation(
   { kind, server, values }: RaftDeviation,
   cluster: ClusterTraceResult,
-  texts: TextTemplates,
+  texts: DiagnoseTexts,
 ) {
   const { ownRaft: messages, decisions } = texts;
   const [rule, ...names] = RAFT_DEVIATION_KINDS[kind];
@@ -47,7 +47,7 @@ export function describeRaftDeviation(
   return { rule, did, raft: isDangerousDeviation(kind) ? sentence('Raft', messages.dangers[kind].raft) : null, rows };
 }
 
-export function describeTraceDefect(mistake: LocatedTraceDefect, { ownRaft: messages }: TextTemplates): string {
+export function describeTraceDefect(mistake: LocatedTraceDefect, { ownRaft: messages }: DiagnoseTexts): string {
   const values = {
     call: 'call' in mistake ? messages.calls[mistake.call] : '',
     name: 'name' in mistake ? mistake.name : '',
@@ -56,7 +56,7 @@ export function describeTraceDefect(mistake: LocatedTraceDefect, { ownRaft: mess
 }
 
 /** Summarises the result of checking a cluster's trace in one line. */
-export function summarizeTraceResult(cluster: ClusterTraceResult, texts: TextTemplates): string {
+export function summarizeTraceResult(cluster: ClusterTraceResult, texts: DiagnoseTexts): string {
   const [first] = cluster.dangers;
   if (first !== undefined)
     return `${fillTemplate(texts.ownRaft.line, first.place)}: ${describeRaftDeviation(first, cluster, texts).did}`;

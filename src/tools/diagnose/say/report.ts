@@ -1,6 +1,5 @@
 import { formatListWithAnd } from '../../../texts/say/event-context.ts';
 import { fillTemplate } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
 import {
   type ClusterLogReport,
   isPlannedOutage,
@@ -9,6 +8,7 @@ import {
   listOutagesBySeverity,
 } from '../model/conclusions/report.ts';
 import type { LogFileInfo, LogLineLocation, ServerKey } from '../model/recording.ts';
+import type { DiagnoseTexts } from '../texts/index.ts';
 import {
   describeElectionObstacles,
   describeLogFinding,
@@ -39,7 +39,7 @@ const YEAR_US = 365 * DAY_US;
 /** Converts a report to localised text, with all its findings or only the `wanted` ones. */
 export function localizeLogReport(
   report: ClusterLogReport,
-  texts: TextTemplates,
+  texts: DiagnoseTexts,
   wanted: readonly LogFinding[] = report.findings,
 ): LocalizedLogReport {
   const context = createReportFormatContext(report, texts);
@@ -61,7 +61,7 @@ export function localizeLogReport(
 
 export function createReportFormatContext(
   { servers, fromUs, toUs }: ClusterLogReport,
-  texts: TextTemplates,
+  texts: DiagnoseTexts,
 ): ReportFormatContext {
   const labels = new Map(servers.map(({ key, label }) => [key, label]));
   const name = (server: ServerKey): string => labels.get(server) ?? server;

@@ -1,7 +1,7 @@
 import { fillTemplate, fillTemplateUnchecked } from '../../../texts/text.ts';
-import type { TextTemplates } from '../../../texts/texts.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { LoggedViolationDetail, LogSafetyReport, SentStateField } from '../model/safety/violations.ts';
+import type { DiagnoseTexts } from '../texts/index.ts';
 import type { FormattedFinding, ReportFormatContext } from './findings.ts';
 
 /** All mismatches share one sentence, which cites only this many as evidence. */
@@ -32,7 +32,7 @@ export function describeLoggedViolations(
  */
 export function summarizeLogSafety(
   { safety, files }: ClusterLogReport,
-  { clusterLogs: { summary } }: TextTemplates,
+  { clusterLogs: { summary } }: DiagnoseTexts,
 ): readonly string[] {
   const count = safety.violations.length;
   if (count > 0) return [fillTemplate(summary.illegal, { count })];

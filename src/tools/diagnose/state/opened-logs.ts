@@ -6,9 +6,10 @@ import { appStore } from '../../../page/state/store.ts';
 import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
 import { startBackgroundJob } from '../../../runner/background-job.ts';
-import { getMessages, loadMessages } from '../../../texts/index.ts';
+import { loadMessages } from '../../../texts/index.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';
 import { parseLogFormatWithMessages } from '../say/custom-format.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 import {
   analyzeLogFiles,
   appendResultBatch,
@@ -141,7 +142,7 @@ async function classifyFiles(files: readonly File[]): Promise<Result<ClassifiedF
     }
     const { language } = appStore.getState();
     await loadMessages(language);
-    const texts = getMessages(language);
+    const texts = getDiagnoseTexts(language);
     const read = parseLenientJsonFile(bytes, (json) => parseLogFormatWithMessages(json, texts));
     if (!read.ok) return fail(`${file.name}: ${read.error.map(formatScenarioProblem).join(' ')}`);
     format = read.value;

@@ -4,12 +4,13 @@ import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { delay } from '../../../runner/run-work.ts';
-import { getMessages, loadMessages } from '../../../texts/index.ts';
+import { loadMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { type ClusterTraceResult, compareResultsBySeverity } from '../model/own-raft/findings.ts';
 import { checkTraces, TraceFileReader } from '../model/own-raft/read-trace.ts';
 import { buildRunFromTrace, findStepOfTraceLine, type TraceRun } from '../model/own-raft/recorded-run.ts';
 import { formatTracedServerName } from '../say/own-raft.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 
 type CheckedTraceFiles = { readonly files: readonly File[]; readonly clusters: readonly ClusterTraceResult[] };
 export type OpenedTrace = CheckedTraceFiles & TraceRun & { readonly cluster: ClusterTraceResult };
@@ -71,7 +72,7 @@ export async function openFilesIfTraces(files: readonly File[]): Promise<boolean
   const cluster = named ?? clusters.toSorted(compareResultsBySeverity)[0];
   if (cluster !== undefined) await openTraceAtLine({ files, clusters }, cluster, named && linked);
   const file = others[0] ?? cutOff;
-  const { ownRaft: messages } = getMessages(language);
+  const { ownRaft: messages } = getDiagnoseTexts(language);
   if (file !== undefined)
     setNotice({
       kind: 'problem',

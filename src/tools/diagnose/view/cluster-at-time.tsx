@@ -1,6 +1,6 @@
 import { ariaRoleProps } from '../../../page/gestures/pointing.ts';
 import { useElementSize } from '../../../page/shared/use-size.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { drawFrozenBadge } from '../../../picture/figure/annotations.ts';
 import { drawRoleBadge, drawServerDisc } from '../../../picture/figure/hosts.ts';
 import { getBadgeOffset, SERVER_RADIUS } from '../../../picture/layout/ring.ts';
@@ -8,6 +8,7 @@ import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import type { LaneChange } from '../../../run/timeline/changes.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import { type ClusterDiagramData, getClusterMembersAt, getCutLinksAt, getLaneStatesAt } from '../state/lanes.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 import { LETTER_WIDTH_PX, layOutServerGrid, splitMembersIntoRows, truncateMiddle } from './layout.ts';
 
 interface Props {
@@ -18,7 +19,7 @@ interface Props {
 
 /** Draws the cluster's members at a given time: the leader or the isolated servers on top, the others below. */
 export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
-  const { cluster, common, logsWindow } = useText();
+  const { cluster, common, logsWindow } = useToolTexts(getDiagnoseTexts);
   const [box, size] = useElementSize<HTMLDivElement>();
   const laneStates = getLaneStatesAt(lanes, atUs);
   const members = getClusterMembersAt(report, atUs);

@@ -2,17 +2,18 @@ import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { Button } from '../../../page/shared/button.tsx';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { downloadFile } from '../../../page/windows/save-file.ts';
 import { SvgCanvas } from '../../../picture/marks/drawing.tsx';
 import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
 import { inlineComputedStyles, svgElementToPng } from '../../../picture/marks/svg-file.ts';
 import { formatReportAsMarkdown, type LocalizedLogReport, localizeLogReport } from '../say/report.ts';
+import { type DiagnoseTexts, getDiagnoseTexts } from '../texts/index.ts';
 import { computeLogDiagramFrame, type LogDiagramProps, LogDiagramSvg } from './lanes.tsx';
 
 /** Copies the report as Markdown, and saves the diagram that it references as a PNG file. */
 export function CopyReportButton(shown: LogDiagramProps) {
-  const text = useText();
+  const text = useToolTexts(getDiagnoseTexts);
   const { logsWindow: messages } = text;
   const [status, setStatus] = useState('');
   const copy = async (): Promise<void> => {
@@ -42,7 +43,7 @@ const MAX_FINDINGS = 500;
 /** Returns the report's text, limited to the findings nearest to the time window that the diagram shows. */
 export function localizeReportForTicket(
   { report, window }: Omit<LogDiagramProps, 'lanes'>,
-  text: ReturnType<typeof useText>,
+  text: DiagnoseTexts,
 ): LocalizedLogReport {
   const { findings } = report;
   if (findings.length <= MAX_FINDINGS) return localizeLogReport(report, text);
@@ -95,7 +96,7 @@ async function renderDiagramPng(shown: LogDiagramProps): Promise<Blob> {
 }
 
 function ExportedDiagram(shown: LogDiagramProps) {
-  const { logsWindow } = useText();
+  const { logsWindow } = useToolTexts(getDiagnoseTexts);
   const { report, window } = shown;
   const size = { width: INNER_WIDTH, height: 52 + report.servers.length * LANE_HEIGHT };
   const height = HEADER_HEIGHT + size.height + FOOTER_HEIGHT;

@@ -1,17 +1,18 @@
-import { CopyableCode, TabbedChoice, TraceSetupGuide } from './trace-setup-guide.tsx';
 import './diagnose.css';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import type { LogAnalysisResult } from '../state/analyze-logs.ts';
 import { closeLogs, type OpenedLogsState, openLogFiles, useOpenedLogs } from '../state/opened-logs.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 import { LogFormatEditor } from './log-format-editor.tsx';
 import { LogReportView } from './log-report-view.tsx';
+import { CopyableCode, TabbedChoice, TraceSetupGuide } from './trace-setup-guide.tsx';
 
 /** The page that opens a real cluster's logs and shows their diagnosis. */
 export default function DiagnosePage() {
-  const text = useText();
+  const text = useToolTexts(getDiagnoseTexts);
   const { logsWindow: messages } = text;
   // Deferred, so that React time-slices rendering a report with thousands of outages.
   const logsState = useDeferredValue(useOpenedLogs());
@@ -63,7 +64,7 @@ const LOG_EXPORT_COMMANDS = {
 
 /** Shows the instructions for opening logs, the reading progress, or an error. */
 function OpenLogsScreen({ now }: { readonly now: OpenedLogsState }) {
-  const { logsWindow: messages, common } = useText();
+  const { logsWindow: messages, common } = useToolTexts(getDiagnoseTexts);
   const joinNames = (names: readonly string[]): string => names.join(common.signs.name);
   return (
     <>

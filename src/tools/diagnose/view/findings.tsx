@@ -1,9 +1,10 @@
 import { useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { LogLineLocation } from '../model/recording.ts';
 import { getLineLocationKey, type LogLineTextByLocation } from '../state/analyze-logs.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 
 interface Props<T> {
   readonly items: readonly T[];
@@ -19,7 +20,7 @@ const PAGE_SIZE = 200;
 
 /** A paged list of findings, each of which is a button that jumps to its time. */
 export function FindingList<T>({ items, initialCount, describe, chosen, onChoose }: Props<T>) {
-  const { logsWindow } = useText();
+  const { logsWindow } = useToolTexts(getDiagnoseTexts);
   const [count, setCount] = useState(initialCount);
   const rows = items.slice(0, count).map((item, key) => ({ thing: item, key, words: describe(item) }));
   return (
@@ -51,7 +52,7 @@ export function EvidenceLines(props: {
   readonly quoted: LogLineTextByLocation | null;
 }) {
   const { report, lines, quoted } = props;
-  const { logsWindow } = useText();
+  const { logsWindow } = useToolTexts(getDiagnoseTexts);
   return (
     <>
       <h2>{logsWindow.lines(lines.length, new Set(lines.map(({ file }) => file)).size)}</h2>

@@ -13,7 +13,7 @@ import { ariaRoleProps } from '../../../page/gestures/pointing.ts';
 import { type TimeZoomController, watchTimeZoom } from '../../../page/gestures/time-window.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useElementSize } from '../../../page/shared/use-size.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { drawLanes } from '../../../picture/figure/lanes.ts';
 import type { Size } from '../../../picture/layout/point.ts';
 import {
@@ -29,6 +29,7 @@ import { useSvgPatterns } from '../../../picture/marks/patterns.ts';
 import { type ClusterLogReport, listLeaderlessPeriods, sortOutagesBySeverity } from '../model/conclusions/report.ts';
 import { formatOutageDuration } from '../say/findings.ts';
 import type { ClusterDiagramData, LogTimeRange } from '../state/lanes.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 import {
   buildTimeRangeBarsPath,
   computeWallClockTicks,
@@ -49,7 +50,7 @@ const ZOOM_STEP = 2;
 
 /** The diagram with one lane per server. Clicking selects a time, the wheel zooms, and dragging pans. */
 export function InteractiveLogDiagram({ report, lanes, window, atUs, onTime, onWindow, children }: Props) {
-  const { logsWindow, spacetime } = useText();
+  const { logsWindow, spacetime } = useToolTexts(getDiagnoseTexts);
   const [box, size] = useElementSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
   useSvgPatterns();
@@ -131,7 +132,7 @@ export function LogDiagramSvg({
   lanes,
   frame,
 }: Omit<LogDiagramProps, 'window'> & { readonly frame: SpaceTimeFrame }) {
-  const texts = useText();
+  const texts = useToolTexts(getDiagnoseTexts);
   const { logsWindow, spacetime } = texts;
   const clip = useId();
   const { endUs } = lanes;

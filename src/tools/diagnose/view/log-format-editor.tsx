@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { SelectField, TextField } from '../../../page/windows/fields.tsx';
 import { downloadFile } from '../../../page/windows/save-file.ts';
 import { fillTemplate } from '../../../texts/text.ts';
@@ -21,6 +21,7 @@ import { type LogTimeUnit, US_PER_LOG_TIME_UNIT } from '../model/read/time.ts';
 import { describeLineRuleError } from '../say/custom-format.ts';
 import { readFirstLines } from '../state/analyze-logs.ts';
 import { getLastCustomLogFormat, reanalyzeLogsWithFormat } from '../state/opened-logs.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 
 const MAX_SAMPLE_LINES = 100;
 
@@ -31,7 +32,7 @@ export function LogFormatEditor(props: {
   readonly hasReport: boolean;
 }) {
   const { files, hasReport } = props;
-  const messages = useText().logFormat.form;
+  const messages = useToolTexts(getDiagnoseTexts).logFormat.form;
   const lines = useFirstLines(files);
   const [known, setKnown] = useState<readonly LogLineRule[]>(() => getLastCustomLogFormat()?.lines ?? []);
   const [timeUnit, setUnit] = useState<LogTimeUnit>(() => getLastCustomLogFormat()?.timeUnit ?? DEFAULT_LOG_TIME_UNIT);
@@ -110,7 +111,7 @@ function LineRuleForm(props: {
   readonly onChange: (draft: LogLineRuleSource) => void;
 }) {
   const { draft, lines, onChange } = props;
-  const text = useText();
+  const text = useToolTexts(getDiagnoseTexts);
   const messages = text.logFormat.form;
   const input = useRef<HTMLInputElement>(null);
   const mark = (part: LogPatternPlaceholder): void => {
@@ -152,7 +153,7 @@ function LineRuleForm(props: {
 
 /** Shows how many lines match the rule, or why the rule is invalid. */
 function MatchCount({ draft, lines }: { readonly draft: LogLineRuleSource; readonly lines: readonly string[] }) {
-  const text = useText();
+  const text = useToolTexts(getDiagnoseTexts);
   const read = compileLogLineRule(draft);
   if (!read.ok) return <p role="status">{describeLineRuleError(read.error, text)}</p>;
   const count = lines.filter((line) => matchLogLineRule(line, { lines: [read.value] }) !== null).length;
@@ -164,7 +165,7 @@ function RuleList(props: {
   readonly onChange: (known: readonly LogLineRule[]) => void;
 }) {
   const { known, onChange } = props;
-  const messages = useText().logFormat.form;
+  const messages = useToolTexts(getDiagnoseTexts).logFormat.form;
   if (known.length === 0) return null;
   return (
     <ul className="describe-known" aria-label={messages.known}>

@@ -2,7 +2,7 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { Button } from '../../../page/shared/button.tsx';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { CheckboxField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { fillTemplate } from '../../../texts/text.ts';
@@ -31,6 +31,7 @@ import { describeLoggedViolations } from '../say/violations.ts';
 import type { LogAnalysisResult, LogLineTextByLocation } from '../state/analyze-logs.ts';
 import { getClusterMembersAt } from '../state/lanes.ts';
 import { createScenarioFromLogsAt, MAX_SCENARIO_SERVERS } from '../state/scenario.ts';
+import { type DiagnoseTexts, getDiagnoseTexts } from '../texts/index.ts';
 import { ClusterAtTimeDiagram } from './cluster-at-time.tsx';
 import { CopyReportButton } from './copy-report.tsx';
 import { EvidenceLines, FindingList } from './findings.tsx';
@@ -53,7 +54,7 @@ type ReportSelection = LogFinding | number | null;
  * and the diagram.
  */
 export function LogReportView({ incident, quoted, children }: Props) {
-  const text = useText();
+  const text = useToolTexts(getDiagnoseTexts);
   const { logsWindow: messages } = text;
   const { lanes } = incident;
   const [isNeutral, setNeutral] = useState(false);
@@ -187,7 +188,7 @@ function buildHeader(
   inTime: readonly LeaderChangeFinding[],
   report: ClusterLogReport,
   violations: readonly FormattedFinding[],
-  texts: ReturnType<typeof useText>,
+  texts: DiagnoseTexts,
 ): FormattedFinding & { readonly length?: string } {
   const context = createReportFormatContext(report, texts);
   if (chosen === null || typeof chosen === 'number') {
@@ -228,7 +229,7 @@ function OtherFindings(props: {
   readonly onChoose: (chosen: ReportSelection) => void;
 }) {
   const { report, violations, chosen, onChoose } = props;
-  const texts = useText();
+  const texts = useToolTexts(getDiagnoseTexts);
   const context = createReportFormatContext(report, texts);
   const [longest, alarms, rest] = useMemo(() => {
     const main = listOutagesBySeverity(report).map(({ finding }) => finding);
@@ -271,12 +272,7 @@ function OtherFindings(props: {
 }
 
 /** Opens the cluster's state at this time as a scenario in the simulator. */
-function openAsScenario(
-  incident: LogAnalysisResult,
-  atUs: number,
-  time: string,
-  { logsWindow }: ReturnType<typeof useText>,
-): void {
+function openAsScenario(incident: LogAnalysisResult, atUs: number, time: string, { logsWindow }: DiagnoseTexts): void {
   const read = parseScenario(createScenarioFromLogsAt(incident, atUs, logsWindow.playTitle(time)));
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   const store = appStore.getState();

@@ -1,15 +1,13 @@
 import './own-raft.css';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-
 import { Button } from '../../../page/shared/button.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
 import { showRuleInSummary } from '../../../page/state/panels.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useHostNamer, useText } from '../../../page/state/text.ts';
+import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { drawLogEntry } from '../../../picture/figure/log-row.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
-import { getMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { compareResultsBySeverity, type RaftDeviation } from '../model/own-raft/findings.ts';
 import { findStepOfTraceLine, getRaftTakeoverAction } from '../model/own-raft/recorded-run.ts';
@@ -20,6 +18,7 @@ import {
   summarizeTraceResult,
 } from '../say/own-raft.ts';
 import { getOpenedTrace, openTraceAtLine } from '../state/opened-trace.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 
 const hasRaftTakenOver = (state: AppState): boolean => currentTimeline(state).spec.actions.length > 0;
 
@@ -34,7 +33,7 @@ function getCurrentLineLocation(state: AppState) {
 export function getTraceHeadline(state: AppState) {
   const cluster = getOpenedTrace(state)?.cluster;
   const location = getCurrentLineLocation(state);
-  const text = getMessages(state.language);
+  const text = getDiagnoseTexts(state.language);
   if (cluster === undefined) return null;
   const { ownRaft: messages } = text;
   if (currentTimeline(state).appliedActions.length === 1) return { above: messages.takesOver };
@@ -52,7 +51,7 @@ export function getTraceHeadline(state: AppState) {
 
 /** Shows the traced and the correct outcome of the current step, and lists all deviations in the trace. */
 export function TraceCard() {
-  const text = useText();
+  const text = useToolTexts(getDiagnoseTexts);
   const { ownRaft: messages } = text;
   const trace = useAppState(getOpenedTrace);
   const location = useAppState(getCurrentLineLocation);
@@ -137,7 +136,7 @@ function Outcome({
   readonly side: 'own' | 'raft';
   readonly title?: string;
 }) {
-  const { ownRaft: messages, roleNames, decisions } = useText();
+  const { ownRaft: messages, roleNames, decisions } = useToolTexts(getDiagnoseTexts);
   const name = useHostNamer();
   const { role, currentTerm: term, votedFor, commitIndex, log, id } = of[side];
   const last = of.values.index ?? (of.own.commitIndex === of.raft.commitIndex ? log.lastIndex : of.own.commitIndex);
@@ -171,7 +170,7 @@ function Outcome({
 
 /** A button that lets the built-in Raft take over from the traced servers, starting with the current step. */
 export function PlayOn() {
-  const { playOn } = useText().ownRaft;
+  const { playOn } = useToolTexts(getDiagnoseTexts).ownRaft;
   const begin = (): void => {
     const state = appStore.getState();
     const afterStep = Math.max(0, state.cursor.step - 1);
@@ -190,7 +189,7 @@ export function PlayOn() {
 }
 
 export function ClusterChoice() {
-  const text = useText();
+  const text = useToolTexts(getDiagnoseTexts);
   const trace = useAppState(getOpenedTrace);
   if (trace === undefined || trace.clusters.length < 2) return null;
   const { clusters, cluster } = trace;
@@ -212,5 +211,5 @@ export function ClusterChoice() {
 }
 
 export function ShareNote() {
-  return <p className="window-note">{useText().ownRaft.share}</p>;
+  return <p className="window-note">{useToolTexts(getDiagnoseTexts).ownRaft.share}</p>;
 }

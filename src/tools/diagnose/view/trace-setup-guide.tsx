@@ -2,7 +2,8 @@ import './own-raft.css';
 import { type ReactNode, useState } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
 import { useRoute } from '../../../page/state/route.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
+import { getDiagnoseTexts } from '../texts/index.ts';
 
 /** The source code of the trace loggers, which lives in the manual. */
 const LOGGER_SOURCES = import.meta.glob<string>('/docs/loggers/*', { query: '?raw', import: 'default', eager: true });
@@ -14,7 +15,7 @@ const LANGUAGES = {
 
 /** Shows the three steps for recording a trace of the user's own Raft implementation. */
 export function TraceSetupGuide() {
-  const { ownRaft: messages } = useText();
+  const { ownRaft: messages } = useToolTexts(getDiagnoseTexts);
   return (
     <section className="first-trace">
       <h2>{messages.title}</h2>
@@ -64,7 +65,7 @@ export function TabbedChoice<T>({
 
 /** Shows text with a copy button. If `name` is given, it is displayed instead of the text unless copying fails. */
 export function CopyableCode({ text = '', name }: { readonly text: string | undefined; readonly name?: string }) {
-  const { ownRaft: messages } = useText();
+  const { ownRaft: messages } = useToolTexts(getDiagnoseTexts);
   const [copied, setCopied] = useState<string | null>('');
   const copy = async (): Promise<void> => navigator.clipboard.writeText(text).then(() => setCopied(text));
   return (

@@ -3,12 +3,11 @@ import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
 import { appStore } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { SelectField, TextField } from '../../../page/windows/fields.tsx';
 import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
-import type { Messages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { MAX_EXPERIMENT_RUNS } from '../model/experiment.ts';
 import { DISSERTATION_FIGURE_NAMES } from '../model/figures.ts';
@@ -21,6 +20,7 @@ import {
 } from '../model/settings.ts';
 import { describeExperimentError, getSettingLabel } from '../say.ts';
 import { clearExperiment, startExperiment, useExperimentState } from '../state/experiment-store.ts';
+import { type ExperimentTexts, getExperimentTexts } from '../texts/index.ts';
 import {
   buildExperimentFromForm,
   type ExperimentFormState,
@@ -40,7 +40,7 @@ import { ExperimentResults } from './results.tsx';
  * cluster.
  */
 export default function ExperimentPage() {
-  const text = useText();
+  const text = useToolTexts(getExperimentTexts);
   const { experiments: messages } = text;
   const { now, problem } = useExperimentState();
   const [written, setWritten] = useState<ExperimentFormState>(() =>
@@ -94,7 +94,7 @@ export default function ExperimentPage() {
   );
 }
 
-function listQuestions({ experiments: messages }: Messages) {
+function listQuestions({ experiments: messages }: ExperimentTexts) {
   const one = (question: ExperimentFormState['question'], title: string, about: string) => ({ question, title, about });
   return [
     one('timeout', messages.whichTimeout, messages.about),
@@ -106,7 +106,7 @@ function listQuestions({ experiments: messages }: Messages) {
 }
 
 /** Replaces the setting's name in an error with the label that the page uses for it. */
-function withSettingLabel(problem: ExperimentError, text: Messages): ExperimentError {
+function withSettingLabel(problem: ExperimentError, text: ExperimentTexts): ExperimentError {
   return 'name' in problem ? { ...problem, name: getSettingLabel(problem.name, text) } : problem;
 }
 
@@ -126,7 +126,7 @@ interface Props {
 
 /** The form for choosing the cluster and the experiment's options. */
 function QuestionForm({ written, own, onChange, onChoice }: Props) {
-  const { experiments: messages } = useText();
+  const { experiments: messages } = useToolTexts(getExperimentTexts);
   const clusters = [
     { value: 'own', label: messages.clusterOnShow },
     ...NETWORK_PRESET_NAMES.map((value) => ({ value, label: messages.networks[value] })),
@@ -154,7 +154,7 @@ function QuestionForm({ written, own, onChange, onChoice }: Props) {
 
 /** The fields for the settings to vary and the number of runs. */
 function ExperimentOptions({ written, onChange, own }: Pick<Props, 'written' | 'onChange' | 'own'>) {
-  const text = useText();
+  const text = useToolTexts(getExperimentTexts);
   const { experiments: messages } = text;
   const switches: { readonly [name: string]: string } = text.dialogs.settings.switches;
   const scenario = getSelectedClusterScenario(written, own);

@@ -4,7 +4,7 @@ import { useElementSize } from '../../../page/shared/use-size.ts';
 import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { SelectField } from '../../../page/windows/fields.tsx';
 import { downloadFile, getCsvSeparator } from '../../../page/windows/save-file.ts';
 import { figureToSvg } from '../../../picture/figure/svg.ts';
@@ -32,6 +32,7 @@ import { type ElectionTimeoutAdvice, recommendElectionTimeout } from '../model/t
 import { buildExperimentPlot, type ExperimentPlotData, type LinePlot, layOutEnlargedLinePlot } from '../plot.ts';
 import { describePreVoteComparison, describeTimeoutAdvice, describeTimeoutCost, getSettingLabel } from '../say.ts';
 import { type ExperimentProgress, stopExperiment } from '../state/experiment-store.ts';
+import { getExperimentTexts } from '../texts/index.ts';
 import {
   buildExperimentLinkHash,
   type ExperimentFormState,
@@ -54,7 +55,7 @@ const MIN_RUNS_TO_SHOW = 3;
 
 /** Shows the progress and the results so far. */
 export function ExperimentResults({ playing, written, own }: Props) {
-  const text = useText();
+  const text = useToolTexts(getExperimentTexts);
   const { experiments: messages } = text;
   const { experiment, done, isOver } = playing;
   const combinations = useMemo(() => {
@@ -111,7 +112,7 @@ function Answer(props: {
   readonly isOver: boolean;
 }) {
   const { advice, saved, isOver } = props;
-  const text = useText();
+  const text = useToolTexts(getExperimentTexts);
   const [answer, why] =
     (advice && describeTimeoutAdvice(advice, text)) ?? (saved && describePreVoteComparison(saved, text)) ?? [];
   if (answer === undefined) return null;
@@ -132,7 +133,7 @@ interface TimeoutCostsProps {
 
 /** Shows the leaderless time for the recommended timeout, or for one selected here or in the plot. */
 function TimeoutCosts({ advice: { tried, recommended }, chosenMs, onChoice }: TimeoutCostsProps) {
-  const text = useText();
+  const text = useToolTexts(getExperimentTexts);
   const { experiments: messages } = text;
   const shown = tried.find(({ timeoutMs }) => timeoutMs === chosenMs) ?? recommended;
   return (
@@ -156,7 +157,7 @@ function ResultActions(
   props: Props & { readonly found: ExperimentPlotData; readonly combinations: readonly SettingCombination[] },
 ) {
   const { found, playing, combinations, written, own } = props;
-  const text = useText();
+  const text = useToolTexts(getExperimentTexts);
   const { experiments: messages } = text;
   const { experiment } = found;
   const name = `raftlight-${experiment.measure}`;
@@ -223,7 +224,7 @@ function ResultsTable({
   numbers,
   combinations,
 }: ExperimentPlotData & { readonly combinations: readonly SettingCombination[] }) {
-  const text = useText();
+  const text = useToolTexts(getExperimentTexts);
   const { columns, table } = text.experiments;
   const shown = getStatisticsColumns(experiment.measure);
   return (

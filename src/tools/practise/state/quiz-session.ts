@@ -9,7 +9,7 @@ import { appStore } from '../../../page/state/store.ts';
 import type { ScenarioOrigin } from '../../../page/state/types.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { getMessages, listLanguages, loadMessages } from '../../../texts/index.ts';
+import { listLanguages, loadMessages } from '../../../texts/index.ts';
 import { generateRandomQuestion } from '../model/random/generate.ts';
 import {
   buildRandomQuestionScenario,
@@ -19,6 +19,7 @@ import {
   type RandomQuestionParams,
 } from '../model/random/question.ts';
 import { buildRandomQuestionTexts } from '../say.ts';
+import { getPractiseTexts } from '../texts/index.ts';
 
 /** Runs a quiz session: the questions of scenes, interleaved with and followed by randomly generated ones. */
 
@@ -109,9 +110,9 @@ export async function loadRandomQuestionScenario(order: RandomQuestionParams): P
   await Promise.all(listLanguages().map(loadMessages));
   const question = generateRandomQuestion(order);
   const texts = Object.fromEntries(
-    listLanguages().map((language) => [language, buildRandomQuestionTexts(question, getMessages(language))]),
+    listLanguages().map((language) => [language, buildRandomQuestionTexts(question, getPractiseTexts(language))]),
   ) as QuestionTextsByLanguage;
-  return buildRandomQuestionScenario(question, getMessages('en').randomQuestions[order.kind].title, texts);
+  return buildRandomQuestionScenario(question, getPractiseTexts('en').randomQuestions[order.kind].title, texts);
 }
 
 /** Whether each question was answered correctly. It is not persisted across page loads. */

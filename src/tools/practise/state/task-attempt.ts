@@ -12,7 +12,7 @@ import { parseScenario } from '../../../run/scenario/parse.ts';
 import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
-import { getMessages, type Language } from '../../../texts/index.ts';
+import type { Language } from '../../../texts/index.ts';
 import {
   createTaskScenarioWithMoves,
   groupActionsIntoMoves,
@@ -27,6 +27,7 @@ import {
   type PractiseTask,
   suggestClosestTaskName,
 } from '../model/tasks.ts';
+import { getPractiseTexts } from '../texts/index.ts';
 
 /** The state of the current task: opening it, judging the attempt, and building its links. */
 
@@ -80,7 +81,7 @@ appStore.subscribe((state, before) => {
 
 /** Opens a task at its start. If the scenario includes moves, playback starts immediately. */
 export function openTask(task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
-  const title = getMessages(appStore.getState().language).tasks.number(task.number, PRACTISE_TASKS.length);
+  const title = getPractiseTexts(appStore.getState().language).tasks.number(task.number, PRACTISE_TASKS.length);
   appStore.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
   closeRoute();
   if (start.actions !== undefined) appStore.getState().play();
@@ -89,7 +90,7 @@ export function openTask(task: PractiseTask, start: Scenario = createTaskStartSc
 /** Opens the task named in a link. Returns a message about any parts that were not understood, or null. */
 export async function openTaskLink(view: LinkViewOptions, request: LinkToolRequest | null): Promise<string | null> {
   const { scenario, language } = appStore.getState();
-  const { tasks, slipsText } = getMessages(language);
+  const { tasks, slipsText } = getPractiseTexts(language);
   const name = request?.kind === 'task' ? request.name : (view.task ?? '');
   const task = findTaskByNameOrNumber(name);
   if (task === undefined) {
@@ -148,7 +149,7 @@ function localize(text: TranslatedTextJson, language: Language): string {
 export const getTaskHeadline: NonNullable<ToolPlugin['headline']> = (state, defaultHeadline) => {
   const attempt = getCurrentTaskAttempt(state);
   if (attempt === null) return null;
-  const { tasks, betweenSentences } = getMessages(state.language);
+  const { tasks, betweenSentences } = getPractiseTexts(state.language);
   const { task, acts, given, reachedAt } = attempt;
   const title = localize(task.title, state.language);
   if (attempt.state === 'solved') {

@@ -5,13 +5,12 @@ import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useWorldAtCursor } from '../../../page/state/hooks.ts';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { SelectField, TextField } from '../../../page/windows/fields.tsx';
 import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
-import type { Messages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { HostNamer } from '../../../texts/types.ts';
 import { buildRunFromTermPlans } from '../model/possible/play-plan.ts';
@@ -21,6 +20,7 @@ import {
   type ReachabilityResult,
 } from '../model/possible/reachability.ts';
 import { describeImpossibleLogs, describeTermPlan } from '../say.ts';
+import { getPractiseTexts, type PractiseTexts } from '../texts/index.ts';
 
 /** The form always uses default server names, regardless of the labels in the current run. */
 const name = (server: number): string => `S${server}`;
@@ -32,7 +32,7 @@ interface Answer {
 
 /** Lets the user enter logs and shows whether Raft can reach them, with an example run or the reason why not. */
 export function LogReachabilityForm() {
-  const text = useText();
+  const text = useToolTexts(getPractiseTexts);
   const messages = text.drawnLogs;
   const { world } = useWorldAtCursor();
   const [drawing, setDrawing] = useState(() => getInitialFields(world));
@@ -123,7 +123,7 @@ export function LogReachabilityForm() {
 }
 
 function ReachabilityAnswer({ drawn, verdict }: Answer) {
-  const text = useText();
+  const text = useToolTexts(getPractiseTexts);
   const { drawnLogs: messages } = text;
   if (verdict.possible === null) return <p>{messages.undecided}</p>;
   if (!verdict.possible) {
@@ -236,7 +236,7 @@ function parseNumbers(written: string): number[] {
 function parseFields(
   { logs, leader, committed }: LogFormFields,
   name: HostNamer,
-  { drawnLogs: messages }: Messages,
+  { drawnLogs: messages }: PractiseTexts,
 ): { readonly drawn: DrawnClusterState } | { readonly problems: readonly string[] } {
   const terms = logs.map(parseNumbers);
   const problems = terms.flatMap((log, position) => {

@@ -1,20 +1,19 @@
-import { Button } from '../../../page/shared/button.tsx';
 import '../../../page/windows/controls.css';
 import '../../../page/windows/dialogs.css';
 import { useEffect, useState } from 'react';
 import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { Button } from '../../../page/shared/button.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
 import { showRuleInSummary } from '../../../page/state/panels.ts';
 import { persistedValue } from '../../../page/state/persisted.ts';
 import { restoreSession, serializeSession } from '../../../page/state/session.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { SelectField } from '../../../page/windows/fields.tsx';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { findFirstManualEditStep } from '../../../run/timeline/edit.ts';
-import { getMessages } from '../../../texts/index.ts';
 import {
   createFailingLabScenario,
   createLabScenario,
@@ -24,6 +23,7 @@ import {
   type LabBrokenRule,
   type LabOutcome,
 } from '../model/lab.ts';
+import { getPractiseTexts } from '../texts/index.ts';
 
 /** The broken rules that the user has identified, persisted across visits. */
 export const labRulesFoundByUser = persistedValue<readonly LabBrokenRule[]>(
@@ -37,7 +37,7 @@ const CHOICES = LAB_BROKEN_RULES.toSorted();
 
 /** The card of a lab exercise, in which one Raft rule is broken and the user finds out which. */
 export default function LabCard() {
-  const { lab } = useText();
+  const { lab } = useToolTexts(getPractiseTexts);
   const isSecret = useAppState(({ scenario }) => scenario.secret === true);
   const end = useAppState(({ source }) => (source.kind === 'lab' ? source.end : null));
   return (
@@ -49,7 +49,7 @@ export default function LabCard() {
 }
 
 function GuessForm() {
-  const { lab, brokenRules } = useText();
+  const { lab, brokenRules } = useToolTexts(getPractiseTexts);
   const [guess, setGuess] = useState<BrokenRuleName>('alwaysTruncate');
   // Hints exist only for the lab's own cluster.
   const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? findLabBrokenRule(scenario) : undefined));
@@ -88,7 +88,7 @@ function GuessForm() {
 }
 
 function RevealedRule({ end }: { readonly end: LabOutcome }) {
-  const { lab, brokenRules, ruleTitle } = useText();
+  const { lab, brokenRules, ruleTitle } = useToolTexts(getPractiseTexts);
   const broken = useAppState(({ scenario }) => scenario.broken) ?? [];
   const [first] = broken;
   const rule = useAppState(({ scenario }) => findLabBrokenRule(scenario));
@@ -130,13 +130,15 @@ export function openNextLabExercise(after?: LabBrokenRule): void {
   const from = after === undefined ? 0 : LAB_BROKEN_RULES.indexOf(after) + 1;
   const rotated = [...LAB_BROKEN_RULES.slice(from), ...LAB_BROKEN_RULES.slice(0, from)];
   const rule = rotated.find((one) => !labRulesFoundByUser.get().includes(one)) ?? at(rotated, 0);
-  const scenario = { ...createLabScenario(getMessages('en').lab.title, rule), secret: true };
+  const scenario = { ...createLabScenario(getPractiseTexts('en').lab.title, rule), secret: true };
   appStore.getState().openScenario(scenario, { kind: 'lab', end: null });
 }
 
 /** Plays the run that violates an invariant. Playback stops at the violation by itself. */
 function playFailingRun(rule: LabBrokenRule, end: LabOutcome): void {
-  appStore.getState().openScenario(createFailingLabScenario(getMessages('en').lab.title, rule), { kind: 'lab', end });
+  appStore
+    .getState()
+    .openScenario(createFailingLabScenario(getPractiseTexts('en').lab.title, rule), { kind: 'lab', end });
   appStore.getState().play();
 }
 

@@ -8,7 +8,7 @@ import { persistedAnswers } from '../../../page/state/answers.ts';
 import { useAppState } from '../../../page/state/hooks.ts';
 import { openRoute } from '../../../page/state/route.ts';
 import { sceneHasQuestions } from '../../../page/state/scene-stops.ts';
-import { useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
+import { useSceneTextLocalizer, useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
 import { createFigureInput } from '../../../picture/figure/subject.ts';
@@ -19,6 +19,7 @@ import { LAB_BROKEN_RULES } from '../model/lab.ts';
 import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask, TASK_DIFFICULTIES } from '../model/tasks.ts';
 import { openNextQuizQuestion, openSceneAtQuestion, QUIZ_CHAPTERS } from '../state/quiz-session.ts';
 import { bestMoveCountByTask, openTask } from '../state/task-attempt.ts';
+import { getPractiseTexts } from '../texts/index.ts';
 import { LogReachabilityForm } from './drawn-logs.tsx';
 import { labRulesFoundByUser, openNextLabExercise } from './lab-card.tsx';
 import { SceneQuestionList } from './questions.tsx';
@@ -31,7 +32,7 @@ export default function PractisePage({ part }: ToolSlotProps['practise']) {
 
 /** Shows the next task, the other kinds of exercise, and all tasks by difficulty. */
 function TaskOverview() {
-  const { tasks } = useText();
+  const { tasks } = useToolTexts(getPractiseTexts);
   const localize = useSceneTextLocalizer();
   const solved = useSyncExternalStore(bestMoveCountByTask.subscribe, bestMoveCountByTask.get);
   const unsolved = PRACTISE_TASKS.filter(({ name }) => solved[name] === undefined);
@@ -74,7 +75,7 @@ function TaskOverview() {
 const PREVIEW_SIZE = { width: 420, height: 290 };
 
 function NextTask({ task }: { readonly task: PractiseTask }) {
-  const text = useText();
+  const text = useToolTexts(getPractiseTexts);
   const localize = useSceneTextLocalizer();
   const { marks, width, height } = useMemo(() => {
     const start = { ...createTaskStartScenario(task), clients: 0 };
@@ -104,7 +105,7 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
 
 /** Returns a function that lists a scene's correctly answered questions, and a summary of the overall progress. */
 function useAnswers() {
-  const { practise } = useText();
+  const { practise } = useToolTexts(getPractiseTexts);
   const given = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
   const getCorrectStops = ({ id, questions }: ListedScene) => questions.filter((beat) => given[id]?.[beat] === true);
   const all = LIBRARY.flatMap(({ questions }) => questions).length;
@@ -112,7 +113,7 @@ function useAnswers() {
 }
 
 function OtherExercises() {
-  const { practise: messages, lab, drawnLogs, betweenSentences } = useText();
+  const { practise: messages, lab, drawnLogs, betweenSentences } = useToolTexts(getPractiseTexts);
   const found = useSyncExternalStore(labRulesFoundByUser.subscribe, labRulesFoundByUser.get).length;
   const aboutLab =
     messages.lab.about + (found === 0 ? '' : betweenSentences + messages.found(found, LAB_BROKEN_RULES.length));
@@ -150,7 +151,7 @@ function OtherExercises() {
 
 /** Shows the quiz setup, the current scene's questions, and all scenes that have questions. */
 function QuestionOverview() {
-  const { practise: messages } = useText();
+  const { practise: messages } = useToolTexts(getPractiseTexts);
   const localize = useSceneTextLocalizer();
   const { rightIn: getCorrectStops, about } = useAnswers();
   const isQuiz = useAppState(sceneHasQuestions);

@@ -6,7 +6,7 @@ import { useAppState } from '../../../page/state/hooks.ts';
 import { withReplacedScenario } from '../../../page/state/quiz.ts';
 import { withLoadError } from '../../../page/state/resource-loading.ts';
 import { appStore } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { SelectField } from '../../../page/windows/fields.tsx';
 import { buildQuizItems } from '../../../page/windows/quiz-items.ts';
@@ -24,6 +24,7 @@ import {
   type RandomQuestionSource,
   useQuizScore,
 } from '../state/quiz-session.ts';
+import { getPractiseTexts, type PractiseTexts } from '../texts/index.ts';
 import { QuizExportButtons, type QuizItemWithResult } from './questions.tsx';
 
 const QUESTIONS_PER_SHEET = 10;
@@ -31,7 +32,7 @@ const QUESTIONS_PER_SHEET = 10;
 /** Lets the user choose a subject and difficulty, then start a quiz or generate a printable sheet of ten questions. */
 export function QuizSetupForm() {
   const words = useTextContext();
-  const { randomQuestions, practise } = words.text;
+  const { randomQuestions, practise } = useToolTexts(getPractiseTexts);
   const { about, level } = useStore(quizPreferencesStore);
   const [items, setItems] = useState<readonly QuizItemWithResult[]>([]);
   const subjects = [
@@ -85,7 +86,7 @@ async function generateSheetItems(
     const scenario = await loadRandomQuestionScenario(source.order);
     const [item] = await buildQuizItems({ ...withReplacedScenario(state, scenario), source }, words);
     if (item !== undefined) {
-      const text = [item.text, describeInitialLogs(scenario, words)].join(' ').trim();
+      const text = [item.text, describeInitialLogs(scenario, getPractiseTexts(state.language))].join(' ').trim();
       items.push({ ...item, text, beat: items.length, wasRight: null });
     }
     source = nextRandomQuestionSource(source);
@@ -94,7 +95,7 @@ async function generateSheetItems(
 }
 
 /** Describes the servers' initial logs as text, because a printed sheet has no diagram. Empty if there are none. */
-function describeInitialLogs({ servers }: Scenario, { text }: TextContext): string {
+function describeInitialLogs({ servers }: Scenario, text: PractiseTexts): string {
   if (typeof servers === 'number') return '';
   const logs = servers.map(({ id, state }) => {
     const terms = (state?.log ?? []).map((entry) => (typeof entry === 'number' ? entry : entry.term));
@@ -105,7 +106,7 @@ function describeInitialLogs({ servers }: Scenario, { text }: TextContext): stri
 
 /** Shows the quiz score and, once the question is answered, a button for the next one. */
 export default function NextQuestionControls() {
-  const { quiz, randomQuestions } = useText();
+  const { quiz, randomQuestions } = useToolTexts(getPractiseTexts);
   const isAnswered = useAppState(({ guesses }) => Object.keys(guesses).length > 0);
   const { right, all } = useQuizScore();
   return (

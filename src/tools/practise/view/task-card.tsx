@@ -7,7 +7,7 @@ import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
 import { useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
 import { openRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
-import { useHostNamer, useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
+import { useHostNamer, useSceneTextLocalizer, useToolTexts } from '../../../page/state/text.ts';
 import { TextField } from '../../../page/windows/fields.tsx';
 import {
   countMovesInBestSolution,
@@ -24,10 +24,11 @@ import {
   openTask,
   type TaskAttempt,
 } from '../state/task-attempt.ts';
+import { getPractiseTexts } from '../texts/index.ts';
 
 /** The card next to a task's cluster, with the moves so far and the available controls. */
 export default function TaskCard() {
-  const { tasks } = useText();
+  const { tasks } = useToolTexts(getPractiseTexts);
   const attempt = useAppState(getCurrentTaskAttempt);
   if (attempt === null) return null;
   return (
@@ -43,7 +44,7 @@ export default function TaskCard() {
 }
 
 function MoveList({ task, acts, state, given }: TaskAttempt) {
-  const { tasks, actionText, common } = useText();
+  const { tasks, actionText, common } = useToolTexts(getPractiseTexts);
   const name = useHostNamer();
   const timeline = useCurrentTimeline();
   const isOpen = state === 'open' && given === 0 && acts.length < task.acts;
@@ -74,7 +75,7 @@ function MoveList({ task, acts, state, given }: TaskAttempt) {
 }
 
 function AttemptControls({ task, state, given }: TaskAttempt) {
-  const { tasks, menus } = useText();
+  const { tasks, menus } = useToolTexts(getPractiseTexts);
   const localize = useSceneTextLocalizer();
   const playing = useAppState((state) => state.playing);
   const [isHinted, setHinted] = useState(false);
@@ -107,7 +108,7 @@ function AttemptControls({ task, state, given }: TaskAttempt) {
 }
 
 function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
-  const { tasks } = useText();
+  const { tasks } = useToolTexts(getPractiseTexts);
   const localize = useSceneTextLocalizer();
   const hash = useSolutionHash(task.name, reachedAt ?? 0);
   const fewest = countMovesInBestSolution(task);

@@ -2,21 +2,21 @@ import { useMemo } from 'react';
 import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '../../../page/state/form.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../../../page/state/settings-form.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario, serverCount } from '../../../run/scenario/types.ts';
 import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
-import { en } from '../../../texts/en/index.ts';
-import { getMessages, type Messages } from '../../../texts/index.ts';
 import { buildNarrationStops, describeNarratedStep, narrateSteps } from '../narration.ts';
 import { type FoundScenario, isMinimizationObjective, type SearchTask } from '../state/task.ts';
+import { englishTexts } from '../texts/english.ts';
+import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 import { setUpcomingFoundEvent } from './search-slots.tsx';
 
 /** Lists the events of a found run. The last one is the event that the search was looking for. */
 export function FoundRunEventList({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
-  const text = useText();
+  const text = useToolTexts(getSearchTexts);
   const steps = useMemo(() => narrateSteps(createFoundTimeline(task, found), found.step, found.length), [task, found]);
   const settings = task.breaking === null ? [] : describeNonDefaultSettings(found.scenario, text);
   return (
@@ -46,7 +46,7 @@ export function FoundRunEventList({ task, found }: { readonly task: SearchTask; 
  * Lists the settings in which this cluster differs from the default. A search keeps only the settings that its run
  * depends on, so they are needed to understand it.
  */
-export function describeNonDefaultSettings(scenario: Scenario, { dialogs, findRun }: Messages): readonly string[] {
+export function describeNonDefaultSettings(scenario: Scenario, { dialogs, findRun }: SearchTexts): readonly string[] {
   const messages = dialogs.settings;
   const labels: Readonly<Record<string, unknown>> = { ...messages, ...messages.switches };
   const own = toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario));
@@ -67,14 +67,14 @@ export function describeNonDefaultSettings(scenario: Scenario, { dialogs, findRu
 }
 
 /** Formats a setting's value, such as `joint consensus`, `5` or `150 to 160 ms`. */
-function formatValue(field: FormFieldSpec, value: RawFieldInput, messages: Messages['dialogs']['settings']): string {
+function formatValue(field: FormFieldSpec, value: RawFieldInput, messages: SearchTexts['dialogs']['settings']): string {
   if (typeof value === 'boolean') return '';
   if (typeof value === 'string') return [messages.options[value] ?? value, formatUnit(field, messages)].join('');
   const [low, high] = value;
   return `${low === high ? low : `${low} ${messages.to} ${high}`}${formatUnit(field, messages)}`;
 }
 
-function formatUnit(field: FormFieldSpec, messages: Messages['dialogs']['settings']): string {
+function formatUnit(field: FormFieldSpec, messages: SearchTexts['dialogs']['settings']): string {
   return 'unit' in field ? ` ${messages[field.unit]}` : '';
 }
 
@@ -104,8 +104,8 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
     appStore.setState({ firstVisit: false });
     return seekStep(found.step);
   }
-  const texts = getMessages(language);
-  const textsByLanguage = { [language]: texts, en };
+  const texts = getSearchTexts(language);
+  const textsByLanguage = { [language]: texts, en: englishTexts };
   const { scenario, broken, harm } = found;
   const getName = (address: number): string => getHostLabel(scenario, address);
   const stops = buildNarrationStops(

@@ -8,12 +8,11 @@ import { useAppState } from '../../../page/state/hooks.ts';
 import { openDialog } from '../../../page/state/open-dialog.ts';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import { SelectField } from '../../../page/windows/fields.tsx';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { getHostLabel } from '../../../run/scenario/types.ts';
-import type { Messages } from '../../../texts/index.ts';
 import { affectsLivenessOnly } from '../model/methods.ts';
 import {
   describeDecisiveEvent,
@@ -37,11 +36,12 @@ import {
   useSearchSession,
 } from '../state/search-store.ts';
 import { type FoundScenario, isMinimizationObjective, type SearchObjective, type SearchTask } from '../state/task.ts';
+import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 import { FoundRunEventList, openFoundRun } from './found-run.tsx';
 
 /** Shows the search next to the experiments, or on its own page when opened for a specific search. */
 export default function SearchPage({ part }: ToolSlotProps['experiment']) {
-  const { findRun: messages } = useText();
+  const { findRun: messages } = useToolTexts(getSearchTexts);
   const request = useStore(searchRequestStore);
   const search = request !== null && <SearchPanel key={JSON.stringify(request)} {...request} />;
   return part === '' ? (
@@ -67,7 +67,7 @@ export default function SearchPage({ part }: ToolSlotProps['experiment']) {
  * can.
  */
 function ObjectiveList() {
-  const { findRun: messages, brokenRules } = useText();
+  const { findRun: messages, brokenRules } = useToolTexts(getSearchTexts);
   const request = useStore(searchRequestStore);
   const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
   const hasBegun = useAppState(({ cursor }) => cursor.step > 0);
@@ -109,7 +109,7 @@ function ObjectiveList() {
 
 /** Runs a search for a violation, or for the shortest run to the current position, and shows its state. */
 function SearchPanel({ aim, breaking }: SearchPageRequest) {
-  const text = useText();
+  const text = useToolTexts(getSearchTexts);
   const { findRun: messages } = text;
   const [task] = useState(() => createSearchTask(appStore.getState(), aim, breaking ?? null));
   const [isReached] = useState(() => {
@@ -158,7 +158,7 @@ function listBrokenRules({ breaking, scenario }: SearchTask): readonly BrokenRul
 }
 
 /** Describes the invariant or property to violate. Null if the heading is sufficient. */
-function describeObjective(aim: SearchObjective, { invariants }: Messages): string | null {
+function describeObjective(aim: SearchObjective, { invariants }: SearchTexts): string | null {
   if ('source' in aim) return aim.source === TWO_LEADERS_PROPERTY ? null : aim.source;
   return aim.kind === 'rule' ? `${invariants[aim.rule].title}: ${invariants[aim.rule].statement}` : null;
 }
@@ -179,7 +179,7 @@ function SearchStatus(session: SearchSession) {
 }
 
 function SearchProgressBar({ seconds, state, reports }: SearchSession) {
-  const { findRun: messages } = useText();
+  const { findRun: messages } = useToolTexts(getSearchTexts);
   const spentMs = getElapsedSearchMs(reports);
   const all = Object.values(reports);
   const events = all.reduce((sum, report) => sum + report.events, 0);
@@ -213,7 +213,7 @@ const MAX_PREVIEW_LENGTH = 20;
 /** Shows the found run and a button to open it. */
 function FoundResult(props: { readonly task: SearchTask; readonly found: FoundScenario; readonly isOver: boolean }) {
   const { task, found, isOver } = props;
-  const text = useText();
+  const text = useToolTexts(getSearchTexts);
   const { findRun: messages } = text;
   const button = useRef<HTMLButtonElement>(null);
   const name = (address: number): string => getHostLabel(found.scenario, address);
@@ -244,7 +244,7 @@ function FoundResult(props: { readonly task: SearchTask; readonly found: FoundSc
 
 /** Offers searches for the other invariants that the broken rule can violate. */
 function OtherViolationLinks({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
-  const { findRun: messages, invariants } = useText();
+  const { findRun: messages, invariants } = useToolTexts(getSearchTexts);
   const violable = isMinimizationObjective(task.aim)
     ? []
     : listBrokenRules(task).flatMap((name) => getBrokenRule(name).falls ?? []);
@@ -272,7 +272,7 @@ function OtherViolationLinks({ task, found }: { readonly task: SearchTask; reado
 
 /** States exactly what was searched, and that finding nothing is no proof. */
 function NothingFound({ task, reports }: SearchSession) {
-  const text = useText();
+  const text = useToolTexts(getSearchTexts);
   const { findRun: messages } = text;
   const { random, exhaustive } = reports;
   const all = exhaustive?.all ?? null;
@@ -294,7 +294,7 @@ function NothingFound({ task, reports }: SearchSession) {
 
 /** Selects the search's time limit. After the search has ended, selecting one restarts it. */
 function TimeLimitPicker({ task, seconds, state }: SearchSession) {
-  const { findRun: messages } = useText();
+  const { findRun: messages } = useToolTexts(getSearchTexts);
   const choose = (length: SearchTimeLimitSeconds): void => {
     if (state === 'ended') beginSearch({ ...task, seed: task.seed + 1 }, length);
     else setSearchTimeLimit(length);

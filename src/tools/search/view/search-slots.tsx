@@ -4,19 +4,19 @@ import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useCurrentTimeline } from '../../../page/state/hooks.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useText } from '../../../page/state/text.ts';
+import { useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 import type { BackgroundJobHandle } from '../../../runner/background-job.ts';
-import type { Messages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';
 import { findDecisiveStep, getRolloutHitRate } from '../model/outcome-probability.ts';
 import type { StepRolloutCounts } from '../model/search.ts';
 import { describeProbabilityJump } from '../say.ts';
 import { createSearchTask, openSearchPage, startSearchWorker } from '../state/search-store.ts';
+import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 
 /** The state of the analysis that finds the event at which a run's outcome was decided. */
 interface DecisiveStepAnalysis {
@@ -58,7 +58,7 @@ export function stopDecisiveStepAnalysis(): void {
 
 /** A button next to a violation that finds the event that made it likely, and then jumps to that event. */
 export function FindDecisiveStepButton({ timeline, rule, step }: ToolSlotProps['violation']) {
-  const text = useText();
+  const text = useToolTexts(getSearchTexts);
   const { findRun: messages } = text;
   const analysis = useAnalysis(timeline);
   const isAsked = analysis?.step === step;
@@ -82,7 +82,7 @@ export function FindDecisiveStepButton({ timeline, rule, step }: ToolSlotProps['
 
 /** At the decisive event, shows how much it raised the probability of the violation. */
 export function DecisiveStepNote({ timeline, step }: ToolSlotProps['sentence']) {
-  const text = useText();
+  const text = useToolTexts(getSearchTexts);
   const analysis = useAnalysis(timeline);
   const decision = analysis === null ? null : findDecisiveStep(analysis.chances);
   const violation = timeline.violations.find((other) => other.step === analysis?.step);
@@ -114,7 +114,7 @@ export function ViolationProbabilityStrip({ timeline, span, width, base }: ToolS
 
 /** A button next to a rule or property that searches for a matching run. `what` names the rule for screen readers. */
 export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {
-  const { findRun: messages } = useText();
+  const { findRun: messages } = useToolTexts(getSearchTexts);
   const { label, named } = getButtonLabels(goal, messages);
   if (useCurrentTimeline().spec.recorded !== undefined && breaking === undefined) return null;
   return (
@@ -125,7 +125,7 @@ export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlo
 }
 
 /** Picks the label: find the harm of a broken rule, find an example of a "sometimes" property, or find a violation. */
-function getButtonLabels({ kind }: SearchGoal, messages: Messages['findRun']) {
+function getButtonLabels({ kind }: SearchGoal, messages: SearchTexts['findRun']) {
   if (kind === 'anyRule') return { label: messages.buttonHarm, named: messages.buttonHarmFor };
   if (kind === 'sometimes') return { label: messages.buttonShow, named: messages.buttonShowFor };
   return { label: messages.button, named: messages.buttonFor };
@@ -148,7 +148,7 @@ export function setUpcomingFoundEvent(last: UpcomingFoundEvent): void {
  * A button shown just before the found run's decisive event, which plays that event. A stop describes what it will do.
  */
 export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event']) {
-  const { findRun: messages } = useText();
+  const { findRun: messages } = useToolTexts(getSearchTexts);
   const { last } = useStore(upcomingEventStore);
   if (last?.timeline !== timeline || last.step !== step + 1) return null;
   const kind = last.harm?.kind;

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { runToCompletionAsync } from '../../../../src/base/work.ts';
 import { runCommandLine } from '../../../../src/package/cli/command.ts';
 import { Timeline } from '../../../../src/run/timeline/timeline.ts';
-import { en } from '../../../../src/texts/en/index.ts';
 import { TOOL_CLI_COMMANDS } from '../../../../src/tools/commands.ts';
 import {
   buildRunFromTrace,
   findStepOfTraceLine,
   getRaftTakeoverAction,
 } from '../../../../src/tools/diagnose/model/own-raft/recorded-run.ts';
+import { en } from '../texts.ts';
 import { createSampleTrace } from './samples.ts';
 import {
   checkTraceLines,

@@ -1,0 +1,24 @@
+import { assert } from '../base/assert.ts';
+import { weakMemoize } from '../base/memoize.ts';
+import { getMessages, type Language, type Messages } from './index.ts';
+
+/** The result of an eager `import.meta.glob` over a tool's language folders, keyed by paths such as `./en/index.ts`. */
+type LanguageModules<T> = Readonly<Record<string, T>>;
+
+/**
+ * Returns a function that picks a language's module, or the English one if the tool is not translated. A tool's chunk
+ * has its texts in all languages, so switching the language never waits for a tool and cannot fail because of one.
+ */
+export function selectByLanguage<T>(modules: LanguageModules<T>): (language: Language) => T {
+  const byFolder = new Map(Object.entries(modules).map(([path, module]) => [path.split('/')[1], module]));
+  const english = byFolder.get('en');
+  assert(english !== undefined, 'a tool has English texts');
+  return (language) => byFolder.get(language) ?? english;
+}
+
+/** Like `selectByLanguage`, but adds the page's messages. The result keeps its identity, so React can memoize on it. */
+export function extendMessages<T extends object>(modules: LanguageModules<T>): (language: Language) => Messages & T {
+  const select = selectByLanguage(modules);
+  const merge = weakMemoize((own: T) => weakMemoize((messages: Messages) => ({ ...messages, ...own })));
+  return (language) => merge(select(language))(getMessages(language));
+}

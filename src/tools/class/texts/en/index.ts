@@ -1,0 +1,3 @@
+import { theClass } from './class.ts';
+
+export const messages = { theClass };

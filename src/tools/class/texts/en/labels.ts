@@ -1,0 +1,4 @@
+/** The texts that the tool shows before its chunks have loaded. */
+export const labels = {
+  command: 'Ask the class…',
+};

@@ -1,0 +1,3 @@
+import { experiments } from './experiments.ts';
+
+export const messages = { experiments };

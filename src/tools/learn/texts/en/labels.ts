@@ -1,0 +1,8 @@
+import { path } from './path.ts';
+
+/** The texts that the tool shows before its chunks have loaded. The path's are part of a scene's first headline. */
+export const labels = {
+  onPath: (place: number, all: number) => `Scene ${place} of ${all}`,
+  toPractise: 'Practise what you have learned',
+  path,
+};

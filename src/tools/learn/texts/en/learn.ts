@@ -1,0 +1,17 @@
+/** Texts for the Learn page. */
+export const learn = {
+  title: 'Learn Raft in ten scenes',
+  about: (minutes: number, done: number) =>
+    `They take ${minutes} minutes. ${done === 0 ? 'Each leads to the next.' : `You have done ${done} of them.`}`,
+  search: 'Find a scene',
+  examples: 'Find a scene: votedFor, Figure 8, §5.4.2',
+  none: 'No scene has these words. Try one of the subjects below.',
+  subjects: (scenes: number) => `All ${scenes} scenes by subject`,
+  others: 'Other protocols',
+  aboutOthers: 'Clocks, peer-to-peer networks, simpler elections and Paxos',
+  myths: 'True or false?',
+  aboutMyths: 'People often say these things. Each opens the scene that puts it to the test.',
+  goal: (goal: string, minutes: number, slide: string | null) =>
+    `${goal} ${minutes} min${slide === null ? '' : ` · ${slide}`}`,
+  quoted: (statement: string) => `Is it true? “${statement}”`,
+};

@@ -1,0 +1,17 @@
+import type { learn as english } from '../en/learn.ts';
+
+export const learn: typeof english = {
+  title: '十个场景学会 Raft',
+  about: (minutes, done) =>
+    `共需 ${minutes} 分钟。${done === 0 ? '每个场景都通向下一个。' : `您已完成其中 ${done} 个。`}`,
+  search: '查找场景',
+  examples: '查找场景：votedFor、图 8、§5.4.2',
+  none: '没有场景含有这些词。请试试下面的主题。',
+  subjects: (scenes) => `按主题浏览全部 ${scenes} 个场景`,
+  others: '其他协议',
+  aboutOthers: '时钟、对等网络、更简单的选举和 Paxos',
+  myths: '对还是错？',
+  aboutMyths: '人们常这样说。每句话都会打开检验它的场景。',
+  goal: (goal, minutes, slide) => `${goal} ${minutes} 分钟${slide === null ? '' : ` · ${slide}`}`,
+  quoted: (statement) => `这样说对吗？“${statement}”`,
+};

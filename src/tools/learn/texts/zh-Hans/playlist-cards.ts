@@ -1,0 +1,26 @@
+import type { playlistCards as english } from '../en/playlist-cards.ts';
+
+export const playlistCards: typeof english = {
+  heading: '播放列表',
+  shortLecture: '45 分钟讲座',
+  lecture: '90 分钟讲座',
+  own: '您的播放列表',
+  about: (scenes, minutes) => `${scenes} 个场景，${minutes} 分钟`,
+  empty: '打开一个主题并添加场景。打开其链接的人会按同样的顺序看到同样的场景。',
+  open: '打开',
+  openList: (name) => `打开：${name}`,
+  present: '演示',
+  presentList: (name) => `演示：${name}`,
+  copy: '复制链接',
+  copyList: (name) => `复制链接：${name}`,
+  clear: '清空',
+  add: '加入播放列表',
+  addThis: (title) => `将“${title}”加入您的播放列表`,
+  full: (most) => `一个播放列表最多包含 ${most} 个场景。`,
+  isIn: '已在您的播放列表中',
+  remove: (title) => `移除“${title}”`,
+  earlier: (title) => `将“${title}”前移`,
+  later: (title) => `将“${title}”后移`,
+  place: (place, all) => `${place} / ${all}`,
+  previous: (title) => `上一个场景：${title}`,
+};

@@ -1,0 +1,7 @@
+import { extendMessages } from '../../../texts/tool-texts.ts';
+import type { messages } from './en/index.ts';
+
+/** Returns the tool's texts together with those of the page. */
+export const getLectureTexts = extendMessages(
+  import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
+);

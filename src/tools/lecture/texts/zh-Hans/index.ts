@@ -1,0 +1,8 @@
+import type { Translated } from '../../../../texts/text.ts';
+import type { messages as english } from '../en/index.ts';
+import { author } from './author.ts';
+import { speaker } from './speaker.ts';
+
+const own = { author, speaker };
+
+export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;

@@ -1,0 +1,58 @@
+import type { figures as english } from '../en/figures.ts';
+import { labels } from './labels.ts';
+
+/** Pictures that people take away, and the window that makes them. */
+export const figures: typeof english = {
+  title: labels.title,
+  about: labels.about,
+  open: labels.open,
+  /** A view as a file. */
+  picture: {
+    room: '教室里看到的全部画面，连同标题',
+    heading: '此刻的图片',
+    about: 'SVG 与用于 LaTeX 的 TikZ 在任何尺寸下都清晰。Mermaid 和 Markdown 列出消息。',
+    of: '内容',
+    failed: '浏览器无法生成这张图片。请换另一种文件。',
+    ground: '底色',
+    grounds: { light: '浅色', dark: '深色' },
+    width: 'PNG 的宽度',
+    pixels: (width) => `${width} 像素`,
+    stretch: '此刻之前的时间',
+    ms: (ms) => (ms < 1000 ? `${ms} 毫秒` : `${ms / 1000} 秒`),
+    all: '从头开始',
+    aboutStretch: '时空图、录像和消息列表（Mermaid 与 Markdown）显示这段时间。',
+  },
+  /** The time before a moment as an animation. */
+  recording: {
+    heading: '录像',
+    about: (seconds) => `动画在此刻结束，长 ${seconds} 秒。`,
+    pace: '每秒显示',
+    drawn: (percent) => `已绘制 ${percent}%`,
+    stop: '停止',
+    impossible: (kind) => `这个浏览器无法制作 ${kind} 视频。请换另一种视频，或存为 GIF。`,
+    failed: '无法制作录像。请缩短时间，或存为 GIF。',
+  },
+  /** The stops of a scene on paper. */
+  handout: {
+    heading: '把本场景的各站印在纸上',
+    about: '讲义包含各道题目，连环画包含每一站。浏览器的打印窗口也可以存为 PDF。',
+    of: '图片显示',
+    fitting: '每一站所讲的内容',
+    print: { handout: '打印带题目的讲义', key: '打印答案', strip: '打印连环画' },
+    part: (number, before) => `第 ${number} 部分。请做完第 ${before} 部分再看，因为它会透露一些答案。`,
+    key: '答案',
+  },
+  course: {
+    title: labels.course,
+    link: '给学生的链接',
+    frames: '嵌入课程页面的框架代码',
+    copy: '复制',
+    copied: '已复制。',
+    savePage: '保存包含安排和框架的页面',
+    questions: '题目：用于 Moodle 或打印',
+    coming: '正在运行各个场景，以得出题目的答案。',
+    aboutQuestions: 'Moodle 可以导入 GIFT，电子表格可以打开 CSV。浏览器的打印窗口可以存为 PDF。',
+    plan: '时间安排',
+    columns: ['分钟', '场景', '题数'],
+  },
+};

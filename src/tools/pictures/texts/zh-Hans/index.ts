@@ -1,0 +1,7 @@
+import type { Translated } from '../../../../texts/text.ts';
+import type { messages as english } from '../en/index.ts';
+import { figures } from './figures.ts';
+
+const own = { figures };
+
+export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;

@@ -1,0 +1,6 @@
+/** The texts that the tool shows before its chunks have loaded. */
+export const labels = {
+  questions: 'Questions',
+  lab: 'Which rule is missing?',
+  drawnLogs: 'Are these logs possible?',
+};

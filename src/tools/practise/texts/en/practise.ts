@@ -1,0 +1,19 @@
+import { labels } from './labels.ts';
+
+/** Texts for the Practise page. */
+export const practise = {
+  questions: labels.questions,
+  about: (right: number, all: number) =>
+    right === 0
+      ? 'Say what will happen, then watch the cluster do it. The questions never run out.'
+      : `You got ${right} of the ${all} questions of the scenes right. After them come random ones.`,
+  answer: 'Answer one',
+  choose: 'Choose a subject, or print questions',
+  subject: 'Ask me about',
+  anything: 'Anything about Raft',
+  count: (right: number, all: number) =>
+    right > 0 ? `${right} of ${all} right` : all === 1 ? '1 question' : `${all} questions`,
+  lab: { about: 'All servers break the same rule of Raft. Find out which.', start: 'Start the servers' },
+  found: (found: number, all: number) => `You have found ${found} of ${all}.`,
+  logs: { about: 'Write down some logs, and see how Raft gets there, or why it never can.', start: 'Write logs' },
+};

@@ -1,0 +1,11 @@
+import type { Translated } from '../../../../texts/text.ts';
+import type { messages as english } from '../en/index.ts';
+import { drawnLogs } from './drawn-logs.ts';
+import { lab } from './lab.ts';
+import { practise } from './practise.ts';
+import { randomQuestions } from './random-questions.ts';
+import { tasks } from './tasks.ts';
+
+const own = { drawnLogs, lab, randomQuestions, tasks, practise };
+
+export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;

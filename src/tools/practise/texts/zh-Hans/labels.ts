@@ -1,0 +1,7 @@
+import type { labels as english } from '../en/labels.ts';
+
+export const labels: typeof english = {
+  questions: '题目',
+  lab: '少了哪条规则？',
+  drawnLogs: '这些日志可能出现吗？',
+};

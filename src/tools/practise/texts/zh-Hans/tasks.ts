@@ -1,0 +1,48 @@
+import type { tasks as english } from '../en/tasks.ts';
+
+/** 由引擎检查的任务。每个任务的标题、提示和原因写在它自己的文件里。 */
+export const tasks: typeof english = {
+  title: (all) => `用 ${all} 个任务来练习`,
+  about: (solved) =>
+    solved === 0 ? '用几次操作让集群做到某件事。模拟器会检查您是否做到。' : `您已完成其中 ${solved} 个。`,
+  levels: { easy: '简单', medium: '中等', hard: '困难' },
+  number: (number, all) => `任务 ${number}（共 ${all} 个）`,
+  acts: (number) => `${number} 次操作`,
+  youHave: (most) => `您可以操作 ${most} 次。`,
+  left: (left, most) => `${most} 次操作还剩 ${left} 次。等待不算操作。`,
+  begin: '开始',
+  region: '您的操作',
+  firstAct: '请点击一台服务器、一个客户端、一条链路或一条消息。',
+  at: (ms) => `在 ${ms} ms`,
+  without: {
+    crash: '不可以让服务器崩溃。',
+    freeze: '不可以暂停服务器。',
+    timeOut: '不可以使用“立即超时”。',
+    cut: '不可以切断链路。',
+    message: '不可以干预消息。',
+    command: '不可以发送命令。',
+  },
+  forbidden: '您的某次操作在这个任务里不被允许。请撤销它，或重新开始。',
+  notAllowed: '不允许',
+  tooMany: (used, most) => `您已操作 ${used} 次，而任务只允许 ${most} 次。请重新开始。`,
+  reachedAnyway: '您达到了目标，但这次不算。',
+  wait: '让时间流逝',
+  pause: '暂停',
+  again: '重新开始',
+  hint: '给我提示',
+  showSolution: '演示一种解法',
+  watching: (planned) => `这是一种用 ${planned} 次操作的解法。看完后请试着找出您自己的解法。`,
+  tryYourself: '自己试一试',
+  solved: (used) => `用 ${used} 次操作完成`,
+  solvedBefore: (used) => `已用 ${used} 次操作完成`,
+  shown: (used) => `一种用 ${used} 次操作的解法`,
+  link: '这个链接会播放该解法',
+  copy: '复制链接',
+  canBeShorter: (fewest) => `用 ${fewest} 次操作就能做到。`,
+  isShortest: '目前没有已知的更短解法。',
+  isRecord: (fewest) => `已知最短的解法要 ${fewest} 次操作。您打破了纪录。`,
+  next: (title) => `下一个：${title}`,
+  all: '全部任务',
+  noTask: (name, meant) =>
+    `没有名为“${name}”的任务。${meant === null ? '请从这个列表中选择。' : `您是指“${meant}”吗？`}`,
+};

@@ -1,0 +1,3 @@
+import { findRun } from './find-run.ts';
+
+export const messages = { findRun };
