@@ -45,6 +45,12 @@ function getSeries(spec: ClusterSpec, times: ElectionTiming): ElectionSeries {
   return series;
 }
 
+/** Simulates the rest of the series in time slices. */
+function useSimulation(series: ElectionSeries, isPaused: boolean): void {
+  const simulate = useCallback(() => series.simulate(), [series]);
+  useWork(simulate, { isPaused, renderSliceMs: 0 });
+}
+
 function withScenarioValue(choices: readonly number[], ownUs: number): readonly number[] {
   return [...new Set([...choices, ownUs / 1000])].sort((a, b) => a - b);
 }
@@ -61,8 +67,7 @@ function ElectionExperiment({ spec, isAsking }: SceneDiagramProps & { readonly s
   const shown = getSeries(spec, times);
   const [stopped, setStopped] = useState<ElectionSeries | null>(null);
   const isStopped = stopped === shown;
-  const simulate = useCallback(() => shown.simulate(), [shown]);
-  useWork(simulate, { isPaused: isStopped || isAsking, renderSliceMs: 0 });
+  useSimulation(shown, isStopped || isAsking);
   if (isAsking) return null;
   const range = labels.range(String(timeoutMs), String(2 * timeoutMs));
   return (

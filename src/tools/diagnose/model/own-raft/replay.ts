@@ -100,8 +100,7 @@ export function* buildTraceReplayEvents(
     if (equal?.length === 0 && message !== null) send(line, peer, server.id, message, request);
     const ends = equal?.pop();
     if (ends !== undefined) Object.assign(ends, { doomed: false, dueAtUs: atUs });
-    const isQuiet = ['MessageSent', 'Applied', 'WriteCompleted'].includes(type);
-    if (!isQuiet || marked.includes(line.place.nth)) add({ line, server, atUs, sends: [], ends });
+    if (needsEvent(line, marked)) add({ line, server, atUs, sends: [], ends });
     if (type === 'MessageSent' && message !== null) send(line, server.id, peer, message, request);
     if (answer !== null) send(line, server.id, peer, answer, message);
   }
@@ -109,6 +108,11 @@ export function* buildTraceReplayEvents(
     event.sends.filter(({ doomed }) => doomed).map((ends) => ({ ...event, atUs: ends.dueAtUs, sends: [], ends })),
   );
   return [...played, ...losses].sort((one, other) => one.atUs - other.atUs);
+}
+
+function needsEvent({ type, place }: TraceLineWithState['line'], marked: readonly number[]): boolean {
+  const isQuiet = ['MessageSent', 'Applied', 'WriteCompleted'].includes(type);
+  return !isQuiet || marked.includes(place.nth);
 }
 
 /** Whether an explanation from the built-in Raft's step also holds for the traced step. */
