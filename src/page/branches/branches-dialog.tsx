@@ -13,7 +13,6 @@ import { listActionsInRunOrder, type PlannedAction, replaceActionInRun } from '.
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { ariaRoleProps } from '../gestures/pointing.ts';
-import { isRunLong, useDeferredMount } from '../shared/throttled-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
@@ -30,7 +29,6 @@ export default function BranchesDialog() {
   const currentId = useAppState((state) => state.branchId);
   const current = branches.find(({ id }) => id === currentId);
   const [status, setStatus] = useState('');
-  const isListed = useDeferredMount(isRunLong());
   return (
     <ModalDialog title={labels.title} wide>
       <p className="window-note">{labels.about}</p>
@@ -38,7 +36,7 @@ export default function BranchesDialog() {
       <p role="status" className="window-note">
         {status}
       </p>
-      {current !== undefined && isListed && <ActionList branch={current} onEdited={setStatus} />}
+      {current !== undefined && <ActionList branch={current} onEdited={setStatus} />}
     </ModalDialog>
   );
 }

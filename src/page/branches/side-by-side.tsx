@@ -17,7 +17,7 @@ import { ClusterRing, useClusterLayout } from '../cluster/ring.tsx';
 import { DifferenceTable } from '../details/inspector-components.tsx';
 import { ariaRoleProps } from '../gestures/pointing.ts';
 import { describeStep } from '../headline/headline-content.ts';
-import type { RenderedStep } from '../shared/rendered-step.ts';
+import type { RenderedStep } from '../shared/displayed-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { useAppState } from '../state/hooks.ts';
 import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';

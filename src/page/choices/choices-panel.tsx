@@ -11,7 +11,7 @@ import { previewActionEvents } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import { hoverHighlightProps } from '../gestures/pointing.ts';
 import { Button } from '../shared/button.tsx';
-import { useThrottledStep } from '../shared/throttled-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { appStore, isSameSelection } from '../state/store.ts';
@@ -24,7 +24,7 @@ export default function ChoicesPanel() {
   const text = useText();
   const labels = text.choices;
   const name = useHostNamer();
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   const heading = useRef<HTMLHeadingElement>(null);
   const panel = useRef<HTMLElement>(null);
   const world = timeline.worldAt(step);

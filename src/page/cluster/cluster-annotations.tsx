@@ -5,7 +5,7 @@ import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../p
 import type { ClusterDrawContext } from '../../picture/figure/hosts.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSelectableProps } from '../gestures/pointing.ts';
-import type { RenderedStep } from '../shared/rendered-step.ts';
+import type { RenderedStep } from '../shared/displayed-step.ts';
 import { useAppState } from '../state/hooks.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';

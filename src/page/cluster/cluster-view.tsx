@@ -15,8 +15,8 @@ import {
 } from '../gestures/pointing.ts';
 import type { ZoomController } from '../gestures/zoom.ts';
 import { Button } from '../shared/button.tsx';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
-import { useClusterRenderedStep } from '../shared/rendered-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { type MenuTarget, openMenu } from '../state/open-menu.ts';
 import { loadWithRetry } from '../state/resource-loading.ts';
@@ -37,7 +37,7 @@ export function ClusterView() {
   const text = useText();
   const [box, size] = useElementSize<HTMLDivElement>();
   const zoom = Math.max(1, Math.min(size.width / MAX_UNSCALED_SIZE.width, size.height / MAX_UNSCALED_SIZE.height));
-  const drawn = useClusterRenderedStep();
+  const drawn = useDisplayedStep('picture');
   const baseScene = useClusterLayout(drawn, { width: size.width / zoom, height: size.height / zoom });
   const svg = useRef<SVGSVGElement>(null);
   const drawing = useRef<SVGGElement>(null);

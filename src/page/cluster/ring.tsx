@@ -4,8 +4,8 @@ import { buildHostFigure, type ClusterDrawContext } from '../../picture/figure/h
 import { type ClusterLayout, findHostByAddress, layOutCluster } from '../../picture/layout/cluster-layout.ts';
 import type { Size } from '../../picture/layout/point.ts';
 import { findSelectionForElement } from '../gestures/pointing.ts';
+import type { RenderedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
-import type { RenderedStep } from '../shared/rendered-step.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';

@@ -13,13 +13,13 @@ import type { DecisionExplanation } from '../../texts/types.ts';
 import { getElementCentre } from '../gestures/pointing.ts';
 import { buildHeadline, useTextContext } from '../headline/headline-content.ts';
 import { Button } from '../shared/button.tsx';
-import { isRunLong, type TimelineStep, type TimelineStepWithLength } from '../shared/throttled-step.ts';
+import type { DisplayedStep, TimelineStep } from '../shared/displayed-step.ts';
 import { useWork } from '../shared/use-work.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
 import { showRuleInSummary } from '../state/panels.ts';
 import { isAwaitingAnswer } from '../state/quiz.ts';
-import { appStore } from '../state/store.ts';
+import { appStore, isRunLong } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import { type ChangedValue, formatPersistentState, formatVolatileState, listServerChanges } from './changes.ts';
 import { ConsistencyViolationNote } from './client-panel.tsx';
@@ -40,7 +40,7 @@ import {
 import { explainEvent } from './reason.ts';
 
 /** Details panel for an event: its explanation, the compared values, the state changes, and its causes and effects. */
-export function EventPanel({ timeline, step, steps, i }: TimelineStepWithLength & { readonly i: number | null }) {
+export function EventPanel({ timeline, step, steps, i }: Omit<DisplayedStep, 'world'> & { readonly i: number | null }) {
   const texts = useTextContext();
   const { text, name } = texts;
   const isComparing = useAppState(({ compared }) => compared !== null);

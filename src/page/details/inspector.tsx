@@ -12,9 +12,9 @@ import type { Messages } from '../../texts/index.ts';
 import { manualSchedulingStore } from '../choices/scheduling.ts';
 import { Button } from '../shared/button.tsx';
 import { ClaimStatus } from '../shared/claim-state.tsx';
+import { useDeferredIfRunIsLong, useDisplayedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
 import { ScanProgressBar, useScans } from '../shared/scan-progress.tsx';
-import { useDeferredIfRunIsLong, useThrottledStep } from '../shared/throttled-step.ts';
 import { useClaims, useWatches } from '../state/debug-queries.ts';
 import { useAppState, useWorldAtCursor } from '../state/hooks.ts';
 import { isAwaitingAnswer } from '../state/quiz.ts';
@@ -74,12 +74,12 @@ export default function Inspector() {
 }
 
 function CurrentEvent() {
-  return <EventPanel {...useThrottledStep()} i={null} />;
+  return <EventPanel {...useDisplayedStep()} i={null} />;
 }
 
 function Selected({ selection }: { readonly selection: Selection }) {
   const { world } = useWorldAtCursor();
-  const { timeline, steps } = useThrottledStep();
+  const { timeline, steps } = useDisplayedStep();
   switch (selection.kind) {
     case 'server':
     case 'client': {
@@ -174,7 +174,7 @@ const PLOT_SIZE = { width: 240, height: 28 };
 function Watches() {
   const labels = useText().watches;
   const queries = useWatches();
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   if (queries.length === 0) return null;
   return (
     <InspectorSection title={labels.title}>

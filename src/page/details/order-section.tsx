@@ -11,12 +11,7 @@ import { findDivergenceStep } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { Button } from '../shared/button.tsx';
 import { getCausalCones } from '../shared/cones.ts';
-import {
-  isRunLong,
-  type TimelineStepWithLength,
-  useDeferredIfRunIsLong,
-  useDeferredMount,
-} from '../shared/throttled-step.ts';
+import { type DisplayedStep, useDeferredIfRunIsLong } from '../shared/displayed-step.ts';
 import { useWork } from '../shared/use-work.ts';
 import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { appStore } from '../state/store.ts';
@@ -112,18 +107,16 @@ export function CompareEventButton({ step }: Pick<Props, 'step'>) {
  */
 function Differences(props: Props & { readonly other: Branch; readonly otherStep: number }) {
   const { timeline, step, other, otherStep } = useDeferredIfRunIsLong(props);
-  const isDue = useDeferredMount(isRunLong());
   const { order } = useText();
   const found = useMemo(
-    () => (isDue ? diffWorlds(other.timeline.worldAt(otherStep), timeline.worldAt(step)) : null),
-    [isDue, timeline, step, other, otherStep],
+    () => diffWorlds(other.timeline.worldAt(otherStep), timeline.worldAt(step)),
+    [timeline, step, other, otherStep],
   );
   const divergenceStep = useMemo(
     () => (other.timeline === timeline ? null : findDivergenceStep(other.timeline, timeline)),
     [timeline, other],
   );
   const { seekStep } = appStore.getState();
-  if (found === null) return null;
   return (
     <InspectorSection title={order.differs}>
       {divergenceStep !== null && (
@@ -243,7 +236,7 @@ function CausalPath({ timeline, links }: { readonly timeline: Timeline; readonly
  * Shows, for each other host, where the event's causal past ends and its causal future begins, as buttons that seek
  * there. Renders nothing during playback.
  */
-export function CausalConesSection({ timeline, step, steps }: TimelineStepWithLength) {
+export function CausalConesSection({ timeline, step, steps }: Omit<DisplayedStep, 'world'>) {
   const { order } = useText();
   const isPlaying = useAppState((state) => state.playing);
   const cones = useMemo(

@@ -11,8 +11,8 @@ import { openMenuAtPointer } from '../gestures/pointing.ts';
 import { describeStep } from '../headline/headline-content.ts';
 import { Button } from '../shared/button.tsx';
 import { useSelectedCausalCones } from '../shared/cones.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { useScans } from '../shared/scan-progress.tsx';
-import { useThrottledStep } from '../shared/throttled-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -33,7 +33,7 @@ const DEFAULT_FILTER: EventListFilter = { kind: 'all', host: null, folds: true }
 
 /** Virtualized list of the run's events that follows the cursor. A click or Enter seeks to an event. */
 export default function EventsView() {
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   const [filter, setFilter] = useState<EventListFilter>(DEFAULT_FILTER);
   const [searchInput, setSearchInput] = useState('');
   const [measure, size] = useElementSize<HTMLDivElement>();

@@ -3,8 +3,8 @@ import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { Button } from '../shared/button.tsx';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { useSceneTitle } from '../shared/playlist-schedule.ts';
-import { useThrottledStep } from '../shared/throttled-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getWorldAtCursor, useAppState, useAppStateShallow, useCurrentTimeline } from '../state/hooks.ts';
@@ -24,7 +24,7 @@ import { findLatestViolation } from './headline-content.ts';
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
 export function HeadlineActions() {
   const { beat, narration } = useText();
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   const broken = useAppState(findLatestViolation);
   const isSurprise = useAppState(
     (state) => findOriginalSceneBranch(state) !== null || getDisplayedQuestion(state)?.stage === 'resolved',

@@ -9,7 +9,7 @@ import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import type { TimelineStep } from '../shared/throttled-step.ts';
+import type { TimelineStep } from '../shared/displayed-step.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getWorldAtCursor } from '../state/hooks.ts';
 import {

@@ -5,7 +5,7 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
 import { ViolationIcon } from '../../picture/marks/icons.tsx';
 import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
-import { useScreenReaderStep, useThrottledStep } from '../shared/throttled-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { growFromClickedCard, useEnterAnimation } from '../shell/motion.ts';
 import { useAppState, useAppStateShallow } from '../state/hooks.ts';
@@ -37,7 +37,7 @@ function splitMainText(text: string): readonly [large: string, small: string] {
 /** The main caption, which describes what the picture shows. */
 export function Headline() {
   const texts = useTextContext();
-  const paced = useThrottledStep();
+  const paced = useDisplayedStep();
   // Re-render when the loaded tools change, because they can modify the headline.
   useTools();
   const content = useAppStateShallow((state) => buildHeadline(state, texts, paced));
@@ -97,7 +97,7 @@ function toSelection(light: NonNullable<FocusJson['light']>): Selection {
  */
 function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly content: HeadlineContent }) {
   const texts = useTextContext();
-  const slow = useScreenReaderStep();
+  const slow = useDisplayedStep('speech');
   const playing = useAppState((state) => state.playing);
   const answers = useAppState((state) => describeAnswers(state, texts));
   const parts = kind === 'answer' ? [tag, answers, main] : [tag, above, main, below, answers];

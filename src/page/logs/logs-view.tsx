@@ -39,7 +39,7 @@ import {
 import { watchLongPress } from '../gestures/zoom.ts';
 import { Button } from '../shared/button.tsx';
 import { useCausalConeClassName } from '../shared/cones.ts';
-import { type RenderedStep, useLogsRenderedStep } from '../shared/rendered-step.ts';
+import { type RenderedStep, useDisplayedStep } from '../shared/displayed-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
@@ -95,7 +95,7 @@ function useIsDebugging(): boolean {
 }
 
 function useLogViewOptions(isDebugging: boolean, height: number): LogViewOptions {
-  const drawn = useLogsRenderedStep();
+  const drawn = useDisplayedStep('picture');
   const scenario = useAppState((state) => state.scenario);
   const playing = useAppState((state) => state.playing);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));

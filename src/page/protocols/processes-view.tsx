@@ -6,8 +6,8 @@ import { drawLogEntry } from '../../picture/figure/log-row.ts';
 import { buildProcessTable } from '../../picture/figure/processes.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { ariaRoleProps } from '../gestures/pointing.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
-import { useLogsRenderedStep } from '../shared/rendered-step.ts';
 import { useAppState } from '../state/hooks.ts';
 import { isAwaitingAnswer } from '../state/quiz.ts';
 import { shouldShowFileSystemComparison } from '../state/spoiler-guards.ts';
@@ -21,7 +21,7 @@ const FileSystemComparison = lazyComponent(() => import('./file-systems.tsx'));
 export default function ProcessesView() {
   const text = useText();
   const name = useHostNamer();
-  const { timeline, step, world } = useLogsRenderedStep();
+  const { timeline, step, world } = useDisplayedStep('picture');
   const isCompared = useAppState(shouldShowFileSystemComparison);
   const asking = useAppState(isAwaitingAnswer);
   const isPresenting = useAppState(isPresentationMode);

@@ -3,7 +3,7 @@ import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
 import { type LamportAndTermRow, listLamportAndTermRows } from '../../run/timeline/two-clocks.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { Button } from '../shared/button.tsx';
-import { useThrottledStep } from '../shared/throttled-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import type { SceneDiagramProps } from '../state/diagram-options.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -14,7 +14,7 @@ const MAX_ROWS = 80;
 /** Compares how a Lamport clock and Raft's term change over the same events, up to the cursor. */
 export default function LamportVersusTermTable({ isAsking }: SceneDiagramProps) {
   const { twoClocks: labels } = useText();
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   const from = Math.max(1, step - MAX_ROWS + 1);
   const rows = useMemo(() => listLamportAndTermRows(timeline, from, step), [timeline, from, step]);
   return (

@@ -13,7 +13,7 @@ import type { RuleName } from '../../raft/rules/catalog.ts';
 import { findLastVoteDecision, type VoteDecisionStep } from '../../run/timeline/vote-step.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { useThrottledStep } from '../shared/throttled-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import type { SceneDiagramProps } from '../state/diagram-options.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 
@@ -33,7 +33,7 @@ const RULES: Partial<Record<RaftVoteCodeLine, RuleName>> = {
  */
 export default function RequestVoteComparison({ isAsking }: SceneDiagramProps) {
   const { voteCode: labels } = useText();
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   const name = useHostNamer();
   const last = useMemo(() => (isAsking ? null : findLastVoteDecision(timeline, step)), [timeline, step, isAsking]);
   const isSlide = timeline.spec.broken.includes('voteInNewerTermOnly');

@@ -20,7 +20,7 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { EventLinkList } from '../details/inspector-components.tsx';
 import { Button } from '../shared/button.tsx';
-import { useThrottledStep } from '../shared/throttled-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { openPanel, requestedRuleStore } from '../state/panels.ts';
@@ -33,7 +33,7 @@ import { useHostNamer, useText } from '../state/text.ts';
 export default function RaftSummaryView() {
   const text = useText();
   const { summary: labels } = text;
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   const tally = useTally();
   const asked = useStore(requestedRuleStore);
   const page = useRef<HTMLDivElement>(null);

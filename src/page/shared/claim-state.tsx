@@ -6,8 +6,8 @@ import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { Button } from './button.tsx';
+import { useDisplayedStep } from './displayed-step.ts';
 import { ScanProgressBar, useScans } from './scan-progress.tsx';
-import { useRerenderOnRunGrowth } from './throttled-step.ts';
 
 const STRIP_SIZE = { width: 240, height: 14 };
 
@@ -27,8 +27,7 @@ export function highlightsWhereClaimHolds({ claim }: Query): boolean {
  */
 export function ClaimStatus({ claim, onSeek = () => undefined }: Props) {
   const { claims: labels, verdictText } = useText();
-  const timeline = useCurrentTimeline();
-  useRerenderOnRunGrowth();
+  const { timeline } = useDisplayedStep();
   const scan = getClaimScan(timeline, claim);
   const scanning = useScans([scan], timeline.steps);
   const { verdict } = scan;

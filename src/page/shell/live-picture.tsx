@@ -40,15 +40,13 @@ function onResize(listener: () => void): () => void {
 
 interface Props {
   readonly layout?: ScreenLayout;
-  /** Mounts each panel in its own task. Set when returning from a route page, which remounts the whole picture. */
-  readonly deferMount?: boolean;
 }
 
 /**
  * The main view: the headline, the cluster, and the panels and answers beside it. Desktop, presentation, phone and
  * embedded modes all use it and differ only in font size and layout.
  */
-export default function LivePicture({ layout: given, deferMount = false }: Props) {
+export default function LivePicture({ layout: given }: Props) {
   const viewportLayout = useSyncExternalStore(onResize, getViewportLayout);
   const layout = given ?? viewportLayout;
   const isPresenting = useAppState(isPresentationMode);
@@ -65,7 +63,7 @@ export default function LivePicture({ layout: given, deferMount = false }: Props
           <ToolSlot at="head" />
         </ErrorBoundary>
       </div>
-      <PanelSlot views={main} isMain deferMount={deferMount} />
+      <PanelSlot views={main} isMain />
       <div className="live-asks">
         <ErrorBoundary>
           <AnswersOrTool />
@@ -82,7 +80,7 @@ export default function LivePicture({ layout: given, deferMount = false }: Props
       {slots.length > 0 && (
         <div className="live-panels">
           {slots.map((views) => (
-            <PanelSlot key={views[0]} views={views} deferMount={deferMount || slots.length > 1} />
+            <PanelSlot key={views[0]} views={views} />
           ))}
         </div>
       )}

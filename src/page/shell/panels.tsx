@@ -1,10 +1,9 @@
-import { type ComponentType, type KeyboardEvent, useSyncExternalStore } from 'react';
+import { type ComponentType, type KeyboardEvent, useDeferredValue, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';
-import { useDeferredMount } from '../shared/throttled-step.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getSceneDiagram, useSceneDiagram } from '../state/diagram-options.ts';
 import { getWorldAtCursor, useAppState, useAppStateShallow } from '../state/hooks.ts';
@@ -19,7 +18,7 @@ import {
 } from '../state/panels.ts';
 import { getDisplayedQuestion } from '../state/quiz.ts';
 import { getLastReachedStop } from '../state/scene-stops.ts';
-import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../state/store.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode, isRunLong } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
 import { slideInFromRight, useEnterAnimation } from './motion.ts';
@@ -169,13 +168,10 @@ interface SlotProps {
   readonly isMain?: boolean;
 }
 
-/** A region that shows one of its views at a time. `deferMount` renders the content in a separate task. */
-export function PanelSlot({
-  views,
-  isMain = false,
-  deferMount = false,
-}: SlotProps & { readonly deferMount?: boolean }) {
-  const isReady = useDeferredMount(deferMount);
+/** A region that shows one of its views at a time. */
+export function PanelSlot({ views, isMain = false }: SlotProps) {
+  // In a long run, the content mounts in an interruptible render. During playback that render would rarely finish.
+  const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong());
   const active = useActiveView(views);
   const title = useTitles()[active];
   const box = useEnterAnimation<HTMLElement>(isMain ? null : 'opened', slideInFromRight);

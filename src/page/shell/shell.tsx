@@ -1,5 +1,5 @@
 import './shell.css';
-import { type MouseEvent, useState } from 'react';
+import type { MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { ClusterView } from '../cluster/cluster-view.tsx';
@@ -39,7 +39,6 @@ function getShellKind({ view: { mode }, firstVisit }: AppState) {
 export function AppShell() {
   const pictureKind = useAppState(getShellKind);
   const kind = useRoute() === null ? pictureKind : 'place';
-  const hasVisitedRoute = useWasEverTrue(kind === 'place');
   return (
     <div
       className={kind === 'place' ? 'shell-place' : `shell shell-${kind}`}
@@ -53,9 +52,7 @@ export function AppShell() {
       {kind === 'speaker' && <ToolSlot at="speaker" />}
       {(kind === 'first' || kind === 'desk' || kind === 'embed') && (
         <>
-          <main className="work">
-            {kind === 'first' ? <FirstVisit /> : <LivePicture deferMount={hasVisitedRoute} />}
-          </main>
+          <main className="work">{kind === 'first' ? <FirstVisit /> : <LivePicture />}</main>
           <ErrorBoundary>
             <PlaybackBar />
           </ErrorBoundary>
@@ -71,12 +68,6 @@ export function AppShell() {
       </div>
     </div>
   );
-}
-
-function useWasEverTrue(value: boolean): boolean {
-  const [hasBeen, setHasBeen] = useState(value);
-  if (value && !hasBeen) setHasBeen(true);
-  return hasBeen;
 }
 
 function rememberCard({ target }: MouseEvent): void {

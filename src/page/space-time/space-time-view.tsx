@@ -35,7 +35,7 @@ import {
 import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../gestures/time-window.ts';
 import { Button } from '../shared/button.tsx';
 import { getCausalCones, useSelectedCausalCones } from '../shared/cones.ts';
-import { type TimelineStep, useDeferredIfRunIsLong, useThrottledStep } from '../shared/throttled-step.ts';
+import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../shared/displayed-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { useClaims } from '../state/debug-queries.ts';
 import { setTimestampMode, useTimestampMode } from '../state/diagram-options.ts';
@@ -68,7 +68,7 @@ function useDiagram(size: Size) {
   const text = useText();
   const name = useHostNamer();
   const stamps = useTimestampMode();
-  const paced = useThrottledStep();
+  const paced = useDisplayedStep();
   // During playback, an overlay hides the future instead, because it can move on every frame.
   const nowUs = useAppState((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
   const svg = useRef<SVGSVGElement>(null);

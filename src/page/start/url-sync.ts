@@ -1,6 +1,5 @@
 import { isLinkTooLong } from '../../run/scenario/link.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
-import { isRunLong } from '../shared/throttled-step.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../state/debug-queries.ts';
 import { getStorageKey } from '../state/persisted.ts';
 import { getPlaylistLinkView } from '../state/playlist.ts';
@@ -8,7 +7,7 @@ import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../state/resour
 import { closeRoute, formatRouteHash, parseRouteHash, type RouteLocation, routeStore } from '../state/route.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../state/session.ts';
 import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash } from '../state/share.ts';
-import { appStore, currentTimeline, isEmbedded } from '../state/store.ts';
+import { appStore, currentTimeline, isEmbedded, isRunLong } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppState } from '../state/types.ts';
 import { reloadIfOutdated } from './offline.ts';

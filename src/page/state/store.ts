@@ -65,6 +65,13 @@ export function currentTimeline(state: AppState): Timeline {
   return currentBranch(state).timeline;
 }
 
+/** From this many steps on, rendering all views in one task would make the page unresponsive. */
+const LONG_RUN_STEPS = 5_000;
+
+export function isRunLong(state: AppState = appStore.getState()): boolean {
+  return currentTimeline(state).steps >= LONG_RUN_STEPS;
+}
+
 /** Seeks to a position in the current run, however distant. */
 export function seekToCursor({ step, atUs }: RunCursor): void {
   const { index } = currentTimeline(appStore.getState());

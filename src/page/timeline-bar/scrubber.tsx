@@ -5,7 +5,7 @@ import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/te
 import type { StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
-import { useThrottledStep } from '../shared/throttled-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useElementSize } from '../shared/use-size.ts';
 import { useWork } from '../shared/use-work.ts';
@@ -94,7 +94,7 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   const { transport } = useText();
   const [frame, { width }] = useElementSize<HTMLDivElement>({ width: 600, height: HEIGHT });
   // During playback the terms re-render a few times per second; only the thumb moves on every frame.
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   // The timeline grows in place, so subscribe to its revision.
   useAppState((state) => (state.playing ? -1 : state.revision));
   const span = useSpan(timeline, plan);

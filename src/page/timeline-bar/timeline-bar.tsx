@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../shared/button.tsx';
-import { useLogsRenderedStep } from '../shared/rendered-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
@@ -64,9 +64,9 @@ export function PlaybackBar() {
 
 function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport } = useText();
-  const { step, timeline } = useLogsRenderedStep();
-  // The timeline grows in place, so subscribe to its revision. During playback, each step re-renders anyway.
-  useAppState((state) => (state.playing ? -1 : state.revision));
+  const { step, timeline } = useDisplayedStep('picture');
+  // Also count the events that a long-running task simulates.
+  useAppState((state) => state.progress);
   const { name, parent } = useAppState(currentBranch);
   const time = useRef<HTMLSpanElement>(null);
   useEffect(() => {

@@ -27,11 +27,11 @@ import type { HostNamer } from '../../texts/types.ts';
 import { InspectorSection } from '../details/inspector-components.tsx';
 import { findMessageInFlight } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
-import { isRunLong, useThrottledStep } from '../shared/throttled-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { useWork } from '../shared/use-work.ts';
 import { useWorldAtCursor } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
-import { appStore } from '../state/store.ts';
+import { appStore, isRunLong } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import { closeWhyNotPanel } from './questions.ts';
 
@@ -40,7 +40,7 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const text = useText();
   const { whyNot } = text;
   const name = useHostNamer();
-  const { timeline, step } = useThrottledStep();
+  const { timeline, step } = useDisplayedStep();
   const heading = useRef<HTMLHeadingElement>(null);
   const answer = useMemo(
     () => answerWhyNotQuestion(timeline.spec, timeline.worldAt(step), question),

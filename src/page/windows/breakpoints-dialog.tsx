@@ -9,7 +9,6 @@ import { getPrincipalEvents } from '../events/event-list.ts';
 import { describeStep } from '../headline/headline-content.ts';
 import { Button } from '../shared/button.tsx';
 import { ScanProgressBar, useScans } from '../shared/scan-progress.tsx';
-import { deferIfRunIsLong, isRunLong, useDeferredMount } from '../shared/throttled-step.ts';
 import { createBreakpoint } from '../state/breakpoints.ts';
 import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
@@ -29,11 +28,10 @@ export default function BreakpointsDialog() {
   const timeline = useCurrentTimeline();
   const scans = breakpoints.map(({ query }) => getHitScan(timeline, query));
   const scanning = useScans(scans, timeline.steps);
-  const isListed = useDeferredMount(isRunLong());
   const { setBreakpoints } = appStore.getState();
   const run = (direction: 1 | -1): void => {
     closeDialog();
-    deferIfRunIsLong(() => runToBreakpointHit(direction));
+    runToBreakpointHit(direction);
   };
   return (
     <QueryListDialog
@@ -82,9 +80,7 @@ export default function BreakpointsDialog() {
               {labels.forward}
             </Button>
           </div>
-          {isListed && (
-            <BreakpointHits timeline={timeline} breakpoints={breakpoints} hits={scans.map(({ hits }) => hits)} />
-          )}
+          <BreakpointHits timeline={timeline} breakpoints={breakpoints} hits={scans.map(({ hits }) => hits)} />
         </>
       )}
     </QueryListDialog>

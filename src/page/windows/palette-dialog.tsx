@@ -7,7 +7,6 @@ import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { getMessages } from '../../texts/index.ts';
 import { describeMenuTarget, listMenuCommands } from '../menus/commands.ts';
 import { type SearchableItem, searchItems, toSearchableScene } from '../shared/search.ts';
-import { deferIfRunIsLong, useDeferredMount } from '../shared/throttled-step.ts';
 import { toggleComparedEvent } from '../shell/keyboard-shortcuts.ts';
 import { createCommandContext } from '../state/command.ts';
 import { useWorldAtCursor } from '../state/hooks.ts';
@@ -33,16 +32,14 @@ export default function CommandPaletteDialog() {
   const [query, setQuery] = useState('');
   const [index, setIndex] = useState(0);
   const list = useId();
-  // Opening or closing a dialog is slow on a page full of messages, so the list and the action run in separate tasks.
-  const isListed = useDeferredMount(true) || query !== '';
-  const items = useMemo(() => (isListed ? paletteItems(world, appStore.getState()) : []), [world, isListed]);
+  const items = useMemo(() => paletteItems(world, appStore.getState()), [world]);
   const { found, isNear } = searchPaletteItems(items, query, appStore.getState());
   const current = Math.min(index, found.length - 1);
   const runItem = (item: PaletteItem | undefined): void => {
     if (item?.enabled !== true) return;
     closeDialog();
     if (!ROUTE_INDEPENDENT_IDS.test(item.id)) closeRoute();
-    deferIfRunIsLong(item.run);
+    item.run();
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'ArrowDown') setIndex(Math.min(found.length - 1, current + 1));
@@ -71,7 +68,7 @@ export default function CommandPaletteDialog() {
         }}
       />
       <p className={isNear ? 'window-note' : 'visually-hidden'} role="status">
-        {isListed && (found.length === 0 ? palette.noMatch : isNear ? palette.near : palette.found(found.length))}
+        {found.length === 0 ? palette.noMatch : isNear ? palette.near : palette.found(found.length)}
       </p>
       <div id={list} role="listbox" aria-label={palette.title} className="palette-list" tabIndex={-1}>
         {found.map((item, row) => (
