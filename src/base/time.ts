@@ -19,3 +19,22 @@ export function formatMs(us: number): string {
   const rest = us - whole * US_PER_MS;
   return `${whole}.${String(rest).padStart(3, '0')}`;
 }
+
+const DURATION_UNITS = [
+  [/^(ms|msecs?|milliseconds?|毫秒)$/, 1],
+  [/^(s|secs?|seconds?|秒)$/, 1000],
+  [/^(m|mins?|minutes?|分钟?)$/, 60_000],
+] as const;
+
+/**
+ * Parses a duration that a user typed, such as `300ms`, `1.5 s` or `2min`, into milliseconds. Returns null if it is
+ * invalid. A bare number is ambiguous, so only 0 may omit the unit.
+ */
+export function parseDurationMs(text: string): number | null {
+  const [, digits, unit = ''] = /^(\d{1,9}(?:\.\d+)?|\.\d+)\s*(\p{L}*)$/u.exec(text.trim().toLowerCase()) ?? [];
+  if (digits === undefined) return null;
+  if (unit === '') return Number(digits) === 0 ? 0 : null;
+  const factor = DURATION_UNITS.find(([names]) => names.test(unit))?.[1];
+  // Rounding to nanoseconds removes floating-point noise, as in 1.1 * 1000.
+  return factor === undefined ? null : Number((Number(digits) * factor).toFixed(6));
+}

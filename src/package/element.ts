@@ -1,3 +1,4 @@
+import { parseDurationMs } from '../base/time.ts';
 import type { PlayedMoment, RunAction, RunViolation } from './run.ts';
 
 /** A position to seek to: right after an event, or at a virtual time. */
@@ -269,8 +270,8 @@ export class RaftLight extends Element {
 /** Parses `84`, `500ms` or `2 s`. Returns null for anything else. */
 function parsePosition(at: string): FramePlace | null {
   if (/^\d+$/.test(at)) return { step: Number(at) };
-  const [, number, unit = ''] = /^(\d*\.?\d+) *(ms|s)$/i.exec(at) ?? [];
-  return number === undefined ? null : { ms: Number(number) * (unit.length === 1 ? 1000 : 1) };
+  const ms = parseDurationMs(at);
+  return ms === null ? null : { ms };
 }
 
 /** Returns null on failure, including when the site responds with an HTML fallback page. */

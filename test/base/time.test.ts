@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { replacedAt } from '../../src/base/arrays.ts';
 import { assert, at } from '../../src/base/assert.ts';
 import { fail, ok } from '../../src/base/result.ts';
-import { formatMs, msToUs, usToMs } from '../../src/base/time.ts';
+import { formatMs, msToUs, parseDurationMs, usToMs } from '../../src/base/time.ts';
 
 describe('time', () => {
   test('is milliseconds with at most three decimals outside, whole microseconds inside', () => {
@@ -59,4 +59,19 @@ describe('assertions', () => {
     expect(ok(1)).toEqual({ ok: true, value: 1 });
     expect(fail('why')).toEqual({ ok: false, error: 'why' });
   });
+});
+
+it.each([
+  ['300ms', 300],
+  ['1.1 s', 1100],
+  ['.5SEC', 500],
+  ['2min', 120_000],
+  ['3 秒', 3000],
+  ['0', 0],
+  ['5', null],
+  ['1,500ms', null],
+  ['-1s', null],
+  ['2 days', null],
+])('parses the duration %s', (text, ms) => {
+  expect(parseDurationMs(text)).toBe(ms);
 });

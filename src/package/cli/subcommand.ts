@@ -1,4 +1,4 @@
-import { msToUs } from '../../base/time.ts';
+import { msToUs, parseDurationMs } from '../../base/time.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { CliIo, ExitCode } from './io.ts';
 
@@ -44,8 +44,8 @@ export function getFileArgument(positionals: readonly string[]): string {
  */
 export function parseTimeOption<T>(option: string, text: string | undefined, fallback: T): number | T {
   if (text === undefined) return fallback;
-  const match = /^(\d{1,9}(?:\.\d{1,6})?)(ms|s)$/.exec(text);
-  const us = match === null ? null : msToUs(Number(match[1]) * (match[2] === 's' ? 1000 : 1));
+  const ms = parseDurationMs(text);
+  const us = ms === null ? null : msToUs(ms);
   if (us === null)
     throw new UsageError(`${option}: expected a time such as 5s, 1.5s or 500ms, to the microsecond, found "${text}"`);
   return us;

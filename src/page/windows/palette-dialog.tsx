@@ -1,6 +1,6 @@
 import { LIBRARY } from 'virtual:library';
 import { type KeyboardEvent, useId, useMemo, useState } from 'react';
-import { msToUs } from '../../base/time.ts';
+import { msToUs, parseDurationMs } from '../../base/time.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
@@ -204,23 +204,16 @@ function sceneItems(store: AppStore): PaletteItem[] {
   });
 }
 
-const UNITS_MS = [
-  [/^(ms|msecs?|milliseconds?|毫秒|)$/, 1],
-  [/^(s|secs?|seconds?|秒)$/, 1000],
-  [/^(m|mins?|minutes?|分钟?)$/, 60_000],
-] as const;
-
 /** Turns a number into "go to event" and "go to time" items. A number with a unit gives only the time. */
 function numberItems(query: string, store: AppStore): PaletteItem[] {
   const plain = query.normalize('NFKC').trim().toLowerCase();
-  const [, sign, digits, unit = ''] = /^(?:go to )?(#|event )?(\d{1,9}(?:\.\d{1,3})?) *(\p{L}*)$/u.exec(plain) ?? [];
-  const factor = UNITS_MS.find(([names]) => names.test(unit))?.[1];
-  if (digits === undefined || factor === undefined) return [];
+  const [, sign, value = ''] = /^(?:go to )?(#|event )?(.*)$/.exec(plain) ?? [];
+  const ms = parseDurationMs(/^[\d.]+$/.test(value) ? `${value}ms` : value);
+  if (ms === null) return [];
   const { palette } = getMessages(store.language);
   const about = palette.groups.event;
-  const ms = Number((Number(digits) * factor).toFixed(3));
   const us = sign === undefined ? msToUs(ms) : null;
-  const step = unit === '' && /^\d+$/.test(digits) ? Number(digits) : null;
+  const step = /^\d+$/.test(value) ? Number(value) : null;
   return [
     ...(step === null ? [] : [item('go.step', palette.goToEvent(step), about, () => store.seekStep(step))]),
     ...(us === null ? [] : [item('go.time', palette.goToTime(String(ms)), about, () => store.seekTime(us))]),

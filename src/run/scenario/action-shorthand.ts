@@ -1,5 +1,6 @@
 import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { parseDurationMs, US_PER_MS } from '../../base/time.ts';
 import type { ScheduledActionJson } from './types.ts';
 
 /**
@@ -7,21 +8,14 @@ import type { ScheduledActionJson } from './types.ts';
  * parsed here. Whether the named servers exist is checked by the normal scenario validation.
  */
 
-const MS_PER_UNIT = new Map(Object.entries({ ms: 1, s: 1000, sec: 1000, min: 60_000 }));
 const MAX_TIME_MS = 3_600_000;
 /** An action without a time follows the previous one after this delay, which leaves room for an election. */
 const DEFAULT_GAP_MS = 500;
 
-/**
- * Parses `300ms`, `1.5s` or `2min` into milliseconds; null if invalid. A bare number is ambiguous, so only 0 may omit
- * the unit.
- */
-export function parseDurationMs(written: string): number | null {
-  const [, digits, unit = ''] = /^(\d+(?:[.,]\d+)?|\.\d+)\s*([a-z]*)$/.exec(written.trim().toLowerCase()) ?? [];
-  const number = Number(digits?.replace(',', '.'));
-  if (number === 0 && unit === '') return 0;
-  const ms = Math.round(number * (MS_PER_UNIT.get(unit) ?? Number.NaN) * 1000) / 1000;
-  return ms <= MAX_TIME_MS ? ms : null;
+/** Parses a time in a link into milliseconds, rounded to the microsecond. Accepts a decimal comma. Null if invalid. */
+export function parseLinkTimeMs(written: string): number | null {
+  const ms = parseDurationMs(written.replace(',', '.'));
+  return ms === null || ms > MAX_TIME_MS ? null : Math.round(ms * US_PER_MS) / US_PER_MS;
 }
 
 type Members = { readonly [member: string]: unknown };
@@ -105,7 +99,7 @@ export function parseActionShorthand(
 ): Result<ScheduledActionJson, ActionShorthandError> {
   const [what = '', when, ...more] = written.split('@');
   const event = /^\s*e(?:vent)?-?(\d{1,9})\s*$/i.exec(when ?? '')?.[1];
-  const at = when === undefined ? afterMs + DEFAULT_GAP_MS : parseDurationMs(when);
+  const at = when === undefined ? afterMs + DEFAULT_GAP_MS : parseLinkTimeMs(when);
   if (more.length > 0 || (event === undefined && at === null)) return fail({ kind: 'time' });
   const trigger: object = event === undefined ? { at } : { afterStep: Number(event) };
   const words = what.replace(/[-\s_+:=]+/g, ' ').trim();

@@ -2,7 +2,7 @@ import { findClosestName } from '../../base/closest-name.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { BROKEN_RULE_NAMES } from '../../engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES, type SwitchName } from '../../raft/switches.ts';
-import { parseActionShorthand, parseDurationMs } from './action-shorthand.ts';
+import { parseActionShorthand, parseLinkTimeMs } from './action-shorthand.ts';
 import { cleanWrittenLink, isTrackingParameter } from './clean-handwritten-link.ts';
 import { emptyClusterScenario } from './defaults.ts';
 import { decodeMangledLink, extractLinkPath, type LinkProblem } from './mangled-link.ts';
@@ -206,7 +206,7 @@ function buildSceneLink(name: string, params: LinkParams): Result<HandwrittenLin
 const parseWholeNumber = (text: string): number | null => (/^\d{1,10}$/.test(text) ? Number(text) : null);
 
 function parseMoment(params: LinkParams): LinkMoment | null {
-  const atMs = params.read('at', 'time', parseDurationMs);
+  const atMs = params.read('at', 'time', parseLinkTimeMs);
   const event = params.read('event', 'number', parseWholeNumber);
   const stop = params.read('stop', 'number', parseWholeNumber);
   const [first = null, ...more] = [
@@ -228,9 +228,9 @@ function parseView(params: LinkParams): LinkViewOptions {
 /** Parses `10-15ms`, `10ms-15ms`, or a single time. */
 function parseRange(text: string): number | [number, number] | null {
   const [first = '', second, ...more] = text.split(/\.\.|[-–]/);
-  if (second === undefined) return parseDurationMs(first);
-  const low = parseDurationMs(first) ?? parseDurationMs(first + (/[a-z]+$/i.exec(second)?.[0] ?? ''));
-  const high = parseDurationMs(second);
+  if (second === undefined) return parseLinkTimeMs(first);
+  const low = parseLinkTimeMs(first) ?? parseLinkTimeMs(first + (/[a-z]+$/i.exec(second)?.[0] ?? ''));
+  const high = parseLinkTimeMs(second);
   return low === null || high === null || more.length > 0 ? null : [low, high];
 }
 
@@ -261,7 +261,7 @@ function buildScenario(params: LinkParams): Scenario {
   change('preset', preset, () => ({ raft: { ...scenario.raft, ...PRESETS.find(({ id }) => id === preset)?.raft } }));
   for (const name of SWITCH_NAMES) change(name, parseSwitch(name, params), inRaft(name));
   change('timeout', params.read('timeout', 'range', parseRange), inRaft('electionTimeoutMs'));
-  change('heartbeat', params.read('heartbeat', 'time', parseDurationMs), inRaft('heartbeatMs'));
+  change('heartbeat', params.read('heartbeat', 'time', parseLinkTimeMs), inRaft('heartbeatMs'));
   change('latency', params.read('latency', 'range', parseRange), inNetwork('latencyMs'));
   const percent = (text: string) => (/^\d+(\.\d+)?%?$/.test(text) ? Number.parseFloat(text) : null);
   change('loss', params.read('loss', 'number', percent), inNetwork('lossPercent'));

@@ -48,6 +48,7 @@ describe('run', () => {
     expect(first.output).toMatch(/^seed 5, step \d+, \d+\.\d{3} ms, stateHash [0-9a-f]{16}\n$/);
     expect(first.exit).toBe(0);
     expect((await runCliInMemory('run a.json --until 500ms', { 'a.json': scenario })).output).toBe(first.output);
+    expect((await runCliInMemory('run a.json --until 0.5sec', { 'a.json': scenario })).output).toBe(first.output);
   });
 
   it('stops at a step, at a time, or after five seconds', async () => {
