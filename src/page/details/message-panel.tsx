@@ -1,6 +1,7 @@
 import { formatMs } from '../../base/time.ts';
 import { formatCommand, formatOperation } from '../../engine/cluster/command-text.ts';
 import { listChunkKeyValues } from '../../engine/cluster/machine.ts';
+import { MESSAGE_FIELDS } from '../../engine/cluster/message-fields.ts';
 import type { ClusterEnvelope, WireMessage, World } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
@@ -60,28 +61,6 @@ function listDeliveryFields(envelope: ClusterEnvelope, world: World, { inspector
   ];
 }
 
-/** The fields to display for each message type, named as in the Raft paper. Undefined fields are omitted. */
-const FIELDS: { readonly [T in Exclude<WireMessage['type'], 'Telling'>]: readonly string[] } = {
-  RequestVoteRequest: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm', 'byTransfer'],
-  RequestVoteResponse: ['term', 'voteGranted'],
-  PreVoteRequest: ['term', 'candidateId', 'lastLogIndex', 'lastLogTerm'],
-  PreVoteResponse: ['term', 'voteGranted'],
-  AppendEntriesRequest: ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries[]', 'leaderCommit', 'round'],
-  AppendEntriesResponse: [
-    ...['term', 'success', 'matchIndex', 'prevLogIndex', 'round'],
-    ...['conflict term', 'conflict index'],
-  ],
-  ReadIndexRequest: ['term', 'read'],
-  ReadIndexResponse: ['term', 'readIndex'],
-  InstallSnapshotRequest: ['term', 'leaderId', 'lastIndex', 'lastTerm', 'lastConfig', 'offset', 'data[]', 'done'],
-  InstallSnapshotResponse: ['term', 'lastIndex', 'offset', 'received', 'matchIndex'],
-  TimeoutNowRequest: ['term', 'leaderId', 'lastLogIndex'],
-  ClientRequest: ['request', 'operation', 'read', 'minIndex', 'session'],
-  ClientResponse: ['request', 'status', 'result', 'index', 'term', 'read', 'leaderHint'],
-  RegisterClientRequest: ['request'],
-  KeepAliveRequest: ['session'],
-};
-
 interface FieldValues {
   readonly [field: string]: string | number | boolean | null | undefined;
 }
@@ -95,7 +74,7 @@ function listMessageFields(message: WireMessage, text: Messages, name: HostNamer
     ...(message as object),
     ...formatCompositeFields(message, text, name),
   };
-  return FIELDS[message.type].flatMap((field): readonly Field[] => {
+  return MESSAGE_FIELDS[message.type].flatMap((field): readonly Field[] => {
     const value = values[field];
     if (value === undefined) return [];
     if (value === null) return [[field, none]];

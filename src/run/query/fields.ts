@@ -1,5 +1,6 @@
 import type { FieldKind } from '../../base/variants.ts';
 import { formatCommand } from '../../engine/cluster/command-text.ts';
+import { MESSAGE_FIELDS } from '../../engine/cluster/message-fields.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import {
   type ClientMember,
@@ -10,7 +11,6 @@ import {
   type ServerMember,
   TIMER_NAMES,
   type TraceEvent,
-  type WireMessage,
 } from '../../engine/cluster/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import type { Entry, Log } from '../../raft/log.ts';
@@ -167,26 +167,6 @@ export const SUBSCRIPT_ACCESSORS: {
 /** Every type of trace event, in the order of `FACT_FIELDS`. */
 const TYPES: readonly string[] = Object.keys(FACT_FIELDS);
 
-/** Every message type. The mapped type makes a missing one a compile error. */
-const MESSAGES: { readonly [type in WireMessage['type']]: true } = {
-  RequestVoteRequest: true,
-  RequestVoteResponse: true,
-  PreVoteRequest: true,
-  PreVoteResponse: true,
-  AppendEntriesRequest: true,
-  AppendEntriesResponse: true,
-  ReadIndexRequest: true,
-  ReadIndexResponse: true,
-  InstallSnapshotRequest: true,
-  InstallSnapshotResponse: true,
-  TimeoutNowRequest: true,
-  ClientRequest: true,
-  RegisterClientRequest: true,
-  KeepAliveRequest: true,
-  ClientResponse: true,
-  Telling: true,
-};
-
 /** Maps the kind of an event's field in files to its type in queries. */
 const QUERY_KIND_BY_FIELD_KIND: { readonly [kind in FieldKind]: QueryKind } = {
   address: 'address',
@@ -228,7 +208,7 @@ function buildEventFields(): Map<string, QueryField> {
   }
   const words: { readonly [name: string]: readonly string[] } = {
     type: TYPES,
-    message: Object.keys(MESSAGES),
+    message: Object.keys(MESSAGE_FIELDS),
     timer: TIMER_NAMES,
     rule: RULE_NAMES,
   };
