@@ -29,7 +29,8 @@ afterEach(async () => {
   cleanup();
   closeDialog();
   closeMenu();
-  appStore.setState({ view: {}, playing: false });
+  const { language, languageOfLink, preferences } = appStore.getInitialState();
+  appStore.setState({ view: {}, playing: false, language, languageOfLink, preferences });
   closeRoute();
   localStorage.clear();
   sessionStorage.clear();

@@ -61,7 +61,7 @@ describe('assertions', () => {
   });
 });
 
-it.each([
+test.each([
   ['300ms', 300],
   ['1.1 s', 1100],
   ['.5SEC', 500],
