@@ -3,7 +3,6 @@ import { getHostLabel, type LogicalClockKind, type Scenario } from '../../run/sc
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { countDisplayColumns } from '../layout/text-metrics.ts';
 import type { FigureMark, ShapeStyle, TextMark } from './mark.ts';
 import { listNotRaftReasons } from './not-raft.ts';
 
@@ -54,11 +53,6 @@ export function createFigureInput(
   const notRaft = listNotRaftReasons(scenario, timeline, moment.step, text);
   const stamps = scenario.view?.stamps ?? 'none';
   return { timeline, step: moment.step, atUs: moment.atUs, fromUs, name, stamps, notRaft, text };
-}
-
-/** Returns an upper estimate of a line's width. Fonts vary, and a name must not touch its neighbour. */
-export function estimateMaxTextWidth(text: string, size: number): number {
-  return countDisplayColumns(text) * size * 0.58;
 }
 
 /** Returns the hosts in lane order: clients first, then servers. */
