@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '../../src/base/canonical.ts';
-import { encodeMessage, encodeVolatileState } from '../../src/engine/cluster/encode-parts.ts';
+import { encodeMessage, encodeVolatileState } from '../../src/engine/cluster/encode.ts';
 import { configurationOfVoters, type ServerId } from '../../src/raft/configuration.ts';
 import { mayBeReplacedByOrder } from '../../src/raft/extensions/transfer.ts';
 import type { Leader, Server } from '../../src/raft/server.ts';

@@ -2,8 +2,7 @@ import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.t
 import type { Operation } from '../../raft/command.ts';
 import type { Entry, Log } from '../../raft/log.ts';
 import { formatOperation } from './command-text.ts';
-import { encodeWorldLazily } from './encode.ts';
-import { encodeEntry } from './encode-parts.ts';
+import { encodeEntry, encodeWorldLazily } from './encode.ts';
 import { formatAddress } from './names.ts';
 import type { ClusterHost, World } from './types.ts';
 

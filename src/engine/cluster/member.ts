@@ -1,13 +1,31 @@
+import { appended, replacedAt } from '../../base/arrays.ts';
+import type { RequestTag } from '../../raft/command.ts';
+import { membersOf } from '../../raft/configuration.ts';
 import { rememberStart } from '../../raft/extensions/contact.ts';
 import type { Effect, Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
+import type { Note } from '../../raft/notes.ts';
 import type { Role, Server } from '../../raft/server.ts';
 import { needsPersist } from '../../raft/step.ts';
-import { createReadInput, findCachedResponse, isRequestFromClient, requestToCommand } from './client-requests.ts';
+import type { ServiceBehaviour } from '../broken-rules/broken-rule.ts';
+import {
+  createReadInput,
+  findCachedResponse,
+  isRequestFromClient,
+  replayResultAt,
+  requestToCommand,
+} from './client-requests.ts';
 import { applyEdit, editAffectsMajority, type ServerEdit, validateEdit } from './edit.ts';
-import { EMPTY_STATE_MACHINE, machineFromSnapshotData, machineToSnapshotData } from './machine.ts';
-import { MemberTurn, NO_STEPS } from './member-turn.ts';
+import {
+  EMPTY_STATE_MACHINE,
+  machineFromSnapshotData,
+  machineToSnapshotData,
+  type StateMachine,
+  StateMachineDraft,
+} from './machine.ts';
 import { type ServerContext, STOP_ELECTION_TIMER, STOP_HEARTBEAT_TIMER, toTimerEffect } from './server-context.ts';
+import type { CommandResult } from './sessions.ts';
+import type { ClientResponse, TrackedRequest } from './types.ts';
 import {
   type ClusterEffect,
   type ClusterInput,
@@ -158,5 +176,237 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
         : { type: 'OrderReceived', order: input.order, localUs };
     case 'Started':
       return null;
+  }
+}
+
+const NO_STEPS: readonly number[] = [];
+
+/** Translates the effects of one Raft step into simulator effects and the member's next state. */
+class MemberTurn {
+  private readonly before: ServerMember;
+  private readonly raft: Server;
+  /** Created lazily, because most steps do not touch the state machine. */
+  private draft: StateMachineDraft | null = null;
+  /** The index at which Raft requested a snapshot, or 0 if it did not. */
+  snapshotIndex = 0;
+  private requests: readonly TrackedRequest[];
+  private ackSteps: readonly number[];
+  private voteSteps: readonly number[];
+  private readonly effects: ClusterEffect[] = [];
+  private readonly context: ServerContext;
+  private readonly localUs: number;
+
+  constructor(before: ServerMember, raft: Server, input: ClusterInput, context: ServerContext) {
+    this.before = before;
+    this.raft = raft;
+    this.requests = before.requests;
+    this.ackSteps = before.ackSteps;
+    this.voteSteps = before.voteSteps;
+    this.context = context;
+    this.localUs = input.localUs;
+    if (raft !== before.raft) this.recordCauseSteps(input);
+  }
+
+  private get machine(): StateMachineDraft {
+    this.draft ??= this.createDraft(this.before.machine);
+    return this.draft;
+  }
+
+  private createDraft(machine: StateMachine): StateMachineDraft {
+    const { config, machineRules } = this.context;
+    return new StateMachineDraft(
+      machine,
+      machineRules,
+      this.localUs,
+      config.explain ? (note) => this.emitNote(note) : null,
+    );
+  }
+
+  finish(): ServerOutcome {
+    const { before, raft, requests, ackSteps, voteSteps, effects } = this;
+    const machine = this.draft === null ? before.machine : this.draft.finish();
+    const same = raft === before.raft && machine === before.machine && requests === before.requests;
+    const state: ServerMember = same ? before : { kind: 'server', raft, machine, requests, ackSteps, voteSteps };
+    return { state, effects };
+  }
+
+  /**
+   * Records the step in which each vote and acknowledgement arrived, so that a majority event can list them as its
+   * causes.
+   */
+  private recordCauseSteps(input: ClusterInput): void {
+    const { raft } = this;
+    const was = this.before.raft;
+    if (raft.role === 'leader' && was.role === 'leader') {
+      if (input.type === 'Received' && raft.matchIndex !== was.matchIndex) {
+        this.ackSteps = replacedAt(this.ackSteps, input.from, input.step);
+      }
+    } else if (raft.role === 'follower') {
+      this.ackSteps = NO_STEPS;
+      this.voteSteps = NO_STEPS;
+    } else if (raft.role === 'pre-candidate' && was.role !== 'pre-candidate') this.voteSteps = NO_STEPS;
+    else if (raft.role === 'candidate' && was.role === 'pre-candidate') this.voteSteps = NO_STEPS;
+    else if (input.type === 'Received') this.voteSteps = replacedAt(this.voteSteps, input.from, input.step);
+    else if (raft.currentTerm !== was.currentTerm) this.voteSteps = NO_STEPS;
+  }
+
+  handleEffect(effect: Effect): void {
+    switch (effect.type) {
+      case 'Send':
+        this.effects.push(effect);
+        return;
+      case 'Persist':
+        this.effects.push(
+          this.context.config.groupCommit && this.isTermAndVoteUnchanged() ? { type: 'Persist', joins: true } : effect,
+        );
+        return;
+      case 'ResetElectionTimer':
+      case 'StopElectionTimer':
+      case 'ResetHeartbeatTimer':
+      case 'StopHeartbeatTimer': {
+        const order = toTimerEffect(effect, this.context);
+        if (order !== null) this.effects.push(order);
+        return;
+      }
+      case 'Apply':
+        this.apply(effect);
+        return;
+      case 'TakeSnapshot':
+        this.snapshotIndex = effect.index;
+        return;
+      case 'RestoreMachine':
+        this.draft = this.createDraft(machineFromSnapshotData(effect.data));
+        return;
+      case 'Track':
+        this.track(effect);
+        return;
+      case 'ServeRead':
+        this.serveRead(effect);
+        return;
+      case 'Repeat':
+        this.repeat(effect);
+        return;
+      case 'Refuse':
+        this.refuse(effect);
+        return;
+      case 'Abandon':
+        this.abandon();
+        return;
+      case 'Note':
+        this.effects.push({ type: 'Note', note: effect.note, causes: this.findCauseSteps(effect.note) });
+        return;
+    }
+  }
+
+  /**
+   * A write that changes the term or vote is never merged with others, so every granted vote reaches the disk even if a
+   * newer term follows.
+   */
+  private isTermAndVoteUnchanged(): boolean {
+    const was = this.before.raft;
+    return this.raft.currentTerm === was.currentTerm && this.raft.votedFor === was.votedFor;
+  }
+
+  private emitNote(note: ClusterNote): void {
+    this.effects.push({ type: 'Note', note, causes: [] });
+  }
+
+  /**
+   * Applies an entry and sends its result to the waiting client. If a different entry ended up at that index, the
+   * outcome is reported as unknown.
+   */
+  private apply({ index, entry }: Extract<Effect, { type: 'Apply' }>): void {
+    const result = this.machine.apply(index, entry.command);
+    const { term, command } = entry;
+    if (this.context.config.explain) this.emitNote({ type: 'Applied', index, term, command, result });
+    while (this.requests[0]?.index === index) {
+      const { tag, term: requestTerm } = this.requests[0];
+      this.requests = this.requests.slice(1);
+      if (requestTerm === term || this.service.answersFor === 'anyCommand')
+        this.answer(tag, result, index, requestTerm);
+      else this.respond(tag, { type: 'ClientResponse', request: tag.request, status: 'unknown' });
+    }
+  }
+
+  private get service(): ServiceBehaviour {
+    return this.context.behaviour.service;
+  }
+
+  private answer(tag: RequestTag, result: CommandResult, index: number, term: number): void {
+    this.respond(tag, { type: 'ClientResponse', request: tag.request, status: 'ok', result, index, term });
+  }
+
+  /**
+   * Keeps the requests sorted by index: a duplicate found in the log may wait for an older entry than earlier requests
+   * do.
+   */
+  private track({ index, term, tag }: TrackedRequest): void {
+    if (this.service.answersWhen === 'appended') {
+      this.answer(tag, { ok: true, value: null }, index, term);
+      return;
+    }
+    const tracked = appended(this.requests, { index, term, tag });
+    const isLast = (this.requests[this.requests.length - 1]?.index ?? 0) <= index;
+    this.requests = isLast ? tracked : [...tracked].sort((a, b) => a.index - b.index);
+  }
+
+  /** Answers a duplicate request by replaying the log up to its entry. */
+  private repeat({ index, term, tag }: Extract<Effect, { type: 'Repeat' }>): void {
+    this.answer(tag, replayResultAt(this.raft, index), index, term);
+  }
+
+  private serveRead({ tag, command, mode, index }: Extract<Effect, { type: 'ServeRead' }>): void {
+    const result = this.machine.apply(index, command);
+    const { request } = tag;
+    this.respond(tag, { type: 'ClientResponse', request, status: 'ok', result, index, term: 0, read: mode });
+  }
+
+  private refuse({ tag, leaderHint, reason }: Extract<Effect, { type: 'Refuse' }>): void {
+    const { request } = tag;
+    if (reason === 'transferInProgress') this.respond(tag, { type: 'ClientResponse', request, status: 'transferring' });
+    else if (leaderHint === null) this.respond(tag, { type: 'ClientResponse', request, status: 'refused' });
+    else this.respond(tag, { type: 'ClientResponse', request, status: 'redirect', leaderHint });
+  }
+
+  /**
+   * Answers all waiting requests after the server has lost leadership. A later leader may still commit their entries.
+   */
+  private abandon(): void {
+    if (this.service.answersFor === 'anyCommand') return;
+    const status = this.service.openCommandsAre;
+    for (const { tag } of this.requests) {
+      this.respond(tag, { type: 'ClientResponse', request: tag.request, status });
+    }
+    if (this.requests.length > 0) this.requests = [];
+  }
+
+  private respond(tag: RequestTag, message: ClientResponse): void {
+    const { parallelLeaderWrite } = this.context.config;
+    // A committed entry is already on a majority of disks, so the response need not wait for this server's disk.
+    const to = tag.client;
+    this.effects.push(
+      parallelLeaderWrite ? { type: 'Send', to, message, leaves: 'atOnce' } : { type: 'Send', to, message },
+    );
+  }
+
+  /**
+   * Returns the steps that caused an event: the acknowledgements for a commit, the votes or pre-votes for an election.
+   */
+  private findCauseSteps(note: Note): readonly number[] {
+    const { raft, ackSteps, voteSteps } = this;
+    if (note.type === 'RoleChanged' && note.to === 'leader' && raft.role === 'leader') {
+      return raft.votesGranted.map((id) => voteSteps[id] ?? 0).filter((step) => step > 0);
+    }
+    if (note.type === 'RoleChanged' && note.edge === 'winsPreVotes') {
+      const was = this.before.raft;
+      const granted = was.role === 'pre-candidate' ? was.preVotesGranted : [];
+      return granted.map((id) => this.before.voteSteps[id] ?? 0).filter((step) => step > 0);
+    }
+    if (note.type !== 'CommitDecided' || raft.role !== 'leader') return NO_STEPS;
+    const index = Number(note.decision.values['index']);
+    return membersOf(raft.configuration)
+      .filter((id) => (raft.matchIndex[id] ?? 0) >= index)
+      .map((id) => ackSteps[id] ?? 0)
+      .filter((step) => step > 0);
   }
 }

@@ -1,6 +1,6 @@
 import { formatMs } from '../../base/time.ts';
 import { formatCommand, formatConfiguration, formatOperation } from '../../engine/cluster/command-text.ts';
-import { encodeMessage } from '../../engine/cluster/encode-parts.ts';
+import { encodeMessage } from '../../engine/cluster/encode.ts';
 import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
 import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
 import type { ClusterEnvelope, ClusterHost, World } from '../../engine/cluster/types.ts';

@@ -1,6 +1,6 @@
 import type { Json, JsonRecord } from '../../base/canonical.ts';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
-import { encodeEntry, encodeFinishedOperation, encodeMessage } from '../../engine/cluster/encode-parts.ts';
+import { encodeEntry, encodeFinishedOperation, encodeMessage } from '../../engine/cluster/encode.ts';
 import { machineFromSnapshotData, type StateMachine } from '../../engine/cluster/machine.ts';
 import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';

@@ -2,12 +2,7 @@ import type { Json, JsonRecord } from '../../base/canonical.ts';
 import type { FieldKind } from '../../base/variants.ts';
 import { formatCommand, formatConfiguration, formatOperation } from '../../engine/cluster/command-text.ts';
 import type { ServerEdit } from '../../engine/cluster/edit.ts';
-import {
-  encodeEntry,
-  encodeFinishedOperation,
-  encodeMessage,
-  encodeResult,
-} from '../../engine/cluster/encode-parts.ts';
+import { encodeEntry, encodeFinishedOperation, encodeMessage, encodeResult } from '../../engine/cluster/encode.ts';
 import { formatAddress, formatMessageRef } from '../../engine/cluster/names.ts';
 import {
   type ClusterEnvelope,

@@ -4,7 +4,7 @@ import {
   encodeEntry,
   encodeMessage,
   encodeVolatileState,
-} from '../../../../engine/cluster/encode-parts.ts';
+} from '../../../../engine/cluster/encode.ts';
 import { formatAddress } from '../../../../engine/cluster/names.ts';
 import type { Configuration, ServerId } from '../../../../raft/configuration.ts';
 import { type Entry, entriesOf } from '../../../../raft/log.ts';
