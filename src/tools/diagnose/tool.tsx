@@ -1,9 +1,9 @@
 import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { lazyModule } from '../../page/shared/lazy-module.ts';
 import { createRouteCommand } from '../../page/state/command.ts';
 import { useAppState } from '../../page/state/hooks.ts';
 import { closeDialog } from '../../page/state/open-dialog.ts';
 import { openRoute, routeStore } from '../../page/state/route.ts';
-import { appStore } from '../../page/state/store.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
 
 declare module '../../page/state/types.ts' {
@@ -12,16 +12,11 @@ declare module '../../page/state/types.ts' {
   }
 }
 
-const loadTraceComponents = () => import('./view/trace-card.tsx');
-let traceComponents: Awaited<ReturnType<typeof loadTraceComponents>> | null = null;
+const traceComponents = lazyModule(() => import('./view/trace-card.tsx'));
 
 /** Creates a lazy component that renders only while the run comes from a trace. */
 function lazyTraceComponent(name: 'TraceCard' | 'PlayOn' | 'ClusterChoice' | 'ShareNote') {
-  const Component = lazyComponent(async () => {
-    traceComponents = await loadTraceComponents();
-    appStore.setState(({ revision }) => ({ revision: revision + 1 }));
-    return { default: traceComponents[name] };
-  }, 'story');
+  const Component = lazyComponent(async () => ({ default: (await traceComponents.load())[name] }), 'story');
   return () => useAppState(({ source }) => source.kind === 'trace') && <Component />;
 }
 
@@ -34,7 +29,7 @@ export const diagnoseTool: ToolPlugin = {
     title: lazyTraceComponent('ClusterChoice'),
     share: lazyTraceComponent('ShareNote'),
   },
-  headline: (state) => traceComponents?.getTraceHeadline(state) ?? null,
+  headline: (state) => traceComponents.peek()?.getTraceHeadline(state) ?? null,
   commands: ({ kind }, { text }) => (kind === 'cluster' ? [createRouteCommand('diagnose', text)] : []),
   openFiles: async (files) => {
     if (await (await import('./state/opened-trace.ts')).openFilesIfTraces(files)) return true;

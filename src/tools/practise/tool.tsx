@@ -1,4 +1,5 @@
 import { lazyComponent, preload } from '../../page/shared/lazy-component.ts';
+import { lazyModule } from '../../page/shared/lazy-module.ts';
 import {
   type CommandContext,
   createMenuCommand,
@@ -27,20 +28,9 @@ declare module '../../page/state/types.ts' {
 }
 
 const LabCard = lazyComponent(() => import('./view/lab-card.tsx'), 'story');
-const importTaskAttempt = () => import('./state/task-attempt.ts');
-let taskAttemptModule: Awaited<ReturnType<typeof importTaskAttempt>> | null = null;
-
-/** Loads the task module and triggers a render, so that the task's headline appears. */
-async function loadTaskAttemptModule() {
-  if (taskAttemptModule === null) {
-    taskAttemptModule = await importTaskAttempt();
-    appStore.setState(({ revision }) => ({ revision: revision + 1 }));
-  }
-  return taskAttemptModule;
-}
-
+const taskAttempt = lazyModule(() => import('./state/task-attempt.ts'));
 const TaskCard = lazyComponent(
-  async () => (await Promise.all([import('./view/task-card.tsx'), loadTaskAttemptModule()]))[0],
+  async () => (await Promise.all([import('./view/task-card.tsx'), taskAttempt.load()]))[0],
   'story',
 );
 const NextQuestion = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story');
@@ -60,15 +50,13 @@ export const practiseTool: ToolPlugin = {
     nextQuestion: NextQuestionSlot,
   },
   commands,
-  headline: (state, defaultHeadline) => taskAttemptModule?.getTaskHeadline(state, defaultHeadline) ?? null,
+  headline: (state, defaultHeadline) => taskAttempt.peek()?.getTaskHeadline(state, defaultHeadline) ?? null,
   openLink: async (view, request) =>
-    request?.kind === 'task' || view.task !== undefined
-      ? (await loadTaskAttemptModule()).openTaskLink(view, request)
-      : null,
+    request?.kind === 'task' || view.task !== undefined ? (await taskAttempt.load()).openTaskLink(view, request) : null,
   getLinkHash: (view) => {
     const { source } = appStore.getState();
     return source.kind === 'task'
-      ? loadTaskAttemptModule().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view))
+      ? taskAttempt.load().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view))
       : null;
   },
   next: (source) => (source.kind === 'random' ? async () => (await importQuizSession()).openNextQuizQuestion() : null),
