@@ -1,5 +1,5 @@
 import type { Leader } from '../../raft/server.ts';
-import type { ClusterHost, World } from './types.ts';
+import type { ClusterHost, ClusterRun, World } from './types.ts';
 
 /** Returns the leader with the highest term among the servers that are up, or null if there is none. */
 export function findCurrentLeader(
@@ -18,4 +18,16 @@ export function highestTerm(world: Pick<World, 'hosts'>): number {
   let highest = 0;
   for (const { state } of world.hosts) if (state.kind === 'server') highest = Math.max(highest, state.raft.currentTerm);
   return highest;
+}
+
+/** Advances the run until a server leads a term after `afterTerm`. Returns that server, or null at `limitUs`. */
+export function advanceUntilLeader(run: ClusterRun, afterTerm: number, limitUs: number): Leader | null {
+  const current = findCurrentLeader(run)?.raft;
+  if (current !== undefined && current.currentTerm > afterTerm) return current;
+  while (run.advance(limitUs)) {
+    const state = run.record.after?.state;
+    if (state?.kind === 'server' && state.raft.role === 'leader' && state.raft.currentTerm > afterTerm)
+      return state.raft;
+  }
+  return null;
 }

@@ -1,6 +1,7 @@
 import type { Work } from '../../base/work.ts';
 import { openClusterRun } from '../cluster/cluster.ts';
-import type { ClusterRun, ClusterSpec, ClusterStep } from '../cluster/types.ts';
+import { advanceUntilLeader, highestTerm } from '../cluster/leader.ts';
+import type { ClusterSpec } from '../cluster/types.ts';
 
 /** The number of elections simulated for one chart. */
 export const ELECTION_SAMPLE_COUNT = 200;
@@ -68,45 +69,26 @@ export class ElectionSeries {
   readonly outcomes: ElectionTrialResult[] = [];
   private readonly spec: ClusterSpec;
   private readonly times: ElectionTiming;
-  private readonly limitUs: number;
-  private run: ClusterRun | null = null;
-  private term = 0;
 
   constructor(spec: ClusterSpec, times: ElectionTiming) {
     this.spec = spec;
     this.times = times;
-    this.limitUs = electionTimeLimitUs(times);
   }
 
   get isComplete(): boolean {
     return this.outcomes.length >= ELECTION_SAMPLE_COUNT;
   }
 
-  /** Simulates the remaining elections, yielding after each batch of steps. */
-  *simulate(batchSize = 50): Work {
-    for (let steps = 1; !this.isComplete; steps++) {
-      this.step();
-      if (steps % batchSize === 0) yield;
+  /** Simulates the remaining elections, yielding after each. */
+  *simulate(): Work {
+    while (!this.isComplete) {
+      const seed = this.outcomes.length + 1;
+      const run = openClusterRun(electionSpec(this.spec, this.times, seed));
+      const leader = advanceUntilLeader(run, 0, electionTimeLimitUs(this.times));
+      this.outcomes.push({ seed, tookUs: leader === null ? null : run.nowUs, term: highestTerm(run) });
+      yield;
     }
   }
-
-  private step(): void {
-    const seed = this.outcomes.length + 1;
-    this.run ??= openClusterRun(electionSpec(this.spec, this.times, seed));
-    const advanced = this.run.advance(this.limitUs);
-    const server = advanced ? serverAfter(this.run.record) : null;
-    if (server !== null && server.currentTerm > this.term) this.term = server.currentTerm;
-    const leads = server?.role === 'leader';
-    if (advanced && !leads) return;
-    this.outcomes.push({ seed, tookUs: leads ? this.run.nowUs : null, term: this.term });
-    this.run = null;
-    this.term = 0;
-  }
-}
-
-function serverAfter({ after }: ClusterStep): { readonly role: string; readonly currentTerm: number } | null {
-  const state = after?.state;
-  return state?.kind === 'server' ? state.raft : null;
 }
 
 /** Summary statistics over many simulated elections. */

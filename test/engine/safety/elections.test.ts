@@ -22,14 +22,14 @@ const cache = new Map<string, readonly ElectionTrialResult[]>();
 
 function elections(timeoutMs: number, latencyMs: number): readonly ElectionTrialResult[] {
   const name = `${timeoutMs} ${latencyMs}`;
-  const found = cache.get(name) ?? play(timeoutMs, latencyMs, 1000);
+  const found = cache.get(name) ?? play(timeoutMs, latencyMs);
   cache.set(name, found);
   return found;
 }
 
-function play(timeoutMs: number, latencyMs: number, slice: number): readonly ElectionTrialResult[] {
+function play(timeoutMs: number, latencyMs: number): readonly ElectionTrialResult[] {
   const series = new ElectionSeries(spec, { timeoutUs: timeoutMs * 1000, latencyUs: latencyMs * 1000 });
-  runToCompletion(series.simulate(slice));
+  runToCompletion(series.simulate());
   return series.outcomes;
 }
 
@@ -49,8 +49,8 @@ describe('200 elections', () => {
     expect(computeElectionStats(elections(150, 150)).found).toBe(0);
   });
 
-  it('are the same however they are sliced, and every time', () => {
-    const once = play(60, 15, 1);
+  it('are the same every time', () => {
+    const once = play(60, 15);
     expect(once).toEqual(elections(60, 15));
     expect(once.map(({ seed }) => seed)).toEqual(
       Array.from({ length: ELECTION_SAMPLE_COUNT }, (_, place) => place + 1),

@@ -1,6 +1,6 @@
 import { bitsToRange, RandomPurpose, randomBits } from '../../../base/random.ts';
 import { createEngine } from '../../../engine/cluster/cluster.ts';
-import { findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
+import { advanceUntilLeader, findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
 import type { ClusterRun, ClusterSpec } from '../../../engine/cluster/types.ts';
 import { runActionStep } from '../../../engine/simulation/actions.ts';
 import type { ServerId } from '../../../raft/configuration.ts';
@@ -28,16 +28,8 @@ interface Leadership {
 
 /** Advances the run until a server is leader in a term after `term`. Null if that takes too long. */
 export function advanceUntilNewLeader(run: ClusterRun, term: number, spec: ClusterSpec): Leadership | null {
-  const limitUs = run.nowUs + getMaxWaitUs(spec);
-  const leader = findCurrentLeader(run);
-  if (leader !== null && leader.raft.currentTerm > term) return toLeadership(leader.raft);
-  while (run.advance(limitUs)) {
-    const state = run.record.after?.state;
-    if (state?.kind === 'server' && state.raft.role === 'leader' && state.raft.currentTerm > term) {
-      return toLeadership(state.raft);
-    }
-  }
-  return null;
+  const leader = advanceUntilLeader(run, term, run.nowUs + getMaxWaitUs(spec));
+  return leader === null ? null : toLeadership(leader);
 }
 
 function toLeadership({ id, currentTerm }: { readonly id: ServerId; readonly currentTerm: number }): Leadership {
