@@ -51,24 +51,23 @@ export default defineConfig({
   outputDir: '.cache/browser-tests',
   fullyParallel: true,
   workers: 2,
-  retries: 1, // a busy machine can exceed any timeout
+  retries: 0, // a test that passes only on retry has a bug
   forbidOnly: Boolean(process.env['CI']),
   // Generous timeouts, because the machine may be slow and busy.
   timeout: 180_000,
   expect: { timeout: 30_000 },
-  reporter: [['list'], ['json', { outputFile: process.env['BROWSER_REPORT'] ?? '.cache/browser.json' }]],
-  // Serves the built page. `npm test` builds it first.
+  reporter: 'list',
+  // Serves the built page, so run `npm run build` first.
   webServer: {
     command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
     url: baseURL,
     timeout: 60_000,
   },
-  // A retry records a trace of its calls, but no snapshots, which would make all tests 50% slower. Only
-  // test/browser/offline.spec.ts tests the service worker; elsewhere it would download the page a second time.
+  // Only test/browser/offline.spec.ts tests the service worker; elsewhere it would download the page a second time.
+  // Tracing is off because it makes all tests 50% slower. To debug a failure, run the test again with `--trace on`.
   use: {
     baseURL,
     serviceWorkers: 'block',
-    trace: { mode: 'on-first-retry', snapshots: false, screenshots: false, sources: false },
     screenshot: 'only-on-failure',
     actionTimeout: 60_000,
     navigationTimeout: 90_000,

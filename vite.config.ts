@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vitest/config';
+import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
@@ -39,12 +39,6 @@ function chunkGroup(name: string, priority: number, ...entries: string[]) {
 function resolvePath(file: string): string {
   return fileURLToPath(new URL(file, import.meta.url));
 }
-
-/** Tests run in virtual time, so a busy machine's speed must not decide their result. */
-const TEST_TIMEOUT_MS = 120_000;
-
-/** The tests that need a DOM. */
-const DOM_TESTS = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
 
 /** Scenes and their translations get folders of their own, because the class server withholds them from phones. */
 function chunkFolder(moduleId: string): string {
@@ -108,32 +102,4 @@ export default defineConfig(({ mode }) => ({
   },
   // In a frame with an opaque origin, every request of the page is cross-origin (docs/embedding.md).
   preview: { cors: { origin: '*' } },
-  test: {
-    maxWorkers: '100%', // by default one core is left free, which is half of a small machine
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: 'node',
-          testTimeout: TEST_TIMEOUT_MS,
-          environment: 'node',
-          isolate: false, // tests share no mutable state, so each worker loads the modules only once
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/browser/**', ...DOM_TESTS],
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'dom',
-          testTimeout: TEST_TIMEOUT_MS,
-          environment: 'jsdom',
-          isolate: false,
-          expect: { poll: { timeout: 20_000 } }, // generous, for slow machines
-          include: DOM_TESTS,
-          setupFiles: ['test/setup.ts'],
-        },
-      },
-    ],
-  },
 }));

@@ -3,8 +3,8 @@
 //
 // Chromium is taken from, in this order: CHROMIUM_PATH, Playwright's own download, the system, apt (on Debian or
 // Ubuntu as root), a download by Playwright. Firefox is optional: it is used if it is there.
-// Most tests need no window, and use Chromium's headless shell where Debian's package is there. With WHOLE set, apt
-// installs it. Without it, or with CHROMIUM_PATH, Chromium does everything.
+// Most tests need no window, and use Chromium's headless shell where Debian's package is there. With --headless-shell,
+// apt installs it. Without the shell, or with CHROMIUM_PATH, Chromium does everything.
 // EXTRA_ENGINES=1 also installs what the comparison of JavaScript engines can use, where apt can.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -72,7 +72,8 @@ function aptInstall(packages) {
 const canApt = process.platform === 'linux' && existsSync('/usr/bin/apt-get') && process.getuid?.() === 0;
 const enginesMissing = !findFirefox() || !existsSync('/usr/bin/gjs') || !existsSync('/usr/bin/jsc');
 if (canApt && !findChromium()) aptInstall(aptChromium);
-if (canApt && process.env.WHOLE && !existsSync(headlessShell)) aptInstall(['chromium-headless-shell']);
+if (canApt && process.argv.includes('--headless-shell') && !existsSync(headlessShell))
+  aptInstall(['chromium-headless-shell']);
 if (canApt && process.env.EXTRA_ENGINES && enginesMissing) aptInstall(aptEngines);
 if (!findChromium()) run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', 'chromium'], 10);
 

@@ -57,7 +57,7 @@ function difference(expected, actual) {
   return `line ${at + 1} differs\n    node: ${ours[at]}\n    here: ${theirs[at] ?? '(nothing)'}`;
 }
 
-const tally = { passed: 0, failed: [], skipped: 0 };
+const tally = { passed: 0, failed: 0, skipped: 0 };
 let expected;
 for (const { name, isThere, run } of engines) {
   const printResult = (result) => console.log(`${name.padEnd(9)}${result}`);
@@ -75,7 +75,7 @@ for (const { name, isThere, run } of engines) {
   } catch (error) {
     problem = error.message;
   }
-  if (problem) tally.failed.push(name);
+  if (problem) tally.failed += 1;
   else tally.passed += 1;
   printResult(
     problem
@@ -84,5 +84,5 @@ for (const { name, isThere, run } of engines) {
   );
   if (expected === undefined) break; // nothing to compare with
 }
-writeFileSync('.cache/engines.json', JSON.stringify(tally));
-if (tally.failed.length > 0) process.exitCode = 1;
+console.log(`${tally.passed} passed, ${tally.failed} failed, ${tally.skipped} skipped`);
+if (tally.failed > 0) process.exitCode = 1;

@@ -15,7 +15,7 @@ import {
 } from './raftlight.ts';
 import { type MenuSubject, serverTarget } from './targets.ts';
 
-/** The main user flows. `npm test` runs them in Chromium, and `npm run test:all` also in Firefox. */
+/** The main user flows. They run in both Chromium and Firefox. */
 
 const { dialogs, inspector, menus, topbar, whyNot } = en;
 
