@@ -1,11 +1,17 @@
 /**
- * A template has named placeholders in braces: `{who} votes for {candidate}`. `{count:entry|entries}` picks the first
- * word for 1 and the second otherwise, and `{a message}` prefixes the value with `a` or `an`.
+ * The message format. A template has named placeholders in braces:
+ *
+ * - `{who}` is the value, and `{a message}` is the value after `a` or `an`.
+ * - `{count:entry|entries}` picks a plural form with `Intl.PluralRules`. In a form, `#` is the number.
+ * - `{count@pl:wpis|wpisy|wpisów|wpisu}` picks by the rules of the named language instead of English. There is one form
+ *   for each category that the language has, in the order of `PLURAL_CATEGORIES`.
  */
 type PlaceholderName<Placeholder extends string> = Placeholder extends `a ${infer Name}`
   ? Name
   : Placeholder extends `${infer Name}:${string}`
-    ? Name
+    ? Name extends `${infer Count}@${string}`
+      ? Count
+      : Name
     : Placeholder;
 
 /** The names of the placeholders in a template. */
@@ -26,19 +32,33 @@ export function fillTemplate<const Text extends string>(
 /** Like `fillTemplate`, for templates whose values were type-checked where the template was chosen. */
 export function fillTemplateUnchecked(text: string, values: TemplateValues): string {
   const filled = text.replace(
-    /\{(a )?(\w+)(?::([^|}]*)\|([^}]*))?\}/g,
-    (_, article: string | undefined, name: string, one: string | undefined, many: string) => {
+    /\{(a )?(\w+)(?:(?:@([\w-]+))?:([^|}]*\|[^}]*))?\}/g,
+    (_, article: string | undefined, name: string, locale: string | undefined, forms: string | undefined) => {
       const value = values[name] ?? '';
-      if (one !== undefined) return value === 1 ? one : many;
+      if (forms !== undefined) return selectPluralForm(value, forms.split('|'), locale ?? 'en');
       return article === undefined ? String(value) : `${/^[aeiou]/i.test(String(value)) ? 'an' : 'a'} ${value}`;
     },
   );
   return normalizeCjkSpacing(filled);
 }
 
-/** Formats a count with its noun, such as `1 entry` or `3 entries`. */
-export function formatCountWithNoun(number: number, one: string, many: string): string {
-  return `${number} ${number === 1 ? one : many}`;
+const PLURAL_CATEGORIES: readonly Intl.LDMLPluralRule[] = ['zero', 'one', 'two', 'few', 'many', 'other'];
+
+/** Cached by locale, because creating `Intl.PluralRules` is far slower than filling a template. */
+const pluralRules = new Map<string, { readonly rules: Intl.PluralRules; readonly categories: readonly string[] }>();
+
+/** A value that is not a number, such as `at least 3`, takes the last form, which is that of the category `other`. */
+function selectPluralForm(value: string | number, forms: readonly string[], locale: string): string {
+  let plural = pluralRules.get(locale);
+  if (plural === undefined) {
+    const rules = new Intl.PluralRules(locale);
+    const { pluralCategories } = rules.resolvedOptions();
+    plural = { rules, categories: PLURAL_CATEGORIES.filter((category) => pluralCategories.includes(category)) };
+    pluralRules.set(locale, plural);
+  }
+  const category = typeof value === 'number' ? plural.rules.select(value) : 'other';
+  const form = forms[plural.categories.indexOf(category)] ?? forms.at(-1) ?? '';
+  return form.replaceAll('#', () => String(value));
 }
 
 /** Removes spaces between Chinese characters, and adds one between them and Latin letters or digits. */

@@ -1,3 +1,5 @@
+import { fillTemplate } from '../text.ts';
+
 /** Describes a user action in the imperative, such as `crash S1`. */
 export const actionTexts = {
   crash: 'crash {server}',
@@ -46,7 +48,7 @@ export const branches = {
   title: 'What-ifs',
   about:
     'When you change the past, a what-if begins and the old run is kept. Below you can also change or leave out anything that was done.',
-  map: (count: number) => `${count === 1 ? '1 run' : `${count} runs`} over time`,
+  map: (count: number) => fillTemplate('{count} {count:run|runs} over time', { count }),
   name: (name: string) => `Name of ${name}`,
   switchTo: 'Show',
   switchToName: (name: string) => `Show ${name}`,
@@ -95,9 +97,9 @@ export const branches = {
     server: (name: string, role: string, term: string, differs: boolean) =>
       `${name}, ${role}, ${term}${differs ? ', differs' : ''}`,
     ring: (servers: readonly string[], messages: number) =>
-      `${servers.join('; ')}; ${messages === 1 ? '1 message' : `${messages} messages`} on the way`,
+      `${servers.join('; ')}; ${fillTemplate('{messages} {messages:message|messages}', { messages })} on the way`,
     log: (name: string, terms: string, differing: readonly string[]) =>
       `${name}: ${terms === '' ? 'empty log' : `terms ${terms}`}${differing.length === 0 ? '' : `, differs at index ${differing.join(', ')}`}`,
-    differences: (count: number) => (count === 1 ? '1 value differs' : `${count} values differ`),
+    differences: (count: number) => fillTemplate('{count} {count:value differs|values differ}', { count }),
   },
 };

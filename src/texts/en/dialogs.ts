@@ -1,5 +1,6 @@
 import type { ReadMode } from '../../raft/command.ts';
 import type { SwitchName } from '../../raft/switches.ts';
+import { fillTemplate } from '../text.ts';
 import { eventWords } from './event-words.ts';
 
 /** Texts of the dialogs. */
@@ -162,7 +163,7 @@ export const dialogs = {
     fromHit: 'from hit',
     fromHitOf: (source: string) => `Stop from which hit of ${source} on`,
     count: (count: number, before: number) =>
-      count === 0 ? 'no hit' : `${count === 1 ? '1 hit' : `${count} hits`}, ${before} up to here`,
+      count === 0 ? 'no hit' : fillTemplate('{count} {count:hit|hits}, {before} up to here', { count, before }),
     forward: 'Run to the next (F8)',
     back: 'Run back to the last (Shift F8)',
     hits: (count: number) => (count === 0 ? 'No hit in the run so far' : `All hits of the run so far: ${count}`),

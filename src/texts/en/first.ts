@@ -2,7 +2,7 @@ import type { WireMessage } from '../../engine/cluster/types.ts';
 import type { FlowState } from '../../raft/extensions/state.ts';
 import type { Role } from '../../raft/server.ts';
 import { describeWireMessage } from '../say/message.ts';
-import { formatCountWithNoun } from '../text.ts';
+import { fillTemplate } from '../text.ts';
 import { words } from './words.ts';
 
 /** Texts that are used throughout the app. */
@@ -34,7 +34,7 @@ export const cluster = {
   paused: 'frozen',
   frozen: 'election timer frozen',
   writes: (writes: number, sends: number) =>
-    `${formatCountWithNoun(writes, 'write', 'writes')} under way${sends === 0 ? '' : `, ${formatCountWithNoun(sends, 'message waits', 'messages wait')} for the disk`}`,
+    `${fillTemplate('{writes} {writes:write|writes}', { writes })} under way${sends === 0 ? '' : `, ${fillTemplate('{sends} {sends:message waits|messages wait}', { sends })} for the disk`}`,
   handsOver: (target: string) => `hands over to ${target}`,
   keys: 'Arrow keys go to other servers, Tab to its messages. Enter selects it, and Shift F10 opens its menu.',
   client: (name: string, waits: string) => (waits === '' ? `Client ${name}` : `Client ${name}, ${waits}`),

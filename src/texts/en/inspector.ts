@@ -1,5 +1,6 @@
 import type { DirectRead } from '../../raft/command.ts';
 import type { QueryScalar } from '../../run/query/values.ts';
+import { fillTemplate } from '../text.ts';
 import { eventWords } from './event-words.ts';
 
 /** Texts for the Details panel, which shows the selection or the current event. */
@@ -19,7 +20,7 @@ export const inspector = {
   outdated: 'This message is not on its way at this moment.',
   entries: (first: number, last: number) => (last < first ? 'empty' : first === last ? `${first}` : `${first}–${last}`),
   roleIn: (role: string, term: number) => `${role} in term ${term}`,
-  pendingWrite: (count: number) => (count === 1 ? '1 write under way' : `${count} writes under way`),
+  pendingWrite: (count: number) => fillTemplate('{count} {count:write|writes} under way', { count }),
   diskQueue: 'On its way to the disk',
   write: (ordinal: number) => `write ${ordinal}`,
   writeOf: (ordinal: number, term: number, lastIndex: number) =>
@@ -67,7 +68,7 @@ export const inspector = {
   votesAgainst: 'refused',
   votesOpen: 'no answer yet',
   waiting: (count: number) =>
-    count === 1 ? '1 message waits until it runs again' : `${count} messages wait until it runs again`,
+    fillTemplate('{count} {count:message waits|messages wait} until it runs again', { count }),
 
   sent: 'sent',
   arrives: 'arrives',
@@ -205,13 +206,13 @@ export const order = {
   nothingDiffers: 'Only the time differs.',
   difference: 'value',
   moment: (step: number, branch: string) => `#${step} (${branch})`,
-  moreDifferences: (count: number) => (count === 1 ? 'and 1 more' : `and ${count} more`),
+  moreDifferences: (count: number) => `and ${count} more`,
   network: 'network',
   part: (step: number) => `The two runs first differ at #${step}.`,
   chain: (messages: number) =>
     messages === 0
       ? 'Both happened on the same host'
-      : `The shortest chain: ${messages === 1 ? '1 message' : `${messages} messages`}`,
+      : fillTemplate('The shortest chain: {messages} {messages:message|messages}', { messages }),
   goesOn: (host: string) => `${host} goes on`,
   arrives: (from: string, to: string) => `from ${from} to ${to}`,
 };
@@ -237,7 +238,7 @@ export const claims = {
   toVerdict: (source: string, said: string) => `${source}: ${said}. Go there`,
   /** Text alternative of the strip for screen readers. */
   strip: (source: string, pieces: number, holds: boolean) =>
-    `${source}: ${pieces === 1 ? '1 stretch' : `${pieces} stretches`} of the run in which the condition ${holds ? 'holds' : 'does not hold'}`,
+    `${source}: ${fillTemplate('{pieces} {pieces:stretch|stretches}', { pieces })} of the run in which the condition ${holds ? 'holds' : 'does not hold'}`,
   next: (source: string) => `To the next such event of ${source}`,
   previous: (source: string) => `To the previous such event of ${source}`,
   row: (place: number) => `p${place}`,
@@ -256,7 +257,7 @@ export const watches = {
   history: (source: string, changes: number, last: string) =>
     changes === 0
       ? `${source} has not changed`
-      : `${source} changed ${changes === 1 ? 'once' : `${changes} times`}, ${last}`,
+      : `${source} changed ${fillTemplate('{changes:once|# times}', { changes })}, ${last}`,
   since: (step: number) => `since event ${step}`,
   toLast: (source: string) => `To the last change of ${source}`,
 };

@@ -1,3 +1,5 @@
+import { fillTemplate } from '../text.ts';
+
 /** Labels of menu commands, and the reasons why they can be disabled. */
 export const menus = {
   title: (thing: string) => `What to do with ${thing}`,
@@ -147,7 +149,7 @@ export const palette = {
   placeholder: 'Type what you look for',
   near: 'Nothing matches exactly. These come close.',
   noMatch: 'Nothing matches. Try fewer letters, or the name of a server.',
-  found: (count: number) => (count === 1 ? '1 match' : `${count} matches`),
+  found: (count: number) => fillTemplate('{count} {count:match|matches}', { count }),
   groups: { action: 'Action', scene: 'Scene', event: 'Event', broken: 'Broken rule' },
   variant: (scene: string, variant: string) => `${scene}: ${variant}`,
   onThing: (label: string, thing: string) => `${thing}: ${label}`,

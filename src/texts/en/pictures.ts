@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from '../text.ts';
+import { fillTemplate } from '../text.ts';
 import { raftVoteCode, slideVoteCode } from '../vote-code.ts';
 
 /** Texts for the diagrams that replace the logs: election times, the vote code and the two clocks. */
@@ -61,7 +61,7 @@ export const twoClocks = {
   stays: 'stays',
   byHand: 'by hand',
   noTerm: 'none',
-  earlier: (events: number) => (events === 1 ? '1 event before these' : `${events} events before these`),
+  earlier: (events: number) => fillTemplate('{events} {events:event|events} before these', { events }),
   nothing: 'Nothing has happened yet.',
 };
 
@@ -95,7 +95,7 @@ export const logs = {
   grid: 'Logs',
   /** The accessible name of a log row. */
   row: (name: string, role: string, term: number, entries: number) =>
-    `${name}, ${role}, term ${term}: ${formatCountWithNoun(entries, 'entry', 'entries')}`,
+    `${name}, ${role}, term ${term}: ${fillTemplate('{entries} {entries:entry|entries}', { entries })}`,
   entry: (index: number, term: number, command: string, state: string) =>
     `index ${index}, term ${term}, ${command}, ${state}`,
   states: { plain: 'stored', committed: 'committed', open: 'not committed', removed: 'removed in this event' },

@@ -1,3 +1,5 @@
+import { fillTemplate } from '../text.ts';
+
 const LIST = new Intl.ListFormat('en-GB');
 const listed = (things: readonly string[]): string => LIST.format(things);
 
@@ -44,7 +46,7 @@ export const narration = {
   brokenAt: (name: string, step: number) => `“${name}” is broken at event ${step}`,
   atStart: (name: string) => `“${name}” is broken from the start`,
   /** Counts the run's recorded actions that come after the cursor. */
-  ahead: (count: number) => (count === 1 ? '1 recorded action follows.' : `${count} recorded actions follow.`),
+  ahead: (count: number) => fillTemplate('{count} recorded {count:action follows|actions follow}.', { count }),
   standstill: {
     leader: (seconds: string) => `The cluster has waited ${seconds} s for a leader.`,
     answer: (client: string, seconds: string) => `${client} has waited ${seconds} s for an answer.`,
@@ -52,7 +54,8 @@ export const narration = {
     help: 'What helps?',
   },
   leads: (server: string, term: number) => `${server} leads term ${term}.`,
-  candidates: (servers: readonly string[]) => `${listed(servers)} ${servers.length === 1 ? 'asks' : 'ask'} for votes.`,
+  candidates: (servers: readonly string[]) =>
+    `${listed(servers)} ${fillTemplate('{count:asks|ask}', { count: servers.length })} for votes.`,
   event: (step: number) => `Event ${step}`,
   goThere: 'Show why',
 };
@@ -86,7 +89,7 @@ export const quiz = {
   index: (index: number) => (index === 0 ? 'none' : `index ${index}`),
   noServer: 'nobody',
   score: (right: number, asked: number) =>
-    asked === 1 ? `${right} of 1 question right` : `${right} of ${asked} questions right`,
+    fillTemplate('{right} of {asked} {asked:question|questions} right', { right, asked }),
 };
 
 /** Texts for navigating between a scene's stops. */

@@ -1,4 +1,5 @@
 import type { ClauseBoxId, ClauseId } from '../../engine/cluster/clauses.ts';
+import { fillTemplate } from '../text.ts';
 
 const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {
   state: ['State', 'term, vote, log: on disk'],
@@ -124,7 +125,7 @@ export const summary = {
   broken: (rule: string) => `Broken here on purpose: ${rule}.`,
   times: (count: number) => `${count}×`,
   timesSpoken: (count: number) =>
-    count === 0 ? 'never used in this run' : count === 1 ? 'used once' : `used ${count} times`,
+    count === 0 ? 'never used in this run' : fillTemplate('used {count:once|# times}', { count }),
   unknown: '…',
   places: (count: number, from: number, to: number) =>
     count === 0 ? 'Never used in this run so far.' : `Uses ${from} to ${to} of ${count}`,

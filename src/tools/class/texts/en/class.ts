@@ -1,3 +1,4 @@
+import { fillTemplate } from '../../../../texts/text.ts';
 import { labels } from './labels.ts';
 
 /** Texts for the class tool, in which students answer with cards or phones and role-play the servers. */
@@ -31,8 +32,8 @@ export const theClass = {
   tryOwn: 'Try the code with your own phone.',
   nextWays:
     'If it cannot open the page, the Wi-Fi probably keeps devices apart, or a firewall is in the way. Plug this computer into the wall socket. If that does not help, use a hosted copy, or cards.',
-  here: (count: number) => (count === 1 ? '1 phone' : `${count} phones`),
-  answers: (count: number) => (count === 1 ? '1 answer' : `${count} answers`),
+  here: (count: number) => fillTemplate('{count} {count:phone|phones}', { count }),
+  answers: (count: number) => fillTemplate('{count} {count:answer|answers}', { count }),
   orType: (address: string, code: string) => `Or open ${address} and enter ${code}`,
   address: 'Address for the phones',
   door: 'Close the door: no more phones can join',

@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from '../../../../texts/text.ts';
+import { fillTemplate } from '../../../../texts/text.ts';
 
 /** Texts for the page that opens the logs of a real cluster. */
 export const logsWindow = {
@@ -33,15 +33,15 @@ export const logsWindow = {
   outage: (nth: number, outages: number) => `Outage ${nth} of ${outages}`,
   previous: 'Previous outage',
   next: 'Next outage',
-  moreOutages: (outages: number) => formatCountWithNoun(outages, 'more outage', 'more outages'),
-  otherEvents: (events: number) => `${formatCountWithNoun(events, 'other event', 'other events')}, by time`,
+  moreOutages: (outages: number) => fillTemplate('{outages} {outages:more outage|more outages}', { outages }),
+  otherEvents: (events: number) => fillTemplate('{events} other {events:event|events}, by time', { events }),
   more: (left: number) => `${left} more`,
   noContact: 'no contact',
   play: 'Play on from here',
   playAbout: 'Starts a cluster of Raftlight that stands as these servers did at this moment.',
   playTitle: (time: string) => `A real cluster at ${time}`,
   playNote: (left: number) =>
-    `This cluster starts as the logs show the real one, with usual timeouts.${left === 0 ? '' : ` ${formatCountWithNoun(left, 'server is', 'servers are')} left out, as scenarios have at most 9.`}`,
+    `This cluster starts as the logs show the real one, with usual timeouts.${left === 0 ? '' : ` ${fillTemplate('{left} {left:server is|servers are}', { left })} left out, as scenarios have at most 9.`}`,
   lanes: 'All servers over time',
   /** Text alternative of the drawing for screen readers. */
   lanesAbout: 'The servers over time. The report tells the same in words.',
@@ -61,5 +61,5 @@ export const logsWindow = {
   lines: (lines: number, logs: number) =>
     logs > 1
       ? `Concluded from ${lines} lines of ${logs} logs`
-      : formatCountWithNoun(lines, 'line of the log', 'lines of the log'),
+      : fillTemplate('{lines} {lines:line of the log|lines of the log}', { lines }),
 };

@@ -1,10 +1,13 @@
+import { fillTemplate } from '../../../../texts/text.ts';
+
 /** Texts for choosing, editing and stepping through playlists, beyond the page's own `playlists`. */
 export const playlistCards = {
   heading: 'Playlists',
   shortLecture: 'A 45-minute lecture',
   lecture: 'A 90-minute lecture',
   own: 'Your playlist',
-  about: (scenes: number, minutes: number) => `${scenes === 1 ? '1 scene' : `${scenes} scenes`}, ${minutes} min`,
+  about: (scenes: number, minutes: number) =>
+    fillTemplate('{scenes} {scenes:scene|scenes}, {minutes} min', { scenes, minutes }),
   empty: 'Open a subject and add scenes. Then present your list, or send it as a link.',
   open: 'Open',
   openList: (name: string) => `Open: ${name}`,

@@ -1,3 +1,4 @@
+import { fillTemplate } from '../../../../texts/text.ts';
 import { labels } from './labels.ts';
 
 /** Texts for the Practise page. */
@@ -12,7 +13,7 @@ export const practise = {
   subject: 'Ask me about',
   anything: 'Anything about Raft',
   count: (right: number, all: number) =>
-    right > 0 ? `${right} of ${all} right` : all === 1 ? '1 question' : `${all} questions`,
+    right > 0 ? `${right} of ${all} right` : fillTemplate('{all} {all:question|questions}', { all }),
   lab: { about: 'All servers break the same rule of Raft. Find out which.', start: 'Start the servers' },
   found: (found: number, all: number) => `You have found ${found} of ${all}.`,
   logs: { about: 'Write down some logs, and see how Raft gets there, or why it never can.', start: 'Write logs' },

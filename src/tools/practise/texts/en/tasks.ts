@@ -1,6 +1,6 @@
-import { formatCountWithNoun } from '../../../../texts/text.ts';
+import { fillTemplate } from '../../../../texts/text.ts';
 
-const acts = (number: number): string => formatCountWithNoun(number, 'act', 'acts');
+const acts = (number: number): string => fillTemplate('{number} {number:act|acts}', { number });
 
 /** Texts for tasks that the engine checks. Each task's title, hint and explanation are in its own file. */
 export const tasks = {

@@ -1,12 +1,12 @@
 import type { LivenessPreservingRuleName } from '../../../../engine/broken-rules/broken-rules.ts';
-import { formatCountWithNoun } from '../../../../texts/text.ts';
+import { fillTemplate } from '../../../../texts/text.ts';
 import { labels } from './labels.ts';
 
 const number = (value: number): string => value.toLocaleString('en');
 
 function rulesNamed(titles: readonly string[]): string {
   const names = titles.map((title) => `“${title}”`).join(' and ');
-  return `the safety ${titles.length === 1 ? 'rule' : 'rules'} ${names}`;
+  return `the safety ${fillTemplate('{count:rule|rules}', { count: titles.length })} ${names}`;
 }
 
 /** Texts for the search for a counterexample run. */
@@ -65,10 +65,11 @@ export const findRun = {
   resting: (events: number, seconds: number) => `Paused after ${number(events)} events in ${seconds} s`,
   pace: (perSecond: number) => `${number(perSecond)} events a second`,
   states: (states: number) => `${number(states)} different states`,
-  depth: (events: number) => `runs of up to ${formatCountWithNoun(events, 'event', 'events')}`,
+  depth: (events: number) => fillTemplate('runs of up to {events} {events:event|events}', { events }),
   memory: (megabytes: number) => `${number(megabytes)} MB of memory`,
 
-  found: (events: number, what: string) => `Found a run of ${formatCountWithNoun(events, 'event', 'events')}. ${what}`,
+  found: (events: number, what: string) =>
+    `Found a run of ${fillTemplate('{events} {events:event|events}', { events })}. ${what}`,
   last: {
     twoLeaders: 'At its end, two servers both think that they lead.',
     standstill:
