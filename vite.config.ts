@@ -6,6 +6,7 @@ import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
 import { inlineFirstSentencePlugin, precomputedStatePlugin } from './scripts/vite/first-moment.ts';
 import { linkPreviewPlugin } from './scripts/vite/hosting.ts';
+import { notFoundPagePlugin, notLoadedNoticePlugin } from './scripts/vite/html-texts.ts';
 import { scenarioSchemaPlugin } from './scripts/vite/json-schema.ts';
 import { offlinePlugin } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy } from './scripts/vite/policy.ts';
@@ -89,10 +90,17 @@ export default defineConfig(({ mode }) => ({
     react(),
     scenes(),
     precomputedStatePlugin(),
+    notLoadedNoticePlugin(),
     linkPreviewPlugin(process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage),
     ...(mode === 'single'
       ? [singleFilePlugin()]
-      : [contentSecurityPolicy(), inlineFirstSentencePlugin(), scenarioSchemaPlugin(), offlinePlugin()]),
+      : [
+          contentSecurityPolicy(),
+          inlineFirstSentencePlugin(),
+          notFoundPagePlugin(),
+          scenarioSchemaPlugin(),
+          offlinePlugin(),
+        ]),
   ],
   build: {
     target: BUILD_TARGET,

@@ -38,14 +38,24 @@ const MODULES = {
    * module that loads with them.
    */
   ...Object.fromEntries(
-    readdirSync(SCENES, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .flatMap(({ name: language }) => [
-        [`virtual:sayings/${language}`, () => translationModule(language, true)],
-        [`virtual:sayings/${language}/lessons`, () => translationModule(language, false)],
-      ]),
+    listTranslatedLanguages().flatMap((language) => [
+      [`virtual:sayings/${language}`, () => translationModule(language, true)],
+      [`virtual:sayings/${language}/lessons`, () => translationModule(language, false)],
+    ]),
   ),
+  /** The loaders of those modules, by language. */
+  'virtual:scene-translations': () => {
+    const entries = listTranslatedLanguages().map((language) => {
+      const load = (suffix) => `() => import('virtual:sayings/${language}${suffix}')`;
+      return `'${language}': { raft: ${load('')}, lessons: ${load('/lessons')} }`;
+    });
+    return `export const SCENE_TRANSLATIONS = { ${entries} };`;
+  },
 };
+
+function listTranslatedLanguages() {
+  return readdirSync(SCENES, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
+}
 
 /**
  * Returns the source of a virtual module, or undefined for any other name. `importJson` generates the code that lazily

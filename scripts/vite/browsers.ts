@@ -1,3 +1,7 @@
+import { listLanguages } from '../../src/texts/languages.ts';
+import { fillTemplateUnchecked } from '../../src/texts/text.ts';
+import { buildLanguageMatcher, readHtmlTexts } from './html-texts.ts';
+
 /** The oldest supported browsers: the first versions with the Popover API, which is the newest feature that the page needs. */
 export const OLDEST_BROWSERS = { chrome: 114, firefox: 125, safari: 17 };
 
@@ -11,10 +15,12 @@ export const BUILD_TARGET = [
   `ios${safari}`,
 ];
 
-const MESSAGES = {
-  en: `This browser is too old for Raftlight. Use Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer version.`,
-  zh: `此浏览器版本过旧，无法运行 Raftlight。请使用 Chrome 或 Edge ${chrome}、Firefox ${firefox}、Safari ${safari} 或更新的版本。`,
-};
+const MESSAGES = Object.fromEntries(
+  listLanguages().map((language) => [
+    language,
+    fillTemplateUnchecked(readHtmlTexts(language).oldBrowser, OLDEST_BROWSERS),
+  ]),
+);
 
 /**
  * A classic ES5 script that tells the user of an older browser so, in place of the advice to check the connection. It must
@@ -22,7 +28,7 @@ const MESSAGES = {
  */
 export const BROWSER_CHECK = `if (!('popover' in HTMLElement.prototype)) (function () {
   var messages = ${JSON.stringify(MESSAGES)};
-  var message = /^zh/i.test(navigator.language) ? messages.zh : messages.en;
+  var message = messages[${buildLanguageMatcher('navigator.language')}];
   if (parent !== window) parent.postMessage({ raftlight: 'problem', message: message }, '*');
   function show() {
     var style = document.createElement('style');

@@ -1,7 +1,7 @@
 import { scenes } from 'virtual:sayings/zh-Hans';
 import type { Locator, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { learn } from '../../src/tools/learn/texts/zh-Hans/learn.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';

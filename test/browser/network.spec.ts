@@ -1,6 +1,6 @@
 import type { BrowserContext, Frame, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { author } from '../../src/tools/lecture/texts/en/author.ts';
 import { speaker } from '../../src/tools/lecture/texts/en/speaker.ts';
 import { expect, test } from './fixture.ts';

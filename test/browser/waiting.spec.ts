@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { zhHans } from '../../src/texts/zh-Hans/index.ts';
+import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition, openScenePage } from './raftlight.ts';
 

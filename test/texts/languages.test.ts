@@ -1,7 +1,7 @@
-import { scenes as ofRaft } from 'virtual:sayings/zh-Hans';
-import { scenes as ofLessons } from 'virtual:sayings/zh-Hans/lessons';
+import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
+import { readHtmlTexts } from '../../scripts/vite/html-texts.ts';
 import type { ServerEdit } from '../../src/engine/cluster/edit.ts';
 import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { ClusterAction } from '../../src/engine/cluster/types.ts';
@@ -10,16 +10,14 @@ import { en } from '../../src/texts/en/index.ts';
 import { texts } from '../../src/texts/en/texts.ts';
 import { createTextFormatters } from '../../src/texts/formatters.ts';
 import { getMessages, type Language, listLanguages, matchLanguageTag } from '../../src/texts/index.ts';
+import { LANGUAGE_NAMES } from '../../src/texts/languages.ts';
 import { loadLessonTexts } from '../../src/texts/lessons.ts';
-import { LANGUAGE_NAMES } from '../../src/texts/names.ts';
-import { zhHans } from '../../src/texts/zh-Hans/index.ts';
-import { titles } from '../../src/texts/zh-Hans/titles.ts';
+import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 
 type Table = Readonly<Record<string, unknown>>;
 
 await Promise.all(listLanguages().map(loadLessonTexts));
-const scenes = { ...ofRaft, ...ofLessons };
 
 /** Texts that are the same in every language: Raft's field names, units, symbols and input examples. */
 const SAME_EVERYWHERE = new Set([
@@ -94,7 +92,11 @@ function flattenLanguage(language: Language): ReadonlyMap<string, string> {
     const { messages = {}, labels = {} } = TOOL_MODULES[path] ?? {};
     return [...flattenTexts(messages as Table), ...flattenTexts(labels as Table, `${path.split('/')[4]}.labels`)];
   });
-  return new Map([...flattenTexts(getMessages(language)), ...toolTexts]);
+  return new Map([
+    ...flattenTexts(getMessages(language)),
+    ...toolTexts,
+    ...flattenTexts(readHtmlTexts(language), 'html'),
+  ]);
 }
 
 const english = flattenLanguage('en');
@@ -111,6 +113,10 @@ describe.each(TRANSLATIONS)('the texts in %s', (language) => {
   it('cover every tool', () => {
     const expected = listToolFiles('en').map((path) => path.replace('/en/', `/${language}/`));
     expect(listToolFiles(language)).toEqual(expected);
+  });
+
+  it('cover the static HTML', () => {
+    expect(Object.keys(readHtmlTexts(language))).toEqual(Object.keys(readHtmlTexts('en')));
   });
 
   it('are never empty', () => {
@@ -134,6 +140,14 @@ describe.each(TRANSLATIONS)('the texts in %s', (language) => {
   it.runIf(isChinese(language))('follow Chinese typography', () => {
     const wrong = [...texts].filter(([, text]) => hasBadTypography(text));
     expect(wrong.map(([path, text]) => `${path}: ${text}`)).toEqual([]);
+  });
+});
+
+describe.each(TRANSLATIONS)('every event of a run, in %s', (language) => {
+  it('has no missing value', () => {
+    const told = COVERAGE_STEP_EVENTS.flat().map((event) => getMessages(language).describe(event, formatAddress));
+    const all = told.flatMap(({ title, sentence, ruling }) => [title, sentence, ruling?.why ?? '']);
+    expect(all.filter((text) => /undefined|NaN|\[object|S0\b|\{\w+[@:}]/.test(text))).toEqual([]);
   });
 });
 
@@ -198,7 +212,12 @@ function collectTexts(json: unknown): readonly string[] {
   });
 }
 
-describe('the scenes in Chinese', async () => {
+describe.each(TRANSLATIONS)('the scenes in %s', async (language) => {
+  const [ofRaft, ofLessons] = await Promise.all([
+    SCENE_TRANSLATIONS[language]?.raft(),
+    SCENE_TRANSLATIONS[language]?.lessons(),
+  ]);
+  const scenes = { ...ofRaft?.scenes, ...ofLessons?.scenes };
   const files = await Promise.all(SCENES.map(({ load }) => load()));
   const texts = new Set(files.flatMap((file) => collectTexts(file.default)));
 
@@ -207,7 +226,7 @@ describe('the scenes in Chinese', async () => {
     expect(Object.keys(scenes).filter((text) => !texts.has(text))).toEqual([]);
   });
 
-  it('say it in Chinese, set as Chinese is set', () => {
+  it.runIf(isChinese(language))('are in Chinese and follow its typography', () => {
     const isNumber = (text: string): boolean => /^[-\d(,). _]+$|^\d+ ms$|^S\d$|^x( = |$)|^Raft：[A-Za-z]+$/.test(text);
     expect(Object.values(scenes).filter((text) => !HAN.test(text) && !isNumber(text))).toEqual([]);
     expect(Object.values(scenes).filter(hasBadTypography)).toEqual([]);
@@ -221,7 +240,7 @@ describe('the scenes in Chinese', async () => {
   });
 
   it('name the presets, too', () => {
-    expect(PRESETS.filter(({ title }) => titles[title] === undefined)).toEqual([]);
+    expect(PRESETS.filter(({ title }) => getMessages(language).sayings[title] === undefined)).toEqual([]);
   });
 });
 
@@ -231,10 +250,10 @@ describe('the languages of the page', () => {
       Array.from({ length: 6 }, () => 'zh-Hans'),
     );
     expect(['en', 'en-GB', 'EN-us'].map(matchLanguageTag)).toEqual(['en', 'en', 'en']);
-    expect(['de', 'zhx', '', 'e'].map(matchLanguageTag)).toEqual([null, null, null, null]);
+    expect(['xx', 'zhx', '', 'e'].map(matchLanguageTag)).toEqual([null, null, null, null]);
   });
 
   it('each have a name of their own', () => {
-    expect(Object.keys(LANGUAGE_NAMES).sort()).toEqual([...listLanguages()].sort());
+    expect(new Set(Object.values(LANGUAGE_NAMES)).size).toBe(listLanguages().length);
   });
 });

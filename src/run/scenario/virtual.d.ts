@@ -64,6 +64,12 @@ declare module 'virtual:sayings/*' {
   export const scenes: Readonly<Record<string, string>>;
 }
 
+declare module 'virtual:scene-translations' {
+  type Load = () => Promise<{ readonly scenes: Readonly<Record<string, string>> }>;
+  /** Loaders of the `virtual:sayings` modules, for each language that has a folder in src/scenes. */
+  export const SCENE_TRANSLATIONS: { readonly [language: string]: { readonly raft: Load; readonly lessons: Load } };
+}
+
 /** The page as a single HTML file. Only available in the package build (scripts/lib/build-package.mjs). */
 declare module 'virtual:one-file' {
   const html: string;

@@ -1,5 +1,5 @@
 import { en as page } from '../../../src/texts/en/index.ts';
-import { zhHans as chinesePage } from '../../../src/texts/zh-Hans/index.ts';
+import { messages as chinesePage } from '../../../src/texts/zh-Hans/index.ts';
 import { messages } from '../../../src/tools/class/texts/en/index.ts';
 import { messages as chinese } from '../../../src/tools/class/texts/zh-Hans/index.ts';
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { listLanguages } from '../../../src/texts/languages.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 describe('picture', () => {
@@ -34,7 +35,7 @@ describe('picture', () => {
     ['--view ring', '--view: expected cluster, logs, diagram, found "ring"'],
     ['--at 1s --from 2s', '--from: expected a time before that of --at'],
     ['--theme red', '--theme: expected light or dark, found "red"'],
-    ['--language xx', '--language: expected en or zh-Hans, found "xx"'],
+    ['--language xx', `--language: expected ${listLanguages().join(' or ')}, found "xx"`],
     ['--at 1s -o nowhere/a.svg', '-o: the file nowhere/a.svg cannot be written'],
   ])('says what is wrong with %s', async (options, sentence) => {
     const { exit, errors } = await runCliInMemory(`picture scene:first-election ${options}`);

@@ -5,6 +5,7 @@ import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
+import { listLanguages } from '../../../src/texts/languages.ts';
 import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '../../../src/tools/practise/model/judge.ts';
 import {
   createTaskStartScenario,
@@ -18,6 +19,7 @@ import {
   getCurrentTaskAttempt,
   openTask,
 } from '../../../src/tools/practise/state/task-attempt.ts';
+import { createTaskLocalizer, getPractiseTexts } from '../../../src/tools/practise/texts/index.ts';
 import { practiseTool } from '../../../src/tools/practise/tool.tsx';
 import { app, applyActions, playUntilPaused, seekToMs } from '../../page/page.tsx';
 import { en } from './texts.ts';
@@ -41,10 +43,13 @@ describe('the files of the tasks', () => {
     expect(simulateAndJudgeMoves(one, '', 3)).toMatchObject({ state: 'open', reachedAt: null });
   });
 
-  it('have names of their own, both languages, and go from easy to hard', () => {
+  it('have names of their own, all languages, and go from easy to hard', () => {
     expect(new Set(PRACTISE_TASKS.map(({ name }) => name)).size).toBe(PRACTISE_TASKS.length);
     const texts = PRACTISE_TASKS.flatMap(({ title, hint, because }) => [title, hint, because]);
-    expect(texts.filter((text) => !/\p{Script=Han}/u.test(text['zh-Hans'] ?? ''))).toEqual([]);
+    for (const language of listLanguages().filter((one) => one !== 'en')) {
+      expect(Object.keys(getPractiseTexts(language).taskTranslations).sort()).toEqual([...new Set(texts)].sort());
+    }
+    expect(texts.map(createTaskLocalizer('zh-Hans')).filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
     const levels = PRACTISE_TASKS.map(({ level }) => TASK_DIFFICULTIES.indexOf(level));
     expect(levels).toEqual(levels.toSorted());
     expect(levels).not.toContain(-1);

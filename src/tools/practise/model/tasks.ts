@@ -1,7 +1,7 @@
 import { findClosestName } from '../../../base/closest-name.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';
-import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
+import type { Scenario } from '../../../run/scenario/types.ts';
 
 export const TASK_DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 
@@ -11,7 +11,7 @@ export type TaskMoveKind = 'crash' | 'freeze' | 'timeOut' | 'cut' | 'message' | 
 /** A file in the `tasks` folder (docs/tasks.md). The tests validate each one, so the page does not. */
 interface TaskFile {
   readonly level: (typeof TASK_DIFFICULTIES)[number];
-  readonly title: TranslatedTextJson;
+  readonly title: string;
   /** Scenario fields that override the default start. If `servers` is a number, S1 starts as leader. */
   readonly start?: Partial<Scenario>;
   /** Conditions that must become true in this order. */
@@ -19,11 +19,11 @@ interface TaskFile {
   /** The maximum number of moves. */
   readonly acts: number;
   readonly without?: readonly TaskMoveKind[];
-  readonly hint: TranslatedTextJson;
+  readonly hint: string;
   /** The shortest known solution, in link syntax. */
   readonly solution: string;
   /** Explains why the goal is reachable. It must hold for every solution. */
-  readonly because: TranslatedTextJson;
+  readonly because: string;
 }
 
 export interface PractiseTask extends TaskFile {

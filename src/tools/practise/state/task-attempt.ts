@@ -11,8 +11,7 @@ import type { LinkParamWarning, LinkToolRequest } from '../../../run/scenario/ha
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
-import type { Language } from '../../../texts/index.ts';
+import type { Scenario } from '../../../run/scenario/types.ts';
 import {
   createTaskScenarioWithMoves,
   groupActionsIntoMoves,
@@ -27,7 +26,7 @@ import {
   type PractiseTask,
   suggestClosestTaskName,
 } from '../model/tasks.ts';
-import { getPractiseTexts } from '../texts/index.ts';
+import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 
 /** The state of the current task: opening it, judging the attempt, and building its links. */
 
@@ -141,20 +140,17 @@ export async function buildTaskAttemptHash(name: string, view: LinkViewOptions):
   return more.length === 0 ? hash : `${hash}${hash.includes('?') ? '&' : '?'}${more.join('&')}`;
 }
 
-function localize(text: TranslatedTextJson, language: Language): string {
-  return (text as Partial<TranslatedTextJson>)[language] ?? text.en;
-}
-
 /** Shows the task's goal as the headline, with the default headline below it. */
 export const getTaskHeadline: NonNullable<ToolPlugin['headline']> = (state, defaultHeadline) => {
   const attempt = getCurrentTaskAttempt(state);
   if (attempt === null) return null;
   const { tasks, betweenSentences } = getPractiseTexts(state.language);
   const { task, acts, given, reachedAt } = attempt;
-  const title = localize(task.title, state.language);
+  const localize = createTaskLocalizer(state.language);
+  const title = localize(task.title);
   if (attempt.state === 'solved') {
     const tag = (given > 0 ? tasks.shown : tasks.solved)(acts.length);
-    return { tag, above: title, main: localize(task.because, state.language), below: '' };
+    return { tag, above: title, main: localize(task.because), below: '' };
   }
   const rules = (task.without ?? []).map((kind) => tasks.without[kind]);
   const above = {

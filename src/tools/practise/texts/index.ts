@@ -1,4 +1,4 @@
-import type { Messages } from '../../../texts/index.ts';
+import type { Language, Messages } from '../../../texts/index.ts';
 import { extendMessages } from '../../../texts/tool-texts.ts';
 import type { messages } from './en/index.ts';
 
@@ -8,3 +8,9 @@ export type PractiseTexts = Messages & typeof messages;
 export const getPractiseTexts = extendMessages(
   import.meta.glob<typeof messages>('./*/index.ts', { eager: true, import: 'messages' }),
 );
+
+/** Returns a function that translates a task's title, hint or explanation, falling back to the English text. */
+export function createTaskLocalizer(language: Language): (text: string) => string {
+  const { taskTranslations } = getPractiseTexts(language);
+  return (text) => taskTranslations[text] ?? text;
+}

@@ -19,7 +19,7 @@ import { LAB_BROKEN_RULES } from '../model/lab.ts';
 import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask, TASK_DIFFICULTIES } from '../model/tasks.ts';
 import { openNextQuizQuestion, openSceneAtQuestion, QUIZ_CHAPTERS } from '../state/quiz-session.ts';
 import { bestMoveCountByTask, openTask } from '../state/task-attempt.ts';
-import { getPractiseTexts } from '../texts/index.ts';
+import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 import { LogReachabilityForm } from './drawn-logs.tsx';
 import { labRulesFoundByUser, openNextLabExercise } from './lab-card.tsx';
 import { SceneQuestionList } from './questions.tsx';
@@ -33,7 +33,7 @@ export default function PractisePage({ part }: ToolSlotProps['practise']) {
 /** Shows the next task, the other kinds of exercise, and all tasks by difficulty. */
 function TaskOverview() {
   const { tasks } = useToolTexts(getPractiseTexts);
-  const localize = useSceneTextLocalizer();
+  const localize = useToolTexts(createTaskLocalizer);
   const solved = useSyncExternalStore(bestMoveCountByTask.subscribe, bestMoveCountByTask.get);
   const unsolved = PRACTISE_TASKS.filter(({ name }) => solved[name] === undefined);
   const next = unsolved[0] ?? PRACTISE_TASKS.at(-1);
@@ -76,7 +76,7 @@ const PREVIEW_SIZE = { width: 420, height: 290 };
 
 function NextTask({ task }: { readonly task: PractiseTask }) {
   const text = useToolTexts(getPractiseTexts);
-  const localize = useSceneTextLocalizer();
+  const localize = useToolTexts(createTaskLocalizer);
   const { marks, width, height } = useMemo(() => {
     const start = { ...createTaskStartScenario(task), clients: 0 };
     return buildClusterFigure(

@@ -7,7 +7,7 @@ import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
 import { useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
 import { openRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
-import { useHostNamer, useSceneTextLocalizer, useToolTexts } from '../../../page/state/text.ts';
+import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
 import { TextField } from '../../../page/windows/fields.tsx';
 import {
   countMovesInBestSolution,
@@ -24,7 +24,7 @@ import {
   openTask,
   type TaskAttempt,
 } from '../state/task-attempt.ts';
-import { getPractiseTexts } from '../texts/index.ts';
+import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 
 /** The card next to a task's cluster, with the moves so far and the available controls. */
 export default function TaskCard() {
@@ -76,7 +76,7 @@ function MoveList({ task, acts, state, given }: TaskAttempt) {
 
 function AttemptControls({ task, state, given }: TaskAttempt) {
   const { tasks, menus } = useToolTexts(getPractiseTexts);
-  const localize = useSceneTextLocalizer();
+  const localize = useToolTexts(createTaskLocalizer);
   const playing = useAppState((state) => state.playing);
   const [isHinted, setHinted] = useState(false);
   const { play, pause, undo } = appStore.getState();
@@ -109,7 +109,7 @@ function AttemptControls({ task, state, given }: TaskAttempt) {
 
 function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
   const { tasks } = useToolTexts(getPractiseTexts);
-  const localize = useSceneTextLocalizer();
+  const localize = useToolTexts(createTaskLocalizer);
   const hash = useSolutionHash(task.name, reachedAt ?? 0);
   const fewest = countMovesInBestSolution(task);
   const next = PRACTISE_TASKS[task.number];
