@@ -6,6 +6,8 @@ export default {
     'scripts/{lib,more}/*.mjs',
     'test/**/{main,*-main}.ts',
     'test/compat/*.setup.ts',
+    // Imported by a path that contains the language.
+    'src/texts/*/lesson-texts.ts',
   ],
   project: ['src/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.mjs'],
   // The built package's type declarations import the frameworks of its users.

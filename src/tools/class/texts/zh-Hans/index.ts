@@ -4,4 +4,4 @@ import { theClass } from './class.ts';
 
 const own = { theClass };
 
-export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;
+export const messages = own satisfies Translated<typeof english, typeof own>;

@@ -5,4 +5,4 @@ import { playlistCards } from './playlist-cards.ts';
 
 const own = { learn, playlistCards };
 
-export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;
+export const messages = own satisfies Translated<typeof english, typeof own>;

@@ -5,4 +5,4 @@ import { speaker } from './speaker.ts';
 
 const own = { author, speaker };
 
-export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;
+export const messages = own satisfies Translated<typeof english, typeof own>;

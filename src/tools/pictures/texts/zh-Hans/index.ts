@@ -4,4 +4,4 @@ import { figures } from './figures.ts';
 
 const own = { figures };
 
-export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;
+export const messages = own satisfies Translated<typeof english, typeof own>;

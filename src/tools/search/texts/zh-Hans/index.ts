@@ -4,4 +4,4 @@ import { findRun } from './find-run.ts';
 
 const own = { findRun };
 
-export const messages = own satisfies Translated<typeof english, typeof own> as unknown as typeof english;
+export const messages = own satisfies Translated<typeof english, typeof own>;
