@@ -37,3 +37,14 @@ it('src has no import cycle', () => {
     .map((name) => join('src', name));
   expect(findCycles(new Map(files.map((file) => [file, listImports(file, readFileSync(file, 'utf8'))])))).toEqual([]);
 });
+
+it('the first render does not wait for the engine', () => {
+  const eager = new Set([join('src/page/main.tsx')]);
+  for (const file of eager) {
+    const staticImports = readFileSync(file, 'utf8').match(/^(?:import|export) (?!type )[^;(]*;$/gm) ?? [];
+    for (const imported of listImports(file, staticImports.join('\n'))) eager.add(imported);
+  }
+  expect(eager).toContain(join('src/page/cluster/cluster-view.tsx'));
+  expect(eager).not.toContain(join('src/engine/simulation/simulation.ts'));
+  expect(eager).not.toContain(join('src/raft/step.ts'));
+});
