@@ -41,6 +41,8 @@ it('src has no import cycle', () => {
 it('the first render does not wait for the engine', () => {
   const eager = new Set([join('src/page/main.tsx')]);
   for (const file of eager) {
+    // The build replaces this module with its result.
+    if (file === join('src/page/state/first-moment.ts')) continue;
     const staticImports = readFileSync(file, 'utf8').match(/^(?:import|export) (?!type )[^;(]*;$/gm) ?? [];
     for (const imported of listImports(file, staticImports.join('\n'))) eager.add(imported);
   }
