@@ -21,7 +21,7 @@ function shuffled(value: Json): Json {
 }
 
 describe('hash64', () => {
-  test('gives the published values', () => {
+  test('returns the published values', () => {
     // From the test vectors of FNV's reference implementation.
     expect(hash64('')).toBe('cbf29ce484222325');
     expect(hash64('a')).toBe('af63dc4c8601ec8c');
@@ -30,7 +30,7 @@ describe('hash64', () => {
     expect(hash64('foobar')).toBe('85944171f73967e8');
   });
 
-  test('hashes UTF-8 bytes, of one to four each', () => {
+  test('hashes the UTF-8 encoding of characters of one to four bytes', () => {
     for (const text of ['é', '←', '𝄞', 'x←3 é𝄞', '\u007f\u0080\u07ff\u0800\uffff\u{10000}\u{10ffff}']) {
       expect(hash64(text)).toBe(fnv1a(text));
     }
@@ -43,7 +43,7 @@ describe('hash64', () => {
   });
 });
 
-test('sha1End ends as SHA-1 does, whatever the length and the letters', () => {
+test('sha1End matches the end of the SHA-1 digest for any length and characters', () => {
   const texts = [
     '',
     'FOO',
@@ -57,7 +57,7 @@ test('sha1End ends as SHA-1 does, whatever the length and the letters', () => {
 });
 
 describe('canonical', () => {
-  test('writes keys in code-unit order, without space, and leaves undefined out', () => {
+  test('writes keys in code-unit order, without whitespace, and omits undefined', () => {
     expect(canonicalJson({ b: 1, a: [true, null, 'x"'], Z: { y: 1, x: undefined }, 10: 0, 9: 0 })).toBe(
       '{"10":0,"9":0,"Z":{"y":1},"a":[true,null,"x\\""],"b":1}',
     );
@@ -70,7 +70,7 @@ describe('canonical', () => {
     ]);
   });
 
-  test('does not depend on the order of writing, and can be read back', () => {
+  test('does not depend on key insertion order, and can be parsed back', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
         const plain = JSON.parse(JSON.stringify(value)) as Json;

@@ -20,7 +20,7 @@ describe('List', () => {
     }
   });
 
-  test('finds the last item that fits from any place on, and looks into no leaf that is ruled out', () => {
+  test('finds the last matching item from any start index, and skips leaves that are ruled out', () => {
     const search = fc.record({
       items: fc.array(fc.nat(300), { size: 'xlarge' }),
       first: fc.nat(200),
@@ -36,7 +36,7 @@ describe('List', () => {
     fc.assert(property, { seed: 7 });
   });
 
-  test('has nothing outside', () => {
+  test('has no items out of bounds', () => {
     const list = List.of([1, 2, 3]);
     expect([list.get(-1), list.get(3), List.empty().get(0)]).toEqual([undefined, undefined, undefined]);
     // The buffer of a longer version is not visible from a shorter one.
@@ -44,7 +44,7 @@ describe('List', () => {
     expect([short.length, short.get(0), short.get(1)]).toEqual([1, 1, undefined]);
   });
 
-  test('take gives the list itself when it is no longer than that, and an empty one for nothing', () => {
+  test('take returns the same list if it is short enough, and an empty list for a count of zero', () => {
     const list = List.of(numbers(100));
     expect(list.take(100)).toBe(list);
     expect(list.take(1000)).toBe(list);
@@ -52,7 +52,7 @@ describe('List', () => {
     expect(list.take(-5).length).toBe(0);
   });
 
-  test('take gives the first items, at every length', () => {
+  test('take returns the first items, at every length', () => {
     const list = List.of(numbers(1100));
     for (let length = 0; length <= 1100; length++) {
       const taken = list.take(length);
@@ -63,7 +63,7 @@ describe('List', () => {
     expect(list.toArray()).toEqual(numbers(1100));
   });
 
-  test('two versions that grow from one do not see each other', () => {
+  test('two versions derived from the same list are independent', () => {
     for (const size of [0, 5, 31, 32, 33, 1024, 1056]) {
       const base = List.of(numbers(size));
       const left = base.push(-1);
@@ -77,7 +77,7 @@ describe('List', () => {
     }
   });
 
-  test('is as an array, whichever old version is changed', () => {
+  test('behaves like an array, whichever old version is updated', () => {
     fc.assert(
       fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
         const versions = [{ list: List.empty<number>(), array: [] as number[] }];

@@ -35,8 +35,8 @@ function play(sequence: readonly MapOperation[]): { pages: PagedMap<string>; map
   });
 }
 
-describe('pages', () => {
-  test('hold what was put in and not let go, by ascending number, and versions stay as they were', () => {
+describe('PagedMap', () => {
+  test('holds the entries that were added and not removed, in key order, and leaves old versions unchanged', () => {
     assert(
       property(mapOperations, (sequence) => {
         for (const { pages, map } of play(sequence)) {
@@ -50,7 +50,7 @@ describe('pages', () => {
     );
   });
 
-  test('are alike when they hold the same, however they came to it', () => {
+  test('equals another map with the same entries, regardless of the order of operations', () => {
     const same = (a: string, b: string): boolean => a === b;
     assert(
       property(mapOperations, mapOperations, (one, two) => {
@@ -67,7 +67,7 @@ describe('pages', () => {
     );
   });
 
-  test('what was agreed on is not compared again, what is new since is', () => {
+  test('compares only what changed since two versions known to be equal', () => {
     const both = Array.from({ length: 100 }, (_, number) => number);
     const built = (): PagedMap<number> =>
       both.reduce((pages, number) => pages.with(number, number), PagedMap.empty<number>());

@@ -9,7 +9,7 @@ function samples(seed: number, purpose: RandomPurpose, owner: number, other: num
 }
 
 describe('draws', () => {
-  test('are fixed for ever: a published link depends on them', () => {
+  test('never change, because published links depend on them', () => {
     expect([1, 2, 3].map((nth) => randomBits(1, RandomPurpose.electionTimeout, 1, 0, nth))).toEqual([
       2_563_525_344, 1_069_438_481, 1_311_222_651,
     ]);
@@ -40,7 +40,7 @@ describe('draws', () => {
     expect(new Set(keys.map((key) => randomBits(...key))).size).toBe(keys.length);
   });
 
-  test('cover a range evenly, ends included, and never leave it (P18)', () => {
+  test('cover a range uniformly, bounds included, and stay within it (P18)', () => {
     for (const [low, high] of [
       [150, 300],
       [0, 1],
@@ -79,7 +79,7 @@ describe('draws', () => {
     );
   });
 
-  test('of neighbouring keys have nothing in common', () => {
+  test('of neighbouring keys are uncorrelated', () => {
     const some = samples(1, RandomPurpose.latency, 1, 2);
     for (const others of [
       samples(2, RandomPurpose.latency, 1, 2),
@@ -91,7 +91,7 @@ describe('draws', () => {
     }
   });
 
-  test('come true with the chance that was asked for', () => {
+  test('succeed with the requested probability', () => {
     for (const partsPerMillion of [0, 1000, 250_000, 500_000, 999_999, 1_000_000]) {
       const hits = samples(3, RandomPurpose.loss, 1, 2).filter((bits) => bitsToChance(bits, partsPerMillion)).length;
       expect(Math.abs(hits / COUNT - partsPerMillion / 1_000_000)).toBeLessThan(0.015);

@@ -6,7 +6,7 @@ import { fail, ok } from '../../src/base/result.ts';
 import { formatMs, msToUs, parseDurationMs, usToMs } from '../../src/base/time.ts';
 
 describe('time', () => {
-  test('is milliseconds with at most three decimals outside, whole microseconds inside', () => {
+  test('is milliseconds with at most three decimals externally, and integer microseconds internally', () => {
     expect([0, 1, 150, 0.001, 1318.25, 1e9].map(msToUs)).toEqual([0, 1000, 150_000, 1, 1_318_250, 1e12]);
     expect([0.0001, 1.00005, Number.NaN, Number.POSITIVE_INFINITY, 1e300].map(msToUs)).toEqual([
       null,
@@ -24,13 +24,13 @@ describe('time', () => {
     );
   });
 
-  test('is read in spite of the last digits that a sum leaves', () => {
+  test('is parsed despite floating-point rounding errors', () => {
     const sum = 999_999.1 + 0.2;
     expect(sum).not.toBe(999_999.3);
     expect(msToUs(sum)).toBe(999_999_300);
   });
 
-  test('is written with three decimals always', () => {
+  test('is always formatted with three decimals', () => {
     expect([0, 1, 1000, 1_318_250, 60_000_000].map(formatMs)).toEqual([
       '0.000',
       '0.001',
@@ -42,14 +42,14 @@ describe('time', () => {
 });
 
 describe('assertions', () => {
-  test('stop what broke, and say what', () => {
+  test('throw with a message that names the failure', () => {
     expect(() => assert(true, 'never')).not.toThrow();
     expect(() => assert(false, 'a link for every pair')).toThrow('assertion failed: a link for every pair');
     expect(at(['a', 'b'], 1)).toBe('b');
     expect(() => at(['a'], 1)).toThrow('index 1 is outside of 0..0');
   });
 
-  test('replacedAt leaves the array as it was', () => {
+  test('replacedAt does not mutate the array', () => {
     const before = [1, 2, 3];
     expect(replacedAt(before, 1, 9)).toEqual([1, 9, 3]);
     expect(before).toEqual([1, 2, 3]);

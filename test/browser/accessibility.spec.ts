@@ -69,10 +69,10 @@ test.describe('the page', () => {
   });
 });
 
-test.describe('windows', () => {
+test.describe('dialogs', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  test('axe finds nothing serious in the windows', async ({ page }) => {
+  test('axe finds nothing serious in the dialogs', async ({ page }) => {
     await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS));
     const hand = createInputMethod('pointer', page);
     for (const [what, item] of DIALOGS) {

@@ -49,7 +49,7 @@ for (const [where, view, leastPx] of [
   ['at the desk', {}, 15],
   ['in the room', { mode: 'stage' }, 23],
 ] as const) {
-  test(`${where}, the small menu covers nothing and leaves the keys to the page`, async ({ page }) => {
+  test(`${where}, the small menu covers nothing and does not capture the keyboard`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
     const moment = await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS, view);
     await openMoment(page, moment);

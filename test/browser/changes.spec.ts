@@ -69,7 +69,7 @@ testWithEachInputMethod('an action in the past keeps the old future on a branch'
   if (input.name === 'keys') expect(await getStateHash(page)).toBe(forked);
 });
 
-test('a past action is turned off by keys, and the two runs are put side by side', async ({ page }) => {
+test('a past action is disabled by keyboard, and the two runs are compared side by side', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith([{ do: 'crash', server: 'S1', at: 350 }]), 700));
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
@@ -169,9 +169,7 @@ async function dropFile(page: Page, name: string, text: string): Promise<void> {
   );
 }
 
-test('a file that is dropped on the page opens; one that cannot be read is answered with a sentence', async ({
-  page,
-}) => {
+test('a dropped file opens, and an unreadable one shows an error message', async ({ page }) => {
   await openPage(page, '');
   const scenario = defaultScenarioWith(THREE_CLIENT_COMMANDS, { title: 'Dropped', servers: 7 });
   await dropFile(page, 'mine.json', JSON.stringify(scenario));

@@ -25,7 +25,7 @@ async function choose(page: Page, of: string, row: RegExp): Promise<void> {
   await expect.poll(() => getCursorStep(page)).toBe(before + 1);
 }
 
-test('a split vote is scheduled with nothing but keys, and its link opens at the same state', async ({ page }) => {
+test('a split vote is scheduled by keyboard alone, and its link opens at the same state', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), 0));
   await page.keyboard.press('n');
   await expect(panel(page).getByRole('heading', { name: choices.title })).toBeFocused();

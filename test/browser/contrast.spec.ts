@@ -30,7 +30,7 @@ async function goTo(page: Page, hash: string, stops: number, hasPanels: boolean)
   await page.mouse.move(0, 0);
 }
 
-test('all text in sight has its contrast, in every mode and theme', async ({ page }) => {
+test('all visible text has enough contrast, in every mode and theme', async ({ page }) => {
   for (const [what, hash, stops, least] of MODES) {
     await goTo(page, hash, stops, what === 'the debugger');
     for (const theme of ['light', 'dark'] as const) {

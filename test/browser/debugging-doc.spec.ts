@@ -153,13 +153,13 @@ async function ruleOn(page: Page): Promise<void> {
   await picture(page, '6-why-not');
 }
 
-test('the bug hunt in docs/debugging.md goes as it is written', async ({ page }) => {
-  await test.step('the symptom', () => symptom(page));
-  await test.step('backwards', () => backwards(page));
-  await test.step('the shortest way', () => chain(page));
-  await test.step('the page of all rules', () => onePage(page));
-  await test.step('what if', () => whatIf(page));
-  await test.step('side by side', () => sideBySide(page));
-  await test.step('without the crash', () => noCrash(page));
-  await test.step('the rule on', () => ruleOn(page));
+test('the bug hunt in docs/debugging.md works as documented', async ({ page }) => {
+  await test.step('find the symptom', () => symptom(page));
+  await test.step('step backwards', () => backwards(page));
+  await test.step('follow the shortest causal chain', () => chain(page));
+  await test.step('open the rule summary', () => onePage(page));
+  await test.step('create a branch', () => whatIf(page));
+  await test.step('compare the branches side by side', () => sideBySide(page));
+  await test.step('rerun without the crash', () => noCrash(page));
+  await test.step('re-enable the rule', () => ruleOn(page));
 });

@@ -30,7 +30,7 @@ async function openHost(page: Page, url: string): Promise<string[]> {
   return errors;
 }
 
-test('a frame is dark on a dark slide, until its reader switches', async ({ page }) => {
+test('an iframe is dark on a dark slide until the reader switches the theme', async ({ page }) => {
   await page.goto(`./${SCENE}&t=dark`);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.goto('about:blank');
@@ -41,7 +41,7 @@ test('a frame is dark on a dark slide, until its reader switches', async ({ page
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'light');
 });
 
-test('in a frame of 320 px without storage or origin it plays, takes keys after a click, and keeps nothing', async ({
+test('in a 320 px iframe without storage or origin, the page plays, accepts keys after a click, and persists nothing', async ({
   browser,
   baseURL,
 }) => {
@@ -54,7 +54,7 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
   const frame = page.frameLocator('iframe');
   await expect(frame.getByRole('heading', { name: 'Figure 3.8: elections keep committed entries' })).toBeVisible();
   await expect(frame.locator('.server-node')).toHaveCount(5);
-  await test.step('keys wait for a click', async () => {
+  await test.step('keys are ignored until a click', async () => {
     await expect(frame.getByText(en.embed.clickForKeys)).toBeVisible();
     await page.keyboard.press('Shift+ArrowRight');
     expect(await eventIn(frame)).toBe(0);
@@ -65,14 +65,14 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
     await page.keyboard.press('PageDown');
     await expect(frame.locator('.headline')).toHaveAttribute('data-kind', /stop|question/);
   });
-  await test.step('nothing is wider than the frame', async () => {
+  await test.step('nothing is wider than the iframe', async () => {
     const overflow = await frame.locator('html').evaluate((root) => root.scrollWidth - root.clientWidth);
     expect(overflow).toBe(0);
     const stand = await frame.locator('.transport').boundingBox();
     const outer = await page.locator('iframe').boundingBox();
     expect((stand?.y ?? 0) + (stand?.height ?? 0)).toBeLessThanOrEqual((outer?.y ?? 0) + (outer?.height ?? 0) + 1);
   });
-  await test.step('the history is the host’s', async () => {
+  await test.step('no entries are added to the host page’s history', async () => {
     const length = await page.evaluate(() => history.length);
     await frame.locator('[data-server="2"]').first().click({ button: 'right' });
     await frame.getByRole('menuitem', { name: en.menus.crash }).click();
@@ -81,7 +81,7 @@ test('in a frame of 320 px without storage or origin it plays, takes keys after 
     expect(await page.evaluate(() => history.length)).toBe(length);
   });
   await expect.poll(() => findAxeViolations(page)).toEqual([]);
-  await test.step('the whole page is one click away, at the same event', async () => {
+  await test.step('one click opens the full page at the same event', async () => {
     const link = frame.getByRole('link', { name: en.embed.openWhole });
     const shown = await eventIn(frame);
     const [whole] = await Promise.all([context.waitForEvent('page'), link.click()]);
@@ -101,7 +101,7 @@ function asInWordPress(html: string): string {
   return `<iframe class="wp-embedded-content" sandbox="allow-scripts" security="restricted"${attributes.join('')}></iframe>`;
 }
 
-test('an article in WordPress shows a frame that works, although it may open, send and save nothing', async ({
+test('an iframe in a WordPress article works, although its sandbox blocks popups, forms and downloads', async ({
   browser,
   baseURL,
 }) => {
@@ -115,7 +115,7 @@ test('an article in WordPress shows a frame that works, although it may open, se
   const frame = page.frameLocator('iframe');
   const dialog = frame.getByRole('dialog');
   await expect(frame.getByRole('heading', { name: 'The first election' })).toBeVisible();
-  await test.step('its forms do what they say, by their button and by Enter', async () => {
+  await test.step('its forms submit by button and by Enter', async () => {
     for (const way of ['button', 'Enter']) {
       await frame.locator('[data-server="2"]').first().click({ button: 'right' });
       await frame.getByRole('menuitem', { name: en.menus.sendCommand }).click();
@@ -126,7 +126,7 @@ test('an article in WordPress shows a frame that works, although it may open, se
     }
     await expect(frame.locator('.cluster-drawing')).toContainText('x=7');
   });
-  await test.step('where no window may open, there is the link to copy', async () => {
+  await test.step('if popups are blocked, the link is offered for copying', async () => {
     await frame.getByRole('link', { name: en.embed.openWhole }).click();
     await expect(dialog.getByRole('textbox', { name: en.dialogs.share.link })).toHaveValue(/#\//);
     await expect(dialog.getByText(en.embed.mayBeForbidden)).toBeVisible();
@@ -142,7 +142,7 @@ function deckOfTheDocs(): string {
   return deck;
 }
 
-test('the steps for a reveal.js deck, followed with reveal.js, lead to a frame that a clicker drives', async ({
+test('the instructions for a reveal.js deck produce an iframe that a clicker controls', async ({
   page,
   browser,
   baseURL,
@@ -166,20 +166,20 @@ test('the steps for a reveal.js deck, followed with reveal.js, lead to a frame t
   await lecture.keyboard.press('PageDown');
   const frame = lecture.frameLocator('iframe');
   await expect(frame.getByText(en.embed.clickForKeys)).toBeVisible();
-  await test.step('the frame is on the slide, whole and as large as it was asked to be', async () => {
+  await test.step('the iframe is fully visible on the slide, at the requested size', async () => {
     await expect.poll(async () => (await lecture.locator('iframe').boundingBox())?.height).toBeGreaterThan(540);
     const box = await lecture.locator('iframe').boundingBox();
     expect(box?.y).toBeGreaterThanOrEqual(0);
     expect((box?.y ?? 0) + (box?.height ?? 0)).toBeLessThanOrEqual(720);
   });
-  await test.step('after a click, keys and clicker are the frame’s', async () => {
+  await test.step('after a click inside, keys and clicker control the iframe', async () => {
     await frame.locator('.headline').click();
     await expect(frame.getByText(en.embed.clickForKeys)).toHaveCount(0);
     await lecture.keyboard.press('PageDown');
     await expect(frame.locator('.headline')).toHaveAttribute('data-kind', /stop|question/);
     await expect(slide('Only a server that has every committed entry.')).toBeHidden();
   });
-  await test.step('after a click beside it, they are the deck’s', async () => {
+  await test.step('after a click outside, they control the deck', async () => {
     await lecture.mouse.click(640, 712);
     await expect(frame.getByText(en.embed.clickForKeys)).toBeVisible();
     await lecture.keyboard.press('PageDown');
@@ -192,7 +192,7 @@ test('the steps for a reveal.js deck, followed with reveal.js, lead to a frame t
   host.close();
 });
 
-test('two views that the link asks for: side by side, or as tabs', async ({ page, baseURL }) => {
+test('two views requested by the link appear side by side or as tabs', async ({ page, baseURL }) => {
   await page.setViewportSize({ width: 900, height: 520 });
   await page.goto(`${baseURL ?? ''}${SCENE}&p=logs,spacetime,nonsense`);
   await expect(page.getByRole('region', { name: en.shell.logs })).toBeVisible();
@@ -206,7 +206,7 @@ test('two views that the link asks for: side by side, or as tabs', async ({ page
   await expect(page.getByRole('tabpanel')).toBeVisible();
 });
 
-test('a frame of the one file, in a deck that lies on a disk', async ({ browser }) => {
+test('the single-file build works in an iframe of a deck opened from disk', async ({ browser }) => {
   const page = await browser.newPage();
   const single = pathToFileURL('dist/raftlight.html').href;
   const errors = await openHost(page, pathToFileURL('docs/embedding.md').href);
@@ -222,7 +222,7 @@ test('a frame of the one file, in a deck that lies on a disk', async ({ browser 
   await page.close();
 });
 
-test('a link has a code for phones, with the link as its text; one that is too long says so', async ({ page }) => {
+test('a link gets a QR code that encodes it, or a message if it is too long', async ({ page }) => {
   await page.goto('./#/scene/figure-3-8');
   await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
   const url = page.url();

@@ -21,7 +21,9 @@ async function expectFocusInPicture(page: Page): Promise<void> {
   await expect(page.locator('.live :focus')).toHaveCount(1);
 }
 
-test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to the next scene', async ({ page }) => {
+test('a lecture can be presented by keyboard alone: answers, blank screen, pointer, pen and next scene', async ({
+  page,
+}) => {
   const hand = createInputMethod('keys', page);
   const heading = page.locator('.headline-main');
   const next = LECTURE_PLAYLIST[LECTURE_PLAYLIST.findIndex(({ id }) => id === 'old-term-trap') + 1];
@@ -54,7 +56,7 @@ test('a lecture is given by keys alone: answers, blank, pointer, pen, and on to 
   await expect(page.getByRole('button', { name: en.topbar.share, exact: true })).toBeVisible();
 });
 
-test('it is followed by keys alone: answers by number or Tab and Enter, and the focus is never lost', async ({
+test('a scene can be followed by keyboard alone: answers by number or Tab and Enter, and focus is never lost', async ({
   page,
 }) => {
   const hand = createInputMethod('keys', page);
@@ -76,7 +78,7 @@ test('it is followed by keys alone: answers by number or Tab and Enter, and the 
   await expect(way).toBeFocused();
 });
 
-test('what a question asks for in the picture is chosen there by keys', async ({ page }) => {
+test('a question that is answered in the picture can be answered by keyboard', async ({ page }) => {
   const hand = createInputMethod('keys', page);
   const picture = page.locator('.live');
   await openScenePage(page, '#/scene/who-could-win');

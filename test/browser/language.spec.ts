@@ -30,10 +30,10 @@ async function switchTo(page: Page, from: typeof en, name: string): Promise<void
   await page.getByRole('menuitem', { name: from.menus.language(name) }).click();
 }
 
-test.describe('a browser that asks for Chinese', () => {
+test.describe('a browser that prefers Chinese', () => {
   test.use({ locale: 'zh-CN' });
 
-  test('is spoken to in Chinese from the first picture on', async ({ page }) => {
+  test('gets Chinese from the first render', async ({ page }) => {
     const english: string[] = [];
     // Record all text that appears on the page at any time.
     await page.exposeFunction('sawEnglish', (text: string) => english.push(text));
@@ -56,7 +56,7 @@ test.describe('a browser that asks for Chinese', () => {
     expect(await findAxeViolations(page)).toEqual([]);
   });
 
-  test('reads no English sentence, whatever kind of scene is on show', async ({ page }) => {
+  test('shows no English sentence in any kind of scene', async ({ page }) => {
     for (const scene of ['old-term-trap?s=75', 'state-transfer?s=7', 'snapshot?s=1']) {
       await open(page, `#/scene/${scene}`);
       await expect(page.locator('.headline-main')).toBeVisible();
@@ -79,7 +79,7 @@ function findEnglishSentences(page: Page): Promise<readonly string[]> {
   });
 }
 
-test('a link chooses the language, and what is shared from it does too', async ({ page }) => {
+test('a link selects the language, and links shared from it keep that language', async ({ page }) => {
   await open(page, `${SCENE}&l=zh-Hans`);
   await expect(page.getByRole('button', { name: zhHans.topbar.share })).toBeVisible();
   expect(await languageOf(page)).toBe('zh-Hans');
@@ -90,7 +90,7 @@ test('a link chooses the language, and what is shared from it does too', async (
   await expect(link).not.toHaveValue(/l=zh-Hans/);
 });
 
-test('switching keeps the moment, and is remembered', async ({ page }) => {
+test('switching the language keeps the current moment, and is persisted', async ({ page }) => {
   await open(page, SCENE);
   await expect.poll(() => getCursorStep(page)).toBe(75);
   const before = [await getCursorStep(page), await getStateHash(page)];

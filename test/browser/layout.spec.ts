@@ -108,7 +108,7 @@ for (const { width, height, touch } of SIZES) {
   test.describe(`${width}x${height}`, () => {
     test.use({ viewport: { width, height }, hasTouch: touch, isMobile: width < 700 });
 
-    test(`everything fits, can be read and can be hit at ${width}x${height}`, async ({ page }) => {
+    test(`everything fits, is readable and is clickable at ${width}x${height}`, async ({ page }) => {
       await openFirstVisit(page);
       await expectGood(page, touch, 'the first visit');
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
@@ -149,7 +149,7 @@ for (const { width, height, touch } of SIZES) {
     test.use({ viewport: { width, height }, hasTouch: touch, isMobile: width < 700 });
 
     // Otherwise a finger aiming at a server would hit the background.
-    test(`the cluster stays where it is when the other panels come at ${width}x${height}`, async ({ page }) => {
+    test(`the cluster does not shift when the other panels load at ${width}x${height}`, async ({ page }) => {
       let release = (): void => undefined;
       const released = new Promise<void>((resolve) => {
         release = resolve;

@@ -16,7 +16,7 @@ async function openStage(page: Page, scene: string): Promise<void> {
 
 const asking = (page: Page) => page.evaluate(() => document.documentElement.hasAttribute('data-asking'));
 
-test('from the first page to a prediction of one’s choice in three clicks', async ({ page }) => {
+test('three clicks lead from the start page to a chosen prediction', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: en.topbar.places.practise }).click();
   await page.getByRole('link', { name: practise.choose }).click();
@@ -33,7 +33,7 @@ for (const [width, height] of [
   [1920, 1080],
   [1024, 768],
 ] as const) {
-  test(`what the back row has to read is large enough at ${width}x${height}`, async ({ page }) => {
+  test(`text is large enough for the back row at ${width}x${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openStage(page, 'old-term-trap');
     await advanceToQuestion(page);
@@ -54,7 +54,7 @@ for (const [width, height] of [
   });
 }
 
-test('the speaker’s window leads, the room’s follows, and can be frozen', async ({ page, context }) => {
+test('the audience window follows the speaker window, and can be frozen', async ({ page, context }) => {
   await page.goto('/#/scene/old-term-trap?m=speaker');
   await expect(page.getByRole('button', { name: speaker.next, exact: true })).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
@@ -80,7 +80,7 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
   await room.waitForFunction(() => 'raftlight' in window);
   await page.getByRole('button', { name: speaker.unhold }).click();
   await expect.poll(() => step(room)).toBe(await step(page));
-  await test.step('what is clicked in the room happens in both windows', async () => {
+  await test.step('a click in the audience window takes effect in both windows', async () => {
     await room.locator('.cluster-drawing [data-server="3"]').click();
     await room.getByRole('menuitem', { name: en.menus.crash, exact: true }).click();
     await expect(page.getByText(speaker.resting)).toBeVisible();
@@ -92,7 +92,10 @@ test('the speaker’s window leads, the room’s follows, and can be frozen', as
   await expect(room.getByLabel(en.shell.blank)).toBeVisible();
 });
 
-test('on a phone, without keys and without a full screen, one can go on and leave', async ({ browser, baseURL }) => {
+test('on a phone, without a keyboard or fullscreen, the presenter can advance and exit', async ({
+  browser,
+  baseURL,
+}) => {
   const context = await browser.newContext({
     viewport: { width: 844, height: 390 },
     isMobile: true,
@@ -114,7 +117,7 @@ test('on a phone, without keys and without a full screen, one can go on and leav
   await context.close();
 });
 
-test('a sheet with questions is printed from its first line to its last, alone', async ({ page }) => {
+test('a question sheet is printed in full, without the rest of the page', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 300 });
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await openScenePage(page, '#/scene/term-is-a-clock');

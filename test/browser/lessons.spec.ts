@@ -8,7 +8,7 @@ import { serverTarget } from './targets.ts';
 /** The happens-before scene, at its question. */
 const AT_QUESTION = '#/scene/happens-before';
 
-test('a lesson is stepped through both ways, asks, and answers from the run', async ({ page }) => {
+test('a lesson steps in both directions, asks a question, and takes the answer from the run', async ({ page }) => {
   await openScenePage(page, AT_QUESTION);
   const headline = page.getByRole('region', { name: en.narration.region });
   for (const [key, step] of [
@@ -31,7 +31,7 @@ test('a lesson is stepped through both ways, asks, and answers from the run', as
   await expect.poll(() => getCursorStep(page)).toBe(step);
 });
 
-test('a page about Raft loads nothing of the small protocols', async ({ page }) => {
+test('a Raft page loads no code of the small protocols', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => {
     if (/\/(?:lesson|process|paxos|chord)/.test(request.url())) loaded.push(request.url());
@@ -43,7 +43,7 @@ test('a page about Raft loads nothing of the small protocols', async ({ page }) 
   await expect.poll(() => loaded.length).toBeGreaterThan(2);
 });
 
-test('two events are compared by keys, number by number', async ({ page }) => {
+test('two events are compared by keyboard, number by number', async ({ page }) => {
   await openScenePage(page, '#/scene/vector-clocks?s=3');
   await page.keyboard.press('=');
   await page.keyboard.press('Shift+ArrowRight');
@@ -58,7 +58,7 @@ test('two events are compared by keys, number by number', async ({ page }) => {
   await expect(page.locator('.st-cone-future')).toHaveCount(1);
 });
 
-test('a lesson can be broken like a cluster', async ({ page }) => {
+test('faults can be injected into a lesson as into a cluster', async ({ page }) => {
   await openScenePage(page, '#/scene/bully?s=17');
   await createInputMethod('pointer', page).choose(serverTarget(7), 'Crash');
   await createInputMethod('pointer', page).choose(serverTarget(1), 'Notice that the coordinator does not answer');

@@ -52,7 +52,7 @@ function badScenario(): string {
   return packed(JSON.stringify({ scenario, engine: 1, step: 0, fingerprint: '0123456789abcdef' }));
 }
 
-test('a bad link gives a sentence and a page that works', async ({ page }) => {
+test('an invalid link shows an error message and a working page', async ({ page }) => {
   for (const [what, hash, says] of BAD_LINKS) {
     await test.step(what, async () => {
       await page.goto('about:blank');
@@ -66,7 +66,7 @@ test('a bad link gives a sentence and a page that works', async ({ page }) => {
   }
 });
 
-test('a link whose state today’s engine computes otherwise says so, and opens', async ({ page }) => {
+test('a link whose state the current engine computes differently opens with a warning', async ({ page }) => {
   const scenario = defaultScenarioWith();
   const payload = { scenario, engine: 1, step: 7, fingerprint: '0123456789abcdef' };
   await openPage(page, packed(JSON.stringify(payload)));
@@ -101,7 +101,7 @@ async function expectSettled(page: Page): Promise<void> {
   await expect.poll(kept, 'the step that the history entry keeps').toBe(step);
 }
 
-test('what somebody does while the run plays is in the address at once', async ({ page, context }) => {
+test('an action during playback updates the URL immediately', async ({ page, context }) => {
   await openPage(page, '');
   await locateTarget(page, serverTarget(1)).click();
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#\/run\//);
@@ -111,7 +111,7 @@ test('what somebody does while the run plays is in the address at once', async (
   expect((await getPageScenario(other)).actions).toMatchObject([{ do: 'crash', server: 'S1' }]);
 });
 
-test('an entry of the history that is an object instead of a text opens whole', async ({ page }) => {
+test('a history entry that is an object instead of a string is restored in full', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
   await page.keyboard.press('ArrowLeft');
   await expectSettled(page);

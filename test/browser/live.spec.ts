@@ -40,7 +40,7 @@ async function openDebugger(page: Page): Promise<void> {
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
 }
 
-test('F, twice: the same servers stand in the same places, and nothing was lost', async ({ page }) => {
+test('pressing F twice restores the same server positions and state', async ({ page }) => {
   await openScenePage(page, SCENE);
   await advanceToQuestion(page);
   await openDebugger(page);
@@ -64,7 +64,7 @@ test('with all panels open, servers are at least 90 px wide, and the panels are 
   await expect(page.locator('.region')).toHaveCount(4);
 });
 
-test('"what if S3 crashes?" takes two clicks in the room, and until R no planned sentence appears', async ({
+test('"what if S3 crashes?" takes two clicks in presentation mode, and suspends the narration until R is pressed', async ({
   page,
 }) => {
   await openScenePage(page, `${SCENE}?m=stage`);
@@ -84,7 +84,7 @@ test('"what if S3 crashes?" takes two clicks in the room, and until R no planned
   await expect(page.locator('.answer').first()).toBeEnabled();
 });
 
-test('without panels, an election is told once', async ({ page }) => {
+test('without panels, an election is announced once', async ({ page }) => {
   await openScenePage(page, '#/scene/first-election');
   for (const { text } of ((await getPageScenario(page)).beats ?? []).filter(({ question }) => question === undefined)) {
     const here = page.locator('.headline', { hasText: text.en.slice(0, 30) });
@@ -95,7 +95,7 @@ test('without panels, an election is told once', async ({ page }) => {
   }
 });
 
-test('a what-if offers its link, and the address has it, too', async ({ page }) => {
+test('a what-if offers its link and updates the URL', async ({ page }) => {
   await openScenePage(page, SCENE);
   await advanceToQuestion(page);
   await saveDocScreenshot(page, 'docs/picture.webp');

@@ -31,7 +31,7 @@ async function act(page: Page, subject: MenuSubject, item: string, type: string,
   expect(events.map((event) => event.type)).toContain(type);
 }
 
-test('the page opens, plays by itself, and stops', async ({ page }) => {
+test('the page opens, autoplays and stops', async ({ page }) => {
   await openFirstVisit(page);
   await expect(page).toHaveTitle(/Raftlight/);
   const { step } = await getCursorPosition(page);
@@ -42,7 +42,7 @@ test('the page opens, plays by itself, and stops', async ({ page }) => {
   await expect.poll(() => page.url(), 'the address is a link to this run').toContain('#/run/');
 });
 
-test('a server crashes, a command is sent, the network is cut, and a step back undoes the time', async ({ page }) => {
+test('a server crashes, a command is sent, the network is cut, and stepping back rewinds time', async ({ page }) => {
   const moment = await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS);
   await openMoment(page, moment);
   await act(page, serverTarget(3), menus.crash, 'Crashed');
@@ -62,7 +62,7 @@ test('a server crashes, a command is sent, the network is cut, and a step back u
   expect(await getStateHash(page), 'the state from before all that').toBe(moment.stateHash);
 });
 
-test('an event says why it came out so, and a server why it does not lead', async ({ page }) => {
+test('an event explains its outcome, and a server explains why it is not the leader', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
   const panel = page.getByRole('complementary', { name: inspector.region });
   await page.keyboard.press('p');
@@ -74,7 +74,7 @@ test('an event says why it came out so, and a server why it does not lead', asyn
   await expect(page.getByRole('region', { name: whyNot.region })).toContainText('S2');
 });
 
-test('a link that is shared opens the same state in another window', async ({ page }) => {
+test('a shared link opens the same state in another window', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 230));
   await act(page, serverTarget(2), menus.crash, 'Crashed');
   await page.getByRole('button', { name: topbar.share, exact: true }).click();
@@ -87,7 +87,7 @@ test('a link that is shared opens the same state in another window', async ({ pa
   expect(await getStateHash(other)).toBe(await getStateHash(page));
 });
 
-test('a scene asks, takes an answer, and says what the run says', async ({ page }) => {
+test('a scene asks a question, accepts an answer, and shows the outcome of the run', async ({ page }) => {
   await openScenePage(page, '#/scene/old-term-trap');
   const card = page.locator('.live');
   await page.locator('.scrub-stop').nth(6).click();
@@ -97,7 +97,7 @@ test('a scene asks, takes an answer, and says what the run says', async ({ page 
   await expect(card.locator('.answer.right')).toContainText('No, because x is from an older term');
 });
 
-test('the stage asks the room and shows the answer, by the key of a clicker', async ({ page }) => {
+test('presentation mode asks a question and reveals the answer with a clicker key', async ({ page }) => {
   await openScenePage(page, '#/scene/old-term-trap?m=stage');
   for (let press = 0; press < 14; press++) await page.keyboard.press('PageDown');
   await expect(page.locator('.stage-box .headline-main')).toHaveText('Is x committed?');

@@ -85,7 +85,7 @@ for (const language of ['en', 'zh-Hans'] as const) {
   });
 }
 
-test('axe finds nothing serious where a phone asks', async ({ page }) => {
+test('axe finds nothing serious in a question on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await goTo(page, SERVERS, 'en');
   await expectAccessible(page, SERVERS.what);

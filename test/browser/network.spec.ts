@@ -267,7 +267,7 @@ for (const isKept of [false, true]) {
   // With EVERY_WAY set, also tests embedded without the service worker, and standalone with it.
   for (const isFramed of process.env['EVERY_WAY'] === undefined ? [isKept] : [false, true]) {
     const where = `${isFramed ? 'in a frame' : 'served'}, ${isKept ? 'with' : 'without'} the offline worker`;
-    test(`the network may go at any moment of use: ${where}`, async ({ page, context, baseURL }) => {
+    test(`the page survives losing the network at any point: ${where}`, async ({ page, context, baseURL }) => {
       if (!isKept) await blockWorker(context);
       if (isKept || !isFramed) await page.goto(`./${FIRST}`);
       if (isKept) await expectCachedOffline(page);
@@ -312,7 +312,7 @@ async function blockFiles(page: Page, files: string | RegExp): Promise<() => Pro
   return () => page.unroute(files);
 }
 
-test('a page of which nothing comes says so, and is there after a reload', async ({ page }) => {
+test('a page that fails to load shows an error, and works after a reload', async ({ page }) => {
   const release = await blockFiles(page, '**/assets/*');
   await page.goto(`./${FIRST}`);
   await page.evaluate(() => {
@@ -324,7 +324,7 @@ test('a page of which nothing comes says so, and is there after a reload', async
   await expect(page.locator(titled('Split vote'))).toBeVisible();
 });
 
-test('what is clicked before the simulator comes is done when it does', async ({ page }) => {
+test('a click made before the engine has loaded is applied once it loads', async ({ page }) => {
   const release = await blockFiles(page, /assets\/(?!index|first|rolldown)/);
   await page.goto('./');
   await expect(page.getByText(en.missing.things.simulator)).toBeVisible();
@@ -335,7 +335,7 @@ test('what is clicked before the simulator comes is done when it does', async ({
   await expectFullyLoaded(page.mainFrame());
 });
 
-test('a link that does not come gives way to what the person does instead, and is one step back', async ({ page }) => {
+test('a user action supersedes a link that fails to load, which stays one history entry back', async ({ page }) => {
   const release = await blockFiles(page, '**/lease-*.js');
   await page.goto('./#/scene/lease');
   const told = page.getByText(en.missing.things.link);
@@ -350,7 +350,7 @@ test('a link that does not come gives way to what the person does instead, and i
 });
 
 for (const isFramed of [false, true]) {
-  test(`a reload that the page offers comes back to the same moment and branches, ${isFramed ? 'in a frame' : 'served'}`, async ({
+  test(`a reload offered by the page restores the same moment and branches, ${isFramed ? 'in a frame' : 'served'}`, async ({
     page,
     context,
     baseURL,
@@ -383,7 +383,7 @@ for (const isFramed of [false, true]) {
       await expectSame();
     });
     if (isFramed) return;
-    await test.step('the simulator does not come either', async () => {
+    await test.step('the engine fails to load too', async () => {
       const release = await blockFiles(page, '**/engine-*.js');
       await page.reload();
       await expect(page.getByText(en.missing.things.simulator)).toBeVisible();
@@ -391,7 +391,7 @@ for (const isFramed of [false, true]) {
       await reload.click();
       await expectSame();
     });
-    await test.step('the browser has no page at all for a while, and the run is too long for a link', async () => {
+    await test.step('the page is unreachable for a while, and the run is too long for a link', async () => {
       await page.evaluate(() => history.replaceState(null, '', '#/'));
       await context.setOffline(true);
       await expect(page.reload()).rejects.toThrow('ERR_INTERNET_DISCONNECTED');

@@ -33,10 +33,10 @@ async function openScene(page: Page, url: string, title: string): Promise<void> 
   await expect(page.locator('[data-server]').first()).toBeVisible();
 }
 
-test('once opened, the whole page is there without a network', async ({ page, context, baseURL }) => {
+test('once opened, the whole page works offline', async ({ page, context, baseURL }) => {
   await page.goto('./#/scene/figure-3-8');
   await expectControlled(page);
-  await test.step('it can be taken along as one file', async () => {
+  await test.step('it can be saved as a single file', async () => {
     await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
     const taken = page.waitForEvent('download');
     await page.getByRole('link', { name: en.embed.oneFile }).click();
@@ -59,7 +59,7 @@ test('once opened, the whole page is there without a network', async ({ page, co
     await page.keyboard.press('Shift+ArrowRight');
     await expect.poll(() => getCursorStep(page)).toBe(1);
   });
-  await test.step('a window that was never opened', async () => {
+  await test.step('a dialog that was never opened', async () => {
     await page.getByRole('button', { name: en.topbar.share, exact: true }).click();
     await expect(page.getByRole('dialog').getByRole('img')).toBeVisible();
   });
@@ -79,7 +79,7 @@ test('a new version waits until the lecture is over', async ({ browser }) => {
   await openScene(page, `${host.url}#/scene/figure-3-8`, 'Figure 3.8: elections keep committed entries');
   await expectControlled(page);
   await page.evaluate(() => document.body.setAttribute('data-untouched', ''));
-  await test.step('the host has other files now, and the old ones are gone', async () => {
+  await test.step('the host serves new files, and the old ones are gone', async () => {
     publishNextVersion(host.changed);
     await page.evaluate(async () => {
       const registration = await navigator.serviceWorker.ready;
@@ -91,7 +91,7 @@ test('a new version waits until the lecture is over', async ({ browser }) => {
     const scenes = readFileSync('dist/.vite/manifest.json', 'utf8').matchAll(/"file": "(assets\/[^"]+\.js)"/g);
     for (const [, file = ''] of scenes) host.changed.set(file, null);
   });
-  await test.step('the run goes on, with parts that were not asked for before', async () => {
+  await test.step('the run continues, with chunks that were not requested before', async () => {
     await page.getByRole('link', { name: en.topbar.places.learn }).click();
     await page.getByRole('searchbox').fill('lease');
     await page.getByRole('button', { name: 'Figure 6.3: a lease', exact: true }).click();
@@ -125,7 +125,7 @@ test('a hosted page updates itself for a link that it does not understand, and l
   await expectControlled(lecture);
   const link = `${host.url}#/future/kind-of-link`;
   const page = await context.newPage();
-  await test.step('without a newer version it says what is wrong', async () => {
+  await test.step('without a newer version it shows the error', async () => {
     await page.goto(link);
     await expect(page.getByText(en.links.problems.foreign)).toBeVisible();
     await page.goto('about:blank');
@@ -142,7 +142,7 @@ test('a hosted page updates itself for a link that it does not understand, and l
   host.close();
 });
 
-test('a page from this machine is the installed version at once', async ({ browser }) => {
+test('a locally served page switches to the installed version immediately', async ({ browser }) => {
   const host = await serveStaticFiles('dist');
   const context = await browser.newContext({ serviceWorkers: 'allow' });
   const page = await context.newPage();
@@ -169,7 +169,7 @@ test('an old browser is told that it is too old, not to check the connection', a
   await page.close();
 });
 
-test('one file holds everything, and plays from a disk', async ({ browser }) => {
+test('the single-file build is self-contained and runs from disk', async ({ browser }) => {
   expect(statSync(SINGLE).size, 'bytes').toBeLessThanOrEqual(2_000_000);
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   const complaints: string[] = [];
@@ -189,7 +189,7 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
   const beat = { step: await getCursorStep(page), hash: await getStateHash(page), text: await text.innerText() };
   expect(beat.step).toBeGreaterThan(0);
   await expect.poll(() => page.url()).toContain(`s=${beat.step}`);
-  await test.step('it reloads to the same beat', async () => {
+  await test.step('it reloads to the same stop', async () => {
     await page.reload();
     await expect(text).toHaveText(beat.text);
     expect({ step: await getCursorStep(page), hash: await getStateHash(page) }).toEqual({
@@ -201,7 +201,7 @@ test('one file holds everything, and plays from a disk', async ({ browser }) => 
     await page.keyboard.press('Space');
     await expect.poll(async () => (await getCursorPosition(page)).step).toBeGreaterThan(beat.step);
   });
-  await test.step('its letters are its own', async () => {
+  await test.step('it loads its embedded fonts', async () => {
     const loaded = await page.evaluate(async () => {
       await document.fonts.ready;
       return [...document.fonts].filter((font) => font.status === 'loaded').map((font) => font.family);

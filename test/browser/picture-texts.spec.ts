@@ -2,7 +2,7 @@ import { FIGURE_EXPORTERS } from '../../src/picture/figure/picture.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from '../picture/figure/moments.ts';
 import { expect, test } from './fixture.ts';
 
-test('with the fonts of this browser, no text of a picture leaves it or covers another', async ({ page }) => {
+test('with this browser’s fonts, no text overflows a picture or overlaps other text', async ({ page }) => {
   const pictures: string[] = [];
   for (const [id, atMs] of SAMPLE_SCENE_MOMENTS.filter((_, nth) => nth % 3 === 0)) {
     const subject = createFigureInputAt(await loadTestScene(id), atMs);

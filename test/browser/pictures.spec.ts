@@ -11,7 +11,7 @@ const PICTURES: readonly (readonly [hash: string, stops: number, seen: string])[
   ['#/scene/term-is-a-clock', 3, '.two-clocks tr[aria-current]'],
 ];
 
-test('the pictures of scenes stand beside the cluster, and are for everybody', async ({ page }) => {
+test('the pictures of scenes appear beside the cluster and are accessible', async ({ page }) => {
   for (const [hash, stops, seen] of PICTURES) {
     await page.setViewportSize({ width: 1366, height: 768 });
     await openScenePage(page, hash);
@@ -25,7 +25,7 @@ test('the pictures of scenes stand beside the cluster, and are for everybody', a
   }
 });
 
-test('a picture opens in any scene, and its times are set by keys', async ({ page }) => {
+test('a picture opens in any scene, and its times are set by keyboard', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openScenePage(page, '#/scene/first-election');
   await runPaletteCommand(page, en.pictures.names.elections);
@@ -38,7 +38,7 @@ test('a picture opens in any scene, and its times are set by keys', async ({ pag
   await expect(slider).toHaveCount(0);
 });
 
-test('in the room, an entry, a name and a message of the diagram open their menus', async ({ page }) => {
+test('in presentation mode, an entry, a name and a message of the diagram open their menus', async ({ page }) => {
   await openScenePage(page, '#/scene/two-leaders?m=stage&s=60');
   for (const thing of ['[data-entry]', '[data-server]']) {
     await page.locator(`.log-table ${thing}`).first().click();

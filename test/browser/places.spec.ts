@@ -20,7 +20,7 @@ async function expectRoute(page: Page, route: RouteName): Promise<void> {
 }
 
 for (const where of ['served', 'from a disk']) {
-  test(`places have addresses, and the run waits behind them, ${where}`, async ({ browser, baseURL }) => {
+  test(`routes have URLs, and the run pauses behind them, ${where}`, async ({ browser, baseURL }) => {
     const page = await browser.newPage();
     await page.goto(
       `${where === 'served' ? baseURL : pathToFileURL('dist/raftlight.html').href}#/scene/old-term-trap?s=75`,
@@ -55,7 +55,7 @@ for (const where of ['served', 'from a disk']) {
   });
 }
 
-test('the bar has five words and Share from the first picture on, and keeps an early click', async ({ page }) => {
+test('the top bar shows five items and Share from the first render, and replays an early click', async ({ page }) => {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => {
     release = resolve;
@@ -77,7 +77,7 @@ test('the bar has five words and Share from the first picture on, and keeps an e
   await expect(page.locator('.cluster-drawing')).toBeVisible();
 });
 
-test('Learn has small pictures, and votedFor leads to a scene about votes', async ({ page }) => {
+test('Learn shows thumbnails, and votedFor leads to a scene about votes', async ({ page }) => {
   await page.goto('./#/learn');
   await expect(page.locator('.place-picture > svg')).toHaveCount(10);
   await page.getByRole('searchbox').pressSequentially('votedFor');
@@ -87,7 +87,7 @@ test('Learn has small pictures, and votedFor leads to a scene about votes', asyn
   await expectRoute(page, 'learn');
 });
 
-test('on a phone no place is wider than the screen, and axe finds nothing serious', async ({ page }) => {
+test('on a phone no route is wider than the screen, and axe finds nothing serious', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const pages = [
     ['learn', '/clients'],
@@ -123,7 +123,9 @@ test('a random question is answered by a key, and the next one follows', async (
   await expect(page).not.toHaveURL(before);
 });
 
-test('on a laptop, the way to answer a long question is in sight as soon as an index is chosen', async ({ page }) => {
+test('on a laptop, the answer control of a long question is visible as soon as an index is chosen', async ({
+  page,
+}) => {
   const { randomQuestions: words } = { ...en, ...practiseTexts };
   await page.goto('./#/practise/questions');
   await page.getByLabel(practiseTexts.practise.subject, { exact: true }).selectOption(words.safeIndex.title);
@@ -133,7 +135,7 @@ test('on a laptop, the way to answer a long question is in sight as soon as an i
   await expect(page.getByRole('button', { name: en.quiz.commit })).toBeInViewport({ ratio: 1 });
 });
 
-test('the lab does not say which rule is broken before somebody gives up', async ({ page }) => {
+test('the lab does not reveal the broken rule until the user gives up', async ({ page }) => {
   const { lab } = { ...en, ...practiseTexts };
   await page.goto('./#/practise');
   await page.getByRole('button', { name: practiseTexts.practise.lab.start }).click();

@@ -33,7 +33,7 @@ async function stepsOf(page: Page, type: string, last: number): Promise<number[]
   return lines.filter((line) => line.type === type).map(({ step }) => step);
 }
 
-test('breakpoints and properties by keys, and axe', async ({ page }) => {
+test('breakpoints and properties work by keyboard and pass axe', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await page.keyboard.press('p');
   const last = await getCursorStep(page);
@@ -77,7 +77,7 @@ test('breakpoints and properties by keys, and axe', async ({ page }) => {
   await expectAccessible(page, '.inspector');
 });
 
-test('events searched, folded and lit by keys, and axe', async ({ page }) => {
+test('events are searched, collapsed and highlighted by keyboard, and pass axe', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 900));
   await page.keyboard.press('p');
   const last = await getCursorStep(page);
@@ -130,7 +130,7 @@ test('events searched, folded and lit by keys, and axe', async ({ page }) => {
   await close(page);
 });
 
-test('two acts lead to the first event at which two logs differ', async ({ page }) => {
+test('two inputs lead to the first event at which two logs differ', async ({ page }) => {
   await openScenePage(page, '#/scene/two-leaders');
   await page.keyboard.press('p');
   await page.getByRole('button', { name: en.logs.toDifference }).click();

@@ -116,7 +116,7 @@ test('a click on a cut offers to restore it, and a click on a count lists its me
   await expect(page.locator('.cut-line')).toHaveCount(0);
 });
 
-test('the wheel enlarges the cluster around the pointer, also in the room', async ({ page }) => {
+test('the wheel zooms the cluster around the pointer, also in presentation mode', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS, { mode: 'stage' }));
   const before = await findClickPoint(page, serverTarget(3));
   await page.mouse.move(before.x, before.y);

@@ -1,7 +1,7 @@
 import { expect, test } from './fixture.ts';
 import { serveStaticFiles } from './serve.ts';
 
-test('the same build works from a sub-path of a host, as an app of its own', async ({ page, context, baseURL }) => {
+test('the same build works from a sub-path of a host, as a separate app', async ({ page, context, baseURL }) => {
   const home = baseURL ?? '';
   const elsewhere = `${home}courses/42/raft/`;
   await page.route(`${home}**`, async (route) => {
@@ -19,8 +19,8 @@ test('the same build works from a sub-path of a host, as an app of its own', asy
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-test.describe('the guard of every test', () => {
-  test('fails it on an error in the console', async ({ page }) => {
+test.describe('the error guard', () => {
+  test('fails a test on a console error', async ({ page }) => {
     test.fail();
     await page.goto('./');
     await page.evaluate(() => {
@@ -28,7 +28,7 @@ test.describe('the guard of every test', () => {
     });
   });
 
-  test('fails it on an uncaught error', async ({ page }) => {
+  test('fails a test on an uncaught error', async ({ page }) => {
     test.fail();
     await page.goto('./');
     await page.evaluate(() => {
@@ -39,7 +39,7 @@ test.describe('the guard of every test', () => {
     });
   });
 
-  test('fails it on a request to another origin, which the page forbids itself anyway', async ({ page }) => {
+  test('fails a test on a cross-origin request, which the page also blocks', async ({ page }) => {
     test.fail();
     const other = await serveStaticFiles(null, { planted: '' });
     await page.goto('./');

@@ -155,7 +155,7 @@ const SCENES_PER_TEST = 13;
 
 for (let first = 0; first < SCENES.length; first += SCENES_PER_TEST) {
   const scenes = SCENES.slice(first, first + SCENES_PER_TEST).map(({ id }) => id);
-  test(`the stage shows what its text names: ${scenes.join(', ')}`, async ({ page }) => {
+  test(`presentation mode shows what the narration mentions: ${scenes.join(', ')}`, async ({ page }) => {
     const troubles: string[] = [];
     await openScenePage(page, `#/scene/${scenes[0]}?m=stage`);
     for (const id of scenes) troubles.push(...(await findProblemsInScene(page, id)));

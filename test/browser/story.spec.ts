@@ -9,13 +9,11 @@ const { jumpNext, jumpPrevious, kinds } = en.transport;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a whole story without a pointer: crash the leader, see who follows, rewind, branch, send it', async ({
-  page,
-}) => {
+test('a full session by keyboard: crash the leader, watch the election, rewind, branch and share', async ({ page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const hand = createInputMethod('keys', page);
   await openFirstVisit(page);
-  await test.step('the leader crashes by the one key that the first visit offers', async () => {
+  await test.step('the key offered on the first visit crashes the leader', async () => {
     await hand.select(serverTarget(1));
     // Pause immediately, or on a slow machine the election would happen before the test searches for it.
     await page.keyboard.press('k');
@@ -27,7 +25,7 @@ test('a whole story without a pointer: crash the leader, see who follows, rewind
     expect(types).toContain('Crashed');
   });
   let elected = 0;
-  await test.step('somebody else is elected', async () => {
+  await test.step('another server is elected', async () => {
     for (let tries = 0; tries < 10 && elected === 0; tries++) {
       const before = await getCursorStep(page);
       await runPaletteCommand(page, jumpNext(kinds.roleChanged));
@@ -40,20 +38,20 @@ test('a whole story without a pointer: crash the leader, see who follows, rewind
     await expect(page.locator('.headline')).toContainText(/leads term \d|leader/);
   });
   const oldFuture = await getStateHash(page);
-  await test.step('back to before, and another server fails instead', async () => {
+  await test.step('rewind, and crash another server instead', async () => {
     await runPaletteCommand(page, jumpPrevious(kinds.roleChanged));
     await expect.poll(() => getCursorStep(page)).toBeLessThan(elected);
     await hand.choose(serverTarget(3), en.menus.crash);
     await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
   });
-  await test.step('the old future is one key away', async () => {
+  await test.step('one key returns to the original branch', async () => {
     await page.keyboard.press('o');
     await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(1);
     await runPaletteCommand(page, jumpNext(kinds.roleChanged));
     await expect.poll(() => getCursorStep(page)).toBe(elected);
     expect(await getStateHash(page)).toBe(oldFuture);
   });
-  await test.step('the moment leaves as a link', async () => {
+  await test.step('the moment is shared as a link', async () => {
     await page.keyboard.press('Control+k');
     await page.getByRole('dialog').getByRole('combobox').waitFor();
     await page.keyboard.type(en.menus.share);

@@ -23,14 +23,14 @@ async function openCommit(page: Page): Promise<void> {
 test.describe('on a screen of 1366 by 768', () => {
   test.use({ viewport: { width: 1366, height: 768 } });
 
-  test('all basic rules stand on one page without scrolling', async ({ page }) => {
+  test('all basic rules fit on one page without scrolling', async ({ page }) => {
     await openPage(page, '#/scene/old-term-trap');
     await page.keyboard.press('s');
     const view = summaryPanel(page).locator('.summary-page');
     expect(await view.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBeLessThanOrEqual(0);
   });
 
-  test('the rule that was used last is lit and in sight', async ({ page }) => {
+  test('the most recently used rule is highlighted and visible', async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('s');
     await expect(summaryPanel(page)).toBeVisible();
@@ -57,7 +57,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect(summaryPanel(page)).toHaveCount(0);
   });
 
-  test('a rule lists where it was used, each a jump, and leads to Details', async ({ page }) => {
+  test('a rule lists links to its uses, and leads to Details', async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('p');
     const chip = page.getByRole('button', { name: en.ruleAndSource('commitRule') });
@@ -92,7 +92,7 @@ test.describe('on a screen of 1366 by 768', () => {
     expect(await findAxeViolations(page)).toEqual([]);
   });
 
-  test('a long run is counted in slices, while the page can be used', async ({ page }) => {
+  test('a long run is counted in time slices while the page stays responsive', async ({ page }) => {
     const position = { step: 20_000, offsetUs: 0 };
     await openPage(page, formatSceneLink({ scene: 'first-election', variant: null, position, view: {} }));
     await expect.poll(() => getCursorStep(page)).toBe(20_000);
@@ -108,7 +108,7 @@ test.describe('on a screen of 1366 by 768', () => {
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test('it is a tab of its own', async ({ page }) => {
+  test('it has its own tab', async ({ page }) => {
     await openCommit(page);
     await page.getByRole('tab', { name: summary.tab }).click();
     await expect(summaryPanel(page)).toBeVisible();

@@ -21,7 +21,7 @@ async function holdBack(page: Page, files: string): Promise<() => void> {
   return letGo;
 }
 
-test('the first sentence stands before the program has come, in the language of the visitor', async ({ page }) => {
+test('the first sentence is shown before the script has loaded, in the visitor’s language', async ({ page }) => {
   const letGo = await holdBack(page, '**/assets/*.js');
   const sentence = page.locator('.first-hint:visible');
   await page.goto('./?l=zh-Hans', { waitUntil: 'commit' });
@@ -62,7 +62,7 @@ function untilShown(selector: string | null): { readonly ms: Promise<number> } {
 
 type Action = () => Promise<void>;
 
-test('keys, menus, panels and a practice question show something at once', async ({ page }) => {
+test('keys, menus, panels and a practice question give immediate feedback', async ({ page }) => {
   const loadedAhead = page.waitForResponse(/practise-page.*\.js/);
   await openScenePage(page, '#/scene/split-vote');
   await loadedAhead;

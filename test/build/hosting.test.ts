@@ -36,8 +36,8 @@ async function buildTags(address: string | undefined): Promise<{ tags: Map<strin
   return { tags, oembed };
 }
 
-describe('what other programs are told of the page', () => {
-  test('whole addresses, where it is known who serves it', async () => {
+describe('link preview metadata', () => {
+  test('has absolute URLs if the site URL is known', async () => {
     const { tags, oembed } = await buildTags('https://example.org/raftlight');
     expect(tags.get('canonical')).toBe('https://example.org/raftlight/');
     expect(tags.get('alternate')).toBe('https://example.org/raftlight/oembed.json');
@@ -48,18 +48,18 @@ describe('what other programs are told of the page', () => {
     expect(html).toContain(' width="800" height="480" ');
   });
 
-  test('nothing that would be wrong, where it is not', async () => {
+  test('omits URLs and oEmbed if the site URL is unknown', async () => {
     const { tags, oembed } = await buildTags(undefined);
     expect([...tags.keys()]).toEqual(['og:type', 'og:title', 'og:description', 'twitter:card']);
     expect(oembed).toBeNull();
   });
 
-  test('an address that is none stops the build', () => {
+  test('an invalid site URL fails the build', () => {
     expect(() => linkPreviewPlugin('raftlight')).toThrow('expected the address of the page');
     expect(() => linkPreviewPlugin('https://example.org/#/scene')).toThrow('expected the address of the page');
   });
 
-  test('the picture is as large as is said of it, and small to load', async () => {
+  test('the preview image has its declared dimensions and a small file size', async () => {
     const { tags } = await buildTags('https://example.org/');
     const picture = readFileSync('public/preview.png');
     expect([picture.readUInt32BE(16), picture.readUInt32BE(20)]).toEqual([1200, 630]);

@@ -143,7 +143,7 @@ for (const release of RELEASES) {
       }
     });
 
-    test('its npm scripts exist, and lead to programs that exist', () => {
+    test('its npm scripts exist and point to existing programs', () => {
       const { scripts } = manifestIn(CURRENT);
       const readme = readFileSync(join(releaseFolder(release), 'README.md'), 'utf8');
       const named = [...readme.matchAll(/npm (?:run (?:--silent )?([\w:]+)|(start|test))/g)].map(
@@ -161,7 +161,7 @@ for (const release of RELEASES) {
   });
 }
 
-test('npm run build:single writes the page in one file', () => {
+test('npm run build:single writes the page as a single file', () => {
   const folder = test.info().outputPath('single');
   expect(spawnSync('npm', ['run', 'build:single', '--', '--outDir', folder]).status).toBe(0);
   expect(readFileSync(join(folder, 'raftlight.html')).equals(readFileSync('dist/raftlight.html'))).toBe(true);

@@ -57,7 +57,7 @@ for (const release of RELEASES) {
         await expect(lecture.locator('[data-untouched]')).toHaveCount(1);
       });
 
-      await test.step('without the server, the installed page comes from the cache', async () => {
+      await test.step('without the server, the installed page loads from the cache', async () => {
         const script = await entryScript(page);
         await current.stop();
         await page.reload();

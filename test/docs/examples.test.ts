@@ -54,7 +54,7 @@ const examples = PAGES.flatMap((page) => {
   return typed.flatMap(({ text }) => listCommands(text)).map((command) => ({ page, files, ...command }));
 });
 
-describe('the manual says what happens', () => {
+describe('the examples in the manual behave as documented', () => {
   it.each(examples.filter(({ line }) => isFullSuite || !SLOW_COMMANDS.test(line)))(
     '$page: raftlight $line',
     async ({ files, line, printed }) => {
@@ -67,7 +67,7 @@ describe('the manual says what happens', () => {
     },
   );
 
-  it('with each scenario that it shows', () => {
+  it('every scenario in it parses', () => {
     const scenarios = PAGES.flatMap(listCodeBlocks).filter(({ text }) => /^\{\s*"raftlight"/.test(text));
     expect(scenarios.length).toBeGreaterThan(1);
     for (const { text } of scenarios) expect(parseScenario(text), text).toMatchObject({ ok: true });

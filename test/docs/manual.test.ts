@@ -33,7 +33,7 @@ function isValidLink(page: string, link: string): boolean {
   return existsSync(file) && (anchor === undefined || listAnchors(file).includes(anchor));
 }
 
-test.each(PAGES_WITH_TABLES)('the tables of %s say what the code says (npm run docs writes them)', (page) => {
+test.each(PAGES_WITH_TABLES)('the tables of %s match the code (npm run docs regenerates them)', (page) => {
   const text = readFileSync(page, 'utf8');
   expect(regenerateTables(text)).toBe(text);
 });
@@ -48,7 +48,7 @@ test('each rare command runs a file that exists', () => {
 describe.each(PAGES)('%s', (page) => {
   const text = readFileSync(page, 'utf8');
 
-  test('has only links that lead somewhere', () => {
+  test('has no broken links', () => {
     const links = [...text.matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = '']) => link);
     expect(links.filter((link) => !/^https?:/.test(link) && !isValidLink(page, link))).toEqual([]);
   });

@@ -17,7 +17,7 @@ interface GoldenLink {
 
 const links = JSON.parse(readFileSync('test/golden/links.json', 'utf8')) as readonly GoldenLink[];
 
-describe('a link that was published', () => {
+describe('a published link', () => {
   it.each(links)('still opens on the same state: $name', async ({ name, step, stateHash: expected, hash }) => {
     const outcome = await parseLink(hash, deflateCompression);
     if (!outcome.ok || outcome.value.kind !== 'run') throw new Error('expected a run');
@@ -29,7 +29,7 @@ describe('a link that was published', () => {
     expect(made && canonicalScenario(made.scenario)).toEqual(scenario);
   });
 
-  it('is there for each of them', () => {
+  it('exists for every golden link source', () => {
     expect(links.map(({ name }) => name)).toEqual(GOLDEN_LINK_SOURCES.map(({ name }) => name));
   });
 });

@@ -137,11 +137,11 @@ it.each(pureLayers)('src/%s is a pure layer', (layer) => {
   expect(errorsByFile.get(`src/${layer}/chance.ts`)).toMatch(/no clock here/);
 });
 
-it.each(impure.map((code, nth) => [code, nth] as const))('a pure layer must not say: %s', (_, nth) => {
+it.each(impure.map((code, nth) => [code, nth] as const))('a pure layer must not contain: %s', (_, nth) => {
   expect([...errorsByFile.keys()]).toContain(`src/raft/impure${nth}.ts`);
 });
 
-it.each(pure.map((code, nth) => [code, nth] as const))('a pure layer may say: %s', (_, nth) => {
+it.each(pure.map((code, nth) => [code, nth] as const))('a pure layer may contain: %s', (_, nth) => {
   expect(errorsByFile.get(`src/raft/pure${nth}.ts`)).toBeUndefined();
 });
 

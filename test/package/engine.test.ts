@@ -4,7 +4,7 @@ import { openRun, parseScenario, type ServerState } from '../../src/package/inde
 const THREE = { raftlight: 1, servers: 3 };
 const CRASH = { do: 'crash', server: 'S1' } as const;
 
-it('acts at the time up to which the run was played, also between two events', async () => {
+it('applies an action at the time that the run has reached, even between two events', async () => {
   const run = await openRun(THREE);
   expect(run.play({ ms: 308 }).ms).toBeLessThan(308);
   const crashed = run.act(CRASH);
@@ -14,18 +14,18 @@ it('acts at the time up to which the run was played, also between two events', a
   expect(again.state().hash).toBe(crashed.state().hash);
 });
 
-it('acts right after the event up to which the run was played', async () => {
+it('applies an action right after the event that the run has reached', async () => {
   const run = await openRun(THREE);
   const { ms } = run.play({ step: 5, ms: 2000 });
   expect(run.act(CRASH).end).toEqual({ step: 6, ms });
 });
 
-it('says what play expects in place of a bare number', async () => {
+it('reports what play expects when given a bare number', async () => {
   const run = await openRun(THREE);
   expect(() => run.play(2000 as never)).toThrow('play expects { ms: 2000 } for a time, or { step: 2000 } for an event');
 });
 
-it('has a type for all that it tells of a server', async () => {
+it('has a type that covers every field of a server’s state', async () => {
   const [server] = (await openRun(THREE)).state().servers;
   const durable = { currentTerm: 0, votedFor: null, log: [] };
   expect(server).toEqual({
@@ -45,7 +45,7 @@ it('has a type for all that it tells of a server', async () => {
   } satisfies ServerState);
 });
 
-it('reads a scenario that was copied with its block of Markdown, and names places as they stand there', () => {
+it('parses a scenario inside a Markdown code block, and reports positions in the original text', () => {
   const json = JSON.stringify(THREE);
   for (const text of [`\`\`\`json\n${json}\n\`\`\``, `Try this:\r\n\r\n  ~~~\r\n  ${json}\r\n  ~~~\r\nIt fails.`])
     expect(parseScenario(text).scenario).toEqual(THREE);

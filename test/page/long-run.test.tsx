@@ -36,7 +36,7 @@ beforeEach(() => {
   return () => clock.mockRestore();
 });
 
-it('looks far ahead in slices, and can be stopped', () => {
+it('searches far ahead in time slices, and can be stopped', () => {
   open({ actions: [LOAD, { at: 3000, do: 'crash', server: 'leader' }] });
   app().seekTime(500_000);
   const { step } = app().cursor;
@@ -68,7 +68,7 @@ it('gives each of the thousands of events in which a server catches up the cause
   expect(new Set(applied.map(({ causes }) => causes[0]?.i))).toEqual(new Set([0]));
 });
 
-it('searches the words of such a step in several goes, and finds each event once', () => {
+it('searches the text of such a step in several slices, and finds each event once', () => {
   const applied = catchUp().filter(isApplied);
   const step = applied[0]?.step ?? 0;
   const { search } = parseEventSearch(`#${step} applied`, timeline(), getMessages('en'), getHostNamer(app().scenario));
@@ -89,7 +89,7 @@ it('lists the events of such a step fifty at a time', () => {
   expect(list.getAllByRole('listitem')).toHaveLength(100);
 });
 
-it('keeps thousands of reads waiting at a leader without a majority, and answers all when it has one again', () => {
+it('queues thousands of reads at a leader without a majority, and answers all when it regains one', () => {
   const away = (at: number, action: 'pause' | 'resume') => ['S2', 'S3'].map((server) => ({ at, do: action, server }));
   const reading = { ...LOAD, until: 3000, command: 'get k', server: 'S1' };
   const first = { at: 0, do: 'fireTimer', server: 'S1', timer: 'election' } as const;
@@ -107,7 +107,7 @@ it('keeps thousands of reads waiting at a leader without a majority, and answers
   expect([getRaftState(1).role, getRaftState(1).reads.length]).toEqual(['leader', 0]);
 });
 
-it('goes to the far stops of a scene, and to where its question is decided, in slices', () => {
+it('seeks in time slices to a scene’s distant stops and to where its question is decided', () => {
   const text = { en: 'Commands come.' };
   const choices = [{ en: 'Yes' }, { en: 'No' }];
   const asked = { at: 4000, text, question: { en: 'Does the leader stay?' }, choices, reveal: { at: 8000 } };
@@ -122,13 +122,13 @@ it('goes to the far stops of a scene, and to where its question is decided, in s
   expect([app().guesses, app().playUntil?.atUs]).toEqual([{ 1: 0 }, 8_000_000]);
 });
 
-it('goes to a stop that comes minutes after the start', () => {
+it('seeks to a stop that is minutes after the start', () => {
   open({ servers: 1, beats: [50_000, 100_000, 150_000].map((at) => ({ at, text: { en: 'Nothing happens.' } })) });
   finishSeek(() => seekToStop(2));
   expect(app().cursor.atUs).toBe(150_000_000);
 });
 
-it('draws thousands of commands on the map of what-ifs as one dot for each pixel', () => {
+it('draws thousands of commands on the branch map as one dot per pixel', () => {
   open({ actions: [LOAD] });
   seekStep(15_000);
   render(<BranchesWindow />);

@@ -2,8 +2,8 @@ import { LIBRARY, MYTHS } from 'virtual:library';
 import { describe, expect, it } from 'vitest';
 import { loadScene } from './support.ts';
 
-describe('what is said about the library', () => {
-  it('says in a sentence what each scene is for, and how long it takes', () => {
+describe('the library descriptions', () => {
+  it('give each scene a one-sentence purpose and a duration', () => {
     for (const { goal, minutes } of LIBRARY) {
       expect(goal).toMatch(/^[A-Z“].*[.?]$/);
       expect(minutes).toBeGreaterThanOrEqual(2);
@@ -12,7 +12,7 @@ describe('what is said about the library', () => {
     expect(new Set(LIBRARY.map(({ goal }) => goal)).size).toBe(LIBRARY.length);
   });
 
-  it.each(MYTHS)('“$statement” has a scene that shows whether it is so', async ({ statement, scene, variant }) => {
+  it.each(MYTHS)('“$statement” has a scene that shows whether it is true', async ({ statement, scene, variant }) => {
     expect(statement).toMatch(/\.$/);
     expect((await loadScene(scene, variant)).beats?.length).toBeGreaterThan(0);
   });

@@ -53,7 +53,7 @@ function isBefore(a: SceneStop, b: SceneStop): boolean {
 }
 
 describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
-  it('has a title, a word about it and stops, and is written out and read again without a change', async () => {
+  it('has a title, a description and stops, and round-trips through formatting and parsing', async () => {
     const scenario = await loadScene(id, variant);
     expect(scenario.title).toBeTruthy();
     expect(scenario.about).toBeTruthy();
@@ -64,7 +64,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     expect(again.ok && formatScenario(again.value)).toBe(text);
   });
 
-  it('does all that its actions say, and reaches its stops in their order', async () => {
+  it('applies all its actions, and reaches its stops in order', async () => {
     const scenario = await loadScene(id, variant);
     const played = await simulateWholeScene(scenario, id, variant);
     expect(played.facts('ActionIgnored').map(({ atUs, fact }) => `${atUs} ${fact.action}: ${fact.reason}`)).toEqual([]);
@@ -75,7 +75,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     expect(places.size).toBe(stops.length);
   });
 
-  it('shows at each stop what its sentences say of servers', async () => {
+  it('matches at each stop what its narration states about servers', async () => {
     const scenario = await loadScene(id, variant);
     const { timeline } = await simulateWholeScene(scenario, id, variant);
     const beats = scenario.beats ?? [];
@@ -91,7 +91,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     expect(wrong).toEqual([]);
   });
 
-  it('breaks a safety rule only with a broken rule, and has a leader or peace in the end', async () => {
+  it('violates a safety rule only with a broken rule, and ends with a leader or at rest', async () => {
     const scenario = await loadScene(id, variant);
     const played = await simulateWholeScene(scenario, id, variant);
     // Only one rule is broken at a time, so that it is clear what makes the difference.
@@ -123,7 +123,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
 
   const story = STORIES.find((story) => story.name === name);
   if (story === undefined) return;
-  it(`goes as its story says: ${story.says}`, async () => {
+  it(`runs as its story describes: ${story.says}`, async () => {
     const played = await simulateWholeScene(await loadScene(id, variant), id, variant);
     const lines = story.lines.map(([line]) => [line, evaluateStoryLine(played, line)] as const);
     told.set(name, lines);
@@ -132,14 +132,14 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
 });
 
 describe('the library', () => {
-  it('names every scene once, in a way that fits into a link', () => {
+  it('gives every scene a unique name that fits into a link', () => {
     const names = [...ALL_SCENES.map(({ name }) => name), ...SCENES.flatMap(({ aliases = [] }) => aliases)];
     expect(new Set(names).size).toBe(names.length);
     for (const name of names) expect(name).toMatch(/^[a-z0-9-]{1,40}(\/[a-z0-9-]{1,20})?$/);
     expect(STORIES.filter(({ name }) => !names.includes(name))).toEqual([]);
   });
 
-  it('opens a scene by its other names, too', async () => {
+  it('opens a scene by its aliases, too', async () => {
     for (const { id, aliases = [] } of SCENES) {
       for (const alias of aliases) expect(await loadScene(alias)).toEqual(await loadScene(id));
     }

@@ -112,7 +112,7 @@ function decidingChange(asked: Asked): number | null {
 /** The logs are shown so that students read them. If no cell mattered, the question would not be about the logs. */
 describe('the answer to a question', () => {
   it.each(QUESTIONS.filter(({ name }) => !EXCUSED.includes(name)))(
-    '$name changes with some one cell of a log',
+    '$name changes with some single log cell',
     (asked) => {
       const place = decidingChange(asked);
       expect(place).not.toBeNull();
@@ -120,7 +120,7 @@ describe('the answer to a question', () => {
     },
   );
 
-  it('rests on something else only where that is said, question by question', () => {
+  it('is exempt from that check only by an explicit entry for an existing question', () => {
     expect(EXCUSED.filter((name) => !NAMES.includes(name))).toEqual([]);
     expect(new Set(EXCUSED).size).toBe(EXCUSED.length);
   });

@@ -49,7 +49,7 @@ describe('a wrong choice that names a broken rule', () => {
     expect(keys.find(({ beat }) => beat === mistaken.beat)?.answer).toMatchObject({ right: 0, holding: 1 });
   });
 
-  it('is never the right one, and its rule is not broken already', () => {
+  it('is never the correct choice, and its rule is not broken already', () => {
     for (const { wrong, right, rule, scenario } of MISTAKES) {
       expect(wrong).not.toBe(right);
       expect(scenario.broken ?? []).not.toContain(rule);

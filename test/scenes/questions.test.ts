@@ -69,7 +69,7 @@ function textsOf({ title, about, beats = [] }: Scenario): string {
   return JSON.stringify([title, about, beats]);
 }
 
-describe('a question in a room', () => {
+describe('a question in presentation mode', () => {
   it('names every switch that decides it', () => {
     const untold = QUESTIONS.flatMap((question) =>
       decidingSwitches(question)
@@ -79,7 +79,7 @@ describe('a question in a room', () => {
     expect(untold).toEqual([]);
   });
 
-  it('says what servers do here, if a rule is broken on purpose', () => {
+  it('states what the servers do if a rule is broken on purpose', () => {
     const isTold = (said: string): boolean => /\bhere\b|breaks the safety rule/i.test(said);
     expect(namesOf(({ scenario, said }) => scenario.broken !== undefined && !isTold(said))).toEqual([]);
   });
@@ -90,7 +90,7 @@ describe('a question in a room', () => {
     expect(namesOf(isOtherwise)).toEqual([]);
   });
 
-  it('has its answer also on the page, which stops after the crashes, cuts and candidates of the same time', () => {
+  it('has the same answer on the page, which stops after simultaneous crashes, cuts and candidacies', () => {
     const isOtherwise = ({ scenario, key, json }: Question): boolean => {
       if (json.at === undefined) return false;
       const timeline = Timeline.of(scenarioToSpec(scenario));
@@ -103,7 +103,7 @@ describe('a question in a room', () => {
     expect(namesOf(isOtherwise)).toEqual([]);
   });
 
-  it('does not stand under its own answer', () => {
+  it('does not appear under a text that gives away its answer', () => {
     const isLong = (choice: string): boolean => choice.split(' ').length > 3;
     const reasonOf = (choice: string): string => choice.replace(/^.*because /i, '').toLowerCase();
     expect(namesOf(({ right, json }) => isLong(right) && json.text.en.toLowerCase().includes(reasonOf(right)))).toEqual(
@@ -111,14 +111,14 @@ describe('a question in a room', () => {
     );
   });
 
-  it('shows the cluster, where the scene’s own picture would be empty or hold the answer', () => {
+  it('shows the cluster if the scene’s own picture would be empty or reveal the answer', () => {
     const hidesCluster = ({ scenario, json }: Question): boolean =>
       ['elections', 'clocks', 'roles'].includes(scenario.view?.picture ?? '') && json.focus?.view !== 'cluster';
     expect(namesOf(hidesCluster)).toEqual([]);
   });
 });
 
-it('no scene speaks of a slide that its reader does not have', () => {
+it('no scene refers to a slide that its reader does not have', () => {
   expect(scenes.filter(({ scenario }) => /\bthe slides?\b/i.test(textsOf(scenario))).map(({ name }) => name)).toEqual(
     [],
   );

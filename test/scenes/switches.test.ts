@@ -221,7 +221,7 @@ const DEMOS: { readonly [S in SwitchName]: SwitchDemo } = {
 describe.each(SWITCH_NAMES)('%s', (name) => {
   const { on, off, untilMs, fails } = DEMOS[name];
 
-  it('is what the two runs differ by', async () => {
+  it('has different values in the two runs', async () => {
     const values = await Promise.all(
       [on, off].map(async ([id, variant]) => (await loadScene(id, variant)).raft?.[name]),
     );

@@ -9,7 +9,7 @@ import { parseOrThrow } from '../run-timeline.ts';
 describe('the trap with three servers', () => {
   const told = JSON.parse(readFileSync('docs/debugging/three-servers.json', 'utf8')) as object;
 
-  it('is refused as it is told: the step that is not possible is the first stop that is not reached', () => {
+  it('is rejected as a script: the impossible step is the first unreached stop', () => {
     const value = parseOrThrow(told);
     expect(validateScene(Timeline.of(scenarioToSpec(value)), value)).toEqual(
       [2, 3, 4].map((beat) => ({ kind: 'unreached', beat })),
@@ -17,7 +17,7 @@ describe('the trap with three servers', () => {
     expect(value.beats?.[2]?.text.en).toBe('n3 times out and becomes leader of term 2.');
   });
 
-  it('is refused as a state: a leader has a majority', () => {
+  it('is rejected as a state: a leader has a majority', () => {
     const log = [{ term: 1, command: 'set v x' }];
     const servers = [
       { id: 'S1', state: { currentTerm: 1, log } },

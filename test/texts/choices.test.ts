@@ -3,7 +3,7 @@ import { formatAddress } from '../../src/engine/cluster/names.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { COVERAGE_STEP_EVENTS } from '../every-step.ts';
 
-it('says what comes of every step of a run that comes by itself', () => {
+it('describes the outcome of every step that occurs without a user action', () => {
   const ofItself = ['MessageReceived', 'MessageLost', 'MessageWaits', 'TimerFired', 'WriteCompleted'];
   const steps = COVERAGE_STEP_EVENTS.filter(([first]) => first !== undefined && ofItself.includes(first.fact.type));
   const said = new Set(steps.map((events) => en.outcomeText(events, formatAddress)));

@@ -41,7 +41,7 @@ const lessons = scenes.filter(({ lesson }) => lesson !== undefined);
 const events = [...COVERAGE_STEP_EVENTS.flat(), ...lessons.flatMap((scene) => new SimulatedScene(scene, 2500).all())];
 
 describe('every event of a run', () => {
-  it('is told in whole sentences without gaps', () => {
+  it('is described in complete sentences without missing values', () => {
     const texts = events.map(text);
     const all = [...new Set(texts.flatMap(({ title, sentence, ruling }) => [title, sentence, ruling?.why ?? 'x']))];
     expect(all.filter((said) => /undefined|null|NaN|\[object|S0\b| {2}/.test(said) || said.trim() === '')).toEqual([]);
@@ -49,7 +49,7 @@ describe('every event of a run', () => {
     expect(texts.filter(({ sentence }) => !/[.”]$/.test(sentence))).toEqual([]);
   });
 
-  it('shows kinds of every layer', () => {
+  it('together cover every event type', () => {
     const seen = new Set<FactType>(events.map(({ fact }) => fact.type));
     expect(Object.keys(FACT_FIELDS).filter((type) => !seen.has(type as FactType))).toEqual([]);
   });
@@ -66,7 +66,7 @@ describe('every event of a run', () => {
   });
 });
 
-it('knows by their names the fields of events that hold a server or client', () => {
+it('identifies by name the event fields that hold a server or client', () => {
   const hosts = Object.values(FACT_FIELDS).flatMap((fields) =>
     Object.entries(fields).flatMap(([field, kind]) => (kind === 'address' ? [field] : [])),
   );
@@ -84,7 +84,7 @@ describe('the vote rule', () => {
     expect(ruling?.rows[3]?.verdict).toBe('not compared');
   });
 
-  it('says whom the vote went to when it is taken', () => {
+  it('names who got the vote if it is already cast', () => {
     const { ruling } = text(vote({ votedFor: 1 }, false));
     expect(ruling?.why).toBe('S5 already voted for S1 in term 6. A server votes only once in a term.');
     expect(ruling?.rows.map((row) => row.weight)).toEqual(['passed', 'decides', 'notCompared', 'notCompared']);
@@ -121,7 +121,7 @@ describe('the vote rule', () => {
 });
 
 describe('other decisions', () => {
-  it('says why an old entry is not committed', () => {
+  it('explains why an old entry is not committed', () => {
     const values = { index: 2, commitIndex: 1, entryTerm: 2, currentTerm: 4, stored: 3, voters: 5 };
     const { title, ruling } = text(
       event(1, { type: 'CommitDecided', from: 1, to: 1, decision: { rule: 'commitRule', values, outcome: false } }),
@@ -139,7 +139,7 @@ describe('other decisions', () => {
     );
   });
 
-  it('tells old requests and answers apart', () => {
+  it('distinguishes stale requests from stale responses', () => {
     const stale = text(
       event(1, {
         type: 'StaleRequestRefused',
@@ -158,7 +158,7 @@ describe('other decisions', () => {
     expect(rejection.ruling?.rows[0]?.weight).toBe('decides');
   });
 
-  it('tells that an action did nothing, and why', () => {
+  it('reports that an action had no effect, and why', () => {
     const ignored = text(event(2, { type: 'ActionIgnored', action: 'crash', reason: 'it is down already' }));
     expect(ignored.sentence).toBe('“crash” on S2 does nothing: it has crashed already.');
   });

@@ -102,7 +102,7 @@ function flattenLanguage(language: Language): ReadonlyMap<string, string> {
 const english = flattenLanguage('en');
 const TRANSLATIONS = listLanguages().filter((language) => language !== 'en');
 
-it('no tool hides a table of the page', () => {
+it('no tool shadows a message table of the page', () => {
   const names = listToolFiles('en').flatMap((path) => Object.keys(TOOL_MODULES[path]?.['messages'] ?? {}));
   expect(names.filter((name) => name in en)).toEqual([]);
 });
@@ -157,7 +157,7 @@ describe('every event of a run, in Chinese', () => {
     told.flatMap(({ title, sentence, ruling }) => [title, sentence, ...(ruling ? [ruling.why] : [])]),
   );
 
-  it('is told in whole sentences without gaps', () => {
+  it('is described in complete sentences without missing values', () => {
     expect([...all].filter((text) => /undefined|null|NaN|\[object|S0\b/.test(text) || !HAN.test(text))).toEqual([]);
     expect(told.filter(({ title }) => title.endsWith('。'))).toEqual([]);
     expect(told.filter(({ sentence, ruling }) => !/。$/.test(sentence) || !/。$|^$/.test(ruling?.why ?? ''))).toEqual(
@@ -165,7 +165,7 @@ describe('every event of a run, in Chinese', () => {
     );
   });
 
-  it('is set as Chinese is set', () => {
+  it('follows Chinese typography', () => {
     expect([...all].filter(hasBadTypography)).toEqual([]);
     expect([...all].filter((text) => / {2}/.test(text))).toEqual([]);
   });
@@ -178,7 +178,7 @@ describe('every event of a run, in Chinese', () => {
   });
 });
 
-describe('what is done by hand, in Chinese', () => {
+describe('manual actions, in Chinese', () => {
   const message = { from: 1, to: 2, ordinal: 3, copy: 0 };
   const edit = (edit: ServerEdit): ClusterAction => ({ do: 'tell', address: 1, order: { type: 'Edit', edit } });
   const actions: readonly ClusterAction[] = [
@@ -194,7 +194,7 @@ describe('what is done by hand, in Chinese', () => {
     edit({ field: 'log', index: 3, value: null }),
   ];
 
-  it('is set as Chinese is set, without words of the engine', () => {
+  it('follow Chinese typography, without engine terms', () => {
     const sampleText = actions.map((action) => zhHans.actionText(action, formatAddress));
     const vain = { kind: 'vain', step: 3, action: 'freezeTimer', reason: 'nothing would change' } as const;
     const all = [...sampleText, zhHans.sceneProblem(vain)];
@@ -221,7 +221,7 @@ describe.each(TRANSLATIONS)('the scenes in %s', async (language) => {
   const files = await Promise.all(SCENES.map(({ load }) => load()));
   const texts = new Set(files.flatMap((file) => collectTexts(file.default)));
 
-  it('say everything, and nothing that no scene says any more', () => {
+  it('have every translation, and no unused ones', () => {
     expect([...texts].filter((text) => scenes[text] === undefined)).toEqual([]);
     expect(Object.keys(scenes).filter((text) => !texts.has(text))).toEqual([]);
   });
@@ -253,7 +253,7 @@ describe('the languages of the page', () => {
     expect(['xx', 'zhx', '', 'e'].map(matchLanguageTag)).toEqual([null, null, null, null]);
   });
 
-  it('each have a name of their own', () => {
+  it('each have a distinct name', () => {
     expect(new Set(Object.values(LANGUAGE_NAMES)).size).toBe(listLanguages().length);
   });
 });

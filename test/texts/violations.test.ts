@@ -22,7 +22,7 @@ it('has a title, a statement and a finding for every invariant', () => {
   }
 });
 
-it('says who and where', () => {
+it('names the servers and the position involved', () => {
   expect(en.findingOf(violation('electionSafety'), formatAddress)).toBe('S1 and S5 both lead term 3.');
   expect(en.findingOf(violation('stateMachineSafety'), formatAddress)).toBe(
     'S1 and S5 apply different entries at index 2.',
@@ -43,7 +43,7 @@ it('says who and where', () => {
   );
 });
 
-it('says what a client was told, and what contradicts it', () => {
+it('describes the response to a client, and what contradicts it', () => {
   const told = (operation: string, answer: object, otherOperation?: string) => {
     const other = {
       otherClient: 101,

@@ -24,7 +24,7 @@ import { runWithAndWithoutRule } from './with-and-without-rule.ts';
 const maxTerm = (stage: TestCluster): number => Math.max(...stage.servers.map(({ currentTerm }) => currentTerm));
 
 describe('votes and timers', () => {
-  test('resetTimerOnAnyVoteRequest: a server that cannot win keeps those who could from standing', () => {
+  test('resetTimerOnAnyVoteRequest: a server that cannot win keeps those that could from starting an election', () => {
     const log = (lastTerm: number) => ({ currentTerm: 2, log: [1, 1, ...(lastTerm === 2 ? [2] : [])] });
     // S4 starts the first election but lacks entries that S2 and S3 have, so its requests are refused.
     const { broken, kept } = runWithAndWithoutRule(
@@ -43,7 +43,7 @@ describe('votes and timers', () => {
     expect(kept.until(1500).leaders).toEqual([2]);
   });
 
-  test('sameTimeoutAgain: who split the vote once splits it for ever', () => {
+  test('sameTimeoutAgain: servers that split the vote once split it forever', () => {
     const timeouts = [
       [150, 200],
       [150, 290],
@@ -72,7 +72,7 @@ describe('votes and timers', () => {
     expect(new Set(again.map(({ atUs, fact }) => fact.dueAtUs - atUs))).toEqual(new Set([own?.fact.dueAtUs]));
   });
 
-  test('candidateWaits: a split vote is never mended', () => {
+  test('candidateWaits: a split vote is never resolved', () => {
     const timeouts = [
       [150, 200],
       [150, 290],
@@ -87,7 +87,7 @@ describe('votes and timers', () => {
     expect(kept.leaders).toEqual([1]);
   });
 
-  test('keepVoteInNewTerm: the vote of the last term costs another election', () => {
+  test('keepVoteInNewTerm: the vote from the previous term costs an extra election', () => {
     const play = (cast: ClusterOptions) => manualCluster(cast).elect(1, 2, 3).settle(1, 2, 3).crash(1).elect(2, 3);
     const { broken, kept } = runWithAndWithoutRule('keepVoteInNewTerm', play);
     expect(broken.leaders).toEqual([]);
@@ -99,7 +99,7 @@ describe('votes and timers', () => {
     expect(kept.raft(2)).toMatchObject({ role: 'leader', currentTerm: 2 });
   });
 
-  test('voteInNewerTermOnly: who asks again is refused, and so is who asks a server of its own term', () => {
+  test('voteInNewerTermOnly: a repeated vote request is refused, as is one in the voter’s current term', () => {
     // S2 has voted for S1; its answer is lost, and S1 asks again.
     const play = (cast: ClusterOptions) =>
       manualCluster(cast).timeOut(1).deliver(1, 2).dropAll().heartbeat(1).exchange(1, 2);
@@ -115,7 +115,7 @@ describe('votes and timers', () => {
     expect(receive(s3, 1, asked).server.votedFor).toBe(1);
   });
 
-  test('refuseOutsiders: who alone could win is not elected', () => {
+  test('refuseOutsiders: the only server that could win is not elected', () => {
     // S4 was added. S1, S2 and S4 have the configuration, S3 does not; only S1 and S4 have the command after it.
     const play = (cast: ClusterOptions): TestCluster =>
       manualWithVoters(3, 4, cast)
@@ -186,7 +186,7 @@ describe('a server in a newer term', () => {
     return stage.partition([1, 2], [3]).until(3000).heal().until(9000);
   }
 
-  test.each(['dropStaleAppends', 'ignoreTermInAnswers'] as const)('%s: it never comes back', (name) => {
+  test.each(['dropStaleAppends', 'ignoreTermInAnswers'] as const)('%s: it never rejoins the cluster', (name) => {
     const { broken, kept } = runWithAndWithoutRule(name, rejoinAfterIsolation);
     expect(broken.leaders).toEqual([1]);
     expect(broken.raft(1).currentTerm).toBe(1);
@@ -196,7 +196,7 @@ describe('a server in a newer term', () => {
   });
 });
 
-describe('what a leader believes of its followers', () => {
+describe('a leader’s view of its followers', () => {
   test('countStaleAcks: an acknowledgement of entries that have been replaced since', () => {
     // S2 stores an entry of term 1, and its answer is late. S3 leads term 2 and replaces it. S1 leads term 3.
     const play = (cast: ClusterOptions): TestCluster => {
@@ -224,8 +224,8 @@ describe('what a leader believes of its followers', () => {
   });
 });
 
-describe('changes of the configuration', () => {
-  test('leaveWithoutAWord: nobody who stays learns that the change is committed', () => {
+describe('configuration changes', () => {
+  test('leaveWithoutAWord: no remaining server learns that the change is committed', () => {
     const raft = { membership: 'single', commitBeforeChange: true, noOpOnElection: false } as const;
     const play = (cast: ClusterOptions): TestCluster =>
       ledByS1WithVoters(3, 3, { raft, ...cast })
@@ -245,7 +245,7 @@ describe('changes of the configuration', () => {
     expect([2, 3].map((id) => kept.raft(id).commitIndex)).toEqual([2, 2]);
   });
 
-  test('outsiderStands: a server without a vote takes the leadership away', () => {
+  test('outsiderStands: a non-voter takes the leadership away', () => {
     const outsider = follower({ id: 3, term: 2, voters: [1, 2], log: [1] });
     const settings: ServerSettings = { ...baseSettings, broken: ['outsiderStands'] };
     const order = timeoutNow({ term: 2, leaderId: 1, lastLogIndex: 1 });
@@ -260,7 +260,7 @@ describe('changes of the configuration', () => {
 });
 
 describe('clients', () => {
-  test('failWhenDeposed: what has failed is there all the same', () => {
+  test('failWhenDeposed: a command reported as failed takes effect anyway', () => {
     const play = (cast: ClusterOptions): TestCluster => {
       const stage = manualCluster(cast).elect(1, 2).settle(1, 2).command(1, set('x', 3));
       stage.deliver(1, 2, 'AppendEntriesRequest').dropAll().elect(2, 3).settle(1, 2, 3);

@@ -46,7 +46,7 @@ describe('votes', () => {
     expect(kept.broken).toEqual([]);
   });
 
-  test('forgetOwnOldVote: two of the three old voters are there, and nobody wins', () => {
+  test('forgetOwnOldVote: two of the three old voters are available, but no server wins', () => {
     const play = (cast: ClusterOptions): TestCluster =>
       manualWithVoters(3, 5, { ...cast, raft: jointChanges })
         .change(1, { kind: 'setVoters', voters: [2, 3, 4] })
@@ -63,8 +63,8 @@ describe('votes', () => {
   });
 });
 
-describe('whom a server takes for the leader', () => {
-  test('newerTermMeansLeader: a client is sent to a candidate', () => {
+describe('which server is believed to be the leader', () => {
+  test('newerTermMeansLeader: a client is redirected to a candidate', () => {
     const play = (cast: ClusterOptions): TestCluster =>
       manualCluster(cast).timeOut(1).deliver(1, 2).command(2).deliver(2, CLIENT);
     const { broken, kept } = runWithAndWithoutRule('newerTermMeansLeader', play);
@@ -112,7 +112,7 @@ describe('a follower that is behind', () => {
     expect(broken.raft(1)).toMatchObject({ role: 'follower', currentTerm: 6 });
   });
 
-  test('sendNoSnapshots: it hears heartbeats, and gets nothing', () => {
+  test('sendNoSnapshots: it receives heartbeats but never catches up', () => {
     const { broken, kept } = runWithAndWithoutRule('sendNoSnapshots', (cast) => withLaggingS3(cast).until(3000));
     expect(kept.raft(3).lastApplied).toBe(kept.raft(1).lastApplied);
     expect(broken.raft(3)).toMatchObject({ role: 'follower', leaderId: 1, lastApplied: 1 });

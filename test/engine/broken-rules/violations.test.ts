@@ -77,7 +77,7 @@ function collectViolations(spec: ClusterSpec, steps: number): Violation[] {
   return found;
 }
 
-test.each(SEEDS)('%s: %s falls', (name, falls, seed) => {
+test.each(SEEDS)('%s: %s is violated', (name, falls, seed) => {
   const { spec, faultySteps, violations } = runSwarm(seed, (plain) => withBrokenRules(plain, name));
   const found = violations.filter(({ step }) => step <= faultySteps);
   const violation = found.find(({ invariant }) => invariant === falls);
@@ -100,13 +100,13 @@ test.each([
   expect(restarted.log.lastIndex).toBe(lastIndex);
 });
 
-describe('the entries', () => {
-  test('say what falls', () => {
+describe('the broken rule definitions', () => {
+  test('list the safety rules that they violate', () => {
     const silent = SEEDS.filter(([name, falls]) => !getBrokenRule(name).falls?.includes(falls));
     expect(silent).toEqual([]);
   });
 
-  test('name safety rules that exist, and every safety rule falls somewhere', () => {
+  test('name only existing safety rules, and cover every one', () => {
     const falling = new Set(BROKEN_RULE_NAMES.flatMap((name) => getBrokenRule(name).falls ?? []));
     expect([...falling].sort()).toEqual(Object.keys(INVARIANTS).sort());
   });

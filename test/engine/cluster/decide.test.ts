@@ -30,14 +30,14 @@ function serverAt(timeline: Timeline, step: number, id: number) {
 }
 
 describe('the action decide', () => {
-  it('changes nothing if it says what Raft says', () => {
+  it('changes nothing if it agrees with Raft', () => {
     const raft = simulate();
     const told = simulate(decide(20, 'S1>S2#1', true));
     expect(stateHash(told.worldAt(told.steps))).toBe(stateHash(raft.worldAt(raft.steps)));
     expect([told.steps, listOverruledSteps(told, told.steps)]).toEqual([raft.steps, []]);
   });
 
-  it('makes one server refuse one vote, and says that this is not Raft', () => {
+  it('makes one server refuse one vote, and marks the run as not Raft', () => {
     const timeline = simulate(decide(20, 'S1>S2#1', false));
     const [step = 0] = listOverruledSteps(timeline, timeline.steps);
     expect([2, 3].map((id) => serverAt(timeline, timeline.steps, id).votedFor)).toEqual([null, 1]);
@@ -45,7 +45,7 @@ describe('the action decide', () => {
     expect(vote && en.describe(vote, formatAddress).ruling?.broken).toMatch(/^Not Raft/);
   });
 
-  it('makes a server refuse entries once, and accept them when they come again', () => {
+  it('makes a server refuse entries once, and accept them when they are resent', () => {
     const timeline = simulate(decide(60, 'S1>S2#3', false), {
       at: 100,
       do: 'fireTimer',
@@ -73,12 +73,12 @@ describe('the action decide', () => {
     expect(more).toEqual([]);
   });
 
-  it('is an event that says why, if the message is not on its way', () => {
+  it('produces an event with the reason if the message is not in flight', () => {
     const timeline = simulate(decide(5, 'S1>S2#1', true));
     expect(timeline.eventsOf(1).map(({ fact }) => fact.type)).toEqual(['ActionIgnored']);
   });
 
-  it('needs an answer, and servers that run Raft', () => {
+  it('requires an answer, and servers that run Raft', () => {
     expect(parseScenario({ ...BASE, actions: [{ at: 1, do: 'decide', message: 'S1>S2#1' }] }).ok).toBe(false);
     const lesson = { ...BASE, clients: 0, lesson: { protocol: 'bully' } };
     expect(parseScenario(lesson).ok).toBe(true);

@@ -71,19 +71,19 @@ const explained = specs.map((spec) => {
 });
 
 describe('a run is a function of its spec', () => {
-  test('played twice and without explanations, it goes through the same worlds', () => {
+  test('a second run, and one without explanations, produce the same worlds', () => {
     for (const { spec, worlds, hashes: expected } of explained) {
       expect(worlds.length).toBeGreaterThan(800);
       expect(hashes(runUninterrupted(spec, false))).toEqual(expected);
     }
   });
 
-  test('with other seeds it is another run', () => {
+  test('other seeds produce a different run', () => {
     const ends = [1, 2, 3].map((seed) => hashes(runUninterrupted(buildSpec({ servers: 5, seed }), false)).at(-1));
     expect(new Set(ends).size).toBe(3);
   });
 
-  test('resumed from its world at every step, it is the straight run', () => {
+  test('resuming from the world at every step matches the uninterrupted run', () => {
     for (const plain of explained.slice(-caseCount(1, 3))) {
       const spec = { ...plain.spec, actions: [...plain.spec.actions, byEvent] };
       for (const { spec: resumable, worlds } of [plain, { spec, worlds: runUninterrupted(spec, true) }]) {
@@ -99,7 +99,7 @@ describe('a run is a function of its spec', () => {
     }
   });
 
-  test('a world that was handed out never changes', () => {
+  test('a returned world is never mutated', () => {
     for (const spec of specs) {
       const run = openClusterRun(spec);
       const kept: { readonly world: World; readonly hash: string }[] = [];

@@ -9,15 +9,15 @@ const cluster = () => runTimeline(scenario, { steps: 200 });
 const formatDifferences = (differences: readonly WorldDifference[]): string[] =>
   differences.map(({ where, path, one, other }) => `${where} ${path}: ${one} ${other}`);
 
-describe('what two worlds do not have in common', () => {
-  test('nothing, when they are the same but for the time', () => {
+describe('the differences between two worlds', () => {
+  test('are empty if only the time differs', () => {
     const timeline = cluster();
     const world = timeline.worldAt(100);
     expect(diffWorlds(world, world)).toEqual([]);
     expect(diffWorlds(world, { ...world, nowUs: world.nowUs + 1 })).toEqual([]);
   });
 
-  test('the values of servers by their names, log cells, messages, links', () => {
+  test('cover server fields by name, log cells, messages and links', () => {
     const timeline = cluster();
     const branch = timeline.branch(100, [
       { place: { afterStep: 100 }, action: { do: 'cut', from: 1, to: 2 } },
@@ -33,7 +33,7 @@ describe('what two worlds do not have in common', () => {
     expect(early.filter((line) => line.startsWith('S1 memory.log'))).toEqual([]);
   });
 
-  test('of a long stretch of entries or requests, the ends one by one and the rest as one difference', () => {
+  test('list the ends of a long range of entries or requests individually, and the rest as one difference', () => {
     const actions = [{ at: 1000, every: 10, until: 3990, do: 'submit', client: 'C1', command: 'set k 1' }];
     const timeline = runTimeline({ ...scenario, actions }, { atUs: 5_000_000 });
     const differences = formatDifferences(diffWorlds(timeline.worldAt(0), timeline.worldAt(timeline.steps)));
@@ -48,8 +48,8 @@ describe('what two worlds do not have in common', () => {
   });
 });
 
-describe('where two runs part', () => {
-  test('is the first step at which they do not do the same', () => {
+describe('the point where two runs diverge', () => {
+  test('is the first step at which they differ', () => {
     const timeline = cluster();
     const branch = timeline.branch(100, [{ place: { afterStep: 100 }, action: { do: 'crash', server: 3 } }]);
     branch.extendTo({ steps: 150 });
@@ -58,7 +58,7 @@ describe('where two runs part', () => {
     expect(findDivergenceStep(timeline, timeline)).toBeNull();
   });
 
-  test('tells two actions at the same time and on the same server apart', () => {
+  test('distinguishes two actions at the same time on the same server', () => {
     const [crashed, again, paused] = (['crash', 'crash', 'pause'] as const).map((what) => {
       const branch = cluster().branch(100, [{ place: { afterStep: 100 }, action: { do: what, server: 3 } }]);
       branch.extendTo({ steps: 101 });
@@ -68,7 +68,7 @@ describe('where two runs part', () => {
     expect(crashed && again && findDivergenceStep(crashed, again)).toBeNull();
   });
 
-  test('is after the end of the shorter one, if that is all', () => {
+  test('is after the end of the shorter run if that is the only difference', () => {
     expect(findDivergenceStep(cluster(), runTimeline(scenario, { steps: 50 }))).toBe(51);
   });
 });

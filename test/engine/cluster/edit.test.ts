@@ -54,7 +54,7 @@ function runWithLeader(scenario: Scenario = base): { run: ClusterRun; leader: nu
   return { run, leader, other: (leader % 3) + 1 };
 }
 
-describe('a value set by hand', () => {
+describe('a manually edited value', () => {
   test('a wrong nextIndex does no harm: the next heartbeat repairs it', () => {
     const { run, leader, other } = runWithLeader();
     const { lastIndex } = raftOf(run, leader).log;
@@ -71,7 +71,7 @@ describe('a value set by hand', () => {
     expect(nextIndexOf(run, leader, other)).toBe(lastIndex + 1);
   });
 
-  test('a second vote in a term breaks a promise, and the monitor says so', () => {
+  test('a second vote in a term violates a safety rule, and the monitor reports it', () => {
     const { run, other, leader } = runWithLeader();
     const monitor = createInvariantMonitor(scenarioToSpec(base), run.world());
     runActionNow(run, edit(other, { field: 'votedFor', value: other }));
@@ -80,7 +80,7 @@ describe('a value set by hand', () => {
     expect(run.host(other).disk?.votedFor).toBe(other);
   });
 
-  test('a new role has its timers, and the others hear of it', () => {
+  test('a new role starts its timers, and the other servers learn of it', () => {
     const { run, leader, other } = runWithLeader();
     runActionNow(run, edit(other, { field: 'currentTerm', value: raftOf(run, other).currentTerm + 1 }));
     runActionNow(run, edit(other, { field: 'role', value: 'leader' }));
@@ -89,7 +89,7 @@ describe('a value set by hand', () => {
     expect([raftOf(run, other).role, raftOf(run, leader).role]).toEqual(['leader', 'follower']);
   });
 
-  test('what depends on the end of a log ends with it', () => {
+  test('truncating a log clamps the indexes that depend on its length', () => {
     const { run, leader, other } = runWithLeader();
     runActionNow(run, edit(leader, { field: 'commitIndex', value: 1 }));
     runActionNow(run, edit(leader, { field: 'lastApplied', value: 1 }));
@@ -172,7 +172,7 @@ const anyEdit: fc.Arbitrary<ServerEdit> = fc.oneof(
   fc.record({ field: fc.constant('contents'), key: fc.constant('x'), value: fc.option(number) }),
 );
 
-test('whatever is edited, whenever: the run goes on, the monitor watches, and it is the same through JSON', () => {
+test('after any edit at any time, the run continues, is monitored, and survives a JSON round trip', () => {
   const grounds: readonly Scenario[] = [
     base,
     { ...base, raft: { pipelining: true, snapshotEntries: 3 }, disks: { writeMs: [1, 9] } },
@@ -236,7 +236,7 @@ describe('an edit in a scenario', () => {
     [{ server: 'S1', log: { index: 0, entry: 1 } }, /log\.index: expected a whole number from 1/],
     [{ server: 'S1', role: 'boss' }, /role: expected one of/],
     [{ server: 'S1', matchindex: { S2: 1 } }, /not known here/],
-  ])('is refused with a sentence: %j', (action, sentence) => {
+  ])('is rejected with an error message: %j', (action, sentence) => {
     expect(problemsOf(action)).toMatch(sentence);
   });
 });

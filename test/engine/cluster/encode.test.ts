@@ -36,7 +36,7 @@ function worldAfter(spec: ClusterSpec, steps: number): World {
 }
 
 describe('stateHash', () => {
-  it('is the same for ever: a changed value here is a changed format or a changed run', () => {
+  it('never changes: a new value here means that the format or the run has changed', () => {
     const spec = busySpec();
     expect([0, 50, 150].map((steps) => stateHash(worldAfter(spec, steps)))).toMatchInlineSnapshot(`
       [
@@ -53,7 +53,7 @@ describe('stateHash', () => {
     expect(text).not.toMatch(/null|Infinity|NaN|"held":false|"doomed":false/);
   });
 
-  it('does not depend on how the run got here', () => {
+  it('does not depend on how the state was reached', () => {
     const spec = busySpec();
     const straight = openClusterRun(spec);
     for (let step = 0; step < 200; step++) {
@@ -64,7 +64,7 @@ describe('stateHash', () => {
     }
   });
 
-  it('does not depend on whether somebody asks for events', () => {
+  it('does not depend on whether events are recorded', () => {
     const spec = { ...busySpec(), actions: busySpec().actions.filter((placed) => 'atUs' in placed.place) };
     const quiet = openClusterRun(spec);
     const explaining = openClusterRun(spec, null, true);
@@ -74,7 +74,7 @@ describe('stateHash', () => {
     }
   });
 
-  it('does not depend on the arrangement of the heap', () => {
+  it('does not depend on the order of the heap', () => {
     const world = worldAfter(busySpec(), 100);
     const turned: World = { ...world, queue: world.queue.slice().reverse() };
     expect(hashInternalState(turned)).toBe(hashInternalState(world));
@@ -109,7 +109,7 @@ describe('stateHash', () => {
     expect(new Set(hashes).size).toBe(hashes.length);
   });
 
-  it('leaves step numbers and counters to the internal hash', () => {
+  it('includes step numbers and counters only in the internal hash', () => {
     const world = worldAfter(busySpec(), 60);
     const counted: World = { ...world, step: world.step + 1 };
     expect(stateHash(counted)).toBe(stateHash(world));

@@ -18,7 +18,7 @@ describe('a server that joins', () => {
     expect(stage.broken).toEqual([]);
   });
 
-  test('changes nothing before it joins, and no draw of the others afterwards', () => {
+  test('changes nothing before it joins, and no random draw of the others afterwards', () => {
     const alone = new TestCluster({ seed: 7, raft }).until(700);
     const joined = new TestCluster({ seed: 7, raft }).until(700);
     expect(stateHash(joined.run.world())).toBe(stateHash(alone.run.world()));
@@ -28,7 +28,7 @@ describe('a server that joins', () => {
     expect(stateHash(joined.run.world())).not.toBe(stateHash(alone.run.world()));
   });
 
-  test('comes in order, and nothing happens to one that is not there', () => {
+  test('must join in order, and actions on an absent server are ignored', () => {
     const stage = new TestCluster({ timeouts, raft }).until(400);
     stage.act({ do: 'join', server: 5 }, { do: 'crash', server: 4 }).change(1, { kind: 'addServer', server: 4 });
     expect(stage.of('ActionIgnored').map(({ fact }) => fact.action)).toEqual(['join', 'crash']);

@@ -45,7 +45,7 @@ describe('the key-value machine', () => {
     expect(run('run shl', 'set x 1').results).toEqual([null, 1]);
   });
 
-  test('never changes a machine that was handed out', () => {
+  test('never mutates a returned machine', () => {
     const { machine } = run('set x 1', 'set y 2');
     const before = [...machine.contents];
     for (const text of ['set x 9', 'add x 1', 'delete y', 'cas x 1 5']) {
@@ -76,7 +76,7 @@ const operations: fc.Arbitrary<Operation> = fc.oneof(
 );
 
 describe('the text of a command', () => {
-  test('is read back as what it was', () => {
+  test('round-trips through the parser', () => {
     fc.assert(
       fc.property(operations, (operation) => {
         expect(parseOperation(formatOperation(operation))).toEqual({ ok: true, value: operation });
@@ -86,7 +86,7 @@ describe('the text of a command', () => {
     expect(parseOperation('  set   x  3 ')).toEqual({ ok: true, value: { kind: 'set', key: 'x', value: 3 } });
   });
 
-  test('that cannot be read is answered with what can be written', () => {
+  test('lists the valid forms if it cannot be parsed', () => {
     const wrong = [
       '',
       'set',

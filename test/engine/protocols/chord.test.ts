@@ -20,7 +20,7 @@ const nodeOf = (run: SimulatedLesson, position: number, ms: number): Partial<Cho
 });
 
 describe('chord', () => {
-  it('takes node 6 in as on the slides, and moves the keys that are its own', async () => {
+  it('adds node 6 as on the slides, and transfers its keys to it', async () => {
     const run = await simulateLesson('chord', null, 300);
     expect(run.sent('JOIN 6')).toEqual(['20 S7>S2', '35 S2>S5']);
     expect(nodeOf(run, 0, 300)).toEqual({ successors: [2, 5], predecessor: 7, keys: [[7, '70']] });
@@ -29,14 +29,14 @@ describe('chord', () => {
     expect(nodeOf(run, 4, 300).successors).toEqual([7, 1]);
   });
 
-  it('stores FOO at node 4 on the way of the slides, and node 1 finds it there in one step', async () => {
+  it('stores FOO at node 4 along the route on the slides, and node 1 finds it there in one step', async () => {
     const run = await simulateLesson('chord', null, 480);
     expect(run.sent('PUT 2')).toEqual(['320 S7>S1', '335 S1>S2', '350 S2>S5']);
     expect(run.sent('GET 2')).toEqual(['420 S2>S5']);
     expect(run.sent('2 = 5')).toEqual(['435 S5>S2']);
   });
 
-  it('writes into row i of a finger table the first node that is at least 2^(i-1) places away', async () => {
+  it('fills row i of a finger table with the first node that is at least 2^(i-1) positions away', async () => {
     const run = await simulateLesson('finger-tables', 'new-node', 500);
     const nodes = [0, 1, 4, 6];
     const firstFrom = (position: number): number => nodes.find((node) => node >= position) ?? 0;
@@ -74,7 +74,7 @@ describe('chord', () => {
     expect(nodeOf(run, 6, 1500).predecessor).toBe(2);
   });
 
-  it('lets a node back in that has restarted with nothing, and sends its keys again when they were lost', async () => {
+  it('lets a node rejoin after a restart with empty state, and resends its keys if they were lost', async () => {
     const run = await ring(
       {
         actions: [

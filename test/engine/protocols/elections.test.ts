@@ -11,14 +11,14 @@ describe('bully', () => {
     expect(run.values('coordinator', 290).slice(0, 7)).toEqual([7, 7, 7, 7, 7, 7, 7]);
   });
 
-  it('lets the strongest take over when it comes back, although another works', async () => {
+  it('lets the highest process take over when it restarts, although another is coordinator', async () => {
     const run = await simulateLesson('bully', null, 500);
     expect(run.processEvents('leads')).toEqual(['95 S7 leads', '300 S8 leads']);
     expect(run.values('coordinator', 500)).toEqual([8, 8, 8, 8, 8, 8, 8, 8]);
     expect(run.leaders(500)).toEqual([8]);
   });
 
-  it('has two coordinators where the network is cut, and keeps them when it is whole again', async () => {
+  it('has two coordinators during a partition, and keeps both after it heals', async () => {
     const run = await simulateLesson('split-brain', null, 800);
     expect(run.leaders(15)).toEqual([5]);
     expect(run.leaders(250)).toEqual([2, 5]);
@@ -26,7 +26,7 @@ describe('bully', () => {
     expect(run.leaders(800)).toEqual([2, 5]);
   });
 
-  it('is broken by another crash, and holds another election', async () => {
+  it('holds another election after a further crash', async () => {
     const run = await simulateLesson('bully', null, 200);
     const { timeline } = run;
     const { steps } = timeline;
@@ -44,7 +44,7 @@ describe('bully', () => {
 });
 
 describe('ring', () => {
-  it('carries both lists round and names one coordinator', async () => {
+  it('passes both lists around the ring and elects one coordinator', async () => {
     const run = await simulateLesson('ring', null, 1000);
     const lists = run.events().flatMap(({ fact, server }) => {
       if (fact.type !== 'Did' || (fact.deed !== 'startsList' && fact.deed !== 'passesOn')) return [];

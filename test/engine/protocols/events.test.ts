@@ -6,7 +6,7 @@ import { simulateLesson } from './support.ts';
 const EVENTS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 describe('six events on three processes', () => {
-  it('have the stamps of the lecture', async () => {
+  it('have the timestamps from the lecture', async () => {
     const run = await simulateLesson('happens-before', null, 200);
     expect(EVENTS.map((event) => `${event}${run.lamport(event)}`)).toEqual(['a1', 'b2', 'c3', 'd4', 'e1', 'f5']);
     expect(EVENTS.map((event) => event + run.vector(event))).toEqual([
@@ -19,7 +19,7 @@ describe('six events on three processes', () => {
     ]);
   });
 
-  it('stand to each other as messages and processes say', async () => {
+  it('are ordered by messages and process order', async () => {
     const run = await simulateLesson('happens-before', null, 200);
     const clocks = getLogicalClocks(run.timeline);
     const before = EVENTS.map((one) =>
@@ -29,7 +29,7 @@ describe('six events on three processes', () => {
     expect(clocks.compare(run.stepOf('c'), run.stepOf('e'))).toBe('concurrent');
   });
 
-  it('are compared by what a question asks of them', async () => {
+  it('are compared as a question requests', async () => {
     const { timeline } = await simulateLesson('happens-before', null, 200);
     const asked = (what: 'order' | 'lamport' | 'vector', about: string) =>
       evaluateLessonQuery(timeline, timeline.steps, what, about);

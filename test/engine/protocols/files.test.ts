@@ -88,8 +88,8 @@ class Network {
   }
 }
 
-describe('who has the file', () => {
-  it('finds the file exactly when a way leads to it within the rules, with one list, with some or with none', () => {
+describe('file search', () => {
+  it('finds the file exactly when it is reachable within the rules, with one list, several or none', () => {
     const found = Array.from({ length: 300 }, (_, seed) => {
       const network = new Network(seed + 1);
       const { size: processes, numbers, owner, asker } = network;
@@ -107,18 +107,15 @@ describe('who has the file', () => {
   it.each([
     [8, true],
     [9, false],
-  ])(
-    'passes a question over seven connections: in a row of machines, S1 gets the file of S%i: %s',
-    (owner, isFound) => {
-      const numbers = Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8].map((one) => [`S${one} S${one + 1}`, 1]));
-      const run = open(fileSearchProtocol, { numbers, start: (address) => (address === owner ? 15 : 0) });
-      search(run, 1);
-      runUntil(run, 900 * MS);
-      expect(processValue(run, 1, 'hasFile')).toBe(isFound);
-    },
-  );
+  ])('forwards a query for up to seven hops: in a chain of machines, S1 gets the file of S%i: %s', (owner, isFound) => {
+    const numbers = Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8].map((one) => [`S${one} S${one + 1}`, 1]));
+    const run = open(fileSearchProtocol, { numbers, start: (address) => (address === owner ? 15 : 0) });
+    search(run, 1);
+    runUntil(run, 900 * MS);
+    expect(processValue(run, 1, 'hasFile')).toBe(isFound);
+  });
 
-  it('counts what the systems cost in their own runs', async () => {
+  it('measures the cost of each system from its own run', async () => {
     const costs = await Promise.all(
       [null, 'flooding', 'super-peers', 'tracker'].map(async (variant) =>
         measureFileSharingCosts(scenarioToSpec(await loadScene('who-has-the-file', variant))),
@@ -133,7 +130,7 @@ describe('who has the file', () => {
 });
 
 describe('a file in parts', () => {
-  it('brings every part to everybody, also when a machine crashes that gives parts', () => {
+  it('delivers every part to every machine, even if one that serves parts crashes', () => {
     for (let seed = 1; seed <= 40; seed++) {
       const dice = new RandomStream(seed);
       const run = open(bitTorrentProtocol, { start: (address) => (address > 6 && address < 9 ? 15 : 0) }, seed);

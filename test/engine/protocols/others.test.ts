@@ -22,14 +22,14 @@ describe('clocks', () => {
     expect([gapMs(often, 1000), gapMs(often, 1900)]).toEqual([20, 17.7]);
   });
 
-  it('read less at an effect than at its cause', async () => {
+  it('can show an earlier time for an effect than for its cause', async () => {
     const run = await simulateLesson('clocks-drift', null, 2000);
     const read = run.events().flatMap(({ fact }) => (fact.type === 'Did' && fact.deed === 'readsClock' ? [fact] : []));
     expect(read.map(({ event, values }) => `${event} ${String(values['us'])}`)).toEqual(['x 1898800', 'y 1876050']);
     expect(getLogicalClocks(run.timeline).compare(run.stepOf('x'), run.stepOf('y'))).toBe('before');
   });
 
-  it('go by their average, and by a liar among them', async () => {
+  it('converge on their average, which one faulty clock skews', async () => {
     const run = await simulateLesson('averaging-clocks', null, 300);
     expect(run.values('offsetUs', 110)).toEqual([5000, 5000, 5000, 5000]);
     expect(run.values('offsetUs', 300)).toEqual([20_005_000, 20_005_000, 20_005_000, 20_005_000]);
@@ -37,7 +37,7 @@ describe('clocks', () => {
 });
 
 describe('a coordinator with a queue', () => {
-  it('lets one in at a time, and takes the queue with it when it crashes', async () => {
+  it('admits one process at a time, and loses the queue when it crashes', async () => {
     const run = await simulateLesson('coordinator', null, 400);
     const standings = (ms: number) => run.values('standing', ms).slice(1);
     expect(standings(45)).toEqual(['inside', 'outside', 'outside']);
@@ -50,7 +50,7 @@ describe('a coordinator with a queue', () => {
 });
 
 describe('a global state', () => {
-  it('misses what is on the road, unless it is written down too', async () => {
+  it('misses messages in flight unless they are recorded too', async () => {
     const run = await simulateLesson('global-state', null, 100);
     expect(run.values('recorded', 100)).toEqual([70, 50]);
     expect(run.values('balance', 100)).toEqual([70, 80]);
@@ -62,8 +62,8 @@ describe('a global state', () => {
   });
 });
 
-describe('copies', () => {
-  it('differ after a random command that was shipped, and agree where the state is', async () => {
+describe('replicas', () => {
+  it('diverge when a random command is replicated, and agree when the state is', async () => {
     const shipped = await simulateLesson('state-transfer', null, 60);
     expect(shipped.values('x', 60)).toEqual([9, 9, 9]);
     const drawn = await simulateLesson('state-transfer', null, 200);

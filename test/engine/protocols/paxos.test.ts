@@ -27,7 +27,7 @@ describe('paxos', () => {
     expect(forgetful.values('chosen', 300)).toEqual(['x=1', 'x=2', 'x=2']);
   });
 
-  it('chooses nothing while two proposers outbid each other, until one coordinates', async () => {
+  it('chooses nothing while two proposers outbid each other, until one becomes coordinator', async () => {
     const run = await simulateLesson('two-proposers', null, 400);
     expect(run.values('chosen', 240)).toEqual([null, null, null]);
     const attempts = run
@@ -66,7 +66,7 @@ describe('a proposer', () => {
     expect(chosenAt(500, proposes, isAlone, [300, { do: 'healAll' }])).toEqual(['x=1']);
   });
 
-  it('waits for the coordinator, but not for ever', () => {
+  it('waits for the coordinator, with a timeout', () => {
     const followsAndCrashes = [
       [0, processOrder(3, 'propose x=2')],
       [1, processOrder(1, 'lead')],

@@ -121,7 +121,7 @@ function compare(seed: number): number {
   return reported.size;
 }
 
-test('at every answer the monitor says what a check of the whole history says', () => {
+test('at every response the monitor agrees with a check of the whole history', () => {
   const counts = Array.from({ length: HISTORIES }, (_, place) => compare(place + 1));
   const runs = counts.filter((count) => count > 0).length;
   const answers = counts.reduce((sum, count) => sum + count, 0);
@@ -129,7 +129,7 @@ test('at every answer the monitor says what a check of the whole history says', 
   expect(runs).toBeGreaterThan(HISTORIES / 50);
 });
 
-test('says nothing where it is not known what ran: entries that were applied and compacted in one step', () => {
+test('reports nothing for entries that were applied and compacted in one step, whose commands are unknown', () => {
   // With these seeds, the sessions that would show which commands ran have already expired.
   for (const seed of [7013, 7875]) expect(runSwarm(seed).violations).toEqual([]);
 });

@@ -34,7 +34,7 @@ function play(timeoutMs: number, latencyMs: number): readonly ElectionTrialResul
 }
 
 describe('200 elections', () => {
-  it('find no leader as long as nobody waits for a round trip, and the sooner the longer the timeout is', () => {
+  it('elect no leader unless the timeout allows for a round trip, and split fewer votes as the timeout grows', () => {
     const counts = [15, 30, 60, 150, 600].map((timeoutMs) => computeElectionStats(elections(timeoutMs, 15)));
     expect(counts.map(({ runs }) => runs)).toEqual([200, 200, 200, 200, 200]);
     expect(counts.map(({ found }) => found)).toEqual([0, 200, 200, 200, 200]);
@@ -42,14 +42,14 @@ describe('200 elections', () => {
     expect(counts.map(({ medianUs }) => medianUs)).toEqual([null, 67093, 97849, 198801, 705205]);
   });
 
-  it('go by the relation of the two times alone', () => {
+  it('depend only on the ratio of timeout to latency', () => {
     const near = elections(150, 15);
     const far = elections(1500, 150);
     expect(computeElectionStats(far).byTerm).toEqual(computeElectionStats(near).byTerm);
     expect(computeElectionStats(elections(150, 150)).found).toBe(0);
   });
 
-  it('are the same every time', () => {
+  it('are deterministic', () => {
     const once = play(60, 15);
     expect(once).toEqual(elections(60, 15));
     expect(once.map(({ seed }) => seed)).toEqual(

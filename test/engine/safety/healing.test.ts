@@ -12,7 +12,7 @@ function healedAfter(spec: ClusterSpec, ms: number) {
   return healAndCheckRecovery(spec, run.world(), monitor);
 }
 
-test('everything that is broken is mended: servers, links, timers, held messages', () => {
+test('healing repairs every fault: servers, links, timers and held messages', () => {
   const base = createTestSpec();
   const spec = createTestSpec({
     links: base.links.map((link) => ({ ...link, lossPpm: 900_000 })),
@@ -35,7 +35,7 @@ test('everything that is broken is mended: servers, links, timers, held messages
   expect(run.links.every((link) => !link.cut && link.lossPpm === 0)).toBe(true);
 });
 
-test('a cluster whose messages are all held is let go', () => {
+test('healing releases a cluster whose messages are all held', () => {
   expect(healedAfter(createTestSpec({ holdMessages: true, freezeTimers: true }), 400)).toMatchObject({ ok: true });
 });
 
@@ -50,7 +50,7 @@ test('entries of an older term need the command to be committed (P50)', () => {
   expect(healing).toMatchObject({ ok: true, committed: true });
 });
 
-test('a cluster that cannot make progress is not called healthy', () => {
+test('a cluster that cannot make progress is not reported as healthy', () => {
   // Every election timeout is shorter than a round trip: nobody ever collects votes in time.
   const spec = createTestSpec({ electionTimeout: { lowUs: 5000, highUs: 6000 } });
   expect(healedAfter(spec, 100)).toMatchObject({ ok: false, leader: null, committed: false });
@@ -60,6 +60,6 @@ test('a cluster that cannot make progress is not called healthy', () => {
   expect(healedAfter(broken, 600)).toMatchObject({ ok: false, committed: false });
 });
 
-test('without a client a leader and equal logs are all that is demanded', () => {
+test('without a client, only a leader and equal logs are required', () => {
   expect(healedAfter(createTestSpec({ clients: 0 }), 50)).toMatchObject({ ok: true, committed: true });
 });

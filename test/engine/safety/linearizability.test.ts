@@ -53,7 +53,7 @@ test.each([
   ['other keys do not matter', '0-1 set x 1 = 1, 2-3 get y = null, 4-5 delete x = 1, 6-7 get x = null'],
   ['a word is no number', '0-1 set x abc = abc, 2-3 add x 1 = no, 4-5 run shl = null'],
   ['an end and a beginning in the same event may be either way round', '0-5 set x 1 = 1, 5-6 get x = null'],
-])('a history that fits an order: %s', (_, text) => {
+])('a linearizable history: %s', (_, text) => {
   expect(verdict(text)).toBe('linearizable');
 });
 
@@ -69,7 +69,7 @@ test.each([
     'an unknown write that takes effect twice',
     '0-1 set x 1 = 1, 2-3 set x 2, 4-5 get x = 2, 6-7 set x 1 = 1, 8-9 get x = 2',
   ],
-])('a history that fits none: %s', (_, text) => {
+])('a non-linearizable history: %s', (_, text) => {
   expect(verdict(text)).toBe('violated');
 });
 
@@ -77,12 +77,12 @@ test('a violation names the key', () => {
   expect(checkLinearizable(history('0-1 set x 1 = 1, 2-3 get y = 4'))).toMatchObject({ verdict: 'violated', key: 'y' });
 });
 
-test('it gives up, and says so, when there is too much to try', () => {
+test('the checker reports that it gave up when the search is too large', () => {
   const writes = Array.from({ length: 12 }, (_, value) => `0-1000 set x ${value} = ${value}`);
   expect(checkLinearizable(history([...writes, '2000-2001 get x = 99'].join(', ')), 500).verdict).toBe('gaveUp');
 });
 
-test('a long history without trouble is judged at once', () => {
+test('a long valid history is checked quickly', () => {
   const calls = Array.from({ length: 3000 }, (_, nth) => `${2 * nth}-${2 * nth + 1} add x 1 = ${nth + 1}`);
   expect(checkLinearizable(history(calls.join(', ')), 3001).verdict).toBe('linearizable');
 });
@@ -131,7 +131,7 @@ function byBruteForce(
   });
 }
 
-test('it says what the definition says', () => {
+test('the checker agrees with the definition', () => {
   const seen = new Set<string>();
   fc.assert(
     fc.property(calls, (drawn) => {
@@ -144,7 +144,7 @@ test('it says what the definition says', () => {
   expect([...seen].sort()).toEqual(['linearizable', 'violated']);
 });
 
-test('its model is that of the machine', () => {
+test('the checker’s model matches the state machine', () => {
   fc.assert(
     fc.property(fc.array(operations), (list) => {
       let machine = EMPTY_STATE_MACHINE;
@@ -161,7 +161,7 @@ test('its model is that of the machine', () => {
   );
 });
 
-test('a history is what the clients of a world saw: answered, open, and nothing that was never asked', () => {
+test('a history holds the completed and pending requests of a world’s clients, and no unsent ones', () => {
   const stage = new TestCluster({ timeouts: [[100], [900], [900]] })
     .until(200)
     .ask(1)

@@ -41,7 +41,7 @@ function runWithCheckpoints(seed: number, name: BrokenRuleName) {
   return { spec, faultySteps, monitor, checkpoints, found };
 }
 
-test.each(NOTICED)('a fork and a rewound monitor find what straight play found: %s', (name, seeds) => {
+test.each(NOTICED)('a forked and a rewound monitor find the same as an uninterrupted run: %s', (name, seeds) => {
   for (const seed of seeds.slice(0, caseCount(1, 3))) {
     const original = runWithCheckpoints(seed, name);
     const end = original.monitor.mark();
@@ -58,7 +58,7 @@ test.each(NOTICED)('a fork and a rewound monitor find what straight play found: 
   }
 });
 
-test('a fork knows which commands ran already, and takes no copy of them for another command', () => {
+test('a fork knows which commands already ran, and does not mistake a duplicate for a new command', () => {
   const plain = createTestSpec({ servers: 3, clients: 2, clientTimeoutUs: 50_000 });
   const links = plain.links.map((link) => ({ ...link, lossPpm: 100_000, duplicatePpm: 200_000 }));
   const raft = { ...plain.raft, sessions: 'sessions', clientRetries: 10 } as const;
@@ -79,7 +79,7 @@ test('a fork knows which commands ran already, and takes no copy of them for ano
   }
 });
 
-test('a step that breaks nothing returns the same empty list', () => {
+test('a step without violations returns the same empty list', () => {
   const spec = createTestSpec();
   const run = openClusterRun(spec);
   const monitor = createInvariantMonitor(spec, run.world());
@@ -112,7 +112,7 @@ const entry = (term: number, name: string) => ({
   command: { kind: 'client', operation: { kind: 'run', name } } as const,
 });
 
-test('an explicit leader is taken for granted, and a second one of its term is not', () => {
+test('a leader in the initial state is accepted, and a second one in its term is not', () => {
   const leader = follower({ currentTerm: 2, role: 'leader' });
   const one = createTestSpec({ servers: 3, initial: [leader, follower({}), follower({})] });
   expect(violationsUntil(one, 1000)).toEqual([]);
@@ -122,7 +122,7 @@ test('an explicit leader is taken for granted, and a second one of its term is n
   ]);
 });
 
-test('an explicit state that no run of Raft reaches is reported at step 0', () => {
+test('an initial state that Raft cannot reach is reported at step 0', () => {
   const broken = [
     follower({ currentTerm: 3, log: [entry(2, 'a'), entry(1, 'b')] }),
     follower({ currentTerm: 3, log: [entry(2, 'c')], commitIndex: 2 }),
@@ -160,7 +160,7 @@ test('a committed entry that is replaced is reported where it happens, whoever r
   expect(lostBy(edit(3, 'd'))).toEqual([]);
 });
 
-test('a deposed leader that commits late is compared with the leaders that there are already', () => {
+test('a deposed leader that commits late is checked against the existing leaders', () => {
   // S1 leads term 2 and does not know that S5 leads term 4. Its entry has reached S2 and S3, whose responses are in
   // flight.
   const log = [entry(2, 'a')];

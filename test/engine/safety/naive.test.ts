@@ -43,7 +43,7 @@ function firstSteps(seed: number, name: BrokenRuleName): Record<'monitor' | 'nai
   return first;
 }
 
-test.each(NOTICED)('the monitor reports what a simple one sees, and no later: %s', (name, noticed) => {
+test.each(NOTICED)('the monitor reports what a naive one finds, and no later: %s', (name, noticed) => {
   let broken = 0;
   for (const seed of isFullSuite ? [noticed, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10] : [noticed]) {
     const { monitor, naive } = firstSteps(seed, name);

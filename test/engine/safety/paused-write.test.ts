@@ -5,7 +5,7 @@ import { actionAtMs, createTestSpec } from './spec.ts';
 
 // Found by swarm seed 299: a write that completed while its server was paused was not taken off the list of writes
 // under way, so later replies were tied to it, and it overwrote newer writes.
-test('a write that completes during a pause is done once, when the server resumes', () => {
+test('a write that completes during a pause is handled once, when the server resumes', () => {
   const spec = createTestSpec({
     servers: 1,
     clients: 0,

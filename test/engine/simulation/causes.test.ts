@@ -35,7 +35,7 @@ describe('causes of a majority', () => {
 });
 
 describe('causes at the start of a run', () => {
-  it('every server starts for itself, and its timer is set because it started', () => {
+  it('each server’s start has no cause, and is the cause of its timer', () => {
     const { events } = openClusterRun(scenarioToSpec({ raftlight: 1, servers: 3, clients: 0 }), null, true);
     const starts = events.filter((event) => event.fact.type === 'Started');
     expect(starts.map((event) => event.causes)).toEqual([[], [], []]);

@@ -31,8 +31,8 @@ function afterSteps(sim: ToySimulation, steps: number): ToySimulation {
   return sim;
 }
 
-describe('what can be the next step', () => {
-  test('is in the order of its structure, whenever it is due', () => {
+describe('the choices for the next step', () => {
+  test('are ordered by structure, not by due time', () => {
     const sim = afterSteps(createToySimulation(busy, { writeUs: [5, 5], link: { scriptedUs: [30, 20] } }), 2);
     expect(listStepChoices(sim.world())).toEqual([
       message(1, 2, 1),
@@ -43,7 +43,7 @@ describe('what can be the next step', () => {
     ]);
   });
 
-  test('counts held messages and frozen timers, but not the timers of a paused host', () => {
+  test('include held messages and frozen timers, but not the timers of a paused host', () => {
     const frozen: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'a'), setTimerEffect(0, 50), setTimerEffect(1, 60))],
       [atTime(10), { do: 'freezeTimer', server: 1, timer: 0 }],
@@ -61,7 +61,7 @@ describe('what can be the next step', () => {
     expect(listStepChoices(paused.world())).toEqual([message(1, 2)]);
   });
 
-  test('is the first write of a disk, which writes one after the other', () => {
+  test('include only the first pending write of a disk, as writes are sequential', () => {
     const sim = afterSteps(
       createToySimulation([[atTime(0), orderAction(1, persistEffect, persistEffect)]], { writeUs: [5, 5] }),
       1,
@@ -70,8 +70,8 @@ describe('what can be the next step', () => {
   });
 });
 
-describe('a step that was chosen', () => {
-  test('comes at its own time, and what it overtook comes late', () => {
+describe('a chosen step', () => {
+  test('runs at its own time, and delays the steps that it overtook', () => {
     const script: ToyScript = [
       ...busy,
       [behind(2), { do: 'takeTimer', server: 3, timer: 1 }],
@@ -82,7 +82,7 @@ describe('a step that was chosen', () => {
     expect(getRecordedInputs(sim, 2)).toEqual(['50 S1 b', '50 S1 a']);
   });
 
-  test('is a step like every other, and says what was chosen', () => {
+  test('is an ordinary step that records the choice', () => {
     const sim = afterSteps(createToySimulation([...busy, [behind(2), message(1, 3)]]), 3);
     expect(sim.record).toMatchObject({ step: 3, atUs: 10, address: 3, action: message(1, 3) });
     expect(sim.events.map(({ step, fact }) => [step, (fact as { type: string }).type])).toEqual([
@@ -90,14 +90,14 @@ describe('a step that was chosen', () => {
     ]);
   });
 
-  test('waits for its time when time runs', () => {
+  test('waits until it is due while time is running', () => {
     const sim = afterSteps(createToySimulation([...busy, [behind(2), message(1, 3)]]), 2);
     expect(sim.nextAtUs()).toBe(10);
     expect(sim.advance(9)).toBe(false);
     expect(sim.advance(10)).toBe(true);
   });
 
-  test('may be a held message or a frozen timer: what was left of it passes', () => {
+  test('may be a held message or a frozen timer, whose remaining time elapses', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'a'), setTimerEffect(0, 50))],
       [atTime(20), { do: 'freezeTimer', server: 1, timer: 0 }],
@@ -117,7 +117,7 @@ describe('a step that was chosen', () => {
     expect(sim.events.map(({ fact }) => fact)).toMatchObject([{ type: 'MessageLost', reason: 'loss' }]);
   });
 
-  test('that is not there is an event, not an error', () => {
+  test('that does not exist produces an event, not an error', () => {
     const missing = [
       message(2, 3),
       { do: 'takeTimer', server: 1, timer: 0 },

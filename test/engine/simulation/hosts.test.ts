@@ -36,7 +36,7 @@ describe('a timer', () => {
     expect(getRecordedInputs(runToyScript(set), 1)).toEqual(['100 timer 0']);
   });
 
-  test('starts anew when it is set again, and not at all when it is stopped', () => {
+  test('restarts when it is set again, and does not fire when it is stopped', () => {
     expect(getRecordedInputs(runToyScript([...set, [atTime(60), orderAction(1, setTimerEffect(0, 100))]]), 1)).toEqual([
       '160 timer 0',
     ]);
@@ -45,7 +45,7 @@ describe('a timer', () => {
     ).toEqual([]);
   });
 
-  test('takes scripted delays in the order of its settings, then draws from its range', () => {
+  test('uses scripted delays in the order in which it is set, then draws from its range', () => {
     const twice: ToyScript = [
       [atTime(0), orderAction(1, setTimerEffect(0, 10, 20))],
       [atTime(400), orderAction(1, setTimerEffect(0, 10, 20))],
@@ -57,7 +57,7 @@ describe('a timer', () => {
     expect(Number(third?.split(' ')[0])).toBeLessThanOrEqual(820);
   });
 
-  test('stands still while frozen, and runs on with what was left', () => {
+  test('is suspended while frozen, and resumes with its remaining time', () => {
     expect(getRecordedInputs(runToyScript([...set, [atTime(40), freeze]]), 1)).toEqual([]);
     expect(getRecordedInputs(runToyScript([...set, [atTime(40), freeze], [atTime(500), unfreeze]]), 1)).toEqual([
       '560 timer 0',
@@ -74,7 +74,7 @@ describe('a timer', () => {
     ).toEqual(['nothing would change']);
   });
 
-  test('can be fired by hand, frozen or not, and then does not fire again', () => {
+  test('can be fired manually, frozen or not, and then does not fire again', () => {
     const fire: ToyAction = { do: 'fireTimer', server: 1, timer: 0 };
     expect(getRecordedInputs(runToyScript([...set, [atTime(30), fire]]), 1)).toEqual(['30 timer 0']);
     expect(
@@ -96,7 +96,7 @@ describe('a timer', () => {
 });
 
 describe('a pause', () => {
-  test('lets messages wait and timers run out; when it ends, what is overdue comes first, then what waited', () => {
+  test('queues messages and lets timers expire; on resume, overdue timers run before the queued messages', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, setTimerEffect(0, 100), setTimerEffect(1, 900))],
       [atTime(0), orderAction(2, sendEffect(1, 'a'), sendEffect(1, 'b'))],
@@ -117,7 +117,7 @@ describe('a pause', () => {
     expect(getRecordedInputs(runToyScript([...script, [atTime(500), unfreeze]]), 1)).toEqual(['560 timer 0']);
   });
 
-  test('holds up a write that finished meanwhile, with everything that waits for it', () => {
+  test('delays a write that finished meanwhile, and everything that waits for it', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, persistEffect, sendEffect(2, 'done'))],
       [atTime(10), pause],
@@ -129,7 +129,7 @@ describe('a pause', () => {
     expect(sim.host(1).writes).toEqual([]);
   });
 
-  test('ends with a crash: what waited is lost', () => {
+  test('ends with a crash, which loses the queued input', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(2, sendEffect(1, 'a'))],
       [atTime(5), pause],
@@ -169,14 +169,14 @@ describe('a busy disk', () => {
     ]);
   });
 
-  test('writes changes that may join in one go, but none together with a write that has begun', () => {
+  test('batches joinable writes, but never with a write that has begun', () => {
     expect(told(join, join, join, join)).toEqual([
       ['50 written 0', '100 written 0'],
       ['60 S1 0', '110 S1 1', '110 S1 2', '110 S1 3'],
     ]);
   });
 
-  test('stores the newest state, also where an older write takes it along', () => {
+  test('stores the newest state, even if it is batched into an older write', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, persistEffect)],
       [atTime(5), orderAction(1, persistEffect)],
@@ -190,7 +190,7 @@ describe('a busy disk', () => {
 });
 
 describe('a crash', () => {
-  test('stops the timers, loses what arrives, and keeps what is on disk', () => {
+  test('stops the timers, drops incoming messages, and keeps what is on disk', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(2, sendEffect(1, 'a'))],
       [atTime(20), orderAction(1, persistEffect, setTimerEffect(0, 100))],
@@ -203,7 +203,7 @@ describe('a crash', () => {
     expect([sim.host(1).life, sim.host(1).up]).toEqual([2, true]);
   });
 
-  test('with a wipe leaves nothing', () => {
+  test('with a wipe also erases the disk', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(2, sendEffect(1, 'a'))],
       [atTime(20), orderAction(1, persistEffect)],
@@ -222,7 +222,7 @@ describe('the network', () => {
   );
   const everybody = (us: number): ToyScript => all.map((action) => [atTime(us), action]);
 
-  test('is partitioned into any groups; who is in none of them is with the others that are in none', () => {
+  test('is partitioned into arbitrary groups, and unlisted hosts form one more group', () => {
     const apart: ToyScript = [[atTime(0), { do: 'partition', groups: [[1], [2, 3]] }], ...everybody(10)];
     expect([1, 2, 3].map((id) => getRecordedInputs(runToyScript(apart), id))).toEqual([[], ['20 S3 x'], ['20 S2 x']]);
     const rest: ToyScript = [[atTime(0), { do: 'partition', groups: [[2]] }], ...everybody(10)];
@@ -235,7 +235,7 @@ describe('the network', () => {
     ]);
   });
 
-  test('loses what is on the road across a new partition', () => {
+  test('loses messages in flight across a new partition', () => {
     const script: ToyScript = [...everybody(0), [atTime(5), { do: 'partition', groups: [[1], [2, 3]] }]];
     expect(toyMessagesInFlight(runToyScript(script, {}, 6)).map(({ from, to }) => [from, to])).toEqual([
       [2, 3],
@@ -243,7 +243,7 @@ describe('the network', () => {
     ]);
   });
 
-  test('can be changed link by link; what is on the road keeps its fate', () => {
+  test('can be changed per link without affecting messages in flight', () => {
     const slow: ToyAction = { do: 'setLink', from: 1, to: 2, change: { lowUs: 70, highUs: 70 } };
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'a'))],

@@ -35,20 +35,20 @@ describe('a disk that hangs', () => {
   const hangs = { at: 300, do: 'setDisk', server: 'S2', hangs: true };
   const alone = [hangs, { ...hangs, server: 'S3' }, { at: 400, ...submit }];
 
-  test('keeps entries from being stored, and works off what waits when it works again', () => {
+  test('blocks entries from being stored, and processes its backlog when it recovers', () => {
     const stuck = simulateUntil(1000, alone);
     expect([server(stuck, 1).commitIndex, lastWorld(stuck).hosts[1]?.writes.length]).toEqual([0, 1]);
     const mended = simulateUntil(1200, [...alone, { at: 1000, do: 'setDisk', server: 'S2' }]);
     expect([server(mended, 1).commitIndex, lastWorld(mended).hosts[1]?.writes.length]).toEqual([1, 0]);
   });
 
-  test('is in the state of the run, and only while it hangs', () => {
+  test('is part of the run’s state only while it hangs', () => {
     const before = simulateUntil(299, alone);
     const during = simulateUntil(301, alone);
     expect([before, during].map((run) => lastWorld(run).hosts[1]?.diskSpeed)).toEqual([null, 'hangs']);
   });
 
-  test('a slow one takes so long from then on, and what it writes when it is mended ends sooner', () => {
+  test('a slow disk uses the new write time, and a pending write finishes sooner once it is repaired', () => {
     const slow = { at: 300, do: 'setDisk', server: 'S2', writeMs: 5000 };
     const other = { at: 300, do: 'crash', server: 'S3' };
     expect(server(simulateUntil(3000, [slow, other, { at: 400, ...submit }]), 1).commitIndex).toBe(0);
@@ -57,7 +57,7 @@ describe('a disk that hangs', () => {
   });
 });
 
-test('a clock that jumps takes its timers along, and says something else from then on', () => {
+test('a clock jump changes the local time but not when timers fire', () => {
   const jump = { at: 300, do: 'setClock', server: 'S1', jumpMs: -5000 };
   const plain = simulateUntil(1000, []);
   const jumped = simulateUntil(1000, [jump]);
@@ -67,7 +67,7 @@ test('a clock that jumps takes its timers along, and says something else from th
 });
 
 describe('the leader as the target of an action', () => {
-  test('is whichever leads at that moment', () => {
+  test('resolves to the leader at that moment', () => {
     const timeline = simulateUntil(1500, [
       { at: 500, do: 'crash', server: 'leader' },
       { at: 1500, do: 'crash', server: 'leader' },
@@ -95,7 +95,7 @@ describe('the leader as the target of an action', () => {
   });
 });
 
-test('a switch that is set while the run goes on: the cut-off leader steps down', () => {
+test('a switch enabled mid-run makes the isolated leader step down', () => {
   const cut = { at: 400, do: 'partition', groups: [['S1'], ['S2', 'S3']] };
   const set = { at: 1000, do: 'setSwitches', server: 'S1', checkQuorum: true };
   expect(server(simulateUntil(3000, [cut]), 1).role).toBe('leader');
@@ -108,16 +108,16 @@ test('a switch that is set while the run goes on: the cut-off leader steps down'
   expect(lastWorld(simulateUntil(1300, [cut, set, ...crash])).hosts[0]?.switches).toEqual({ checkQuorum: true });
 });
 
-describe('an action that is repeated', () => {
+describe('a repeated action', () => {
   const load = { at: 1000, every: 20, until: 2000, ...submit };
 
-  test('comes at each of its times, the last one included', () => {
+  test('runs at each of its times, the last one included', () => {
     const timeline = simulateUntil(2500, [load]);
     expect(factsOf(timeline, 'OrderGiven')).toEqual(Array.from({ length: 51 }, (_, n) => 1_000_000 + n * 20_000));
     expect(server(timeline, 1).commitIndex).toBe(51);
   });
 
-  test('goes on when somebody acts in the middle of it, and is one action in the file', () => {
+  test('continues after a user action in between, and is stored as one action', () => {
     const timeline = simulateUntil(1500, [load]);
     const step = timeline.index.stepAt(1_500_000);
     const branch = timeline.branch(step, [{ place: { afterStep: step }, action: { do: 'crash', server: 3 } }]);
@@ -127,7 +127,7 @@ describe('an action that is repeated', () => {
     expect(scenario.actions?.map((action) => action.do)).toEqual(['submit', 'crash']);
   });
 
-  test('says what is missing', () => {
+  test('reports what is missing', () => {
     const actions = [
       { at: 1, every: 5, ...submit },
       { at: 10, every: 5, until: 5, ...submit },

@@ -18,7 +18,7 @@ import {
 const hello: ToyScript = [[atTime(100), orderAction(1, sendEffect(2, 'hello'))]];
 
 describe('a message', () => {
-  test('takes its time', () => {
+  test('arrives after its latency', () => {
     expect(getRecordedInputs(runToyScript(hello), 2)).toEqual(['110 S1 hello']);
     const [sent] = toyMessagesInFlight(runToyScript(hello, {}, 105));
     expect(sent).toMatchObject({ from: 1, to: 2, ordinal: 1, copy: 0, sentAtUs: 100, arriveAtUs: 110, roadUs: 10 });
@@ -34,7 +34,7 @@ describe('a message', () => {
     ]);
   });
 
-  test('can be dropped, and dies on a cut', () => {
+  test('can be dropped, and is lost on a cut link', () => {
     const dropped = runToyScript([...hello, [atTime(104), { do: 'drop', message: messageRef(1, 2) }]]);
     expect([getRecordedInputs(dropped, 2), toyMessagesInFlight(dropped)]).toEqual([[], []]);
     expect(getRecordedInputs(runToyScript([...hello, [atTime(104), { do: 'cut', from: 1, to: 2 }]]), 2)).toEqual([]);
@@ -49,7 +49,7 @@ describe('a message', () => {
     expect(getRecordedInputs(runToyScript(late), 2)).toEqual([]);
   });
 
-  test('can be held and released: what was left of its road is left', () => {
+  test('can be held and released, and keeps its remaining latency', () => {
     const held: ToyScript = [...hello, [atTime(104), { do: 'hold', message: messageRef(1, 2) }]];
     const waiting = runToyScript(held);
     expect(toyMessagesInFlight(waiting)).toMatchObject([{ held: true, dueAtUs: 6, arriveAtUs: 6 }]);
@@ -58,7 +58,7 @@ describe('a message', () => {
     expect(getRecordedInputs(released, 2)).toEqual(['506 S1 hello']);
   });
 
-  test('can be delayed, on the road and while held', () => {
+  test('can be delayed, in flight and while held', () => {
     const later = { do: 'delay', message: messageRef(1, 2), byUs: 100 } as const;
     expect(getRecordedInputs(runToyScript([...hello, [atTime(105), later]]), 2)).toEqual(['210 S1 hello']);
     const held: ToyScript = [
@@ -69,7 +69,7 @@ describe('a message', () => {
     expect(getRecordedInputs(runToyScript([...hello, ...held]), 2)).toEqual(['606 S1 hello']);
   });
 
-  test('can be duplicated again and again', () => {
+  test('can be duplicated repeatedly', () => {
     const twin = { do: 'duplicate', message: messageRef(1, 2) } as const;
     const sim = runToyScript(
       [
@@ -86,7 +86,7 @@ describe('a message', () => {
     expect(getRecordedInputs(sim, 2)).toEqual(['110 S1 hello', '110 S1 hello']);
   });
 
-  test('can be delivered at once, even held or doomed', () => {
+  test('can be delivered immediately, even if held or due to be lost', () => {
     const now = { do: 'deliver', message: messageRef(1, 2) } as const;
     expect(getRecordedInputs(runToyScript([...hello, [atTime(103), now]]), 2)).toEqual(['103 S1 hello']);
     expect(getRecordedInputs(runToyScript([...hello, [atTime(103), now]], { hold: true }), 2)).toEqual([
@@ -97,7 +97,7 @@ describe('a message', () => {
     ).toEqual(['103 S1 hello']);
   });
 
-  test('that is not there is an event, not an error', () => {
+  test('that does not exist produces an event, not an error', () => {
     for (const what of ['drop', 'hold', 'release', 'deliver', 'duplicate'] as const) {
       const sim = createToySimulation([...hello, [atTime(500), { do: what, message: messageRef(1, 2) }]]);
       while (sim.nextAtUs() < 500) sim.advance();
@@ -108,7 +108,7 @@ describe('a message', () => {
     }
   });
 
-  test('that is lost dies half-way, in a step of its own', () => {
+  test('that is lost disappears halfway, in a separate step', () => {
     const sim = createToySimulation(hello, { link: { lossPpm: 1_000_000 } });
     sim.advance();
     sim.advance();
@@ -117,7 +117,7 @@ describe('a message', () => {
     expect(sim.advance()).toBe(false);
   });
 
-  test('is lost or doubled as often as the link says', () => {
+  test('is lost or duplicated at the link’s configured rate', () => {
     const many = Array.from({ length: 500 }, (_, n) => sendEffect(2, String(n)));
     /**
      * Counts how many of 5000 messages arrive. Split into ten runs, because the host copies its list of inputs at every
@@ -144,14 +144,14 @@ describe('draws are keyed', () => {
     [atTime(0), orderAction(from, ...Array.from({ length: 200 }, (_, n) => sendEffect(to, String(n))))],
   ];
 
-  test('switching loss on does not shift the latencies of what arrives', () => {
+  test('enabling loss does not change the latencies of delivered messages', () => {
     const sound = getRecordedInputs(runToyScript(chatter(1, 2), { link: range }), 2);
     const lossy = getRecordedInputs(runToyScript(chatter(1, 2), { link: { ...range, lossPpm: 300_000 } }), 2);
     expect(lossy.length).toBeLessThan(170);
     expect(lossy.filter((fact) => !sound.includes(fact))).toEqual([]);
   });
 
-  test('what one server does leaves the draws of the others as they were', () => {
+  test('one server’s actions do not change the draws of the others', () => {
     const alone = runToyScript([...chatter(1, 2), [atTime(0), orderAction(3, setTimerEffect(0, 100, 900))]], {
       link: range,
     });
@@ -169,7 +169,7 @@ describe('draws are keyed', () => {
     expect(getRecordedInputs(busy, 3)).toEqual(getRecordedInputs(alone, 3));
   });
 
-  test('one more message on a link leaves those before it as they were', () => {
+  test('an extra message on a link does not change the earlier ones', () => {
     const shorter = getRecordedInputs(runToyScript(chatter(1, 2), { link: range }), 2);
     const longer = getRecordedInputs(
       runToyScript([...chatter(1, 2), [atTime(0), orderAction(1, sendEffect(2, 'more'))]], { link: range }),
@@ -217,7 +217,7 @@ describe('slow disks', () => {
     expect(getRecordedInputs(runToyScript(script, { writeUs: [50, 50] }), 1)).toEqual(['70 S2 yes']);
   });
 
-  test('a crash loses the writes under way and what waits for them; the disk holds what was finished', () => {
+  test('a crash loses pending writes and what waits for them, and the disk keeps completed ones', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(2, sendEffect(1, 'x'))],
       [atTime(20), orderAction(1, persistEffect)],

@@ -78,7 +78,7 @@ function drained(queue: EventQueue<null, null>): Item[] {
 }
 
 describe('the queue', () => {
-  test('gives items by time, then by kind, place and ordinal, however they came in', () => {
+  test('yields items by time, then by kind, host and ordinal, regardless of insertion order', () => {
     fc.assert(
       fc.property(inTwoOrders, ([items, shuffled]) => {
         const queue = new EventQueue<null, null>([]);
@@ -96,7 +96,7 @@ describe('the queue', () => {
     );
   });
 
-  test('takes out what matches and keeps the rest in order', () => {
+  test('removes matching items and keeps the rest in order', () => {
     fc.assert(
       fc.property(queueItems, (items) => {
         const queue = new EventQueue<null, null>([]);
@@ -110,7 +110,7 @@ describe('the queue', () => {
   });
 });
 
-test('random timers can come in steps', () => {
+test('random timeouts can be quantized', () => {
   const timed = (seed: number): string | undefined =>
     getRecordedInputs(
       runToyScript([[atTime(0), orderAction(1, setTimerEffect(0, 150, 175))]], { seed, stepUs: 10 }),
@@ -120,8 +120,8 @@ test('random timers can come in steps', () => {
   expect([...new Set(times)].sort()).toEqual(['150 timer 0', '160 timer 0', '170 timer 0']);
 });
 
-describe('what is simultaneous', () => {
-  test('comes as actions, writes, deliveries, timers; by receiver, sender and ordinal', () => {
+describe('the order of simultaneous steps', () => {
+  test('is actions, writes, deliveries, timers, then by receiver, sender and ordinal', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(3, sendEffect(1, 'a'), sendEffect(1, 'b'), sendEffect(2, 'c'))],
       [atTime(0), orderAction(2, sendEffect(1, 'd'), setTimerEffect(0, 10))],
@@ -149,7 +149,7 @@ describe('what is simultaneous', () => {
     expect(getRecordedInputs(sim, 1).slice(-2)).toEqual(['10 timer 0', '10 timer 1']);
   });
 
-  test('is not reordered by one event more elsewhere', () => {
+  test('is not changed by an extra event elsewhere', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(3, sendEffect(1, 'b'))],
       [atTime(0), orderAction(2, sendEffect(1, 'a'))],
@@ -174,7 +174,7 @@ describe('an action', () => {
     return lines;
   }
 
-  test('placed at a time comes before the steps at that time, in the order of the list', () => {
+  test('scheduled at a time runs before the steps at that time, in list order', () => {
     expect(
       steps([
         [atTime(0), orderAction(1, sendEffect(2, 'x'))],
@@ -185,7 +185,7 @@ describe('an action', () => {
     ).toEqual(['0 OrderGiven', '5 early', '10 one', '10 two', '10 MessageReceived']);
   });
 
-  test('placed after step n comes right after it, before everything that is due', () => {
+  test('scheduled after step n runs right after it, before everything that is due', () => {
     expect(
       steps([
         [atTime(0), orderAction(1, sendEffect(2, 'x'), sendEffect(3, 'y'))],
@@ -194,7 +194,7 @@ describe('an action', () => {
     ).toEqual(['0 OrderGiven', '10 MessageReceived', '10 after 2', '10 MessageReceived']);
   });
 
-  test('placed by an event comes right after the nth that matches', () => {
+  test('scheduled by an event runs right after the nth match', () => {
     const when = (nth: number) => ({ when: { type: 'MessageReceived', server: 2, fields: { byHand: false }, nth } });
     const three = orderAction(1, sendEffect(2, 'a'), sendEffect(2, 'b'), sendEffect(3, 'c'), sendEffect(2, 'd'));
     expect(
@@ -215,7 +215,7 @@ describe('an action', () => {
     ]);
   });
 
-  test('is taken once, also when the run is resumed at any step', () => {
+  test('runs once, even if the run is resumed at any step', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'x'), sendEffect(3, 'y'))],
       [{ afterStep: 2 }, say('step')],

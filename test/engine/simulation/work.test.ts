@@ -12,7 +12,7 @@ import {
 
 const letterUs = 100;
 
-describe('a host that works for what it sends', () => {
+describe('a host with a processing cost for sending', () => {
   test('sends one message after the other', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'ab'), sendEffect(3, 'c'))],
@@ -25,12 +25,12 @@ describe('a host that works for what it sends', () => {
     expect(getRecordedInputs(sim, 3)).toEqual(['310 S1 c']);
   });
 
-  test('begins with what waits for the disk when the write has ended', () => {
+  test('starts on messages that wait for the disk when the write completes', () => {
     const script: ToyScript = [[atTime(0), orderAction(1, persistEffect, sendEffect(2, 'a'))]];
     expect(getRecordedInputs(runToyScript(script, { letterUs, writeUs: [50, 50] }), 2)).toEqual(['160 S1 a']);
   });
 
-  test('loses in a crash what it has not sent, and is not busy any more', () => {
+  test('loses unsent messages in a crash, and is no longer busy', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'a'), sendEffect(2, 'bcd'))],
       [atTime(200), { do: 'crash', server: 1 }],
@@ -46,7 +46,7 @@ describe('a host that works for what it sends', () => {
     expect(lost).toEqual(['unsent']);
   });
 
-  test('goes on working when it is no longer frozen', () => {
+  test('continues its work when it resumes from a pause', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'abc'))],
       [atTime(100), { do: 'pause', server: 1 }],
@@ -56,7 +56,7 @@ describe('a host that works for what it sends', () => {
     expect(getRecordedInputs(runToyScript(script, { letterUs }), 2)).toEqual(['1210 S1 abc', '1310 S1 d']);
   });
 
-  test('is as busy as before when a run goes on from a stored state', () => {
+  test('is equally busy when a run resumes from a stored state', () => {
     const script: ToyScript = [
       [atTime(0), orderAction(1, sendEffect(2, 'abc'))],
       [atTime(100), orderAction(1, sendEffect(3, 'd'))],

@@ -43,7 +43,7 @@ describe('run', () => {
     actions: [{ when: { type: 'RoleChanged', to: 'leader' }, do: 'submit', client: 'C1', command: 'set x 3' }],
   };
 
-  it('prints the seed and the fingerprint, the same every time', async () => {
+  it('prints the seed and the state hash, the same every time', async () => {
     const first = await runCliInMemory('run a.json --until 500ms', { 'a.json': scenario });
     expect(first.output).toMatch(/^seed 5, step \d+, \d+\.\d{3} ms, stateHash [0-9a-f]{16}\n$/);
     expect(first.exit).toBe(0);
@@ -60,13 +60,13 @@ describe('run', () => {
     expect((await runCliInMemory('run a.json', { 'a.json': scenario })).output).toMatch(/ (49\d\d|5000)\.\d{3} ms/);
   });
 
-  it('shows every server with the names of the paper', async () => {
+  it('shows every server with the field names of the paper', async () => {
     const { output } = await runCliInMemory('run a.json --until 1s --state', { 'a.json': scenario });
     expect(output).toMatch(/S\d leader\n {2}currentTerm 1, votedFor S\d, commitIndex 1, lastApplied 1, leaderId S\d/);
     expect(output).toMatch(/nextIndex S\d=2 S\d=2\n {2}matchIndex S\d=1 S\d=1\n {2}log 1:1 set x 3\n {2}kv x=3/);
   });
 
-  it('shows every message on its way with its fields', async () => {
+  it('shows every message in flight with its fields', async () => {
     const { output } = await runCliInMemory('run a.json --steps 20 --state', { 'a.json': scenario });
     expect(output).toContain(
       'S2>C1#1 ClientResponse (request 1, status ok, result {"value":3}, index 1, term 1) arrives',
@@ -114,7 +114,7 @@ describe('run', () => {
     expect(Object.keys(counts)).toEqual(['S1', 'S2', 'S3', 'C1']);
   });
 
-  it('keeps the output for the trace when that goes there', async () => {
+  it('prints the summary to stderr when the trace goes to stdout', async () => {
     const { output, errors } = await runCliInMemory('run a.json --steps 20 --trace -', { 'a.json': scenario });
     for (const line of output.trimEnd().split('\n')) expect(JSON.parse(line)).toHaveProperty('step');
     expect(errors).toContain('stateHash');
@@ -126,7 +126,7 @@ describe('run', () => {
     expect(errors).toBe(output);
   });
 
-  it('ends with 3 when a promise is broken, and says that this is not Raft', async () => {
+  it('exits with 3 when a safety rule is violated, and reports that this is not Raft', async () => {
     const broken = { servers: 5, seed: 2, broken: ['voteTwice'], raft: { electionTimeoutMs: [150, 160] } };
     const { exit, output } = await runCliInMemory('run a.json --until 2s', { 'a.json': broken });
     expect(output).toContain('NOT RAFT: broken on purpose: voteTwice');
@@ -152,7 +152,7 @@ describe('run', () => {
     ],
   };
 
-  it('ends with 3 when a client gets an old value, and names both operations and their times', async () => {
+  it('exits with 3 when a client reads a stale value, and names both operations and their times', async () => {
     const broken = { ...oldLeader, broken: ['answerBeforeRound'], raft: { reads: 'readIndex', noOpOnElection: true } };
     const { exit, output } = await runCliInMemory('run a.json', { 'a.json': broken });
     expect(output).toMatch(
@@ -165,7 +165,7 @@ describe('run', () => {
     );
   });
 
-  it('ends with 0 when the settings allow an old value, and says so', async () => {
+  it('exits with 0 when the settings allow a stale read, and reports that', async () => {
     const { exit, output } = await runCliInMemory('run a.json', {
       'a.json': { ...oldLeader, raft: { reads: 'local' } },
     });
@@ -178,13 +178,13 @@ describe('run', () => {
 });
 
 describe('check', () => {
-  it('plays many seeds with faults and heals them', async () => {
+  it('runs many seeds with faults and heals them', async () => {
     const { exit, output } = await runCliInMemory('check a.json --seeds 1..20', { 'a.json': {} });
     expect(output).toBe('seeds 1..20: 20 passed, 0 unsafe, 0 without progress\n');
     expect(exit).toBe(0);
   });
 
-  it('counts what the logs hold at first among what clients can read', async () => {
+  it('counts the initial log contents among the values that clients may read', async () => {
     const state = {
       currentTerm: 1,
       log: [
@@ -198,12 +198,12 @@ describe('check', () => {
     expect((await runCliInMemory('check a.json --seeds 1..3 --no-faults', { 'a.json': given })).exit).toBe(0);
   });
 
-  it('plays a cluster that has no clients', async () => {
+  it('runs a cluster that has no clients', async () => {
     const { exit, output } = await runCliInMemory('check a.json --seeds 1..3', { 'a.json': { clients: 0 } });
     expect([exit, output]).toEqual([0, 'seeds 1..3: 3 passed, 0 unsafe, 0 without progress\n']);
   });
 
-  it('ends with 4 when there is never a leader', async () => {
+  it('exits with 4 when there is never a leader', async () => {
     const hasty = { raft: { electionTimeoutMs: [10, 12] }, network: { latencyMs: 30 } };
     const { exit, output } = await runCliInMemory('check a.json --seeds 3 --no-faults', { 'a.json': hasty });
     expect(output).toContain(
@@ -213,7 +213,7 @@ describe('check', () => {
     expect(exit).toBe(4);
   });
 
-  it('ends with 3 and saves a scenario that shows it', async () => {
+  it('exits with 3 and saves a scenario that reproduces the violation', async () => {
     const files = { 'a.json': { servers: 5, broken: ['voteTwice'] } };
     const { exit, desk, output } = await runCliInMemory('check a.json --seeds 2..3 --out found', files);
     expect(exit).toBe(3);
@@ -232,7 +232,7 @@ describe('check', () => {
 describe('why', () => {
   const crashes = (at: number, ...servers: string[]) => servers.map((server) => ({ at, do: 'crash', server }));
 
-  it('names what lasts, and what would help', async () => {
+  it('names the persistent cause and what would fix it', async () => {
     const scenario = { servers: 5, actions: crashes(1000, 'S1', 'S2', 'S3') };
     const { output, exit } = await runCliInMemory('why a.json --at 2s', { 'a.json': scenario });
     expect(output).toBe(
@@ -265,25 +265,25 @@ describe('why', () => {
   });
 });
 
-describe('a story', () => {
+describe('a scenario with stops', () => {
   const beats = [{ at: 4000, text: { en: 'Later' } }];
   const files = { 'a.json': { servers: 3, actions: [{ at: 10, do: 'crash', server: 'leader' }], beats } };
 
-  it('tells what could not be done, and which stops were not reached', async () => {
+  it('reports ignored actions and unreached stops', async () => {
     const { output, exit } = await runCliInMemory('run a.json --until 1s', files);
     expect(output).toContain('NOT DONE event 1, 10.000 ms: “crash” does nothing: no server leads.');
     expect(output).toContain('NOT REACHED the run does not come to stop 1');
     expect(exit).toBe(0);
   });
 
-  it('begins with its title', async () => {
+  it('prints its title first', async () => {
     const { output } = await runCliInMemory('run a.json --until 1s', {
       'a.json': { ...files['a.json'], title: 'Mine' },
     });
     expect(output).toMatch(/^Mine\nNOT DONE .*\nNOT REACHED .*\nseed /);
   });
 
-  it('fails for that with --strict only', async () => {
+  it('fails on those problems only with --strict', async () => {
     expect((await runCliInMemory('run a.json --until 1s --strict', files)).exit).toBe(5);
     expect((await runCliInMemory('run a.json --until 5s --strict', { 'a.json': { servers: 3, beats } })).exit).toBe(0);
   });

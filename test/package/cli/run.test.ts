@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runCliInMemory } from './memory-io.ts';
 
-describe('a client whose redirect the network doubles', () => {
+describe('a client whose redirect the network duplicates', () => {
   const scenario = {
     raft: { noOpOnElection: true },
     network: { latencyMs: 10, links: [{ from: 'S3', to: 'C1', duplicatePercent: 100 }] },
@@ -15,7 +15,7 @@ describe('a client whose redirect the network doubles', () => {
   });
 });
 
-describe('a run that is stepped by hand, so that no time passes', () => {
+describe('a manually stepped run in which no time passes', () => {
   const deliver = (...messages: string[]) => messages.map((message) => ({ do: 'deliver', message }));
   const submit = (client: string, command: string, server: string) => ({ do: 'submit', client, command, server });
   const electS1 = [
@@ -39,25 +39,25 @@ describe('a run that is stepped by hand, so that no time passes', () => {
       },
     });
 
-  it('breaks Linearizability with an old value that was asked for after the write was acknowledged', async () => {
+  it('violates Linearizability with a stale read that was requested after the write was acknowledged', async () => {
     const { output, exit } = await play(...electS1, ...write, ...acknowledge, ...ask, ...answer);
     expect(output).toMatch(/^VIOLATION .*Linearizability.*askedStep.11.*otherAnsweredStep.10/m);
     expect(exit).toBe(3);
   });
 
-  it('breaks nothing with the same value if it was asked for one event before', async () => {
+  it('violates nothing if the same read was requested one event earlier', async () => {
     const { output, exit } = await play(...electS1, ...write, ...ask, ...acknowledge, ...answer);
     expect([exit, output]).toEqual([0, expect.stringContaining(' 0.000 ms')]);
   });
 });
 
 describe('the state of a small protocol', () => {
-  it('stands in --state in the words of the page', async () => {
+  it('is printed by --state in the wording of the page', async () => {
     const { output } = await runCliInMemory('run scene:bully --until 5s --state');
     expect(output).toMatch(/^S\d.* coordinator\n {2}coordinator: S\d$/m);
   });
 
-  it('stands in --json with all that each process remembers', async () => {
+  it('is printed by --json with the full state of each process', async () => {
     const { output } = await runCliInMemory('run scene:paxos --until 5s --json');
     const processes = [1, 2, 3].map((id) => ({ id: `S${id}`, remembers: { chosen: 'x=1' } }));
     expect(JSON.parse(output)).toMatchObject({ servers: [], processes });

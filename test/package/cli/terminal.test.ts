@@ -20,13 +20,13 @@ describe('the terminal', () => {
     expect(written).toEqual(['\r\x1b[Kat 1000', '\r\x1b[Kat 1100', '\r\x1b[K', 'done\n']);
   });
 
-  it('gets no control characters from a file', () => {
+  it('receives no control characters from a file', () => {
     const { written, out } = fakeTerminal(true);
     out('a\x1b[2J\rb\tc\r\n');
     expect(written).toEqual(['a�[2J�b\tc\r\n']);
   });
 
-  it('leaves a pipe alone', () => {
+  it('leaves output to a pipe unchanged, and shows no progress there', () => {
     const { written, progress, out } = fakeTerminal(false);
     out('\x7f');
     expect({ written, progress }).toEqual({ written: ['\x7f'], progress: undefined });

@@ -17,7 +17,7 @@ const busyClient = {
 const crash = (at: number, ...servers: string[]) => servers.map((server) => ({ at, do: 'crash', server }));
 const s1First = { scriptMs: { S1: [100] } };
 
-describe('who leads, and what disturbs it', () => {
+describe('the leader and what disrupts it', () => {
   const removal = {
     servers: 4,
     raft: { membership: 'single' },
@@ -26,7 +26,7 @@ describe('who leads, and what disturbs it', () => {
     actions: [busyClient, { at: 1000, do: 'removeServer', server: 'leader', remove: 'S4' }],
   };
 
-  it('a server that was removed, and not the little that the network loses', async () => {
+  it('blames a removed server, not minor message loss', async () => {
     const output = await why('--at 1100ms', removal);
     expect(output).toMatch(
       /^S1 leads, and a majority follows\. S4 was removed from the cluster at 1000\.000 ms .* depose/,
@@ -35,11 +35,11 @@ describe('who leads, and what disturbs it', () => {
     expect(output).not.toContain('loses');
   });
 
-  it('does not say that the removed server hears from the leader', async () => {
+  it('does not claim that the removed server hears from the leader', async () => {
     expect(await why('--at 1100ms --about S4', removal)).not.toContain('as long as it hears');
   });
 
-  it('a connection that comes and goes, while commands are committed', async () => {
+  it('reports a flapping link while commands are committed', async () => {
     const inTurn = { every: 120, until: 20_000, from: 'S2', to: 'S3', both: true };
     const actions = [
       busyClient,
@@ -55,15 +55,15 @@ describe('who leads, and what disturbs it', () => {
   });
 });
 
-describe('why nobody leads', () => {
-  it('loss, and not the timing', async () => {
+describe('why there is no leader', () => {
+  it('blames message loss, not the timing', async () => {
     const output = await why('--at 2s', { servers: 5, network: { lossPercent: 85 } });
     expect(output).toMatch(/^No server leads\. The network loses 85 % of the messages between the servers\./);
     expect(output).toContain('Let the network lose no messages');
     expect(output).not.toContain('timeout');
   });
 
-  it('connections that work in one direction', async () => {
+  it('blames one-way links', async () => {
     const ring = ['S1 S2', 'S2 S3', 'S3 S1'].map((ends) => ({
       at: 0,
       do: 'cut',
@@ -93,8 +93,8 @@ describe('why nobody leads', () => {
   });
 });
 
-describe('what comes next', () => {
-  it('the next leader is told with the time at which it is elected', async () => {
+describe('the forecast', () => {
+  it('names the next leader and the time of its election', async () => {
     // The last heartbeat arrives at 480 ms. S3 waits 200 ms, and collecting its votes takes 20 ms.
     const always = (ms: number) => new Array<number>(20).fill(ms);
     const timers = { scriptMs: { S1: [100], S2: always(280), S3: always(200) } };
@@ -102,14 +102,14 @@ describe('what comes next', () => {
     expect(output).toBe('No server leads. If nobody does anything, S3 becomes the leader at 700.000 ms.\n');
   });
 
-  it('a repair that the scenario plans, after the cause', async () => {
+  it('mentions a scheduled repair after the cause', async () => {
     const actions = [...crash(500, 'S1', 'S2'), { at: 4000, do: 'restart', server: 'S2' }];
     expect(await why('--at 2s', { timers: s1First, actions })).toMatch(
       /S1 and S2 have crashed\. If the scenario goes on as planned, S\d becomes the leader at 4\d{3}\./,
     );
   });
 
-  it('a fault that the scenario plans, which is not there yet', async () => {
+  it('mentions a scheduled fault that has not happened yet', async () => {
     expect(await why('--at 510ms', { timers: s1First, actions: [...crash(500, 'S1'), ...crash(520, 'S2')] })).toBe(
       'No server leads. Actions that the scenario plans for later prevent it. What follows is true after them. There is no majority: 2 of 3 servers are needed. S1 and S2 have crashed.\n',
     );

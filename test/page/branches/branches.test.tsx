@@ -26,8 +26,8 @@ beforeEach(() => {
 /** Returns whether S1 and S2 are up. */
 const servers = () => serverUpStates().slice(0, 2);
 
-describe('what was done', () => {
-  it('is turned off and on again, each time as a branch that says what it is', async () => {
+describe('a past action', () => {
+  it('is disabled and re-enabled, each time as a labelled branch', async () => {
     const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Do “crash S1”' }));
     expect(currentBranch(app()).name).toBe('without: crash S1');
@@ -41,14 +41,14 @@ describe('what was done', () => {
     expect(within(dialog).getByRole('img', { name: en.branches.map(3) })).toBeVisible();
   });
 
-  it('is left out', async () => {
+  it('can be removed', async () => {
     const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('button', { name: 'Leave out “crash S2”' }));
     expect(servers()).toEqual([false, true]);
     expect(within(dialog).queryByText('crash S2')).toBeNull();
   });
 
-  it('is changed as it would stand in a file, and what cannot be read there is told at its place', async () => {
+  it('is edited in its file syntax, and parse errors are reported with their position', async () => {
     const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
     await userEvent.click(within(dialog).getByRole('button', { name: 'Edit “crash S1”' }));
     const field = within(dialog).getByRole('textbox', { name: en.branches.written });
@@ -67,7 +67,7 @@ describe('what was done', () => {
   });
 });
 
-it('puts two branches side by side: where they part, and every difference in words', async () => {
+it('compares two branches side by side: where they diverge, and every difference in words', async () => {
   const windowOfBranches = await renderDialog({ kind: 'branches' }, en.branches.title);
   await userEvent.click(within(windowOfBranches).getByRole('checkbox', { name: 'Do “crash S1”' }));
   await userEvent.click(within(windowOfBranches).getByRole('button', { name: 'Side by side with main' }));

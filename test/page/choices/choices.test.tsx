@@ -25,7 +25,7 @@ async function scheduling(): Promise<HTMLElement> {
   return panel();
 }
 
-it('lists what is possible by server, with what it would do, and takes what is chosen', async () => {
+it('lists the possible steps by server with their effects, and runs the chosen one', async () => {
   const region = await scheduling();
   await waitFor(() => expect(within(region).getByRole('heading', { name: en.choices.title })).toHaveFocus());
   const first = within(within(region).getByRole('region', { name: 'S1' })).getByRole('button');
@@ -35,7 +35,7 @@ it('lists what is possible by server, with what it would do, and takes what is c
   expect(within(region).getByRole('region', { name: 'S2' })).toHaveTextContent(/S1’s RequestVote .*S2 votes for S1/);
 });
 
-it('goes by keys: a number chooses, Backspace takes back, and the focus is never lost', async () => {
+it('works by keyboard: a number chooses, Backspace undoes, and focus is never lost', async () => {
   const region = await scheduling();
   await userEvent.keyboard('{ArrowDown}{ArrowDown}');
   expect(document.activeElement).toHaveTextContent(/S2 starts an election/);
@@ -51,7 +51,7 @@ it('goes by keys: a number chooses, Backspace takes back, and the focus is never
   expect(region).toContainElement(document.activeElement as HTMLElement);
 });
 
-it('lights the row of what is selected elsewhere', async () => {
+it('highlights the row of what is selected elsewhere', async () => {
   const region = await scheduling();
   await userEvent.keyboard('1');
   const [message] = listStepChoices(timeline().worldAt(1)).filter((choice) => choice.do === 'takeMessage');
@@ -60,14 +60,14 @@ it('lights the row of what is selected elsewhere', async () => {
   expect(within(region).getByRole('button', { name: /S1’s RequestVote .*S2 votes for S1/ })).toHaveClass('choice-lit');
 });
 
-it('a client is there to be asked for a command, even where nothing comes by itself', async () => {
+it('offers a client command even when all timers are frozen', async () => {
   act(() => app().openScenario({ raftlight: 1, servers: 3, timers: { frozen: true }, clients: 1 }, { kind: 'custom' }));
   const region = await scheduling();
   expect(within(region).getByRole('region', { name: 'S1' })).toHaveTextContent(/Election timer frozen/);
   expect(within(region).getByRole('button', { name: en.choices.command })).toBeInTheDocument();
 });
 
-it('ends when somebody lets the run play, or asks to leave', async () => {
+it('ends when playback starts or the user leaves', async () => {
   const region = await scheduling();
   await userEvent.click(within(region).getByRole('button', { name: en.choices.leave }));
   expect(screen.queryByRole('region', { name: en.choices.region })).toBeNull();

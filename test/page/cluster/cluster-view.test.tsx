@@ -18,7 +18,7 @@ beforeEach(() => {
   openDefaultRun();
 });
 
-it('names every server with its role and term', () => {
+it('labels every server with its role and term', () => {
   render(<ClusterView />);
   seekToMs(200);
   expect(server('S1')).toHaveAccessibleName('S1, leader, term 1');
@@ -33,7 +33,7 @@ it('shows a candidate with its votes', async () => {
   expect(tally.querySelector('.majority-line')).not.toBeNull();
 });
 
-it('moves a message with virtual time, on the same node', () => {
+it('moves a message with virtual time, reusing its DOM node', () => {
   render(<ClusterView />);
   seekToMs(188);
   const heartbeat = screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' });
@@ -61,7 +61,7 @@ it('crashes and restarts a server that is clicked on the first visit, and select
   expect(server('S3')).toHaveAttribute('aria-pressed', 'true');
 });
 
-it('goes around the ring by arrows, into messages by Tab, and holds and drops them', async () => {
+it('navigates the ring by arrow keys and messages by Tab, and holds and drops them', async () => {
   render(<ClusterView />);
   seekToMs(188);
   act(() => server('S5').focus());
@@ -81,7 +81,7 @@ it('goes around the ring by arrows, into messages by Tab, and holds and drops th
   expect(server('S2')).toHaveFocus();
 });
 
-it('selects a link, and says when it is cut in one direction', async () => {
+it('selects a link, and shows when it is cut in one direction', async () => {
   render(<ClusterView />);
   applyActions({ do: 'cut', from: 3, to: 1 });
   const link = screen.getByRole('button', { name: 'Connection S1 to S3, cut from S3 to S1' });
@@ -89,7 +89,7 @@ it('selects a link, and says when it is cut in one direction', async () => {
   expect(app().selection).toEqual({ kind: 'link', from: 1, to: 3 });
 });
 
-it('cuts a server off that is dragged out of its group, and joins it again', () => {
+it('isolates a server that is dragged out of its group, and reconnects it', () => {
   render(<ClusterView />);
   seekToMs(200);
   const drag = (name: string, x: number, y: number): void => {
@@ -105,7 +105,7 @@ it('cuts a server off that is dragged out of its group, and joins it again', () 
   expect(screen.queryByRole('button', { name: /^Link .* cut/ })).toBeNull();
 });
 
-it('lights the arrow of the role change of this event', () => {
+it('highlights the arrow for the role change of the current event', () => {
   render(<Roles />);
   act(() => app().jump(['roleChanged'], 1));
   expect(screen.getByRole('img', { name: 'Roles and how they change: S1 times out' })).toBeInTheDocument();
@@ -113,7 +113,7 @@ it('lights the arrow of the role change of this event', () => {
   expect(screen.getByRole('img', { name: 'Roles and how they change: S1 wins' })).toBeInTheDocument();
 });
 
-it('moves only the disc of a server whose role has changed', () => {
+it('animates only the disc of a server whose role has changed', () => {
   seekToMs(100);
   render(<ClusterView />);
   expect(document.querySelector('.role-changed')).toBeNull();
@@ -121,7 +121,7 @@ it('moves only the disc of a server whose role has changed', () => {
   expect([...document.querySelectorAll('.role-changed')]).toEqual([server('S1')]);
 });
 
-it('says beside a client what it waits for, and then what it was told', async () => {
+it('shows beside a client its pending request, and then the response', async () => {
   openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'get x' }] });
   render(<ClusterView />);
   seekToMs(205);
@@ -130,7 +130,7 @@ it('says beside a client what it waits for, and then what it was told', async ()
   expect(document.querySelector('.client-words')).toHaveTextContent(`get x: ${en.notes.told.empty}`);
 });
 
-it('shows to whom a leader hands over', async () => {
+it('shows the target of a leadership transfer', async () => {
   openDefaultRun({ raft: { leadershipTransfer: true } });
   render(<ClusterView />);
   seekToMs(200);
@@ -140,7 +140,7 @@ it('shows to whom a leader hands over', async () => {
   await waitFor(() => expect(document.querySelector('.transfer-badge')).toHaveTextContent('S3'));
 });
 
-it('draws a lease around the leader’s timer, and takes it along with time', async () => {
+it('draws a lease around the leader’s timer, and updates it over time', async () => {
   const raft = { reads: 'lease', stickiness: true } as const;
   render(<ClusterView />);
   seekToMs(300);
@@ -157,7 +157,7 @@ it('draws a lease around the leader’s timer, and takes it along with time', as
   expect(document.querySelectorAll('.lease-arc')).toHaveLength(1);
 });
 
-it('makes nodes for some of very many messages only', () => {
+it('limits the number of DOM nodes when there are very many messages', () => {
   const scenario: Scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 5000 } };
   app().openScenario(scenario, { kind: 'custom' });
   act(() => app().seekStep(1_000));

@@ -37,7 +37,7 @@ beforeEach(async () => {
   await waitFor(() => expect(badge('S1')).not.toBeNull());
 });
 
-it('shows a disk while something is on its way to it, and none else', () => {
+it('shows a disk only while a write is pending', () => {
   seekToMs(310);
   expect(badge('S1')).toBeNull();
   seekToMs(320);
@@ -48,7 +48,7 @@ it('shows a disk while something is on its way to it, and none else', () => {
   expect(badge('S2')).not.toBeNull();
 });
 
-it('fills with virtual time, frame by frame, on the same node', () => {
+it('fills with virtual time, frame by frame, reusing its DOM node', () => {
   seekToMs(320);
   const node = document.querySelector('.disk-fill');
   const shown = [315, 330, 345].map((ms) => {
@@ -59,7 +59,7 @@ it('fills with virtual time, frame by frame, on the same node', () => {
   expect(document.querySelector('.disk-fill')).toBe(node);
 });
 
-it('is as full as it should be when it comes after the frame that it belongs to, and no other follows', () => {
+it('shows the correct fill when it mounts after the last frame', () => {
   seekToMs(310);
   timeline().extendTo({ atUs: 330_000 });
   act(() => notifyFrameListeners({ world: timeline().worldAt(timeline().steps), displayUs: 330_000 }));
@@ -68,7 +68,7 @@ it('is as full as it should be when it comes after the frame that it belongs to,
   expect(filled()).toBe(6);
 });
 
-it('has a bar for each write that waits its turn, and the messages that wait for the disk', () => {
+it('has a bar for each queued write, and shows the messages that wait for the disk', () => {
   seekToMs(316);
   expect(server('S1')).toHaveAccessibleName('S1, leader, term 1, 1 write under way, 2 messages wait for the disk');
   expect(badge('S1')?.querySelectorAll('.disk-queued')).toHaveLength(0);

@@ -15,7 +15,7 @@ function worldAt(atUs: number, actions: Parameters<Timeline['branch']>[1] = []) 
   return timeline.worldAt(timeline.steps);
 }
 
-it('shows what is left of the election timer, and of a leader its heartbeat', () => {
+it('shows the remaining election timeout, or the heartbeat timer for a leader', () => {
   const world = worldAt(200_000);
   const left = getActiveTimerRemainingUs(world, 1, 200_000);
   expect(left).toBeGreaterThan(0);
@@ -23,7 +23,7 @@ it('shows what is left of the election timer, and of a leader its heartbeat', ()
   expect(getActiveTimerRemainingUs(world, 0, 200_000)).toBeLessThanOrEqual(50_000);
 });
 
-it('stands still while frozen, and is empty while down', () => {
+it('is paused while frozen, and empty while the server is down', () => {
   const frozen = worldAt(100_000, [{ place: { atUs: 50_000 }, action: { do: 'freezeTimer', server: 3, timer: 0 } }]);
   const left = getActiveTimerRemainingUs(frozen, 2, 100_000);
   expect(left).toBeGreaterThan(0);
@@ -32,7 +32,7 @@ it('stands still while frozen, and is empty while down', () => {
   expect(getActiveTimerRemainingUs(down, 2, 100_000)).toBe(0);
 });
 
-it('tells votes that are counted from those on their way', () => {
+it('distinguishes counted votes from votes in flight', () => {
   const statesAt = (atUs: number) => {
     const world = worldAt(atUs);
     const host = at(world.hosts, 0);
@@ -46,7 +46,7 @@ it('tells votes that are counted from those on their way', () => {
   expect(late).toContain('coming');
 });
 
-it('shows what is left of a lease, unless its leader may be replaced at its own word', () => {
+it('shows the remaining lease, unless the leader has started a leadership transfer', () => {
   const raft = { ...defaultScenario.raft, reads: 'lease', stickiness: true, leadershipTransfer: true } as const;
   const timeline = Timeline.of(scenarioToSpec({ ...defaultScenario, raft }));
   timeline.extendTo({ atUs: 300_000 });

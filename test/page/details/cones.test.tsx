@@ -18,7 +18,7 @@ beforeEach(() => {
   seekStep(2);
 });
 
-it('the selected event lights who could have led to it and who knows of it, in the ring, the logs and in words', async () => {
+it('the selected event highlights its causal past and future in the ring, the logs and the text', async () => {
   const { container } = render(
     <>
       <ClusterView />

@@ -19,7 +19,7 @@ beforeEach(() => {
   render(<Inspector />);
 });
 
-it('lists what is on its way to the disk, until when, and what waits for it', async () => {
+it('lists pending writes, their completion times, and what waits for them', async () => {
   await open('disk-and-network', null, 330, 1);
   const queue = screen.getByRole('region', { name: en.inspector.diskQueue });
   expect(queue).toHaveTextContent('write 2: term 1, log up to 1durable at 345.000 ms');
@@ -34,12 +34,12 @@ it('lists what is on its way to the disk, until when, and what waits for it', as
   expect(screen.queryByRole('region', { name: en.inspector.diskQueue })).toBeNull();
 });
 
-it('lets nothing wait for the disk of a leader that sends at once', async () => {
+it('shows nothing waiting for the disk of a leader that sends immediately', async () => {
   await open('disk-and-network', 'parallel', 330, 1);
   expect(screen.getByRole('region', { name: en.inspector.diskQueue })).not.toHaveTextContent('waits');
 });
 
-it('says how a leader sends to its followers, and how full the window is', async () => {
+it('shows how a leader sends to its followers, and how full the window is', async () => {
   await open('pipelining', 'lost', 232, 1);
   const flows = () => values(screen.getByRole('region', { name: en.inspector.flows }));
   expect(flows()).toEqual(['S2: replicate 3/3', 'S3: replicate 3/3']);
@@ -47,7 +47,7 @@ it('says how a leader sends to its followers, and how full the window is', async
   expect(flows()[0]).toBe('S2: probe, waiting');
 });
 
-it('says nothing of flows on a follower, and without pipelining', async () => {
+it('shows no flow control on a follower or without pipelining', async () => {
   await open('pipelining', null, 232, 2);
   expect(screen.queryByRole('region', { name: en.inspector.flows })).toBeNull();
   await open('pipelining', 'one-at-a-time', 232, 1);

@@ -24,7 +24,7 @@ beforeEach(() => {
   );
 });
 
-it('sets a value with keys alone, says that it is not Raft any more, and gives the focus back', async () => {
+it('edits a value by keyboard alone, marks the run as not Raft, and restores focus', async () => {
   expect(screen.queryByText(/^Not Raft/)).toBeNull();
   const button = screen.getByRole('button', { name: new RegExp(`^Edit nextIndex\\[S${other()}\\]: 1$`) });
   button.focus();
@@ -48,7 +48,7 @@ it('sets a value with keys alone, says that it is not Raft any more, and gives t
   expect(screen.queryByText(/^Not Raft/)).toBeNull();
 });
 
-it('sets who got a vote, a role, an entry and a key', async () => {
+it('edits a vote, a role, an entry and a key', async () => {
   const id = other();
   select({ kind: 'server', id });
   await userEvent.click(screen.getByRole('button', { name: /^Edit votedFor/ }));
@@ -69,7 +69,7 @@ it('sets who got a vote, a role, an entry and a key', async () => {
   expect((getRaftState(id) as { votesGranted?: readonly number[] }).votesGranted).toHaveLength(2);
 });
 
-it('offers every value in a window, too, and nothing on a server that is down', async () => {
+it('offers every value in a dialog too, and none on a server that is down', async () => {
   act(() => openDialog({ kind: 'edit', server: currentLeaderId() }));
   const window = await screen.findByRole('dialog', { name: `Set a value of S${currentLeaderId()} by hand` });
   await userEvent.selectOptions(within(window).getByRole('combobox', { name: en.edits.field }), 'key');

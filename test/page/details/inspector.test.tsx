@@ -27,7 +27,7 @@ it('explains the current event: why, what was compared, what changed, what led t
   expect(within(because).getByRole('button', { name: /S1 starts an election/ })).toBeInTheDocument();
 });
 
-it('jumps to a cause and lights it', async () => {
+it('jumps to a cause and highlights it', async () => {
   render(<Inspector />);
   seekToFirstEvent('VoteDecided');
   const before = app().cursor.step;
@@ -38,7 +38,7 @@ it('jumps to a cause and lights it', async () => {
   expect(screen.getByRole('heading', { name: 'S1 starts an election' })).toBeInTheDocument();
 });
 
-it('shows a server with its disk apart from its memory, and a leader with what it knows', () => {
+it('shows a server’s persistent and volatile state separately, and a leader’s view of its followers', () => {
   render(<Inspector />);
   seekToMs(300);
   select({ kind: 'server', id: 1 });
@@ -63,7 +63,7 @@ it('shows every field of a message', () => {
   expect(value(fields, 'lastLogTerm')).toBe('0');
 });
 
-it('says that a message waits until its sender has done its work', () => {
+it('shows that a message waits until its sender has finished processing', () => {
   openDefaultRun({ raft: { commandWorkMs: 50 } });
   render(<Inspector />);
   seekToMs(300);
@@ -97,7 +97,7 @@ it('shows both directions of a link', () => {
   expect(screen.getByRole('region', { name: 'S2 → S1' })).toHaveTextContent(en.inspector.open);
 });
 
-it('shows a transfer of leadership while it lasts, and nothing of it otherwise', () => {
+it('shows a leadership transfer only while it is in progress', () => {
   openDefaultRun({ raft: { leadershipTransfer: true } });
   render(<Inspector />);
   seekToMs(300);
@@ -112,7 +112,7 @@ it('shows a transfer of leadership while it lasts, and nothing of it otherwise',
   expect(value(screen.getByRole('region', { name: 'Changed on S1' }), 'transfer')).toBe('none S3');
 });
 
-it('shows the lease of a leader, its rounds, and the reads that wait', () => {
+it('shows a leader’s lease, its rounds, and the pending reads', () => {
   const raft = { reads: 'lease', stickiness: true } as const;
   render(<Inspector />);
   openDefaultRun({ raft });
@@ -132,7 +132,7 @@ it('shows the lease of a leader, its rounds, and the reads that wait', () => {
   expect(screen.queryByRole('region', { name: en.inspector.reads })).not.toBeInTheDocument();
 });
 
-it('shows a clock that is off, and nothing of one that runs true', () => {
+it('shows a clock only if it is skewed', () => {
   render(<Inspector />);
   select({ kind: 'server', id: 2 });
   expect(screen.queryByText(en.inspector.clock)).toBeNull();

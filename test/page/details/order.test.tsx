@@ -36,7 +36,7 @@ it('shows the clocks of an event', () => {
   }
 });
 
-it('says how two events stand to each other, with the way between them, each link of it a jump', async () => {
+it('shows how two events are ordered, with a link to each event of the causal chain', async () => {
   show(40);
   await userEvent.click(screen.getByRole('button', { name: en.order.keep }));
   const before = findStep('before');
@@ -55,7 +55,7 @@ it('says how two events stand to each other, with the way between them, each lin
   expect(region()).not.toHaveTextContent('happened before');
 });
 
-it('says what differs between two moments, also of two branches, and where their runs part', async () => {
+it('shows the differences between two moments, also across branches, and where their runs diverge', async () => {
   show(40);
   await userEvent.click(screen.getByRole('button', { name: en.order.keep }));
   seekStep(30);

@@ -26,7 +26,7 @@ async function watch(source: string): Promise<void> {
 
 const region = (): HTMLElement => screen.getByRole('region', { name: en.watches.title });
 
-it('shows a value at every moment, how it went, and goes to its last change', async () => {
+it('shows a value at every moment with its history, and jumps to its last change', async () => {
   await watch('max(currentTerm)');
   expect(screen.getByLabelText(en.watches.condition)).toHaveFocus();
   expect(within(region()).getByText('1', { selector: 'output' })).toBeInTheDocument();
@@ -44,7 +44,7 @@ it('shows a value at every moment, how it went, and goes to its last change', as
   expect(screen.queryByRole('region', { name: en.watches.title })).not.toBeInTheDocument();
 });
 
-it('takes no question about events, and says why', async () => {
+it('rejects a query about events, with the reason', async () => {
   await userEvent.type(screen.getByLabelText(en.watches.condition), 'event.type == "Crashed"');
   expect(screen.getByRole('button', { name: en.dialogs.breakpoints.add })).toBeDisabled();
   expect(screen.getByText(en.watches.noEvents)).toBeInTheDocument();

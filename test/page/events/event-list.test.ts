@@ -22,7 +22,7 @@ function listRows(list: EventList): EventListRow[] {
   return Array.from({ length: list.count }, (_, place) => list.at(place));
 }
 
-it('folds heartbeats that follow each other, and nothing else; every step is in one line', () => {
+it('collapses only consecutive heartbeats, and puts every step in exactly one row', () => {
   const list = new EventList(timeline, { kind: 'all', host: null, folds: true });
   list.growTo(250);
   list.growTo(600);
@@ -39,7 +39,7 @@ it('folds heartbeats that follow each other, and nothing else; every step is in 
   expect(list.count).toBeLessThan(300);
 });
 
-it('lists the steps of a host or a kind, with heartbeats of that host in one line', () => {
+it('lists the steps of a host or a kind, with that host’s heartbeats in one row', () => {
   const list = new EventList(timeline, { kind: 'all', host: 2, folds: true });
   list.growTo(600);
   const own = Array.from({ length: 601 }, (_, step) => step).filter((step) => timeline.index.server(step) === 2);
@@ -52,7 +52,7 @@ it('lists the steps of a host or a kind, with heartbeats of that host in one lin
   }
 });
 
-it('what a line holds follows it when it is open', () => {
+it('lists the children of an expanded row after it', () => {
   const list = new EventList(timeline, { kind: 'all', host: null, folds: true });
   list.growTo(600);
   const fold = listRows(list).find(({ from, to }) => to > from + 3);
@@ -68,7 +68,7 @@ it('what a line holds follows it when it is open', () => {
   expect(open.findRowIndex(fold.to + 1)).toBe(place + 1 + inner.length);
 });
 
-it('of what was found, every event has a line', () => {
+it('gives every search hit a row', () => {
   const list = new EventList(timeline, { kind: 'all', host: null, folds: false });
   const found = [
     { step: 3, i: 1 },
@@ -83,7 +83,7 @@ it('of what was found, every event has a line', () => {
   ]);
 });
 
-it('takes a hundred thousand steps in a fraction of a second', () => {
+it('handles a hundred thousand steps in a fraction of a second', () => {
   const long = runTimeline(SCENARIO, { steps: 100_000 });
   const list = new EventList(long, { kind: 'all', host: null, folds: true });
   const tookMs = measureCpuMs(() => list.growTo(long.steps));
@@ -96,7 +96,7 @@ const run = () => runTimeline(defaultScenario, { steps: 400 });
 const facts = (timeline: Timeline, steps: readonly number[]) =>
   getPrincipalEvents(timeline, steps).map((event) => event?.fact.type);
 
-it('tells every step as it is told by itself, wherever the list is entered', () => {
+it('returns the same event for a step in any access order', () => {
   const timeline = run();
   const other = run();
   for (const steps of [
@@ -110,7 +110,7 @@ it('tells every step as it is told by itself, wherever the list is entered', () 
   }
 });
 
-it('gives the same event again, and null for a step that has not been played', () => {
+it('returns the same event again, and null for a step that has not been simulated', () => {
   const timeline = run();
   const [first] = getPrincipalEvents(timeline, [12]);
   expect(first).not.toBeNull();

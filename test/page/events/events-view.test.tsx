@@ -14,7 +14,7 @@ beforeEach(() => {
   seekStep(0);
 });
 
-it('holds only the rows in sight, and goes to the one that is chosen', async () => {
+it('renders only the visible rows, and goes to the chosen one', async () => {
   render(<EventsView />);
   expect(screen.getAllByRole('listitem').length).toBeLessThan(14);
   await userEvent.click(screen.getByRole('button', { name: /^#5 / }));
@@ -22,7 +22,7 @@ it('holds only the rows in sight, and goes to the one that is chosen', async () 
   expect(screen.getByRole('button', { name: /^#5 / })).toHaveAttribute('aria-current', 'step');
 });
 
-it('narrows to a kind of event', async () => {
+it('filters by kind of event', async () => {
   render(<EventsView />);
   await userEvent.selectOptions(screen.getByRole('combobox', { name: en.events.kind }), 'role changes');
   const rows = screen.getAllByRole('listitem').map((row) => row.textContent);
@@ -31,7 +31,7 @@ it('narrows to a kind of event', async () => {
   expect(rows[1]).toMatch(/S1 has the votes of a majority and leads term 1\./);
 });
 
-it('shows heartbeats that follow each other as one line, which can be opened and closed', async () => {
+it('shows consecutive heartbeats as one row that can be expanded and collapsed', async () => {
   seekStep(60);
   render(<EventsView />);
   const fold = screen.getAllByRole('button', { name: /\d+ heartbeats, up to #\d+$/ })[0];
@@ -47,7 +47,7 @@ it('shows heartbeats that follow each other as one line, which can be opened and
   expect(screen.queryByRole('button', { name: /heartbeats, up to/ })).not.toBeInTheDocument();
 });
 
-it('opens the events of a step, each of which can be selected', async () => {
+it('expands the events of a step, each of which can be selected', async () => {
   seekStep(1);
   render(<EventsView />);
   await userEvent.click(screen.getByRole('button', { name: 'Events of #1' }));
@@ -58,7 +58,7 @@ it('opens the events of a step, each of which can be selected', async () => {
   expect(app().selection).toEqual({ kind: 'event', step: 1, i: 1 });
 });
 
-it('finds events by words, and by a condition; says what is wrong with one', async () => {
+it('finds events by text and by condition, and reports an invalid condition', async () => {
   render(<EventsView />);
   const field = screen.getByRole('combobox', { name: en.events.search });
   const grants: string[] = [];

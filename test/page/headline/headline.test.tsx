@@ -8,14 +8,14 @@ import { app, openDefaultRun, seekStep, seekToMs } from '../page.tsx';
 
 beforeEach(() => openDefaultRun());
 
-it('says the current event in one sentence', () => {
+it('describes the current event in one sentence', () => {
   render(<LivePicture />);
   act(() => app().jump(['roleChanged'], 1));
   expect(screen.getByRole('status')).toHaveTextContent(/starts an election for term 1\.$/);
   expect(screen.getByText('All 20 safety rules hold')).toBeInTheDocument();
 });
 
-it('says who leads while the run plays, as events pass too fast to be read', () => {
+it('shows the leader during playback, when events pass too fast to read', () => {
   render(<LivePicture />);
   seekToMs(300);
   act(() => app().play());
@@ -28,7 +28,7 @@ it('does not call every server a follower where a run starts with a leader', () 
   expect(screen.getByRole('heading', { name: /^The run starts here. S1 leads term 2/ })).toBeInTheDocument();
 });
 
-it('says that recorded actions follow, until they have happened', () => {
+it('announces upcoming recorded actions until they have happened', () => {
   openDefaultRun({
     actions: [
       { at: 200, do: 'crash', server: 'S1' },
@@ -51,7 +51,7 @@ it('shows a notice until it is closed', async () => {
   expect(screen.queryByRole('alert')).not.toBeInTheDocument();
 });
 
-it('says why a run goes no further that has become too large', () => {
+it('explains why a run that has become too large stops', () => {
   const scenario: Scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 5000 } };
   app().openScenario(scenario, { kind: 'custom' });
   render(<LivePicture />);
@@ -73,7 +73,7 @@ const twoLeaders: Scenario = {
   messages: [{ type: 'RequestVoteResponse', from: 'S2', to: 'S3', term: 2, voteGranted: true }],
 };
 
-it('turns loud on a broken safety rule, and leads there', async () => {
+it('shows an alert for a violated safety rule, and links to it', async () => {
   app().openScenario(twoLeaders, { kind: 'custom' });
   render(<LivePicture />);
   act(() => app().jump(['violation'], 1));

@@ -28,7 +28,7 @@ beforeEach(() => {
   localStorage.clear();
 });
 
-it('says at the start of a scene what it shows, and goes to the first stop', async () => {
+it('introduces a scene at its start, and goes to the first stop', async () => {
   await openAt('figure-3-4', 0);
   expect(headline()).toHaveTextContent(/^In this scene Time is divided into terms/);
   await userEvent.click(screen.getByRole('button', { name: 'Start' }));
@@ -37,13 +37,13 @@ it('says at the start of a scene what it shows, and goes to the first stop', asy
   expect(await screen.findByRole('button', { name: en.beat.goOn })).toBeInTheDocument();
 });
 
-it('calls a dropped message by its kind', async () => {
+it('names a dropped message by its kind', async () => {
   await openAt('first-election', 1);
   applyActions({ do: 'drop', message: { from: 1, to: 3, ordinal: 1, copy: 0 } });
   expect(headline()).toHaveTextContent('What if you drop the RequestVote from S1 to S3?');
 });
 
-it('tells the truth about a what-if, offers what helps, and returns to the open question', async () => {
+it('describes a what-if accurately, offers repairs, and returns to the open question', async () => {
   await openAt('two-leaders', 5);
   const asked = headline().textContent;
   applyActions({ do: 'crash', server: 4 });
@@ -57,7 +57,7 @@ it('tells the truth about a what-if, offers what helps, and returns to the open 
   expect(headline().textContent).toBe(asked);
 });
 
-it('ends with what the scene showed and the way to the next one', async () => {
+it('ends with a summary of the scene and a link to the next one', async () => {
   await openAt('old-term-trap', 12);
   expect(headline()).toHaveTextContent(/can still be overwritten/);
   await userEvent.click(screen.getByRole('button', { name: /^Next scene: Which entries are safe/ }));
@@ -81,7 +81,7 @@ it('leads to the next scene of the playlist', async () => {
   act(() => appStore.setState({ view: {} }));
 });
 
-it('takes an answer, plays to where the run decides, and says what is so and why', async () => {
+it('accepts an answer, plays to the deciding event, and shows the result and the reason', async () => {
   await openAt('stale-read', 5);
   expect(document.documentElement).toHaveAttribute('data-asking');
   await userEvent.click(screen.getByRole('button', { name: /^9, because C2 wrote/ }));
@@ -97,7 +97,7 @@ it('takes an answer, plays to where the run decides, and says what is so and why
   expect(persistedAnswers.get()).toEqual({ 'stale-read': { 4: false } });
 });
 
-it('keeps no answer in the browser of somebody who reads a frame', async () => {
+it('does not persist answers when embedded in an iframe', async () => {
   await openAt('stale-read', 5);
   act(() => appStore.setState(({ view }) => ({ view: { ...view, mode: 'embed' } })));
   await userEvent.click(screen.getByRole('button', { name: /^9, because C2 wrote/ }));
@@ -106,7 +106,7 @@ it('keeps no answer in the browser of somebody who reads a frame', async () => {
   act(() => appStore.setState({ view: {} }));
 });
 
-it('asks again where it was asked', async () => {
+it('asks a question again at its original stop', async () => {
   await openAt('old-term-trap', 7);
   const { cursor } = app();
   await userEvent.click(screen.getByRole('button', { name: 'Yes, because it is on a majority' }));
@@ -118,7 +118,7 @@ it('asks again where it was asked', async () => {
   expect(persistedAnswers.get()).toEqual({ 'old-term-trap': { 6: true } });
 });
 
-it('takes an index that is chosen in the logs or by its number', async () => {
+it('accepts an index that is chosen in the logs or by its number', async () => {
   await openAt('figure-3-5', 0);
   const commit = screen.getByRole('button', { name: 'This is my answer' });
   expect(commit).toBeDisabled();
@@ -130,7 +130,7 @@ it('takes an index that is chosen in the logs or by its number', async () => {
   expect(right()).toHaveTextContent('index 7');
 });
 
-it('keeps what was said over a reload', async () => {
+it('persists answers across a reload', async () => {
   await openAt('figure-3-5', 0);
   await userEvent.click(screen.getByRole('button', { name: 'index 5' }));
   await userEvent.click(screen.getByRole('button', { name: 'This is my answer' }));
@@ -140,7 +140,7 @@ it('keeps what was said over a reload', async () => {
 });
 
 it.each(SCENES.filter((_, nth) => nth % caseCount(8, 1) === 0))(
-  'says every text of $id to somebody who only goes on',
+  'shows every text of $id to a reader who only advances',
   async ({ id }) => {
     const { beats = [] } = await openSceneAt(id);
     const words: TextContext = {

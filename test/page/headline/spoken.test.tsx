@@ -48,33 +48,36 @@ const MODES = [
 ] as const;
 
 describe.each(MODES)('on %s', (_, mode, View) => {
-  it.each(['old-term-trap', 'figure-3-5', 'stale-read'])('every stop of %s is told, with its question', async (id) => {
-    const beats = await load(id, mode);
-    const { heard, stop } = listen();
-    render(<View />);
-    await settle();
-    const passed = new Set<StopJson>();
-    for (let nth = 0; nth <= beats.length; nth++) {
-      const beat = getStopAtCursor(app());
-      const last = heard.at(-1) ?? '';
-      if (beat !== null) {
-        passed.add(beat);
-        expect(last).toContain(beat.text.en);
-        expect(last).toContain(beat.question?.en ?? '');
-        for (const choice of beat.choices ?? []) expect(last).toContain(getChoiceText(choice).en);
-      }
-      goToNextStop();
+  it.each(['old-term-trap', 'figure-3-5', 'stale-read'])(
+    'every stop of %s is announced, with its question',
+    async (id) => {
+      const beats = await load(id, mode);
+      const { heard, stop } = listen();
+      render(<View />);
       await settle();
-    }
-    stop();
-    expect(passed.size).toBe(beats.length);
-  });
+      const passed = new Set<StopJson>();
+      for (let nth = 0; nth <= beats.length; nth++) {
+        const beat = getStopAtCursor(app());
+        const last = heard.at(-1) ?? '';
+        if (beat !== null) {
+          passed.add(beat);
+          expect(last).toContain(beat.text.en);
+          expect(last).toContain(beat.question?.en ?? '');
+          for (const choice of beat.choices ?? []) expect(last).toContain(getChoiceText(choice).en);
+        }
+        goToNextStop();
+        await settle();
+      }
+      stop();
+      expect(passed.size).toBe(beats.length);
+    },
+  );
 
   it.each([
     ['old-term-trap', 0, 'No, because x is from an older term'],
     ['figure-3-5', 7, 'index 7'],
     ['stale-read', 0, '7, because it is the last value that S1 has applied'],
-  ])('what the run says to an answer in %s is told, with the reason', async (id, guessed, right) => {
+  ])('the result of an answer in %s is announced, with the reason', async (id, guessed, right) => {
     const beats = await load(id, mode);
     const { heard, stop } = listen();
     render(<View />);
@@ -98,7 +101,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
   });
 });
 
-it('in a room, the answer is told although nobody has given one here', async () => {
+it('in presentation mode, the answer is announced although none was entered', async () => {
   await load('old-term-trap', 'stage');
   const { heard, stop } = listen();
   render(<Room />);

@@ -134,7 +134,7 @@ function momentsAfter(step: number, atUs: number): number[] {
 const SEED = Number(process.env['SEED'] ?? 29);
 
 it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % caseCount(11, 1) === 0))(
-  'after a what-if at each stop of $id the plan rests, the headline is true for ten seconds, and R leads back',
+  'after a what-if at each stop of $id the script is suspended, the headline is true for ten seconds, and R returns',
   async ({ id, nth }) => {
     const dice = new RandomStream(SEED * 1000 + nth);
     const { beats } = await openSceneAt(id);

@@ -49,7 +49,7 @@ it('has a row per server with its numbers, and a cell per entry with its state',
   expect(screen.getByText('x=3 y=7', { selector: 'text' })).toBeInTheDocument();
 });
 
-it('shows what the leader knows and tries', () => {
+it('shows the leader’s matchIndex and nextIndex', () => {
   render(<LogsView />);
   expect(screen.getByRole('img', { name: 'S1 knows match 2 and tries next 3' })).toBeInTheDocument();
   expect(screen.getByRole('img', { name: 'S1 knows match 1 and tries next 2' })).toBeInTheDocument();
@@ -65,7 +65,7 @@ it('shows removed entries as ghosts for one event, and the comparison that remov
   expect(within(row('S3')).queryByRole('gridcell', { name: /removed/ })).toBeNull();
 });
 
-it('goes over the grid by arrows and selects the same entry in every row', async () => {
+it('navigates the grid by arrow keys and selects the same entry in every row', async () => {
   render(<LogsView />);
   act(() =>
     within(row('S1'))
@@ -85,7 +85,7 @@ it('goes over the grid by arrows and selects the same entry in every row', async
   expect(within(row('S2')).getByRole('gridcell', { name: en.logs.empty(4) })).toHaveFocus();
 });
 
-it('draws a screenful of a log of ten thousand entries, its end first', () => {
+it('renders one screenful of a log of ten thousand entries, starting at its end', () => {
   const log = Array.from({ length: 10_000 }, () => 1);
   const long = { ...scenario, servers: ['S1', 'S2', 'S3'].map((id) => ({ id, state: { currentTerm: 1, log } })) };
   render(<LogsView />);
@@ -106,7 +106,7 @@ it('selects a server by its name, and opens its small menu', async () => {
 it.each([
   [false, '2z=22z=9'],
   [true, undefined],
-])('lets overwritten entries fall, unless motion is reduced (%s)', (isReduced, fallen) => {
+])('animates overwritten entries falling, unless motion is reduced (%s)', (isReduced, fallen) => {
   const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
   const { container } = render(<LogsView />);
   seekToFirstEvent('LogTruncated');
@@ -114,7 +114,7 @@ it.each([
   motion.mockRestore();
 });
 
-it('tells nobody what is committed while a question is open', async () => {
+it('hides what is committed while a question is open', async () => {
   await openSceneAt('two-leaders');
   const { container } = render(<LogsView />);
   goToNextStop(3);
@@ -126,7 +126,7 @@ it('tells nobody what is committed while a question is open', async () => {
 
 const badges = () => screen.queryAllByRole('img', { name: /^S1 sends to / });
 
-it('says at the row of each follower how the leader sends to it', async () => {
+it('shows in each follower’s row how the leader sends to it', async () => {
   render(<LogsView />);
   await openSceneAt('pipelining', 'lost', 90);
   expect(badges().map(({ textContent }) => textContent)).toEqual(['probe', 'probe']);

@@ -35,7 +35,7 @@ function messageTarget(): MenuTarget {
 
 beforeEach(() => openDefaultRun({}, HEARTBEATS_MS));
 
-describe('what can be done to a server', () => {
+describe('server commands', () => {
   const server: MenuTarget = { kind: 'server', id: 2 };
   const outcomes: readonly (readonly [id: string, fact: FactType])[] = [
     ['crash', 'Crashed'],
@@ -49,12 +49,12 @@ describe('what can be done to a server', () => {
     ['cutIncoming', 'LinkCut'],
     ['cutOutgoing', 'LinkCut'],
   ];
-  it.each(outcomes)('%s happens', (id, fact) => {
+  it.each(outcomes)('%s takes effect', (id, fact) => {
     find(server, id).run();
     expect(factTypesAtCursor()).toContain(fact);
   });
 
-  it('is undone by its opposite, which takes its place in the menu', () => {
+  it('is undone by its opposite, which replaces it in the menu', () => {
     find(server, 'crash').run();
     find(server, 'restart').run();
     expect(factTypesAtCursor()).toContain('Restarted');
@@ -72,7 +72,7 @@ describe('what can be done to a server', () => {
     expect(world().links.some((link) => link.cut)).toBe(false);
   });
 
-  it('is not possible for a reason, and says it', () => {
+  it('gives the reason when it is disabled', () => {
     find(server, 'crash').run();
     expect(find(server, 'timeOut')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.down });
     expect(find(server, 'healServer')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.notCut });
@@ -85,7 +85,7 @@ describe('what can be done to a server', () => {
     expect(find(server, 'cutOff').enabled).toBe(false);
   });
 
-  it('lets the leader speak up instead of timing out', () => {
+  it('makes the leader send a heartbeat instead of timing out', () => {
     expect(find({ kind: 'server', id: 1 }, 'timeOut').label).toBe(en.menus.heartbeatNow);
     find({ kind: 'server', id: 1 }, 'timeOut').run();
     expect(factTypesAtCursor()).toContain('MessageSent');
@@ -97,7 +97,7 @@ describe('leadership transfer', () => {
 
   beforeEach(() => openDefaultRun({ raft: { leadershipTransfer: true } }, HEARTBEATS_MS));
 
-  it('is on the server that is to lead, and says whom it asks', () => {
+  it('is offered on the target server, and names the leader that it asks', () => {
     expect(find(target, 'takeOver')).toMatchObject({ label: 'Ask S1 to hand over to it', enabled: true });
     find(target, 'takeOver').run();
     expect(factTypesAtCursor()).toContain('TransferStarted');
@@ -105,7 +105,7 @@ describe('leadership transfer', () => {
     expect(find({ kind: 'server', id: 2 }, 'takeOver').enabled).toBe(true);
   });
 
-  it('can be ended on the leader', () => {
+  it('can be aborted on the leader', () => {
     const leader: MenuTarget = { kind: 'server', id: 1 };
     expect(idsOf(leader)).not.toContain('keepLeading');
     find(target, 'takeOver').run();
@@ -114,20 +114,20 @@ describe('leadership transfer', () => {
     expect(factTypesAtCursor()).toContain('TransferAborted');
   });
 
-  it('needs a leader that listens', () => {
+  it('needs a responsive leader', () => {
     find({ kind: 'server', id: 1 }, 'pause').run();
     expect(find(target, 'takeOver').reasonIfNot).toBe(en.menus.why.leaderPaused);
     find({ kind: 'server', id: 1 }, 'crash').run();
     expect(find(target, 'takeOver').reasonIfNot).toBe(en.menus.why.noLeader);
   });
 
-  it('is not there unless it is switched on', () => {
+  it('is not offered unless it is enabled', () => {
     openDefaultRun({}, HEARTBEATS_MS);
     expect(idsOf(target)).not.toContain('takeOver');
   });
 });
 
-describe('what can be done to a link', () => {
+describe('link commands', () => {
   const link: MenuTarget = { kind: 'link', from: 1, to: 3 };
 
   it('cuts one direction, then the other, then heals both', () => {
@@ -142,28 +142,28 @@ describe('what can be done to a link', () => {
   });
 });
 
-describe('what can be done to a message', () => {
+describe('message commands', () => {
   const outcomes: readonly (readonly [id: string, fact: FactType])[] = [
     ['drop', 'MessageLost'],
     ['hold', 'MessageHeld'],
     ['deliver', 'MessageReceived'],
     ['duplicate', 'MessageDuplicated'],
   ];
-  it.each(outcomes)('%s happens', (id, fact) => {
+  it.each(outcomes)('%s takes effect', (id, fact) => {
     const message = messageTarget();
     expect(describeMenuTarget(message, createCommandContext(world(), app()))).toMatch(/^the heartbeat from S1 to S\d$/);
     find(message, id).run();
     expect(factTypesAtCursor()).toContain(fact);
   });
 
-  it('releases what is held', () => {
+  it('releases a held message', () => {
     const message = messageTarget();
     find(message, 'hold').run();
     find(message, 'release').run();
     expect(factTypesAtCursor()).toContain('MessageReleased');
   });
 
-  it('is over when it has arrived', () => {
+  it('are unavailable once the message has arrived', () => {
     const message = messageTarget();
     find(message, 'deliver').run();
     for (const command of commands(message).filter(({ id }) => id !== 'details'))
@@ -171,7 +171,7 @@ describe('what can be done to a message', () => {
   });
 });
 
-describe('what can be done to an entry and to the cluster', () => {
+describe('entry and cluster commands', () => {
   it('finds the first event of an entry', () => {
     const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
     applyActions({ do: 'tell', address: 101, order });
@@ -183,7 +183,7 @@ describe('what can be done to an entry and to the cluster', () => {
     expect(holders.map((host) => host.address)).toEqual([1]);
   });
 
-  it('undoes and redoes, and starts again', () => {
+  it('undoes, redoes and restarts', () => {
     find({ kind: 'server', id: 2 }, 'crash').run();
     find({ kind: 'cluster' }, 'undo').run();
     expect(world().hosts[1]?.up).toBe(true);
@@ -195,7 +195,7 @@ describe('what can be done to an entry and to the cluster', () => {
 });
 
 describe('a link', () => {
-  it('can be shown from its menu, so that the palette reaches it by keys', () => {
+  it('can be shown from its menu, so that the palette reaches it by keyboard', () => {
     const target: MenuTarget = { kind: 'link', from: 1, to: 3 };
     find(target, 'details').run();
     expect(app().selection).toEqual(target);
@@ -205,7 +205,7 @@ describe('a link', () => {
 describe('reading at a server', () => {
   const target: MenuTarget = { kind: 'server', id: 3 };
 
-  it('is offered where reads do not all go by the log', () => {
+  it('is offered if not all reads go through the log', () => {
     expect(idsOf(target)).not.toContain('readHere');
     openDefaultRun({ raft: { reads: 'readIndex' } });
     find(target, 'readHere').run();
@@ -228,7 +228,7 @@ describe('copying the state', () => {
     vi.unstubAllGlobals();
   });
 
-  it('copies the state on show, in the form of its fingerprint', async () => {
+  it('copies the displayed state in the encoding used for its hash', async () => {
     const writeText = vi.fn((_: string) => Promise.resolve());
     vi.stubGlobal('navigator', { clipboard: { writeText } });
     await copy();
@@ -237,7 +237,7 @@ describe('copying the state', () => {
     expect(app().notice?.text).toContain('after event 40');
   });
 
-  it('says so when the browser does not let it', async () => {
+  it('reports when the browser denies clipboard access', async () => {
     vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.reject(new Error('no')) } });
     await copy();
     expect(app().notice?.kind).toBe('problem');

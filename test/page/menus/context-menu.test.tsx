@@ -9,7 +9,7 @@ import { app, factTypesAtCursor, openDefaultRun, serverUpStates } from '../page.
 
 beforeEach(() => openDefaultRun({}, 300));
 
-it('is a menu that the keyboard moves in, and gives the focus back', async () => {
+it('supports keyboard navigation, and restores focus', async () => {
   render(
     <>
       <button type="button">opener</button>
@@ -29,7 +29,7 @@ it('is a menu that the keyboard moves in, and gives the focus back', async () =>
   expect(screen.getByRole('button', { name: 'opener' })).toHaveFocus();
 });
 
-it('pauses at a click, and plays on when the cluster was changed', async () => {
+it('pauses on a click, and resumes after the cluster is changed', async () => {
   const { container } = render(<ContextMenu />);
   act(() => app().play());
   act(() => selectAndOpenMenu({ kind: 'server', id: 3 }, container));
@@ -41,7 +41,7 @@ it('pauses at a click, and plays on when the cluster was changed', async () => {
   expect(app().playing).toBe(true);
 });
 
-it('does what was chosen, and not what is not possible now', async () => {
+it('runs the chosen command, but not a disabled one', async () => {
   render(<ContextMenu />);
   act(() => openMenu({ kind: 'server', id: 3 }, { x: 10, y: 10 }));
   await userEvent.click(screen.getByRole('menuitem', { name: en.menus.groups.connections }));

@@ -58,7 +58,7 @@ it('has at most twelve entries in a menu and five in a small one, and loses no c
   }
 });
 
-it('keeps to that for the processes of every small protocol', async () => {
+it('keeps those limits for the processes of every small protocol', async () => {
   for (const { id } of LIBRARY) {
     if ((await openSceneAt(id)).lesson === undefined) continue;
     goToNextStop(2);
@@ -66,7 +66,7 @@ it('keeps to that for the processes of every small protocol', async () => {
   }
 });
 
-it('offers what undoes a change in the place of that change', () => {
+it('replaces a command with its opposite in the same position', () => {
   openDefaultRun({}, 300);
   const server = { kind: 'server', id: 3 } as const;
   const link = { kind: 'link', from: 1, to: 3 } as const;
@@ -77,10 +77,13 @@ it('offers what undoes a change in the place of that change', () => {
   expect(labels(link).slice(0, 2)).toEqual([menus.healBoth, menus.healAll]);
 });
 
-it.each(['off', 'single'] as const)('adds a server from the empty ground, with membership changes %s', (membership) => {
-  openDefaultRun({ raft: { membership } }, 300);
-  const add = small({ kind: 'cluster' })[2];
-  if (add !== undefined && 'run' in add) add.run();
-  expect(listServerAddresses(world())).toHaveLength(6);
-  expect(app().cursor.step === 0).toBe(membership === 'off');
-});
+it.each(['off', 'single'] as const)(
+  'adds a server from the background menu, with membership changes %s',
+  (membership) => {
+    openDefaultRun({ raft: { membership } }, 300);
+    const add = small({ kind: 'cluster' })[2];
+    if (add !== undefined && 'run' in add) add.run();
+    expect(listServerAddresses(world())).toHaveLength(6);
+    expect(app().cursor.step === 0).toBe(membership === 'off');
+  },
+);

@@ -18,7 +18,7 @@ function counts(): Record<string, string> {
 
 const findSummary = () => screen.findByText(/^(?:Half|In none)/);
 
-it('withholds what would answer the question of its scene, and then counts with the times of the scene', async () => {
+it('hides the answer to its scene’s question, and then computes with the scene’s times', async () => {
   await openSceneAt('election-timeout', 't30');
   render(<PicturePanel />);
   expect(await screen.findByText('The runs come when the question is answered.')).toBeInTheDocument();
@@ -31,7 +31,7 @@ it('withholds what would answer the question of its scene, and then counts with 
   expect(counts()).toEqual({ 1: '110', 2: '75', 3: '11', 4: '3', 5: '1', nobody: '0' });
 });
 
-it('counts anew for another timeout and another latency, stops and goes on', async () => {
+it('recomputes for another timeout and latency, and can be stopped and resumed', async () => {
   await openSceneAt('first-election');
   act(() => setSceneDiagram(app().scenario, 'elections'));
   render(<PicturePanel />);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import ProcessesView from '../../../src/page/protocols/processes-view.tsx';
 import { openSceneAt, seekToMs } from '../page.tsx';
 
-it('says at each event what was chosen, and gives the alarm when there are two values', async () => {
+it('shows the chosen value at each event, and an alert when there are two', async () => {
   await openSceneAt('paxos', 'off');
   render(<ProcessesView />);
   expect(screen.getByText('No value is chosen yet.')).toBeInTheDocument();

@@ -7,7 +7,7 @@ import { app, goToNextStop, openSceneAt, timeline, world } from '../page.tsx';
 
 const commandsOf = (id: number) => listMenuCommands({ kind: 'server', id }, createCommandContext(world(), app()));
 
-it('offers a node outside the ring of Chord to join, and a node inside to look up every key', async () => {
+it('offers a join for a node outside the Chord ring, and a lookup of every key for a node inside', async () => {
   await openSceneAt('chord', null, 10);
   expect(commandsOf(7).map(({ label }) => label)).toContain('Join the ring through N4');
   expect(commandsOf(7).map(({ label }) => label)).not.toContain('Join the ring through N2');

@@ -17,7 +17,7 @@ const rows = () =>
         .join(' '),
     );
 
-it('grows with the cursor, marks the event on show, and leads to the others', async () => {
+it('grows with the cursor, marks the current event, and links to the others', async () => {
   render(<PicturePanel />);
   expect(await screen.findByText('Nothing has happened yet.')).toBeInTheDocument();
   seekToMs(80);
@@ -38,7 +38,7 @@ it('grows with the cursor, marks the event on show, and leads to the others', as
   expect(rows()).toHaveLength(3);
 });
 
-it('keeps the rule of terms back until the scene has asked for it', async () => {
+it('hides the rule for terms until the scene has asked about it', async () => {
   render(<PicturePanel />);
   expect(await screen.findByRole('columnheader', { name: 'Raft’s term' })).toBeInTheDocument();
   seekToMs(80);

@@ -11,7 +11,7 @@ function executedLines(title: string): readonly string[] {
     .map((line) => line.textContent.replace(', taken: ', ' | ').trim());
 }
 
-it('shows the short rule first, Raft’s lines when the question is over, and where the two part', async () => {
+it('shows the short rule first, Raft’s lines after the question, and where the two diverge', async () => {
   await openSceneAt('request-vote-slide', 'off');
   render(<PicturePanel />);
   expect(await screen.findByRole('region', { name: 'The short rule' })).toBeInTheDocument();
@@ -33,7 +33,7 @@ it('shows the short rule first, Raft’s lines when the question is over, and wh
   expect(screen.getByRole('heading', { name: 'The short rule this run' })).toBeInTheDocument();
 });
 
-it('goes with the cursor: the second request is refused by the short rule alone', async () => {
+it('follows the cursor: only the short rule refuses the second request', async () => {
   await openSceneAt('request-vote-slide', 'lost');
   render(<PicturePanel />);
   goToNextStop(2);

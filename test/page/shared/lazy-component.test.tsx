@@ -25,7 +25,7 @@ afterEach(async () => {
   vi.restoreAllMocks();
 });
 
-it('says in its place that it did not come, and comes when the network is back', async () => {
+it('shows an inline error if it fails to load, and loads when the network is back', async () => {
   const Logs = createLazyComponent('All logs');
   render(
     <>
@@ -42,7 +42,7 @@ it('says in its place that it did not come, and comes when the network is back',
   expect(screen.queryByText(/could not be loaded/)).toBeNull();
 });
 
-it('tries at once when somebody asks for it', async () => {
+it('retries immediately on request', async () => {
   const Events = createLazyComponent('All events');
   render(<Events />);
   const button = await screen.findByRole('button', { name: 'Try now' });
@@ -51,14 +51,14 @@ it('tries at once when somebody asks for it', async () => {
   expect(await screen.findByText('All events')).toBeInTheDocument();
 });
 
-it('offers to load the page again where the host has the page, but not this part of it', async () => {
+it('offers a reload if the host serves the page but not this chunk', async () => {
   vi.stubGlobal('fetch', () => Promise.resolve({ ok: true }));
   const Old = createLazyComponent('A part of an old version');
   render(<Old />);
   expect(await screen.findByRole('button', { name: 'Reload the page' })).toBeInTheDocument();
 });
 
-it('says what is missing when the network neither brings it nor fails', async () => {
+it('reports what is missing when the request hangs', async () => {
   vi.useFakeTimers();
   let arrive = (): void => undefined;
   const Slow = lazyComponent(
@@ -77,7 +77,7 @@ it('says what is missing when the network neither brings it nor fails', async ()
   });
 });
 
-it('takes no other part with it when it cannot be drawn, and is drawn again', async () => {
+it('contains a render error without affecting other components, and renders again', async () => {
   vi.spyOn(console, 'error').mockImplementation(() => undefined); // React logs every error that it catches.
   let isBroken = true;
   const Picture = () => {

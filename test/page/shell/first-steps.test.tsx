@@ -30,7 +30,7 @@ function playUntilText(pattern: RegExp): void {
 
 const press = (name: RegExp) => userEvent.click(screen.getByRole('button', { name }));
 
-it('leads through a crash, a restart, a command and a cut, and says what each one showed', async () => {
+it('guides through a crash, a restart, a command and a cut, and explains each result', async () => {
   openFirst();
   expect(statusText()).toBe('S1 leads. If it crashes, which server takes over?');
   act(() => app().act({ do: 'crash', server: 1 }));
@@ -50,7 +50,7 @@ it('leads through a crash, a restart, a command and a cut, and says what each on
   expect([app().firstVisit, app().source]).toMatchObject([false, { id: 'same-log' }]);
 });
 
-it('takes a click on a follower as a bet, crashes the leader, and says whether the bet was won', async () => {
+it('treats a click on a follower as a bet, crashes the leader, and reports whether the bet was won', async () => {
   openFirst();
   const outcomes = new Set<boolean>();
   for (let round = 0; round < 8; round++) {
@@ -69,7 +69,7 @@ it('takes a click on a follower as a bet, crashes the leader, and says whether t
   expect(outcomes.size).toBe(2);
 });
 
-it('says that no server can win when a majority is down, and offers to restart one', async () => {
+it('reports that no server can win when a majority is down, and offers to restart one', async () => {
   openFirst();
   act(() => app().act({ do: 'crash', server: 2 }));
   expect(statusText()).toBe('S1 still reaches 4 of 5 servers. That is a majority, so it goes on leading.');

@@ -12,7 +12,7 @@ const { cluster, logs, spaceTime, events, details, all } = en.shell;
 const shown = () => [...document.querySelectorAll('.region')].map((region) => region.getAttribute('aria-label'));
 const press = (name: string) => userEvent.click(screen.getByRole('button', { name }));
 
-it('shows the cluster alone, and beside it the logs where logs are the subject', async () => {
+it('shows only the cluster, plus the logs in scenes about logs', async () => {
   await openSceneAt('split-vote');
   render(<LivePicture />);
   expect(shown()).toEqual([cluster]);
@@ -22,7 +22,7 @@ it('shows the cluster alone, and beside it the logs where logs are the subject',
   expect(shown()).toEqual([cluster]);
 });
 
-it('opens four panels with one press, keeps them for the next scene, and hides them from a room', async () => {
+it('opens four panels with one press, keeps them for the next scene, and hides them in presentation mode', async () => {
   openDefaultRun();
   render(<LivePicture />);
   await press(all);
@@ -35,7 +35,7 @@ it('opens four panels with one press, keeps them for the next scene, and hides t
   expect(shown()).toEqual([cluster, logs]);
 });
 
-it('brings a panel to the front that shares its place with another one', async () => {
+it('brings a panel to the front of the slot that it shares with another', async () => {
   openDefaultRun();
   render(<LivePicture layout="laptop" />);
   await press(all);
@@ -48,7 +48,7 @@ it.each([
   [{ closed: ['spaceTime'] }, [logs, details]],
   [{ closed: [], first: 'details' }, [details]],
   [{ open: 7 }, []],
-])('reads what a browser has kept as %j', (kept, panels) => {
+])('reads the persisted value %j', (kept, panels) => {
   localStorage.setItem('raftlight.panels', JSON.stringify(kept));
   openDefaultRun();
   render(<LivePicture />);

@@ -9,7 +9,7 @@ import { app, openDefaultRun } from '../page.tsx';
 
 beforeEach(() => openDefaultRun({}, 300));
 
-it('says that a rule is broken on purpose, for as long as one is', async () => {
+it('shows a notice while a rule is broken on purpose', async () => {
   render(<TopBar />);
   expect(screen.queryByText('Not Raft:')).not.toBeInTheDocument();
   act(() => app().changeScenario((scenario) => ({ ...scenario, broken: ['voteTwice', 'longerLogWins'] })));
@@ -20,7 +20,7 @@ it('says that a rule is broken on purpose, for as long as one is', async () => {
   await waitFor(() => expect(screen.queryByText('Not Raft:')).not.toBeInTheDocument());
 });
 
-it('leads to sharing and to the menu', async () => {
+it('opens sharing and the menu', async () => {
   render(<TopBar />);
   await userEvent.click(screen.getByRole('button', { name: en.topbar.share }));
   expect(openDialogStore.getState()).toEqual({ kind: 'share' });

@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 
 describe('the space-time diagram', () => {
-  it('has a lane for every host, clients first, and says what it shows', () => {
+  it('has a lane for every host, clients first, and a description', () => {
     render(<SpaceTimeView />);
     const lanes = screen.getAllByRole('button', { name: /^Lane of / }).map((lane) => lane.getAttribute('aria-label'));
     expect(lanes[0]).toBe('Lane of C1');
@@ -26,7 +26,7 @@ describe('the space-time diagram', () => {
     expect(screen.getByRole('group', { name: /^0\.000 to .* messages/ })).toBeDefined();
   });
 
-  it('selects a lane’s host, goes along its events by keys, and from lane to lane', async () => {
+  it('selects a lane’s host, and navigates along and between lanes by keyboard', async () => {
     render(<SpaceTimeView />);
     const lane = screen.getByRole('button', { name: /^Lane of S2/ });
     await userEvent.click(lane);
@@ -54,7 +54,7 @@ describe('the space-time diagram', () => {
     expect(app().cursor.atUs).toBe(90_000);
   });
 
-  it('shows the whole run when asked to, and lit the messages of the step', async () => {
+  it('shows the whole run on request, and highlights the messages of the step', async () => {
     const { container } = render(<SpaceTimeView />);
     const before = container.querySelectorAll('.st-tick')[1]?.textContent;
     await userEvent.setup().click(screen.getByRole('button', { name: en.spacetime.wholeRun }));
@@ -64,7 +64,7 @@ describe('the space-time diagram', () => {
     expect(container.querySelector('.st-lit')?.getAttribute('d')).toMatch(/^M/);
   });
 
-  it('opens the menu of a message at a moment when it is under way', () => {
+  it('opens the menu of a message at a moment when it is in flight', () => {
     const { container } = render(<SpaceTimeView />);
     const arrival = timeline().nearest(0, ['delivered'], 1) ?? 0;
     seekStep(arrival);
@@ -83,7 +83,7 @@ describe('the space-time diagram', () => {
     });
   });
 
-  it('shows causes and effects, and logical clocks, by its own controls', async () => {
+  it('has its own controls for causes and effects and for logical clocks', async () => {
     const { container } = render(<SpaceTimeView />);
     await userEvent.click(screen.getByRole('button', { name: en.spacetime.causes, pressed: false }));
     expect(container.querySelectorAll('.st-cone, .st-cone-future')).toHaveLength(2);
@@ -93,7 +93,7 @@ describe('the space-time diagram', () => {
     expect(container.querySelector('.st-stamps')).toHaveTextContent('(1,0,0,0,0)');
   });
 
-  it('shows a room neither controls nor the future', () => {
+  it('hides the controls and the future in presentation mode', () => {
     const { container } = render(<SpaceTimeView />);
     seekStep(0);
     expect(container.querySelector('.st-slants')).not.toBeEmptyDOMElement();

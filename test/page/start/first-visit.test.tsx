@@ -21,7 +21,7 @@ beforeEach(() => {
   vi.resetModules();
 });
 
-it('shows the recorded start exactly as the engine does, and goes on from there', async () => {
+it('shows the prerecorded start exactly as the engine does, and continues from there', async () => {
   const { appStore, takeOver, drawn } = await firstVisit();
   const recorded = drawn();
   // Five servers, a client and the responses to four heartbeats.
@@ -34,7 +34,7 @@ it('shows the recorded start exactly as the engine does, and goes on from there'
   expect(appStore.getState().cursor.step).toBe(14);
 });
 
-it('does what was clicked before the engine was there as soon as it is', async () => {
+it('applies a click made before the engine has loaded as soon as it loads', async () => {
   const { appStore, takeOver, drawn } = await firstVisit();
   const ready = takeOver();
   for (const _ of ['a click', 'an impatient one']) act(() => appStore.getState().act({ do: 'crash', server: 1 }));
@@ -45,7 +45,7 @@ it('does what was clicked before the engine was there as soon as it is', async (
   expect(drawn()[1]).toContain('S1, crashed');
 });
 
-it('goes on with the engine before a panel that has asked for it earlier is drawn', async () => {
+it('switches to the engine before rendering a panel that requested it earlier', async () => {
   const { appStore, takeOver } = await firstVisit();
   const { loadEngine } = await import('../../../src/page/state/load-engine.ts');
   // The prerecorded start has no list of applied actions.

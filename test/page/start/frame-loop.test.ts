@@ -7,7 +7,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('tells the playhead how long ago the frame before was, and asks for none while nothing moves', () => {
+it('passes the time since the previous frame to the playhead, and requests no frames while idle', () => {
   const waiting: FrameRequestCallback[] = [];
   vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
   const draw = (now: number): void => waiting.shift()?.(now);

@@ -20,7 +20,7 @@ afterEach(() => {
   closeDialog();
 });
 
-it('finds things also while somebody searches elsewhere, and leaves the letters to them', async () => {
+it('opens the palette from another search field, which keeps plain letter keys', async () => {
   render(<input type="search" />);
   await userEvent.type(screen.getByRole('searchbox'), 'k');
   expect(openDialogStore.getState()).toBeNull();
@@ -28,7 +28,7 @@ it('finds things also while somebody searches elsewhere, and leaves the letters 
   expect(openDialogStore.getState()).toEqual({ kind: 'palette' });
 });
 
-it('does nothing for letters that are written for a window while it is being loaded', async () => {
+it('ignores letters typed for a dialog that is still loading', async () => {
   await userEvent.keyboard('{Control>}k{/Control}?');
   expect(openDialogStore.getState()).toEqual({ kind: 'palette' });
   closeDialog();

@@ -9,7 +9,7 @@ beforeEach(() => {
   localStorage.clear();
 });
 
-it('takes over what was chosen in another tab, with its language', async () => {
+it('adopts the preferences chosen in another tab, including the language', async () => {
   await loadMessages('zh-Hans');
   resetAppStore(defaultScenario);
   onTestFinished(syncPreferencesAcrossTabs());

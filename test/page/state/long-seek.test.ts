@@ -11,8 +11,8 @@ beforeEach(() => {
   resetAppStore({ raftlight: 1, seed: 10, servers: 5, clients: 1 });
 });
 
-describe('a long way', () => {
-  it('is played in slices with progress, and ends where it should', () => {
+describe('a long seek', () => {
+  it('runs in time slices with progress, and ends at its target', () => {
     state().seekStep(120_000);
     expect(state().progress).toBe(0);
     appStore.playhead.frame(16);
@@ -21,7 +21,7 @@ describe('a long way', () => {
     expect(state().cursor.step).toBe(120_000);
   });
 
-  it('takes no longer for a frame than a frame may take, however slow the steps are', () => {
+  it('stays within the frame budget, however slow the steps are', () => {
     let nowMs = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 20));
     state().seekStep(500_000);
@@ -46,7 +46,7 @@ describe('a long way', () => {
   });
 });
 
-it('a session holds the actions of a scenario once, and still gives each branch its own', () => {
+it('a session stores the actions of a scenario once, and restores each branch’s own', () => {
   const actions = [{ at: 777, do: 'crash', server: 'S2' }] as const;
   state().openScenario({ ...state().scenario, actions }, { kind: 'custom' });
   state().seekTime(900_000);

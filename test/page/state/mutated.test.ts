@@ -72,7 +72,7 @@ async function check(nth: number): Promise<OpenLinkResult['kind']> {
 }
 
 it.each(Array.from({ length: PARTS }, (_, part) => part))(
-  'a link or file that was changed on its way opens or says why not (part %d)',
+  'a corrupted link or file opens or reports why not (part %d)',
   async (part) => {
     const outcomes = new Set<string>();
     for (let nth = part; nth < CASES; nth += PARTS) outcomes.add(await check(nth));

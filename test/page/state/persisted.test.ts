@@ -36,7 +36,7 @@ it('adds to what another tab has written in the meantime', () => {
   appStore.getState().setPreferences({ theme: 'system', singleKeys: true });
 });
 
-it('tells who shows it of what another tab writes', () => {
+it('notifies subscribers of writes from another tab', () => {
   const listener = vi.fn();
   const stop = persistedUserPlaylist.subscribe(listener);
   writeFromOtherTab('raftlight.playlist', 'ring');
@@ -45,7 +45,7 @@ it('tells who shows it of what another tab writes', () => {
   stop();
 });
 
-it('belongs to the folder of the page, and begins with what all pages of the host once shared', () => {
+it('is scoped to the page’s folder, and starts from the legacy host-wide value', () => {
   localStorage.setItem('raftlight.playlist', 'lease');
   history.replaceState(null, '', '/course-a/index.html');
   persistedUserPlaylist.update((list) => [...list, { id: 'bully', variant: null }]);
@@ -54,7 +54,7 @@ it('belongs to the folder of the page, and begins with what all pages of the hos
   expect(persistedUserPlaylist.get().map(({ id }) => id)).toEqual(['lease']);
 });
 
-it('holds for this visit where nothing can be stored', () => {
+it('lasts for this visit if storage is unavailable', () => {
   vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
   });

@@ -63,8 +63,8 @@ function distinctStops(seen: readonly string[]): string[] {
 
 const MAX_PRESSES = 2_000;
 
-describe('the lecture of ninety minutes', () => {
-  it('is given from its first stop to its last by one key, and no stop is left out', { timeout: 120_000 }, async () => {
+describe('the ninety-minute lecture', () => {
+  it('advances from its first stop to its last with one key, and skips none', { timeout: 120_000 }, async () => {
     const wanted = await lecture();
     expect(wanted.length).toBeGreaterThan(80);
     await openPlaylist(LECTURE_PLAYLIST);
@@ -74,7 +74,7 @@ describe('the lecture of ninety minutes', () => {
     expect(distinctStops(seen)).toEqual(wanted);
   });
 
-  it('tells an answer first, and then what the stop at which it was decided has to say', async () => {
+  it('reveals an answer first, and then the text of the stop at which it was decided', async () => {
     await openSceneByRef({ id: 'how-many-may-die', variant: null });
     const now = (): string => {
       const { told } = appStore.getState();
@@ -100,7 +100,7 @@ describe('the lecture of ninety minutes', () => {
     expect(getLastReachedStop(appStore.getState())).toBe(appStore.getState().scenario.beats?.[1]);
   });
 
-  it('comes back to the same stop from what a reload keeps, at every stop', { timeout: 120_000 }, async () => {
+  it('restores every stop from the state that survives a reload', { timeout: 120_000 }, async () => {
     await openPlaylist(LECTURE_PLAYLIST.slice(17, 20), 0);
     const seen = new Set<string>();
     for (let nth = 0; nth < 120; nth++) {
@@ -166,7 +166,7 @@ describe('a playlist', () => {
     expect(describePosition()).toBe(wanted);
   });
 
-  it('opens the next scene once, however often the key is pressed until it is there', async () => {
+  it('opens the next scene once, however often the key is pressed while it loads', async () => {
     await openPlaylist(LIST);
     const last = (await listStops('best-leader')).pop();
     for (let nth = 0; nth < 60 && describePosition() !== last; nth++) await press(advanceScene);
@@ -181,7 +181,7 @@ describe('a playlist', () => {
     expect(appStore.getState().source).toMatchObject({ id: 'old-term-trap' });
   });
 
-  it('stands in the address of its scenes, not in that of others, until it is left', async () => {
+  it('appears in the URL of its own scenes only, until it is left', async () => {
     await openPlaylist(LIST);
     expect(await buildLinkHash()).toBe('#/scene/best-leader?list=best-leader,old-term-trap/off');
     await openSceneByRef({ id: 'same-log', variant: null });

@@ -4,7 +4,7 @@ import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { appStore } from '../../../src/page/state/store.ts';
 import { resetAppStore } from '../reset-store.ts';
 
-it('tells whether the moment of a scene is the one that was sent', async () => {
+it('detects whether the moment of a scene matches the one that was shared', async () => {
   resetAppStore({ raftlight: 1, servers: 3 });
   expect(await openUrlHash('#/scene/first-election?s=12')).toEqual({ kind: 'fine' });
   const hash = await buildLinkHash();
@@ -33,7 +33,7 @@ it('opens links to a run that a scene no longer plays in the variant that still 
   expect(await shown(`old-term-trap?${place}`)).toEqual([null, 150]);
 });
 
-it('goes from each stop to the next one, also where a stop shows what is done at its time', async () => {
+it('goes from each stop to the next, even if a stop shows an action scheduled at its time', async () => {
   resetAppStore({ raftlight: 1, servers: 3 });
   await openUrlHash('#/scene/old-term-trap');
   const { scenario } = appStore.getState();

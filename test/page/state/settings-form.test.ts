@@ -6,7 +6,7 @@ import { runTimeline } from '../../run-timeline.ts';
 
 const PLAIN: Scenario = { raftlight: 1, servers: 3 };
 
-it('sends a steady load, which is the only thing it changes when it is taken away again', () => {
+it('adds a steady load, and removing it restores the original actions', () => {
   const loaded = withSettings(PLAIN, { ...getScenarioSettings(PLAIN), load: 50 }, []);
   expect(getScenarioSettings(loaded).load).toBe(50);
   const run = runTimeline(loaded, { atUs: 2_000_000 });
@@ -15,7 +15,7 @@ it('sends a steady load, which is the only thing it changes when it is taken awa
   expect(withSettings(loaded, { ...getScenarioSettings(loaded), load: 0 }, []).actions).toEqual([]);
 });
 
-it('adds an empty server after those that have a state of their own', () => {
+it('adds an empty server after those with an explicit initial state', () => {
   expect(withAnotherServer(defaultScenario)).toMatchObject({ servers: 6 });
   expect(withAnotherServer(defaultScenario).title, 'it says five').toBeUndefined();
   const named: Scenario = { raftlight: 1, servers: [{ id: 'S1', label: 'a' }] };

@@ -38,7 +38,7 @@ async function frames(hash: string, each: (nth: number) => void = () => undefine
   return [await opening, count];
 }
 
-describe('a link that takes long', () => {
+describe('a link that is slow to open', () => {
   const chosen = packed(
     {
       scenario: { raftlight: 1, servers: 9 },
@@ -48,7 +48,7 @@ describe('a link that takes long', () => {
     2,
   );
 
-  it('with many chosen steps lets the page draw between them, and opens', async () => {
+  it('with many chosen steps lets the page render between them, and opens', async () => {
     const [outcome, count] = await frames(chosen);
     expect(outcome).toEqual({ kind: 'differs', step: 0 });
     expect(count).toBeGreaterThan(100);
@@ -56,7 +56,7 @@ describe('a link that takes long', () => {
     expect(appStore.getState().progress).toBeNull();
   });
 
-  it('can be stopped, and the page stays as it is', async () => {
+  it('can be cancelled, leaving the page unchanged', async () => {
     const { scenario } = appStore.getState();
     const [outcome, count] = await frames(chosen, (nth) => nth === 10 && appStore.getState().stopProgress());
     expect(outcome).toMatchObject({ kind: 'badLink', problem: { kind: 'stopped' } });
@@ -64,14 +64,14 @@ describe('a link that takes long', () => {
     expect(appStore.getState().scenario).toBe(scenario);
   });
 
-  it('with a far step goes there in frames, and says nothing wrong when it is stopped', async () => {
+  it('with a distant step seeks across frames, and shows no false message when cancelled', async () => {
     const far = packed({ scenario: { raftlight: 1, servers: 3 }, step: 1_000_000_000 }, 1);
     const [outcome] = await frames(far, (nth) => nth === 3 && appStore.getState().stopProgress());
     expect(outcome).toEqual({ kind: 'fine' });
     expect(appStore.getState().cursor.step).toBe(currentTimeline(appStore.getState()).steps);
   });
 
-  it('with more messages than anybody could look at ends where there are too many', async () => {
+  it('with too many messages stops where the limit is reached', async () => {
     const scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 60_000 } };
     const [outcome] = await frames(packed({ scenario, step: 900_000 }, 1));
     expect(outcome).toEqual({ kind: 'fine' });

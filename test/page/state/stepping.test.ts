@@ -15,7 +15,7 @@ beforeEach(() => {
 const cursor = (): number => appStore.getState().cursor.step;
 const hostAt = (step: number): number | null => currentTimeline(appStore.getState()).index.server(step);
 
-it('steps over what others do, to the next event of the host on show or of the one that is selected', () => {
+it('steps over other hosts’ events to the next event of the current or selected host', () => {
   appStore.getState().seekStep(1);
   const candidate = hostAt(1);
   stepOver();
@@ -29,7 +29,7 @@ it('steps over what others do, to the next event of the host on show or of the o
   expect(hostAt(cursor())).toBe(other);
 });
 
-it('steps out to the first answer to what was sent', () => {
+it('steps out to the first response to a sent message', () => {
   appStore.getState().seekStep(1);
   stepOut();
   const [first] = currentTimeline(appStore.getState()).eventsOf(cursor());
@@ -40,7 +40,7 @@ it('steps out to the first answer to what was sent', () => {
   });
 });
 
-it('says so when nothing comes back', () => {
+it('reports when there is no response', () => {
   resetAppStore({ raftlight: 1, servers: 3, timers: { frozen: true } });
   stepOut();
   expect([cursor(), appStore.getState().notice?.text]).toEqual([0, en.shell.noSuchEventAhead]);

@@ -45,7 +45,7 @@ beforeEach(() => {
 describe('branches', () => {
   const act = (): void => state().act({ do: 'crash', server: 1 });
 
-  it('opens an edited run beside the old one, at the same time and played as far, and undo takes it back', () => {
+  it('opens an edited run beside the old one, at the same time and simulated as far, and undo reverts it', () => {
     state().seekStep(60);
     act();
     state().seekStep(150);
@@ -63,7 +63,7 @@ describe('branches', () => {
     expect(state().branches).toHaveLength(1);
   });
 
-  it('drops a branch that is not on show; what left it leaves its parent now', () => {
+  it('removes a branch that is not displayed, and reparents its children', () => {
     state().seekStep(100);
     state().seekStep(40);
     act();
@@ -84,7 +84,7 @@ describe('branches', () => {
 });
 
 describe('another branch', () => {
-  it('is shown where it was left', () => {
+  it('is shown at its previous cursor position', () => {
     state().seekStep(60);
     state().seekStep(40);
     state().act({ do: 'crash', server: 1 });
@@ -98,7 +98,7 @@ describe('another branch', () => {
   });
 });
 
-describe('playing', () => {
+describe('playback', () => {
   it.each([10, 16.7, 33, 100])('ends in the same run at %d ms a frame', (frameMs) => {
     state().setSpeed(1);
     playFor(1900, frameMs);
@@ -111,7 +111,7 @@ describe('playing', () => {
     expect(hashAtStep()).toBe(played);
   });
 
-  it('moves nobody but the moving parts in a frame without a step', () => {
+  it('notifies only frame listeners in a frame without a step', () => {
     state().setSpeed(0.01);
     let updates = 0;
     let frames = 0;
@@ -127,7 +127,7 @@ describe('playing', () => {
     stop();
   });
 
-  it('stands still while paused', () => {
+  it('does not advance while paused', () => {
     playFor(50, 16);
     const { displayUs } = appStore.playhead;
     appStore.playhead.frame(1000);
@@ -135,7 +135,7 @@ describe('playing', () => {
     expect(appStore.playhead.isMoving).toBe(false);
   });
 
-  it('stops at a broken promise', () => {
+  it('stops at a safety violation', () => {
     resetAppStore({ ...SCENARIO, servers: 3, broken: ['replyBeforeDurable'], disks: { writeMs: 5 } });
     state().setSpeed(1);
     state().play();
@@ -171,7 +171,7 @@ describe('breakpoints', () => {
     return host?.state.kind === 'server' && host.state.raft.role === 'leader';
   };
 
-  it('are run to, forward beyond what was played, and back', () => {
+  it('can be run to, forward beyond the simulated steps, and backward', () => {
     state().setBreakpoints([at('S1.commitIndex > 99'), at('any(role == "leader")')]);
     runToBreakpointHit(1);
     const { step } = state().cursor;
@@ -183,7 +183,7 @@ describe('breakpoints', () => {
     expect(state().cursor.step).toBe(step);
   });
 
-  it('stop a run that is being played, where the condition becomes true or an event meets it', () => {
+  it('stop playback where the condition becomes true or an event matches it', () => {
     state().setSpeed(1);
     state().setBreakpoints([at('event.type == "RoleChanged"')]);
     state().play();
@@ -194,7 +194,7 @@ describe('breakpoints', () => {
     for (let before = 1; before < step; before++) expect(factsAt(before)).not.toContain('RoleChanged');
   });
 
-  it('stop from the hit on that is asked for, run to and played', () => {
+  it('stop from the requested hit count on, when run to and during playback', () => {
     state().setBreakpoints([at('event.type == "VoteDecided"', 3)]);
     runToBreakpointHit(1);
     const { step } = state().cursor;
@@ -210,7 +210,7 @@ describe('breakpoints', () => {
     expect([state().cursor.step, state().notice?.text]).toEqual([step, labels.noneBefore]);
   });
 
-  it('a long search goes on frame by frame, says how far it is, and can be stopped', () => {
+  it('a long search continues frame by frame, reports progress, and can be stopped', () => {
     tickMs = 5;
     state().setBreakpoints([at('event.type == "OperationFinished"')]);
     runToBreakpointHit(1);
@@ -227,7 +227,7 @@ describe('breakpoints', () => {
     expect(state().notice?.text).toBe(labels.noneAhead);
   });
 
-  it('say so when none is on or none is hit, and the cursor stays', () => {
+  it('report when none is enabled or hit, and leave the cursor unchanged', () => {
     runToBreakpointHit(1);
     expect(state().notice?.text).toBe(labels.noneOn);
     state().setBreakpoints([at('S1.currentTerm > 900')]);
@@ -240,7 +240,7 @@ describe('breakpoints', () => {
     expect(state().notice?.text).toBe(labels.noneOn);
   });
 
-  it('a jump that finds nothing says so too', () => {
+  it('a jump that finds nothing reports that too', () => {
     state().jump(['violation'], 1);
     finishGlide();
     expect(state().notice?.text).toBe(en.shell.noSuchEventAhead);
@@ -248,7 +248,7 @@ describe('breakpoints', () => {
 });
 
 describe('stepping', () => {
-  it('glides to the next step, and back lands on the one before', () => {
+  it('animates to the next step, and stepping back lands on the previous one', () => {
     state().stepForward();
     appStore.playhead.frame(160);
     expect(state().cursor.step).toBe(0);
@@ -263,13 +263,13 @@ describe('stepping', () => {
     expect(state().cursor.step).toBe(2);
   });
 
-  it('says so when nothing is left to happen', () => {
+  it('reports when no steps are left', () => {
     resetAppStore({ ...SCENARIO, timers: { frozen: true } });
     state().stepForward();
     expect(state().notice?.text).toBe(en.shell.nothingLeft);
   });
 
-  it('jumps to kinds of steps, playing on where it has to', () => {
+  it('jumps to kinds of steps, simulating further if necessary', () => {
     state().jump(['roleChanged'], 1);
     expect(factsAt(state().cursor.step)).toContain('RoleChanged');
     const first = state().cursor.step;
@@ -292,8 +292,8 @@ describe('stepping', () => {
   });
 });
 
-describe('acting', () => {
-  it('at the live end needs no branch, and undo takes it back', () => {
+describe('applying an action', () => {
+  it('at the live end needs no branch, and undo reverts it', () => {
     state().seekStep(40);
     const before = stateHash(currentTimeline(state()).worldAt(40));
     state().act({ do: 'crash', server: 1 });
@@ -330,7 +330,7 @@ describe('acting', () => {
     expect(factsAt(31)).toContain('Crashed');
   });
 
-  it('with several actions at once is one thing to undo', () => {
+  it('with several actions at once is a single undo step', () => {
     state().seekStep(30);
     state().act({ do: 'cut', from: 1, to: 2 }, { do: 'cut', from: 1, to: 3 });
     expect(state().cursor.step).toBe(32);
@@ -350,7 +350,7 @@ describe('acting', () => {
 });
 
 describe('a session', () => {
-  it('comes back with all branches, the cursor and the same states', () => {
+  it('is restored with all branches, the cursor and the same states', () => {
     state().seekStep(120);
     state().seekStep(60);
     state().act({ do: 'crash', server: 1 });
@@ -368,13 +368,13 @@ describe('a session', () => {
     expect(state().cursor.step).toBe(60);
   });
 
-  it('of something else is refused', () => {
+  it('with invalid content is rejected', () => {
     for (const kept of [{ session: 1, branches: [] }, 'x', null, undefined]) expect(restoreSession(kept)).toBeNull();
   });
 });
 
-describe('a file with a question that cannot be read', () => {
-  it('is not opened, and the place is named', async () => {
+describe('a file with an unparsable question', () => {
+  it('is not opened, and the error location is reported', async () => {
     const choices = ['leader(S1)', 'leadr(S2)'].map((holds) => ({ says: { en: 'x' }, holds }));
     const beats = [{ at: 0, text: { en: '' }, question: { en: 'Who?' }, choices }];
     const opening = await openScenarioFile(new File([JSON.stringify({ ...SCENARIO, beats })], 'mine.json'));

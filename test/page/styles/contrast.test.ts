@@ -105,12 +105,12 @@ describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
     );
   });
 
-  it('lines that say something have a contrast of 3', () => {
+  it('meaningful lines have a contrast of 3', () => {
     const octagon = product(page, ['--violation-surface'], ['--surface-page']);
     expect(findPairsBelow(3, [...product(page, MARKS, MARK_GROUNDS), ...octagon])).toEqual([]);
   });
 
-  it('the colour of a term, or the casing around it, has a contrast of 3', () => {
+  it('the colour of a term, or its outline, has a contrast of 3', () => {
     const ground = resolveCssColour(page, '--surface-page');
     const casing = contrastRatio(resolveCssColour(page, '--casing'), ground);
     const faint = TERMS.filter((term) => contrastRatio(resolveCssColour(page, `--term-${term}`), ground) < 3);
@@ -118,7 +118,7 @@ describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
     expect(faint.length).toBeLessThan(8);
   });
 
-  it('what a room reads has a contrast of 7', () => {
+  it('text in presentation mode has a contrast of 7', () => {
     const read = product(room, ['--text', '--text-2', '--text-3', '--accent-text'], SURFACES);
     expect(
       findPairsBelow(7, [
@@ -133,7 +133,7 @@ describe.each<Theme>(['light', 'dark'])('%s', (theme) => {
   });
 });
 
-it('there is no colour in the views that these lists do not know', () => {
+it('these lists cover every colour in the views', () => {
   const known = new Set(['--t', '--on', '--uncommitted-tint', ...TEXTS, ...MARKS, ...FAINT, ...PAIRS.flat()]);
   // A QR code is dark on light in both themes.
   const unknown = listComponentCssRules().flatMap(({ file, selector, declarations }) =>

@@ -10,7 +10,7 @@ import { app, applyActions, openDefaultRun, openSceneAt, seekToMs, timeline } fr
 
 beforeEach(() => openDefaultRun());
 
-it('steps forward and back, and says where it is', async () => {
+it('steps forward and back, and shows the position', async () => {
   render(<PlaybackBar />);
   await userEvent.click(screen.getByRole('button', { name: en.transport.stepForward }));
   await userEvent.click(screen.getByRole('button', { name: en.transport.stepForward }));
@@ -28,7 +28,7 @@ it('plays and pauses with one button that changes its name', async () => {
   expect(app().playing).toBe(false);
 });
 
-it('is a slider that arrows, pages, Home and End move', async () => {
+it('is a slider that responds to the arrow keys, Page Up, Page Down, Home and End', async () => {
   seekToMs(800);
   const last = app().cursor.step;
   render(<PlaybackBar />);
@@ -59,7 +59,7 @@ it('shows all stops of a scene without playing its run, and goes to each by a cl
   }
 });
 
-it('shows no term that comes after an open question', async () => {
+it('hides terms that follow an open question', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
   const asked = beats.findLastIndex(({ question }) => question !== undefined);
   render(<PlaybackBar />);
@@ -69,7 +69,7 @@ it('shows no term that comes after an open question', async () => {
   expect(all('.scrub-term').length).toBeGreaterThan(shown);
 });
 
-it('keeps the plan in a what-if, and its stops lead back to the scene', async () => {
+it('keeps the scene’s stops in a what-if, and they lead back to the scene', async () => {
   const { beats = [] } = await openSceneAt('old-term-trap');
   render(<PlaybackBar />);
   clickStop(1);

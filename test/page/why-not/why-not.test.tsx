@@ -47,7 +47,7 @@ async function conditions(): Promise<readonly string[]> {
   return [...(list?.children ?? [])].map((item) => item.querySelector('p')?.textContent ?? '');
 }
 
-it('says in one sentence why a server does not lead, and then what it takes, in order', async () => {
+it('explains in one sentence why a server is not the leader, then lists the conditions in order', async () => {
   const other = currentLeaderId() === 1 ? 2 : 1;
   askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   const region = await answer();
@@ -59,7 +59,7 @@ it('says in one sentence why a server does not lead, and then what it takes, in 
   expect(said[3]).toMatch(new RegExp(`^missing: S${other} would need 3 of 5 votes\\. .* would be enough\\.`));
 });
 
-it('does what would make a condition true, and answers anew', async () => {
+it('applies the action that would make a condition true, and updates the answer', async () => {
   const other = currentLeaderId() === 1 ? 2 : 1;
   applyActions({ do: 'crash', server: other });
   askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
@@ -70,7 +70,7 @@ it('does what would make a condition true, and answers anew', async () => {
   expect((await conditions())[2]).toMatch(/^holds: The election timer .* has run out/);
 });
 
-it('says since when, and goes there', async () => {
+it('shows since when a condition has held, and jumps there', async () => {
   const other = currentLeaderId() === 1 ? 2 : 1;
   applyActions({ do: 'crash', server: other });
   const { step } = app().cursor;
@@ -82,7 +82,7 @@ it('says since when, and goes there', async () => {
   expect(await answer()).toHaveTextContent(`S${other} has crashed.`);
 });
 
-it('names the voters without which an entry is not committed, and tells when it is after all', async () => {
+it('names the voters that an entry needs to commit, and reports when it does commit', async () => {
   const id = currentLeaderId();
   const others = [1, 2, 3, 4, 5].filter((other) => other !== id);
   applyActions(...others.slice(0, 2).map((server) => ({ do: 'crash', server }) as const));
@@ -102,7 +102,7 @@ it('names the voters without which an entry is not committed, and tells when it 
   expect(await answer()).toHaveTextContent('The entry at index 1, term 1, is committed.');
 });
 
-it('tells a client what its answer waits for', async () => {
+it('shows what a client’s response is waiting for', async () => {
   const id = currentLeaderId();
   applyActions({ do: 'cut', from: id, to: CLIENT });
   applyActions({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
@@ -125,7 +125,7 @@ it('explains a refused vote where it was refused', async () => {
   );
 });
 
-it('is asked by a key about what is selected, and closed by Esc or another selection', async () => {
+it('opens by a key for the selection, and closes on Esc or another selection', async () => {
   onTestFinished(installKeyboardShortcuts());
   select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
   await userEvent.keyboard('w');
@@ -139,7 +139,7 @@ it('is asked by a key about what is selected, and closed by Esc or another selec
   expect(screen.queryByRole('region', { name: en.whyNot.region })).toBeNull();
 });
 
-it('says so where nothing is open', async () => {
+it('reports when nothing is pending', async () => {
   onTestFinished(installKeyboardShortcuts());
   await userEvent.keyboard('w');
   await screen.findByRole('complementary');

@@ -17,7 +17,7 @@ import {
 
 beforeEach(() => openDefaultRun({}, 300));
 
-it('sends a command, and says what is wrong with one', async () => {
+it('sends a command, and reports an invalid one', async () => {
   await renderDialog({ kind: 'command', client: null, server: 1 }, 'Send a command');
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
   await replaceFieldText(field, 'put x{Enter}');
@@ -29,7 +29,7 @@ it('sends a command, and says what is wrong with one', async () => {
   expect(member?.kind === 'server' && member.machine.contents.get('x')).toBe(7);
 });
 
-it('holds the moment while a command is written in place of the example, and plays on afterwards', async () => {
+it('pauses while a command is typed over the example, and resumes afterwards', async () => {
   act(() => app().play());
   const { cursor } = app();
   await renderDialog({ kind: 'command', client: null, server: 1 }, 'Send a command');
@@ -39,7 +39,7 @@ it('holds the moment while a command is written in place of the example, and pla
   expect(app().playing).toBe(true);
 });
 
-it('holds the moment that is being shared', async () => {
+it('pauses at the moment that is being shared', async () => {
   act(() => app().play());
   await renderDialog({ kind: 'share' }, en.dialogs.share.title);
   expect(app().playing).toBe(false);
@@ -47,7 +47,7 @@ it('holds the moment that is being shared', async () => {
   expect(app().playing).toBe(true);
 });
 
-it('splits the network, and says before who can still elect a leader', async () => {
+it('partitions the network, and previews which group can still elect a leader', async () => {
   const dialog = await renderDialog({ kind: 'partition' }, 'Split the network');
   expect(dialog).toHaveTextContent('S1, S2: 2 of 5, not enough to elect a leader');
   await userEvent.click(screen.getByRole('radio', { name: 'S3, Group A' }));
@@ -57,7 +57,7 @@ it('splits the network, and says before who can still elect a leader', async () 
   expect(cut).toBe(2 * 3 * 2);
 });
 
-it('starts again with other settings; undo brings the run back', async () => {
+it('restarts with other settings, and undo restores the run', async () => {
   const dialog = await renderDialog({ kind: 'settings' }, 'Cluster settings');
   const servers = within(dialog).getByRole('textbox', { name: en.dialogs.settings.servers });
   await replaceFieldText(servers, '12');
@@ -86,7 +86,7 @@ it('changes one direction of a link', async () => {
   expect(links[hosts.length]?.lossPpm).toBe(0);
 });
 
-it('finds an action by its words and does it', async () => {
+it('finds an action by text and runs it', async () => {
   await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   await userEvent.type(screen.getByRole('combobox'), 's4 crash');
   expect(screen.getAllByRole('option')[0]).toHaveTextContent('S4: Crash');
@@ -94,7 +94,7 @@ it('finds an action by its words and does it', async () => {
   expect(world().hosts[3]?.up).toBe(false);
 });
 
-it('is there again when it is asked for right after Esc', async () => {
+it('reopens when requested right after Esc', async () => {
   const dialog = await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   fireEvent(dialog, new Event('cancel', { cancelable: true }));
   expect(screen.queryByRole('combobox')).toBeNull();
@@ -103,7 +103,7 @@ it('is there again when it is asked for right after Esc', async () => {
   expect(screen.getByRole('combobox')).toBeVisible();
 });
 
-it('gives way to the window that was chosen in it', async () => {
+it('is replaced by the dialog that was chosen in it', async () => {
   await renderDialog({ kind: 'palette' }, 'Find a scene, event or action');
   await userEvent.type(screen.getByRole('combobox'), 'cluster settings{Enter}');
   expect(await screen.findByRole('dialog', { name: en.dialogs.settings.title })).toBeInTheDocument();
@@ -143,7 +143,7 @@ it.each([
   expect(await getFirstPaletteResult(written)).toMatch(new RegExp(`^${found}`));
 });
 
-it('finds first what is called as it was written, before what has the same letters in other words', () => {
+it('ranks exact name matches above matches inside other words', () => {
   const called = (label: string) => ({ id: label, label, about: '', enabled: true, run: () => undefined });
   const items = ['A server writes its vote, as in a scene', 'Write a scene'].map(called);
   const found = searchPaletteItems(items, 'write a scene', app()).found.map(({ label }) => label);
@@ -169,7 +169,7 @@ it('makes a link to this moment', async () => {
   await expect.poll(() => (link as HTMLInputElement).value).toMatch(/#\/run\//);
 });
 
-it('reads a file again that is chosen again, as after a correction', async () => {
+it('rereads a file that is chosen again, as after a correction', async () => {
   await renderDialog({ kind: 'share' }, 'Share this moment');
   let written = '{ "raftlight": 1, "servers": 99 }';
   const file = new File([], 'mine.json', { type: 'application/json' });
@@ -182,7 +182,7 @@ it('reads a file again that is chosen again, as after a correction', async () =>
   await expect.poll(() => app().source).toEqual({ kind: 'file', name: 'mine.json' });
 });
 
-it('asks how to read, but only when something is read', async () => {
+it('offers a read mode only for read commands', async () => {
   await renderDialog({ kind: 'command', client: null, server: 1 }, 'Send a command');
   expect(screen.queryByRole('combobox', { name: en.dialogs.command.read })).not.toBeInTheDocument();
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });

@@ -33,7 +33,7 @@ function findOverlappingTexts(marks: readonly FigureMark[]): string[] {
 }
 
 describe.each(SAMPLE_SCENE_MOMENTS)('%s at %i ms', (id, atMs) => {
-  it('gives the same bytes whether the run was played further or not', async () => {
+  it('produces the same bytes whether or not the run was simulated further', async () => {
     const scenario = await loadTestScene(id);
     const alone = createFigureInputAt(scenario, atMs);
     const played = createFigureInputAt(scenario, atMs, 700_000);
@@ -47,7 +47,7 @@ describe.each(SAMPLE_SCENE_MOMENTS)('%s at %i ms', (id, atMs) => {
   it.each([
     ['as it is saved', {}],
     ['as a filmstrip has it', { room: 400 }],
-  ])('has room for every text, %s: none leaves the picture or covers another', async (_, size) => {
+  ])('fits every text, %s: none overflows the picture or overlaps another', async (_, size) => {
     const subject = { ...createFigureInputAt(await loadTestScene(id), atMs), ...size };
     for (const [view, draw] of Object.entries(FIGURE_BUILDERS)) {
       const { width, height, marks } = draw(subject);
@@ -61,7 +61,7 @@ describe.each(SAMPLE_SCENE_MOMENTS)('%s at %i ms', (id, atMs) => {
   });
 });
 
-it('draws the places of a ring of identifiers where no node is with dots', async () => {
+it('draws the empty positions of an identifier ring as dots', async () => {
   const svg = FIGURE_EXPORTERS.svg(createFigureInputAt(await loadTestScene('chord'), 10), {
     view: 'cluster',
     theme: 'light',
@@ -69,14 +69,14 @@ it('draws the places of a ring of identifiers where no node is with dots', async
   expect(svg.match(/<circle[^>]*stroke-dasharray/g)).toHaveLength(5);
 });
 
-it('has the events of a small protocol on its lanes, with the stamps that the scene is about', async () => {
+it('draws the events of a small protocol on its lanes, with the timestamps that the scene is about', async () => {
   const { marks } = FIGURE_BUILDERS.diagram(createFigureInputAt(await loadTestScene('vector-clocks'), 80));
   const words = collectTexts(marks).map(({ text }) => text);
   const events = ['a (1,0,0)', 'b (2,0,0)', 'c (2,1,0)', 'd (2,2,0)', 'e (0,0,1)', 'f (2,2,2)'];
   expect(words).toEqual(expect.arrayContaining([...events, 'm1', 'm2']));
 });
 
-it('keeps the words of messages apart that meet or follow each other', async () => {
+it('keeps the labels of crossing or consecutive messages apart', async () => {
   const whole = createFigureInputAt(await loadTestScene('two-proposers'), 250);
   for (let atUs = 20_000; atUs < 250_000; atUs += 2500) {
     const { marks } = FIGURE_BUILDERS.cluster({ ...whole, atUs, step: whole.timeline.index.stepAt(atUs) });
@@ -93,7 +93,7 @@ it('draws whom the processes of a small protocol know', async () => {
   expect(await pathsOf('who-has-the-file'), 'a line from each of eight machines to the index').toBe(8);
 });
 
-it('leads the road of a message to its word, which can stand beside it', async () => {
+it('extends the path of a message to its label, which may be offset', async () => {
   const { marks } = buildClusterFigure(createFigureInputAt(await loadTestScene('two-proposers'), 150));
   const ends = marks.flatMap((mark) => (mark.kind === 'path' ? [/L([^L]*)$/.exec(mark.d)?.[1]] : []));
   const words = marks.flatMap((mark) => (mark.kind === 'group' && isLabelledMessage(mark.marks) ? [mark] : []));

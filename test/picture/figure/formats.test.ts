@@ -19,7 +19,7 @@ function named() {
 
 const LIGHT = { view: 'logs', theme: 'light' } as const;
 
-describe('a name stays a name', () => {
+describe('a name is escaped', () => {
   it('in SVG', () => {
     const svg = FIGURE_EXPORTERS.svg(named(), LIGHT);
     const drawing = new DOMParser().parseFromString(svg, 'image/svg+xml');
@@ -51,7 +51,7 @@ describe('a name stays a name', () => {
   });
 });
 
-it('tells LaTeX what the letters of a name need', () => {
+it('declares the LaTeX support that the characters of a name need', () => {
   const texOf = (label: string): string => {
     const read = parseScenario({ raftlight: 1, servers: [{ id: 'S1', label }] });
     return read.ok ? FIGURE_EXPORTERS.tex(createFigureInputAt(read.value, 1), LIGHT) : '';
@@ -61,7 +61,7 @@ it('tells LaTeX what the letters of a name need', () => {
   expect(texOf('Oslo')).not.toMatch(/fontenc|XeLaTeX/);
 });
 
-it('lists no heartbeats, also where they are lost, but other lost messages', () => {
+it('omits heartbeats, even lost ones, but lists other lost messages', () => {
   const actions = [{ at: 400, do: 'partition', groups: [['S1', 'S2'], ['S3']] }];
   const read = parseScenario({ raftlight: 1, servers: 3, timers: { scriptMs: { S1: [50] } }, actions });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
@@ -70,7 +70,7 @@ it('lists no heartbeats, also where they are lost, but other lost messages', () 
   expect(list).not.toContain('S1 → S3');
 });
 
-it('says in every format that a run with a broken rule is not Raft', () => {
+it('notes in every format that a run with a broken rule is not Raft', () => {
   const read = parseScenario({ raftlight: 1, servers: 3, broken: ['voteTwice'] });
   if (!read.ok) throw new Error(JSON.stringify(read.error));
   const subject = createFigureInputAt(read.value, 400);
@@ -95,7 +95,7 @@ it('has the colours of the page', () => {
   }
 });
 
-it('draws the picture of the manual; after a change of its looks, run this test with -u', async () => {
+it('draws the picture in the manual; after a visual change, run this test with -u', async () => {
   const subject = createFigureInputAt(await loadTestScene('repairing-logs'), 20);
   await expect(FIGURE_EXPORTERS.svg(subject, LIGHT)).toMatchFileSnapshot('../../../docs/repairing-logs.svg');
 });

@@ -26,7 +26,7 @@ it('counts an entry as committed by index and term, not by index alone', () => {
   expect(isEntryCommitted(null, 1, 1)).toBe(false);
 });
 
-it('still knows what was committed where a snapshot has taken the place of the entries', () => {
+it('still knows what was committed after a snapshot has replaced the entries', () => {
   const before = { log: log(1, 2, 2), index: 2, before: null };
   const fact = { log: log(1, 2, 2).discardTo(2), index: 3, before };
   expect([1, 2, 3].map((index) => isEntryCommitted(fact, index, log(1, 2, 2).termAt(index) ?? 0))).toEqual([

@@ -39,7 +39,7 @@ function findLayoutProblems(options: LogViewOptions, box: Size): string[] {
   ]);
 }
 
-it('has room for every word at every stop of every scene, from the smallest box on', async () => {
+it('fits every label at every stop of every scene, down to the smallest box', async () => {
   const troubles = new Set<string>();
   for (const file of readdirSync('src/scenes').filter((name) => name.endsWith('.json'))) {
     const { scenario, timeline, stops } = await simulateSceneToLastStop(file.replace('.json', ''));
@@ -70,7 +70,7 @@ it.each([
   [3, 98],
   [9, 999],
   [7, 9950],
-])('folds the equal beginning of %i logs of %i entries, and keeps their numbers apart', (count, equal) => {
+])('collapses the common prefix of %i logs of %i entries, and keeps their numbers apart', (count, equal) => {
   const options = longLogs(count, equal);
   for (const box of BOXES) {
     const { first, last } = drawLogs(options, box).grid;

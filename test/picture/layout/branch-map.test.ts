@@ -8,10 +8,10 @@ const SPANS = [
   { id: 4, parent: 2, forkUs: 500, endUs: 700 },
 ];
 
-describe('the map of branches', () => {
+describe('the branch map', () => {
   const map = layOutBranchMap(SPANS, 320, 40);
 
-  it('has a line for each branch below the one it left, the later fork nearer to it', () => {
+  it('has a line for each branch below its parent, with later forks nearer to it', () => {
     expect(map.lines.map(({ id, row }) => [id, row])).toEqual([
       [1, 0],
       [3, 1],
@@ -21,14 +21,14 @@ describe('the map of branches', () => {
     expect(map.height).toBe(160);
   });
 
-  it('puts time on one scale for all of them', () => {
+  it('uses one time scale for all branches', () => {
     const [main, late] = map.lines;
     expect(main).toMatchObject({ startX: 10, endX: 310 });
     expect(late?.startX).toBe(map.xOf(600));
     expect(late?.endX).toBe(310);
   });
 
-  it('lets every line begin on its parent and never run upwards', () => {
+  it('starts every line on its parent and never runs upwards', () => {
     for (const { path, row, id } of map.lines) {
       const parent = map.lines.find((line) => line.id === SPANS.find((span) => span.id === id)?.parent);
       const begin = Number(/^M[\d.]+ ([\d.]+)/.exec(path)?.[1]);

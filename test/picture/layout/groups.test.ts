@@ -15,7 +15,7 @@ const SERVERS = [1, 2, 3, 4, 5];
 const apart = (groups: readonly (readonly number[])[]) => (from: number, to: number) =>
   groups.some((group) => group.includes(from) && group.includes(to));
 
-it('finds who can still talk to whom', () => {
+it('finds the groups of connected servers', () => {
   expect(findConnectedGroups(SERVERS, () => true)).toEqual([[1, 2, 3, 4, 5]]);
   expect(
     findConnectedGroups(
@@ -32,12 +32,12 @@ it('finds who can still talk to whom', () => {
   expect(findConnectedGroups(SERVERS, () => false)).toEqual([[1], [2], [3], [4], [5]]);
 });
 
-it('counts one open direction, and ways over others, as talking', () => {
+it('counts one-way and indirect links as connected', () => {
   const chain = (from: number, to: number) => to === from + 1;
   expect(findConnectedGroups(SERVERS, chain)).toEqual([[1, 2, 3, 4, 5]]);
 });
 
-it('moves servers only where their groups lie crosswise', () => {
+it('moves servers only if their groups interleave', () => {
   expect(
     orderServersOnRing(SERVERS, [
       [1, 2],
@@ -75,7 +75,7 @@ it.each([
   ['1|245|3', ['circle', 'circle']],
   ['12|3|45', ['line', 'circle']],
   ['12|3456789', ['line']],
-])('parts %s by cuts that cross no server: %j', (partition, shapes) => {
+])('separates %s with cuts that cross no server: %j', (partition, shapes) => {
   const scene = layOutPartition(partition);
   const cuts = buildPartitionLines(scene);
   expect(cuts.map(({ isCircle }) => (isCircle ? 'circle' : 'line'))).toEqual(shapes);
@@ -94,7 +94,7 @@ it('has each group on its own side of the line', () => {
   expect(sides.map((side) => side === sides[0])).toEqual([true, false, false, false, true]);
 });
 
-it('tells which group lies under a dropped server', () => {
+it('finds the group under a dropped server', () => {
   const places = [
     [
       { x: 0, y: 0 },

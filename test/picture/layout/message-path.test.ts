@@ -11,7 +11,7 @@ const A = { x: 0, y: 0 };
 const B = { x: 100, y: 0 };
 const options = { trimStart: 10, trimEnd: 20, aside: 8 };
 
-it('begins and ends off its ends, and runs on the right side', () => {
+it('starts and ends clear of its endpoints, and runs on the right side', () => {
   const road = createMessagePath(A, B, options);
   expect(road.start).toEqual({ x: 10, y: 8 });
   expect(road.end).toEqual({ x: 80, y: 8 });
@@ -25,7 +25,7 @@ it('gives each direction its own lane', () => {
   expect(createMessagePath(A, B, { ...options, aside: 0 }).start.y).toBe(0);
 });
 
-it('stays between its ends, and points ahead, where they leave no room', () => {
+it('stays between its endpoints, and points forward, when they are too close', () => {
   const road = createMessagePath(A, B, { trimStart: 70, trimEnd: 50, aside: 0 });
   expect(road.length).toBe(0);
   expect(road.start.x).toBeCloseTo(60);
@@ -42,7 +42,7 @@ it('bends around a point, from one end to the other', () => {
   expect(formatTravelledPath(road, 0.5)).toContain('Q');
 });
 
-it('knows what stands in the way', () => {
+it('detects obstacles', () => {
   expect(isLineObstructed(A, B, [{ x: 50, y: 12 }], 15)).toBe(true);
   expect(isLineObstructed(A, B, [{ x: 50, y: 18 }], 15)).toBe(false);
   expect(isLineObstructed(A, B, [{ x: 130, y: 0 }], 15)).toBe(false);

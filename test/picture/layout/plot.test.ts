@@ -3,7 +3,7 @@ import { buildStepPlotPath, timeToPlotX } from '../../../src/picture/layout/plot
 
 const SIZE = { width: 100, height: 20 };
 
-test('a plot goes in steps, as high as the numbers are, to the end of the run', () => {
+test('a plot is a step function, scaled to its values, up to the end of the run', () => {
   const path = buildStepPlotPath(
     [
       { atUs: 0, value: 0 },
@@ -16,7 +16,7 @@ test('a plot goes in steps, as high as the numbers are, to the end of the run', 
   expect(timeToPlotX(SIZE, 1000, 250)).toBe(25);
 });
 
-test('flags lie below and above, other values on levels of their own, and a constant at the bottom', () => {
+test('booleans are drawn at the bottom and top, other values on their own levels, and a constant at the bottom', () => {
   const of = (...values: (string | boolean | null)[]): string =>
     buildStepPlotPath(
       values.map((value, nth) => ({ atUs: nth * 500, value })),

@@ -22,7 +22,7 @@ function boxes(ring: RingLayout) {
 }
 
 describe.each(SIZES)('a ring in $width x $height', (size) => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('holds %i servers inside, none over another', (count) => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('fits %i servers without overlap', (count) => {
     const ring = layOutRing(size, count);
     const paper = { x: 0, y: 0, ...size };
     expect(ring.places).toHaveLength(count);
@@ -34,7 +34,7 @@ describe.each(SIZES)('a ring in $width x $height', (size) => {
     });
   });
 
-  it.each([3, 5, 7, 9])('keeps three clients inside and off %i servers', (count) => {
+  it.each([3, 5, 7, 9])('keeps three clients inside and clear of %i servers', (count) => {
     const ring = layOutRing(size, count);
     for (const place of positionClients(ring, 3)) {
       const box = clientBox(place, ring);

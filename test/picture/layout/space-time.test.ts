@@ -26,7 +26,7 @@ function change(atUs: number, term: number): LaneChange {
 }
 
 describe('the frame', () => {
-  it('gives a time back for the place of that time', () => {
+  it('maps the position of a time back to that time', () => {
     fc.assert(
       fc.property(fc.integer({ min: 100_000, max: 600_000 }), (us) => {
         expect(Math.abs(xToTime(frame, timeToX(frame, us)) - us)).toBeLessThanOrEqual(26);
@@ -34,13 +34,13 @@ describe('the frame', () => {
     );
   });
 
-  it('puts the lanes under each other in the order given, inside of the drawing', () => {
+  it('stacks the lanes in the given order, inside the drawing', () => {
     const ys = frame.addresses.map((address) => getLaneY(frame, address));
     expect(ys).toEqual([...ys].sort((a, b) => a - b));
     expect(ys.every((y) => y > 0 && y < frame.bottom)).toBe(true);
   });
 
-  it('names round times inside of the window', () => {
+  it('labels round times inside the time window', () => {
     for (const us of getTimeAxisTicks(frame)) {
       expect(us % 10_000).toBe(0);
       expect(us).toBeGreaterThanOrEqual(100_000);
@@ -59,7 +59,7 @@ describe('bands', () => {
     }
   });
 
-  it('leave out what is out of sight', () => {
+  it('omit what is not visible', () => {
     expect(getLaneSegments(frame, [change(0, 1), change(50_000, 2), change(700_000, 3)], 1, 900_000)).toHaveLength(1);
   });
 });
@@ -84,15 +84,15 @@ describe('finding a message by a point', () => {
   });
   const slants = [slant(0), slant(100)];
 
-  it('takes the nearest within reach, and tells whether its tip is meant', () => {
+  it('picks the nearest within reach, and reports whether its tip was hit', () => {
     expect(findNearestMessageLine(slants, { x: 104, y: 8 }, 8)).toEqual({ slant: slants[1], nearEnd: false });
     expect(findNearestMessageLine(slants, { x: 36, y: 92 }, 8)).toEqual({ slant: slants[0], nearEnd: true });
     expect(findNearestMessageLine(slants, { x: 70, y: 10 }, 8)).toBeNull();
   });
 });
 
-describe('the outline of what is known', () => {
-  it('reaches on each lane to the moment known, and to the left edge where nothing is', () => {
+describe('the outline of the causal past', () => {
+  it('extends on each lane to the last known moment, or to the left edge if there is none', () => {
     const outline = buildCausalConePath(frame, new Map([[1, 300_000]]), 'past');
     expect(outline).toContain(`L${timeToX(frame, 300_000)} ${getLaneY(frame, 1)}`);
     expect(outline).toContain(`L${frame.left} ${getLaneY(frame, 2)}`);
@@ -102,7 +102,7 @@ describe('the outline of what is known', () => {
 });
 
 describe('following the cursor', () => {
-  it('moves only when the cursor leaves the window, and then has it in sight', () => {
+  it('moves only when the cursor leaves the time window, and then keeps it visible', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 10_000_000 }),
@@ -121,8 +121,8 @@ describe('following the cursor', () => {
   });
 });
 
-describe('what is too close together to be drawn one by one', () => {
-  it('is bars, the highest where there is most, and dots that cannot be told apart are one', () => {
+describe('events too dense to draw individually', () => {
+  it('become bars whose height shows the density, and indistinguishable dots are merged', () => {
     const path = buildDensityBarsPath(frame, 1, [0, 1, 4, 0], 4);
     const bars = [...path.matchAll(/v-([\d.]+)/g)].map(([, height]) => Number(height));
     expect(bars).toHaveLength(2);

@@ -9,7 +9,7 @@ const truths = [
   { step: 21, holds: false },
 ];
 
-it('has a piece for each stretch, and cuts it at the edges', () => {
+it('has a segment for each interval, clipped at the edges', () => {
   expect(getTruthIntervals(truths, 50, false, x, { left: 0, right: 100 })).toEqual([
     { from: 20, to: 40 },
     { from: 42, to: 100 },
@@ -18,7 +18,7 @@ it('has a piece for each stretch, and cuts it at the edges', () => {
   expect(getTruthIntervals(truths, 50, false, x, { left: 60, right: 70 })).toEqual([{ from: 60, to: 70 }]);
 });
 
-it('draws as one what cannot be told apart, and a single step wide enough to be seen', () => {
+it('merges indistinguishable segments, and draws a single step wide enough to be seen', () => {
   const flips = Array.from({ length: 10_000 }, (_, step) => ({ step, holds: step % 2 === 0 }));
   const pieces = getTruthIntervals(flips, 10_000, true, (step) => step / 100, { left: 0, right: 100 });
   expect(pieces).toHaveLength(1);

@@ -126,12 +126,12 @@ describe('the check itself', () => {
     ['TargetCaughtUp', 'transfer', null],
   ];
 
-  it.each(ESSENTIAL_EVENTS)('misses a %s that is left out of %s %s', async (type, id, variant) => {
+  it.each(ESSENTIAL_EVENTS)('detects a %s that is removed from %s %s', async (type, id, variant) => {
     const steps = (await stepsOf(id, variant)).filter(({ events }) => events.some(({ fact }) => fact.type === type));
     expect(steps.flatMap((taken) => findUnexplainedChanges(without(taken, [type]))).length).toBeGreaterThan(0);
   });
 
-  it('sees a decision that its values do not give, and a rule that is not broken', async () => {
+  it('detects a decision that does not follow from its values, and a rule that is not broken', async () => {
     const steps = await stepsOf('old-term-trap');
     const seen = new Set<string>();
     for (const taken of steps) {
@@ -150,7 +150,7 @@ describe('the check itself', () => {
     expect(seen.size).toBeGreaterThan(8);
   });
 
-  it('sees a value that was not the one compared', async () => {
+  it('detects a value that was not the one compared', async () => {
     const steps = await stepsOf('committing-own-term');
     const commit = steps.find(({ events }) =>
       events.some(({ fact }) => fact.type === 'CommitDecided' && fact.to > fact.from),
@@ -171,7 +171,7 @@ describe('the check itself', () => {
     expect(findUnexplainedChanges(commit)).toEqual([]);
   });
 
-  it('sees a log that is not what its events say, and a message that nobody sent', async () => {
+  it('detects a log that contradicts its events, and a message that was never sent', async () => {
     const steps = await stepsOf('old-term-trap');
     const grows = steps.find(({ events }) => events.some(({ fact }) => fact.type === 'EntriesAppended'));
     if (grows === undefined) throw new Error('nothing is appended');

@@ -3,14 +3,14 @@ import { getQueryCompletions } from '../../../src/run/query/complete.ts';
 
 const words = (source: string): readonly string[] => getQueryCompletions(source, source.length, 3).words;
 
-it('offers what a question can begin with', () => {
+it('suggests what a query can begin with', () => {
   expect(words('')).toEqual(expect.arrayContaining(['leader(', 'count(', 'time', 'event', 'S1', 'S3']));
   expect(words('')).not.toContain('S4');
   expect(words('')).not.toContain('commitIndex');
   expect(words('le')).toEqual(['leader(']);
 });
 
-it('offers a thing’s own fields after a dot, however it was come by', () => {
+it('suggests an object’s fields after a dot, whatever expression produced it', () => {
   expect(words('S1.comm')).toEqual(['commitIndex']);
   expect(words('S1.log.')).toContain('lastTerm');
   expect(words('leader(S2) && S1.log[2].')).toEqual(['term', 'command']);
@@ -19,7 +19,7 @@ it('offers a thing’s own fields after a dot, however it was come by', () => {
   expect(words('nobody.')).toEqual([]);
 });
 
-it('offers the words that a value can be, the safety rules, and what a claim begins with', () => {
+it('suggests the possible values of a field, the safety rules, and the keywords of a claim', () => {
   expect(words('event.type == "RoleCh')).toEqual(['"RoleChanged"']);
   expect(words('event.message == ')).toContain('"AppendEntriesRequest"');
   expect(words('count(role == "lea')).toEqual(['"leader"']);
@@ -31,7 +31,7 @@ it('offers the words that a value can be, the safety rules, and what a claim beg
   expect(getQueryCompletions('always lea', 10, 3, true).words).toEqual(['leader(']);
 });
 
-it('offers bare fields where a server is meant, and replaces only the word at the caret', () => {
+it('suggests bare fields in a server context, and replaces only the word at the caret', () => {
   expect(words('count(ro')).toEqual(['role']);
   expect(words('any(currentTerm == max(cu')).toEqual(['currentTerm']);
   expect(getQueryCompletions('S1.comm >= 3', 7, 3)).toEqual({ from: 3, words: ['commitIndex'] });

@@ -22,8 +22,8 @@ const CONDITIONS = [
 
 const TIMELINES = [2, 9, 17].map((seed) => runTimeline(runSwarm(seed).spec, { steps: 800 }));
 
-describe('steps that are passed over', () => {
-  it.each(CONDITIONS)('hold no event that meets %s', (source) => {
+describe('skipped steps', () => {
+  it.each(CONDITIONS)('contain no event that matches %s', (source) => {
     const query = read(source);
     let passed = 0;
     for (const timeline of TIMELINES) {
@@ -44,7 +44,7 @@ describe('steps that are passed over', () => {
     expect(passed).toBeGreaterThan(100);
   });
 
-  it('are none where the parts are joined by or, or asked otherwise', () => {
+  it('do not occur for disjunctions or negations', () => {
     for (const source of ['event.server == S1 || event.server == S2', '!(event.server == S1)', 'event.server != S1']) {
       expect(read(source).narrowed).toEqual({ server: null, kinds: null });
     }

@@ -37,7 +37,7 @@ function answer(source: string): unknown {
   return parsed.query.read({ nowUs: 1500, step: 7, hosts: start.hosts, event: null, broken: [] });
 }
 
-describe('a question', () => {
+describe('a query', () => {
   it.each([
     ['leader(S1)', true],
     ['logsDiffer', true],
@@ -71,7 +71,7 @@ describe('a question', () => {
   });
 });
 
-describe('what is wrong with a question', () => {
+describe('a query error', () => {
   it.each([
     ['S1.comitIndex > 3', 'comitIndex', 'This is a server, and it has no “comitIndex”. Did you mean “commitIndex”?'],
     ['leaderr(S1)', 'leaderr', 'There is no “leaderr”. Did you mean “leader”?'],
@@ -108,14 +108,14 @@ describe('what is wrong with a question', () => {
     expect(en.queryProblem(parsed.problem)).toBe(sentence);
   });
 
-  it('is said of a number where a condition is asked for, and of a question nested without end', () => {
+  it('is reported for a number in place of a condition, and for excessive nesting', () => {
     expect(parseCondition('S1.commitIndex', 3)).toMatchObject({ problem: { type: 'wrongKind', found: 'number' } });
     expect(parseQuery(`${'('.repeat(5000)}1`)).toMatchObject({ problem: { type: 'tooDeep' } });
     expect(parseQuery(`${'!'.repeat(50_000)}true`)).toMatchObject({ problem: { type: 'tooDeep' } });
   });
 });
 
-describe('looking through a run', () => {
+describe('searching a run', () => {
   const actions = [{ at: 900, do: 'crash', server: 'S1' }];
   const run = () => runTimeline({ raftlight: 1, seed: 3, servers: 3, actions }, { atUs: 3_000_000 });
 
@@ -137,7 +137,7 @@ describe('looking through a run', () => {
     expect(hits(timeline, 'any(role == "leader")', (found[0]?.step ?? 0) + 1)).toEqual(found.slice(1));
   });
 
-  it('finds where a promise was found broken, by its name and any', () => {
+  it('finds a safety violation, by rule name or for any rule', () => {
     const hasty = { raftlight: 1, seed: 1, servers: 3, disks: { writeMs: 5 }, broken: ['replyBeforeDurable'] };
     const timeline = runTimeline(hasty, { atUs: 1_000_000 });
     const broken = [...new Set(timeline.violations.map(({ step }) => step))];
@@ -149,7 +149,7 @@ describe('looking through a run', () => {
     expect(hits(timeline, 'broken')[0]?.step).toBe(broken[0]);
   });
 
-  it('leaves out no step that could change the answer: time, and servers that join', () => {
+  it('skips no step that could change the result: time, and servers that join', () => {
     const timeline = run();
     for (const source of ['time >= 100', 'step == 40', 'count(up) == 2', 'any(writes > 0)', 'S2.log.length > 0']) {
       const parsed = parseCondition(source, 3);
@@ -169,14 +169,14 @@ describe('looking through a run', () => {
     }
   });
 
-  it('knows a rule by its name and by its code', () => {
+  it('recognizes a rule by its name and by its code', () => {
     const timeline = run();
     const named = hits(timeline, 'event.rule == "voteRule"');
     expect(named.length).toBeGreaterThan(0);
     expect(hits(timeline, '"P21" == event.rule')).toEqual(named);
   });
 
-  it('finds every event that meets a condition, the first ones if asked to', () => {
+  it('finds every event that matches a condition, or only the first ones on request', () => {
     const timeline = run();
     const expected: { step: number; i: number }[] = [];
     timeline.visitEvents(0, timeline.steps, (step, events) => {

@@ -21,7 +21,7 @@ const timeline = Timeline.of(
 );
 timeline.extendTo({ atUs: 3_000_000 });
 
-it.each(['event.type == "Crashed"', 'S2.commitIndex > 700'])('a glance finds %s in a few looks', (written) => {
+it.each(['event.type == "Crashed"', 'S2.commitIndex > 700'])('sampling finds %s in a few probes', (written) => {
   const parsed = parseCondition(written, 5);
   if ('problem' in parsed) throw new Error(written);
   const glance = new SamplingSearch(timeline, parsed.query);

@@ -31,31 +31,31 @@ function verdictOf(source: string): ClaimVerdict {
   return scan.verdict;
 }
 
-it('always: broken first where the condition does not hold for the first time', () => {
+it('always: violated at the first step where the condition does not hold', () => {
   expect(verdictOf('always count(up && role == "leader") <= 1')).toEqual({ type: 'holds' });
   expect(verdictOf('always S1.up')).toEqual({ type: 'broken', step: stepsWhere((step) => !isUp(step))[0] });
 });
 
-it('sometimes: seen first where the condition holds for the first time', () => {
+it('sometimes: seen at the first step where the condition holds', () => {
   expect(verdictOf('sometimes S1.currentTerm > 900')).toEqual({ type: 'notSeen' });
   const first = stepsWhere((step) => leaders(step) > 0)[0];
   expect(verdictOf('sometimes any(up && role == "leader")')).toEqual({ type: 'seen', step: first });
 });
 
-it('eventually: awaited from the step on after the last that had it', () => {
+it('eventually: awaited from the step after the last one where the condition held', () => {
   expect(verdictOf('eventually S1.up')).toEqual({ type: 'reached', step: timeline.steps });
   const lastDown = stepsWhere((step) => !isUp(step)).at(-1) ?? 0;
   expect(verdictOf('eventually !S1.up')).toEqual({ type: 'awaited', step: lastDown + 1 });
   expect(verdictOf('eventually S1.currentTerm > 900')).toEqual({ type: 'awaited', step: 0 });
 });
 
-it('of events, always asks all of a step and the others any', () => {
+it('for events, always requires all events of a step to match, and the others any', () => {
   const crash = stepsWhere((step) => types(step).includes('Crashed'))[0];
   expect(verdictOf('always event.type != "Crashed"')).toEqual({ type: 'broken', step: crash });
   expect(verdictOf('sometimes event.type == "Crashed"')).toEqual({ type: 'seen', step: crash });
 });
 
-it('knows of every step whether its condition holds, however it was looked at', () => {
+it('knows for every step whether its condition holds, in any scan order', () => {
   const inOneGo = getClaimScan(run(), claim('always S1.up'));
   inOneGo.scanTo(timeline.steps);
   const other = run();
@@ -66,7 +66,7 @@ it('knows of every step whether its condition holds, however it was looked at', 
   expect(stepsWhere(holds)).toEqual(stepsWhere(isUp));
 });
 
-it('a claim begins with one of three words, and says so', () => {
+it('a claim must begin with one of three keywords and have a condition', () => {
   expect(parseClaim('leader(S1)', 3)).toMatchObject({ problem: { type: 'noClaim' } });
   expect(parseClaim('always S1.commitIndex', 3)).toMatchObject({ problem: { type: 'wrongKind', found: 'number' } });
   expect(parseClaim('always', 3)).toMatchObject({ problem: { type: 'expected', what: 'value' } });
@@ -78,7 +78,7 @@ function query(source: string): Query {
   return parsed.query;
 }
 
-it('a watch has a reading for every step at which the answer changed, also of steps that came later', () => {
+it('a watch has a reading for every step at which its value changed, including steps added later', () => {
   const timeline = runTimeline(defaultScenario, { steps: 60 });
   const terms = getWatchScan(timeline, query('max(currentTerm)'));
   expect(getWatchScan(timeline, query('max(currentTerm)'))).toBe(terms);

@@ -32,14 +32,14 @@ function answered(scenario: Scenario, beat: Omit<StopJson, 'text'>, resolvedMs =
 describe('who could win', () => {
   const scenario = parseOrThrow(BEST_LEADER);
 
-  it('is found by an election on trial: those whose log is at least as up to date as a majority’s', () => {
+  it('is found by a trial election: those whose log is at least as up to date as a majority’s', () => {
     const answer = answered(scenario, { ...at0, tap: { servers: 'couldWin' } });
     expect(answer).toEqual({ kind: 'servers', servers: [1, 3, 4] });
     expect(answer !== null && isGuessCorrect(answer, [4, 1, 3])).toBe(true);
     expect(answer !== null && isGuessCorrect(answer, [1, 3])).toBe(false);
   });
 
-  it('takes whoever is down as back from its disk: it may come back any time', () => {
+  it('treats a crashed server as restarted from its disk, as it may return at any time', () => {
     const servers = BEST_LEADER.servers.map((server, place) =>
       place === 2 || place === 3 ? { ...server, state: { ...server.state, down: true } } : server,
     );
@@ -49,7 +49,7 @@ describe('who could win', () => {
     });
   });
 
-  it('takes no leader of an older term for granted: it would have to be elected anew', () => {
+  it('requires a leader of an older term to be elected again', () => {
     const led = (log: readonly number[], currentTerm: number, votes: readonly string[]) => ({
       state: { currentTerm, log, role: 'leader', votedFor: votes[0], votes },
     });
@@ -63,7 +63,7 @@ describe('who could win', () => {
     expect(answered(scenario, { ...at0, tap: { index: 'safeIndex(S2)' } })).toEqual({ kind: 'index', index: 2 });
   });
 
-  it('stands again after it has learnt of a newer term', () => {
+  it('retries an election after the candidate learns of a newer term', () => {
     const servers = BEST_LEADER.servers.map((server, place) =>
       place === 4 ? { ...server, state: { ...server.state, currentTerm: 9 } } : server,
     );
@@ -90,7 +90,7 @@ const QUIZ_2 = parseOrThrow({
 });
 
 describe('which index', () => {
-  it('is safe: what nobody who could win lacks', () => {
+  it('is safe: the last one that every possible winner has', () => {
     const answer = answered(QUIZ_2, { ...at0, tap: { index: 'safeIndex(S1)' } });
     expect(answer).toEqual({ kind: 'index', index: 2 });
     expect(answer !== null && isGuessCorrect(answer, 2)).toBe(true);
@@ -114,7 +114,7 @@ describe('which choice', () => {
     expect(answered(scenario, { ...at0, choices }, 200)).toMatchObject({ kind: 'choice', right: 1 });
   });
 
-  it('is none where several hold, or none does: the run does not answer it', () => {
+  it('is none if several or none hold, as the run does not decide it', () => {
     const both = [
       { says, holds: 'leader(S1)' },
       { says, holds: 'S1.currentTerm == 1' },
@@ -124,7 +124,7 @@ describe('which choice', () => {
     expect(answered(scenario, { ...at0, choices: none }, 200)).toMatchObject({ kind: 'choice', right: null });
   });
 
-  it('asks what a client was told', () => {
+  it('can depend on the response to a client', () => {
     const told = parseOrThrow({
       raftlight: 1,
       servers: 3,
@@ -140,8 +140,8 @@ describe('which choice', () => {
   });
 });
 
-describe('a question that cannot be read', () => {
-  it('is told with its place in the scenario', () => {
+describe('an unparsable question', () => {
+  it('is reported with its location in the scenario', () => {
     const beats = [
       {
         ...at0,
@@ -159,7 +159,7 @@ describe('a question that cannot be read', () => {
     ]);
   });
 
-  it('is refused with words where its form is wrong', () => {
+  it('is rejected with an error message if it is malformed', () => {
     const problemsOf = (beat: object): string[] => {
       const parsed = parseScenario({ raftlight: 1, servers: 3, beats: [beat] });
       return parsed.ok ? [] : parsed.error.map(formatScenarioProblem);
@@ -173,7 +173,7 @@ describe('a question that cannot be read', () => {
   });
 });
 
-describe('what a claim may ask beyond a moment', () => {
+describe('claims beyond a single moment', () => {
   const scenario = parseOrThrow({
     raftlight: 1,
     servers: 3,
@@ -182,7 +182,7 @@ describe('what a claim may ask beyond a moment', () => {
   const says = { en: 'So it is.' };
   const claims = (...holds: readonly string[]) => ({ ...at0, choices: holds.map((claim) => ({ says, holds: claim })) });
 
-  it('counts since the question, or since the start', () => {
+  it('count since the question, or since the start', () => {
     const timeline = runTimeline(scenario, { atUs: 200_000 });
     const led = '(event.type == "RoleChanged" && event.to == "leader") == 1';
     const question = parseQuestionOfStop({ ...claims(`times${led}`, `timesInAll${led}`) }, 3);
@@ -194,7 +194,7 @@ describe('what a claim may ask beyond a moment', () => {
     expect(evaluateQuestion(timeline, question, elected, timeline.steps)).toMatchObject({ kind: 'choice', right: 1 });
   });
 
-  it('reads what an AppendEntries is checked by, where a log begins, and how long a lease runs', () => {
+  it('read the consistency check of an AppendEntries, the start of a log, and the remaining lease', () => {
     const sent = 'event.type == "MessageSent" && event.prevLogIndex == 0 && event.prevLogTerm == 0';
     const beats = claims(
       `times(${sent}) >= 2 && S1.log.baseIndex == 0 && S1.log.baseTerm == 0`,

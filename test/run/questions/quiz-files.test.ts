@@ -29,7 +29,7 @@ describe('questions for Moodle', () => {
     expect(questions.map(({ name }) => name)).toEqual(['A/B: the trap 1', 'A/B: the trap 2']);
   });
 
-  it('give the mark to the right choice alone, also where two read the same', () => {
+  it('award the mark to the right choice only, even if two have the same text', () => {
     const question = imported({
       choices: ['Yes', 'No', 'No'],
       key: { kind: 'choice', right: 2 },
@@ -49,7 +49,7 @@ describe('questions for Moodle', () => {
     }
   });
 
-  it('let servers be ticked: all right ones make the whole mark, and a wrong one takes it', () => {
+  it('allow multiple servers: all correct ones earn the full mark, and a wrong one cancels it', () => {
     for (let count = 1; count <= 9; count++) {
       const options = Array.from({ length: 10 }, (_, place) => ({ name: `S${place + 1}`, isRight: place < count }));
       const question = imported({ key: { kind: 'servers', options } });
@@ -61,7 +61,7 @@ describe('questions for Moodle', () => {
     }
   });
 
-  it('are to be written about where nobody can be right', () => {
+  it('become essay questions if there is no correct answer', () => {
     const question = imported({ choices: ['One', 'Two'], because: 'Think.' });
     expect(question).toMatchObject({ kind: 'essay', answers: [] });
     expect(question.stem).toBe('<p>Look.</p><p><b>Who?</b></p><p>One</p><p>Two</p>');
@@ -76,7 +76,7 @@ function htmlToText(html: string): string {
   return page.replace(/&([^;]*);/g, (_, name: string) => signs[name] ?? '?');
 }
 
-it('any text arrives in Moodle as it was written, and none breaks the import or acts as HTML', () => {
+it('any text reaches Moodle unchanged, and none breaks the import or is interpreted as HTML', () => {
   const pieces = fc.constantFrom(
     ...'\\:#={}~%[]/&<>"0\n n;'.split(''),
     '####',
@@ -140,7 +140,7 @@ describe('questions for a spreadsheet', () => {
     ]);
   });
 
-  it('stand between semicolons where the comma is the decimal sign', () => {
+  it('are separated by semicolons where the comma is the decimal separator', () => {
     expect(quizToCsv(HEAD, [{ ...ASKS_INDEX, text: 'S1 leads; S2 follows' }], ';')).toContain(
       '"S1 leads; S2 follows";Which index?;index 7;;',
     );
@@ -155,7 +155,7 @@ describe('questions for a spreadsheet', () => {
     expect(table({ text })[1]?.[0]).toBe(`'${text}`);
   });
 
-  it.each(['7', '1 - 2 servers', 'x = 1', '(2,1,0)'])('%s needs no mark', (text) => {
+  it.each(['7', '1 - 2 servers', 'x = 1', '(2,1,0)'])('%s needs no escaping', (text) => {
     expect(table({ text })[1]?.[0]).toBe(text);
   });
 });

@@ -21,7 +21,7 @@ const wins = (fact: Fact): boolean => fact.type === 'RoleChanged' && fact.to ===
 const together = { timers: { scriptMs: { S1: [100], S2: [100], S3: [300] } } };
 
 describe('the reason names the broken rule', () => {
-  it('where a follower removes entries that agree', () => {
+  it('when a follower removes matching entries', () => {
     const scenario = {
       broken: ['alwaysTruncate'],
       timers: { scriptMs: { S1: [100] } },
@@ -35,7 +35,7 @@ describe('the reason names the broken rule', () => {
     expect(first?.broken.join()).toContain(en.brokenRules.alwaysTruncate);
   });
 
-  it('in place of the promise that a term has one leader', () => {
+  it('instead of the guarantee that a term has one leader', () => {
     expect(reasons(together, wins)[0]?.why).toContain('no other server can win this term');
     const [one, other] = reasons({ ...together, broken: ['voteTwice'] }, wins).map(({ why }) => why);
     const doubt = `“Election Safety” need not hold in this run, because a rule is broken: “${en.brokenRules.voteTwice}”.`;
@@ -44,13 +44,13 @@ describe('the reason names the broken rule', () => {
     );
   });
 
-  it('where the rule changes what a server counts, so that no decision shows it', () => {
+  it('when the rule changes what a server counts, so that no decision shows it', () => {
     const network = { latencyMs: 10, duplicatePercent: 100 };
     const scenario = { servers: 5, broken: ['countRepeatedVotes', 'voteTwice'], network };
     expect(reasons(scenario, wins)[0]?.broken).toEqual([expect.stringContaining(en.brokenRules.countRepeatedVotes)]);
   });
 
-  it('where one server is told to decide against a rule', () => {
+  it('when one server is forced to decide against a rule', () => {
     const actions = [{ at: 110.001, do: 'decide', message: 'S2>S3#1', answer: true }];
     const scenario = { timers: { scriptMs: { S1: [100], S2: [105], S3: [300] } }, actions };
     const told = reasons(scenario, (fact) => fact.type === 'VoteDecided' && fact.granted).map(({ why }) => why);
@@ -58,7 +58,7 @@ describe('the reason names the broken rule', () => {
     expect(reasons(scenario, wins)[1]?.why).toMatch(/^S2 has counted 2 of 3 votes\. .*“Election Safety” does not hold/);
   });
 
-  it('but not where people are to find it out', () => {
+  it('but not when the user is meant to discover it', () => {
     const all = reasons({ ...together, broken: ['voteTwice'], secret: true }, (fact) => 'decision' in fact);
     expect(JSON.stringify(all)).not.toMatch(/every candidate|no other server can win/);
   });

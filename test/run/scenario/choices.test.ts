@@ -73,8 +73,8 @@ function momentOf({ scenario, hash, steps }: ReturnType<typeof scheduled>): Omit
 
 const anyPicks = fc.array(fc.nat(10_000), { minLength: CHOICES, maxLength: CHOICES });
 
-describe('a run whose steps are chosen by hand', () => {
-  test('is the same through JSON and through a link, at two characters a choice at most', async () => {
+describe('a run with manually chosen steps', () => {
+  test('round-trips through JSON and through a link, using at most two characters per choice', async () => {
     let most = 0;
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...baseScenarios), anyPicks, async (base, picks) => {
@@ -103,7 +103,7 @@ describe('a run whose steps are chosen by hand', () => {
     expect(most).toBeLessThanOrEqual(2);
   });
 
-  test('never comes early, only late', () => {
+  test('may delay a step, but never runs one early', () => {
     fc.assert(
       fc.property(anyPicks, (picks) => {
         const { scenario, steps } = scheduled({ raftlight: 1, servers: 3 }, picks);
@@ -161,11 +161,11 @@ describe('a link whose choices do not fit', () => {
     ],
     ['no list', ({ choices }) => (choices.runs = 7 as never), /not a link of Raftlight/],
     ['nothing', (payload) => delete (payload as { choices?: unknown }).choices, /not a link of Raftlight/],
-  ])('says so: %s', async (_, change, sentence) => {
+  ])('reports the mismatch: %s', async (_, change, sentence) => {
     expect(await sentenceOf(change)).toMatch(sentence);
   });
 
-  test('opens, and says that it differs, when the state after them is another', async () => {
+  test('opens with a warning if the resulting state differs', async () => {
     const link = changed(
       await encodeRunLink(momentOf(run), deflateCompression),
       ({ choices }) => (choices.after = '00000000'),
@@ -173,7 +173,7 @@ describe('a link whose choices do not fit', () => {
     expect(await parseLink(link, deflateCompression)).toMatchObject({ ok: true, value: { choicesDiffer: true } });
   });
 
-  test('is written out when something that was chosen was not there', async () => {
+  test('is written out in full if a chosen step did not exist', async () => {
     const wrong: ScheduledActionJson = { afterStep: run.steps, do: 'takeWrite', server: 'S1', write: 99 };
     const scenario = { ...run.scenario, actions: [...(run.scenario.actions ?? []), wrong] };
     const link = await encodeRunLink({ ...momentOf(run), scenario }, deflateCompression);

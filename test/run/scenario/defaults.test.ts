@@ -33,13 +33,13 @@ describe('the scenario of a first visit', () => {
 });
 
 describe('presets', () => {
-  it('are told apart by their switches alone', () => {
+  it('are distinguished by their switches alone', () => {
     for (const preset of PRESETS) expect(findMatchingPreset({ ...preset.raft, heartbeatMs: 20 })).toBe(preset);
     expect(findMatchingPreset(undefined)?.id).toBe('paper-basics');
     expect(findMatchingPreset({ noOpOnElection: true })).toBeNull();
   });
 
-  it('leave nothing off in "everything on" that is only on or off', () => {
+  it('enable every boolean switch in "everything on"', () => {
     const everything = PRESETS.find(({ id }) => id === 'dissertation')?.raft;
     // With parallelLeaderWrite no heartbeat waits for the disk, and a server that lost its disk rejoins under a new
     // identity.
@@ -63,7 +63,7 @@ describe('presets', () => {
 });
 
 describe('the scene first-election', () => {
-  it('goes as its beats say', async () => {
+  it('runs as its stops describe', async () => {
     const [first, second] = elections(await loadScene('first-election'), 2_000_000);
     expect(first).toBe('S1 term 1 at 180000');
     expect(second).toMatch(/^S[2-5] term [2-9] at /);

@@ -16,7 +16,7 @@ function parsed(input: unknown): Scenario {
 }
 
 describe('formatScenario', () => {
-  it('leaves defaults out and says each thing in one way', () => {
+  it('omits defaults and writes each value in canonical form', () => {
     const scenario = parsed({
       network: { latencyMs: [10, 15], lossPercent: 0, links: [{ from: 'S1', to: 'S2', cut: false }] },
       raft: { heartbeatMs: 50, conflictHint: false, noOpOnElection: true, electionTimeoutMs: [150, 150] },
@@ -54,7 +54,7 @@ describe('formatScenario', () => {
     expect(canonicalScenario(scenario).broken).toEqual(['voteTwice', 'forgetVoteOnRestart', 'longerLogWins']);
   });
 
-  it('reads back what it wrote, and writes it again the same', () => {
+  it('parses its own output, and formats it identically again', () => {
     fc.assert(
       fc.property(anyScenario, (scenario) => {
         const text = formatScenario(scenario);
@@ -77,7 +77,7 @@ describe('formatScenario', () => {
 });
 
 describe('actions', () => {
-  it('come back from the engine as they went in', () => {
+  it('round-trip through the engine unchanged', () => {
     fc.assert(
       fc.property(anyScheduledAction, (action) => {
         const engine = scheduledActionsFromJson(action);
@@ -88,6 +88,6 @@ describe('actions', () => {
   });
 });
 
-it('has a place in the canonical text for every broken rule, so that a later one moves none', () => {
+it('has a fixed position in the canonical text for every broken rule, so that adding one moves none', () => {
   expect([...BROKEN_RULE_NAMES].sort()).toEqual([...PUBLISHED_BROKEN_RULE_ORDER].sort());
 });

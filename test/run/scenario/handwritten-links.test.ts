@@ -11,7 +11,7 @@ function read(hash: string): HandwrittenLink {
   return link.value;
 }
 
-describe('a link that was written by hand', () => {
+describe('a hand-written link', () => {
   it.each<[string, object]>([
     [
       '#/run?servers=5&seed=7&break=commitOldTerm&at=2s',
@@ -49,7 +49,7 @@ describe('a link that was written by hand', () => {
       '#/search?find=leader(S2)&&S2.currentTerm==3&servers=3',
       { opens: { servers: 3 }, request: { find: 'leader(S2)&&S2.currentTerm==3', hasCluster: true } },
     ],
-  ])('%s opens what it means', (hash, meant) => {
+  ])('%s opens the intended run', (hash, meant) => {
     expect(read(hash)).toMatchObject({ ...meant, slips: [] });
   });
 
@@ -62,7 +62,7 @@ describe('a link that was written by hand', () => {
     ['#/run?seed=7&do=crahs-S1@1s', '“crahs-S1@1s”', 'such as crash-S1@1s'],
     ['#/run?seed=7&seed=8', '“seed=8”', 'already'],
     ['#/run?seed=7&colour=red', '“colour=red”', 'servers, clients, seed'],
-  ])('%s opens the rest, and says what it did not understand', (hash, part, wayOut) => {
+  ])('%s opens the valid part, and reports what it did not understand', (hash, part, wayOut) => {
     const { opens, slips } = read(hash);
     expect(opens).toMatchObject({ seed: 7, servers: 5 });
     expect(slips).toHaveLength(1);
@@ -70,18 +70,18 @@ describe('a link that was written by hand', () => {
     expect(en.slipsText(slips)).toContain(wayOut);
   });
 
-  it('is none if the page has made it', () => {
+  it('is not confused with a link that the page generated', () => {
     const made = ['#/scene/split-vote', '#/scene/split-vote?s=3&l=zh-Hans&m=embed', '#/run/v1.abc.01234567', '#/'];
     expect(made.map(parseHandwrittenLink)).toEqual(made.map(() => null));
   });
 
-  it('is understood whole in every example of the manual', () => {
+  it('is fully parsed in every example of the manual', () => {
     const examples = [...readFileSync('docs/links.md', 'utf8').matchAll(/`(#\/\w+[/?][^`]+)`/g)];
     expect(examples.length).toBeGreaterThan(5);
     for (const [, hash = ''] of examples) expect(read(hash).slips, hash).toEqual([]);
   });
 
-  it('is answered, whatever it says', () => {
+  it('yields a result for any input', () => {
     const name = fc.constantFrom('servers', 'do', 'at', 'break', 'timeout', 'reads', 'stop', 'constructor', 'p', '');
     const word = fc.constantFrom(
       'crash',
@@ -109,7 +109,7 @@ describe('a link that was written by hand', () => {
   });
 });
 
-it('writes every act as it is read', () => {
+it('formats every action as it is parsed', () => {
   const acts = [
     'crash-S1@0ms,restart-S1@e12,freeze-leader@1.5ms,resume-S2@3ms,time-out-S3@4ms,heartbeat-S1@4ms',
     'cut-off-S1-S2@1ms,partition-S1/S2/S3-S4-S5@2ms,cut-S1-S2@3ms,cut-S3-to-S4@3ms,restore-S1-S2@4ms,restore-all@5ms',
@@ -154,7 +154,7 @@ describe('a hand-written link that went through chat or mail', () => {
     for (const link of LINKS) expect(read(change(link)), change(link)).toEqual({ ...read(link), slips: [] });
   });
 
-  it('is not cut silently where the link goes on behind Chinese punctuation', () => {
+  it('is not silently truncated when it continues after Chinese punctuation', () => {
     expect(read('#/run?do=crash-S1@1s，crash-S2@2s&at=3s')).toMatchObject({ moment: { atMs: 3000 }, slips: [{}] });
   });
 });

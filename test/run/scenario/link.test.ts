@@ -38,7 +38,7 @@ async function kindOf(hash: string): Promise<string> {
 }
 
 describe('base64url', () => {
-  it('gives back every sequence of bytes', () => {
+  it('round-trips every sequence of bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (bytes) => {
         const text = toBase64url(bytes);
@@ -55,7 +55,7 @@ describe('base64url', () => {
 });
 
 describe('run links', () => {
-  it('bring back everything', async () => {
+  it('round-trip everything', async () => {
     await fc.assert(
       fc.asyncProperty(anyScenario, fc.nat(1_000_000), async (scenario, step) => {
         const hash = await encodeRunLink({ ...moment, scenario, position: { step, offsetUs: 0 } }, deflateCompression);
@@ -77,7 +77,7 @@ describe('run links', () => {
     expect(isLinkTooLong('x'.repeat(2001))).toBe(true);
   });
 
-  it('notice every single change', async () => {
+  it('detect every single change', async () => {
     const hash = await encodeRunLink(moment, deflateCompression);
     for (let place = '#/run/v1.'.length; place < hash.length; place++) {
       const other = hash[place] === 'A' ? 'B' : 'A';
@@ -87,7 +87,7 @@ describe('run links', () => {
     }
   });
 
-  it('never throw, whatever stands there', async () => {
+  it('never throw on any input', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: 'binary' }), async (noise) => {
         for (const hash of [
@@ -152,7 +152,7 @@ describe('run links', () => {
     expect(({} as { seed?: number }).seed).toBeUndefined();
   });
 
-  it('home is where nothing is said', async () => {
+  it('an empty hash is the home route', async () => {
     for (const hash of ['', '#', '#/'])
       expect(await parseLink(hash, deflateCompression)).toEqual({ ok: true, value: { kind: 'home' } });
   });

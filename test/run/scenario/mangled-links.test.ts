@@ -59,7 +59,7 @@ const CHANGES: readonly (readonly [how: string, change: (hash: string) => string
   ['with a part to be marked', (hash) => `${hash}:~:text=leader`],
 ];
 
-describe('a link that arrives', () => {
+describe('a received link', () => {
   it.each(CHANGES)('%s opens as it was sent', async (_, change) => {
     for (const hash of links) {
       const meant = await read(hash);
@@ -83,7 +83,7 @@ describe('a link that arrives', () => {
 describe('a link that cannot be opened', () => {
   const [run = ''] = runs;
 
-  it('is cut off wherever its end is missing', async () => {
+  it('is reported as truncated wherever its end is missing', async () => {
     for (let length = '#/r'.length; length < run.length; length++) {
       expect(await read(run.slice(0, length)), `${length} characters`).toBe('cutOff');
     }
@@ -102,12 +102,12 @@ describe('a link that cannot be opened', () => {
     ['another page of that name', '#/run/marathon', 'foreign'],
     ['a scene that there is not', '#/scene/figure-9-9.', 'noScene'],
     ['a variant that there is not', '#/scene/old-term-trap/of', 'noScene'],
-  ])('says which it is: %s', async (_, hash, kind) => {
+  ])('reports the reason: %s', async (_, hash, kind) => {
     expect(await read(hash)).toBe(kind);
   });
 });
 
-it('a scene that there is not is answered with the nearest one', async () => {
+it('an unknown scene gets the closest match as a suggestion', async () => {
   const meant = async (hash: string): Promise<unknown> => {
     const outcome = await parseLink(hash, deflateCompression);
     return outcome.ok || outcome.error.kind !== 'noScene' ? null : outcome.error.meant;

@@ -32,7 +32,7 @@ describe('parseScenario', () => {
     ['{"raftlight":1}', 'servers: this field is missing'],
     ['{"raftlight":1,"servers":3,"__proto__":{}}', '__proto__: this field is not known here'],
     ['{"raftlight":1,"servers":3,"constructor":{}}', 'constructor: this field is not known here'],
-  ])('says what is wrong with %s', (text, expected) => {
+  ])('reports the error in %s', (text, expected) => {
     const outcome = parseScenario(text);
     expect(outcome.ok ? '' : outcome.error.map(formatScenarioProblem)[0]).toContain(expected);
   });
@@ -161,7 +161,7 @@ describe('parseScenario', () => {
     expect(problemsOf({ raft: { a: 1, heartbeatMs: 'x' }, seed: -1 })).toHaveLength(3);
   });
 
-  it('does not look into a list that is too long', () => {
+  it('does not validate the items of a list that is too long', () => {
     const actions = new Array(20_001).fill(0);
     expect(problemsOf({ actions })).toEqual(['actions: expected a list of at most 20000, found a list of 20001']);
   });
@@ -174,7 +174,7 @@ describe('parseScenario', () => {
 });
 
 describe('toSpec', () => {
-  it('turns an absent switch off and fills in the documented numbers', () => {
+  it('turns an absent switch off and fills in the documented defaults', () => {
     const spec = scenarioToSpec(parseOrThrow({ raftlight: 1, servers: 2 }));
     expect(spec).toMatchObject({
       seed: 1,

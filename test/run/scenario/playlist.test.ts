@@ -13,13 +13,13 @@ import {
 import { formatSceneLink } from '../../../src/run/scenario/scene-link.ts';
 
 describe('the lecture', () => {
-  it('takes ninety minutes, less for each scene than alone with it', () => {
+  it('takes ninety minutes, and no scene takes longer in it than on its own', () => {
     expect(LIBRARY.reduce((sum, { lectureMinutes = 0 }) => sum + lectureMinutes, 0)).toBe(90);
     for (const { id, minutes, lectureMinutes = 0 } of LIBRARY)
       expect(minutes, id).toBeGreaterThanOrEqual(lectureMinutes);
   });
 
-  it('has a name in links that no scene has', () => {
+  it('has a link name that no scene uses', () => {
     expect(formatPlaylist(LECTURE_PLAYLIST)).toBe('lecture');
     expect(parsePlaylist('lecture')).toEqual({ ok: true, value: LECTURE_PLAYLIST });
     expect(SCENES.some(({ id, aliases }) => id === 'lecture' || aliases?.includes('lecture'))).toBe(false);
@@ -27,7 +27,7 @@ describe('the lecture', () => {
 });
 
 describe('a playlist', () => {
-  it('is read as it is written, names of figures included', () => {
+  it('is parsed as written, figure names included', () => {
     const read = parsePlaylist('same-log,old-term-trap/off');
     expect(read).toEqual({
       ok: true,
@@ -54,12 +54,12 @@ describe('a playlist', () => {
         .join(),
       /longer than 80/,
     ],
-  ])('“%s” is answered with a sentence', (text, sentence) => {
+  ])('“%s” yields an error message', (text, sentence) => {
     const read = parsePlaylist(text);
     expect(read.ok ? '' : read.error).toMatch(sentence);
   });
 
-  it('knows where a scene stands; a variant that is not in it stands where its scene does', () => {
+  it('finds the index of a scene, and uses it for an unlisted variant of that scene', () => {
     const list = [
       { id: 'same-log', variant: null },
       { id: 'old-term-trap', variant: 'off' },
@@ -71,7 +71,7 @@ describe('a playlist', () => {
 });
 
 describe('in a link', () => {
-  it('goes along with a scene', async () => {
+  it('accompanies a scene', async () => {
     const view = { list: 'same-log,old-term-trap/off', mode: 'stage' };
     const hash = formatSceneLink({ scene: 'same-log', variant: null, position: null, view });
     expect(hash).toBe('#/scene/same-log?m=stage&list=same-log,old-term-trap/off');
@@ -82,7 +82,7 @@ describe('in a link', () => {
     });
   });
 
-  it('a scene that the library does not have is named, and nothing is opened', async () => {
+  it('an unknown scene is reported, and nothing is opened', async () => {
     const read = await parseLink('#/scene/same-log?list=same-log,gone', deflateCompression);
     expect(read.ok ? null : read.error.kind).toBe('scenario');
     expect(read.ok ? '' : read.error.message).toContain('“gone”');

@@ -47,7 +47,7 @@ describe('a file as people save it', () => {
     expect(parseScenarioFile(file)).toEqual({ ok: true, value: { scenario, warnings: [] } });
   });
 
-  it('in an encoding that it does not name is read, and says so', () => {
+  it('in an undeclared encoding is read, with a warning', () => {
     const text = '{ "raftlight": 1, "servers": 3,\n "title": "Caf\xe9" }';
     const read = parseScenarioFile(Uint8Array.from(text, (character) => character.charCodeAt(0)));
     expect(read).toMatchObject({ ok: true, value: { scenario: { title: 'Café' } } });
@@ -57,7 +57,7 @@ describe('a file as people save it', () => {
     );
   });
 
-  it('with other capital letters is read, and says what was meant', () => {
+  it('with different capitalization is read, with a warning that gives the intended spelling', () => {
     const text = '{ "Raftlight": 1, "servers": 3, "actions": [{ "at": 1, "DO": "Crash", "server": "s1" }] }';
     expect(parseScenarioText(text)).toMatchObject({
       ok: true,
@@ -67,10 +67,10 @@ describe('a file as people save it', () => {
   });
 });
 
-describe('what is allowed and has no effect', () => {
+describe('a warning about input without effect', () => {
   const withActions = (...actions: object[]): string => JSON.stringify({ raftlight: 1, servers: 3, actions }, null, 1);
 
-  it('is a name that stands twice', () => {
+  it('is given for a duplicate key', () => {
     expect(warningsIn('{ "raftlight": 1,\n "servers": 3,\n "servers": 5 }')).toEqual([
       'line 3, column 2: servers: this stands twice, first in line 2; the last one counts',
     ]);
@@ -88,14 +88,14 @@ describe('what is allowed and has no effect', () => {
     expect(others).toEqual([]);
   });
 
-  it('is not what has one', () => {
+  it('is not given for input that has an effect', () => {
     const crash = { at: 1, do: 'crash', server: 'S1' };
     expect(warningsIn(withActions(crash, { at: 2, do: 'restart', server: 'S1' }))).toEqual([]);
   });
 });
 
-describe('what is wrong', () => {
-  it('is named with its place, several things at once, and with the word that was probably meant', () => {
+describe('an error', () => {
+  it('is reported with its location, together with other errors, and with a spelling suggestion', () => {
     const text = '{\n "raftlight": 1,\n "servers": 3,\n "actoins": [],\n "raft": { "reads": "leese" }\n}';
     const [reads = '', actions = ''] = problemsIn(text).sort().reverse();
     expect(reads).toContain('line 5, column 21: raft.reads: expected one of "log"');
@@ -110,12 +110,12 @@ describe('what is wrong', () => {
     ['{ "servers": [', 'line 1, column 15: expected "]"'],
     ['', 'line 1, column 1: expected a value, found the end of the text'],
     ['['.repeat(100_000), 'this is nested too deep'],
-  ])('is told of %j', (text, expected) => {
+  ])('is reported for %j', (text, expected) => {
     expect(problemsIn(text)[0]).toContain(expected);
   });
 });
 
-it('the format for editors says something of every member', () => {
+it('the schema for editors describes every member', () => {
   const schema = scenarioJsonSchema();
   const silent: string[] = [];
   const visit = (value: unknown, path: string): void => {

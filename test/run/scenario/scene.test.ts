@@ -29,7 +29,7 @@ describe('openScene', () => {
   it.each([
     ['two', null, 'there is no scene "two"; there are one'],
     ['one', 'on', 'the scene "one" has no variant "on"; it has off'],
-  ])('says what there is instead of %s/%s', async (id, variant, expected) => {
+  ])('lists the alternatives to the unknown %s/%s', async (id, variant, expected) => {
     const outcome = await loadSceneScenario(id, variant, scenes);
     expect(outcome.ok ? [] : outcome.error.map(formatScenarioProblem)).toEqual([expected]);
   });

@@ -3,7 +3,7 @@ import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import { createBrokenRuleSearch } from '../../../src/tools/search/model/random.ts';
 
-test('the scenario of a run that a search has found has the servers, switches and events that it chose', () => {
+test('the scenario of a search result has the servers, switches and events that the search chose', () => {
   const cluster = emptyClusterScenario(3);
   const search = createBrokenRuleSearch('snapshotOpenConfiguration', scenarioToSpec(cluster), 1);
   while (!search.progress.isComplete) search.advance(1000);

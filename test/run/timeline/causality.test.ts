@@ -34,7 +34,7 @@ function computeCausalPasts(timeline: Timeline): (ReadonlySet<number> | null)[] 
 }
 
 describe('happens-before', () => {
-  test('the verdicts of vector clocks are what the graph of events says', () => {
+  test('vector clocks agree with the event graph', () => {
     let pairs = 0;
     const seen = { before: 0, after: 0, concurrent: 0, same: 0 };
     for (let seed = 1; pairs < caseCount(2_000, 10_000); seed++) {
@@ -63,7 +63,7 @@ describe('happens-before', () => {
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(0);
   });
 
-  test('the shortest chain leads from one to the other, link by link, and there is none without an order', () => {
+  test('the shortest chain links one event to the other, and there is none for unordered events', () => {
     for (const seed of [1, 2, 3].slice(0, caseCount(1, 3))) {
       const timeline = swarmTimeline(seed);
       const { index } = timeline;
@@ -86,7 +86,7 @@ describe('happens-before', () => {
     }
   });
 
-  test('a message makes an order; what nobody was told stays concurrent', () => {
+  test('a message orders events, and events without communication stay concurrent', () => {
     const timeline = runTimeline(
       { raftlight: 1, seed: 1, servers: 3, network: { latencyMs: [10, 10] } },
       { steps: 40 },

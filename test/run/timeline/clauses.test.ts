@@ -22,8 +22,8 @@ function finish(tally: ClauseTally, steps: number): void {
 
 const NOBODY = (): boolean => false;
 
-describe('the clauses on one page', () => {
-  it('stand in one box each, and every rule that decides has a clause', () => {
+describe('the clauses of the rule summary', () => {
+  it('are in one box each, and every deciding rule has a clause', () => {
     const all = listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3 }).raft, () => true).flatMap(
       ({ clauses }) => clauses,
     );
@@ -35,14 +35,14 @@ describe('the clauses on one page', () => {
     ]);
   });
 
-  it('each of them is at work in some run', () => {
+  it('are each used in some run', () => {
     const seen = new Set(
       COVERAGE_STEP_EVENTS.flatMap((step) => step.flatMap((event) => listActiveClauses(event, step))),
     );
     expect(CLAUSE_IDS.filter((id) => !seen.has(id))).toEqual([]);
   });
 
-  it('a mechanism has a box only where it is on, or has been at work by hand', () => {
+  it('a mechanism has a box only if it is enabled or was triggered manually', () => {
     const boxes = (raft: object, wasAtWork: (id: ClauseId) => boolean = NOBODY): string[] =>
       listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3, raft }).raft, wasAtWork).map(({ id }) => id);
     const basic = ['state', 'vote', 'append', 'all', 'followers', 'candidates', 'leaders'];
@@ -64,13 +64,13 @@ describe('the clauses on one page', () => {
     ).toBeNull();
   });
 
-  it('have words', () => {
+  it('have texts', () => {
     for (const id of CLAUSE_IDS) expect(summary.clauses[id]).toMatch(/[.]$/);
   });
 });
 
-describe('the count of a run', () => {
-  it('finds the two commits of the old-term trap with its rule broken', async () => {
+describe('the clause counts of a run', () => {
+  it('include the two commits of the old-term trap with its rule broken', async () => {
     const { timeline } = await simulateScene('old-term-trap', 'off', 600);
     const tally = new ClauseTally(timeline);
     finish(tally, 7);
@@ -85,7 +85,7 @@ describe('the count of a run', () => {
     expect(tally.count('leaderElse')).toBe(0);
   });
 
-  it('is the same in slices as at once, and grows with the run', async () => {
+  it('are the same in slices as in one pass, and grow with the run', async () => {
     const timeline = Timeline.of(scenarioToSpec(await loadScene('old-term-trap')));
     timeline.extendTo({ steps: 100 });
     const slices = new ClauseTally(timeline);

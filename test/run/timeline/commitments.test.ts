@@ -28,7 +28,7 @@ it('an entry that a majority stores in its term is committed, although its leade
   expect([later.commitments.at(later.steps), later.termChanges.at(-1)?.term]).toEqual([null, 2]);
 });
 
-it('and `why` says so', async () => {
+it('and `why` reports that', async () => {
   const { output } = await runCliInMemory('why a.json --at 2s --about 1', { 'a.json': leaderCrashes });
   expect(output).toMatch(/^The entry at index 1, term 1, is committed and cannot be lost.* no server knows that yet\./);
 });
@@ -45,7 +45,7 @@ it('copies that a later leader makes do not count: the entry of the old-term tra
   expect(terms).not.toContain(2);
 });
 
-it('in random runs, every later leader has what was called committed before a server knew it', () => {
+it('in random runs, every later leader has the entries reported as committed before any server knew it', () => {
   let early = 0;
   for (let seed = 1; seed <= caseCount(6, 300); seed++) {
     const { spec, faultySteps } = runSwarm(seed);

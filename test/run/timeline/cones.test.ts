@@ -21,7 +21,7 @@ const TROUBLED = {
   ],
 };
 
-it('says of every step what the clocks say, whichever event it is asked of', () => {
+it('the causal cone of any event agrees with the vector clocks at every step', () => {
   const timeline = runTimeline(TROUBLED, { atUs: 1_500_000 });
   const { index, steps } = timeline;
   const clocks = getLogicalClocks(timeline);

@@ -29,21 +29,24 @@ function variantsOfAction(placed: ClusterPlacedAction, nth: number): readonly Cl
   return [[], [{ ...placed, off: true as const }], [{ ...placed, place: { atUs } }]][nth % 3] ?? [];
 }
 
-describe('a run with one of its actions done otherwise', () => {
-  it.each(SPECS.slice(0, caseCount(2, 4)))('is the run of the edited list, however little is played again', (spec) => {
-    const timeline = runTimeline(spec, { steps: STEPS });
-    const taken = listActionsInRunOrder(timeline).filter(({ step }) => step !== null);
-    expect(taken.length).toBeGreaterThan(5);
-    const tried = taken.filter((_, nth) => nth % Math.ceil(taken.length / caseCount(6, 15)) === 0);
-    tried.forEach(({ placed, step }, nth) => {
-      const { timeline: next, sharedStep } = replaceActionInRun(timeline, placed, variantsOfAction(placed, nth));
-      expect(sharedStep).toBeLessThan(step ?? 0);
-      next.extendTo({ steps: STEPS });
-      expectMatchesFreshRun(next);
-    });
-  });
+describe('a run with one action edited', () => {
+  it.each(SPECS.slice(0, caseCount(2, 4)))(
+    'equals the run of the edited list, however little is resimulated',
+    (spec) => {
+      const timeline = runTimeline(spec, { steps: STEPS });
+      const taken = listActionsInRunOrder(timeline).filter(({ step }) => step !== null);
+      expect(taken.length).toBeGreaterThan(5);
+      const tried = taken.filter((_, nth) => nth % Math.ceil(taken.length / caseCount(6, 15)) === 0);
+      tried.forEach(({ placed, step }, nth) => {
+        const { timeline: next, sharedStep } = replaceActionInRun(timeline, placed, variantsOfAction(placed, nth));
+        expect(sharedStep).toBeLessThan(step ?? 0);
+        next.extendTo({ steps: STEPS });
+        expectMatchesFreshRun(next);
+      });
+    },
+  );
 
-  it('edits an edited run, and an action turned off can be turned on again', () => {
+  it('can be edited again, and a disabled action can be re-enabled', () => {
     const timeline = runTimeline(SPECS[1] as ClusterSpec, { steps: 700 });
     const [, second] = listActionsInRunOrder(timeline);
     const target = second?.placed as ClusterPlacedAction;
@@ -58,7 +61,7 @@ describe('a run with one of its actions done otherwise', () => {
     expect(again.appliedActions.map(({ action }) => action.do)).toContain(target.action.do);
   });
 
-  it('keeps at their time what was done by step number later on', () => {
+  it('keeps the times of later actions that were scheduled by step number', () => {
     const actions = [
       { do: 'crash', server: 'S1', at: 20 },
       { do: 'restart', server: 'S1', afterStep: 12 },
@@ -78,8 +81,8 @@ describe('a run with one of its actions done otherwise', () => {
   });
 });
 
-describe('an action that is off', () => {
-  it('stands in the scenario, is not done, and survives a branch', () => {
+describe('a disabled action', () => {
+  it('stays in the scenario, is not applied, and survives a branch', () => {
     const off = scheduledActionsFromJson({ do: 'crash', server: 'S1', at: 20, off: true })[0] as ClusterPlacedAction;
     expect(scheduledActionToJson(off)).toEqual({ do: 'crash', server: 'S1', at: 20, off: true });
     const timeline = runTimeline(createTestSpec({ actions: [off] }), { steps: 60 });

@@ -11,7 +11,7 @@ const beats = Array.from({ length: timeline.steps + 1 }, (_, step) => step).filt
   (step) => (timeline.index.marks(step) & StepMark.heartbeat) !== 0,
 );
 
-it('marks heartbeats and their answers, most of a run that rests', () => {
+it('marks heartbeats and their responses, which are most of an idle run', () => {
   expect(beats.length).toBeGreaterThan(timeline.steps / 3);
   for (const step of beats) {
     const [first] = timeline.eventsOf(step);
@@ -23,7 +23,7 @@ it('marks heartbeats and their answers, most of a run that rests', () => {
   }
 });
 
-it('marks none after which a server has, knows or promises something else', () => {
+it('marks none that changes a server’s state', () => {
   const facts = (member: ServerMember) => {
     const { currentTerm, votedFor, log, commitIndex, role } = member.raft;
     const match = member.raft.role === 'leader' ? [...member.raft.matchIndex] : null;

@@ -3,7 +3,7 @@ import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { getHostEventTimes } from '../../../src/run/timeline/lane-times.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
-it('counts what happened to a host in each part of a stretch, also of steps that came later', () => {
+it('counts a host’s events in each part of an interval, including steps added later', () => {
   const timeline = runTimeline(defaultScenario, { steps: 100 });
   getHostEventTimes(timeline);
   timeline.extendTo({ steps: 700 });

@@ -56,8 +56,8 @@ it('leaves out what a server had not sent when it crashed', () => {
   expect(entries).toEqual([]);
 });
 
-describe('the passages of a stretch', () => {
-  it.each(SPECS)('are the messages that its events tell of, with their ends', (spec) => {
+describe('the message transits of an interval', () => {
+  it.each(SPECS)('are the messages in its events, with their endpoints', (spec) => {
     const timeline = run(spec);
     const from = 200;
     const to = 700;
@@ -81,10 +81,10 @@ describe('the passages of a stretch', () => {
   });
 });
 
-describe('the passages of a stretch that moves', () => {
+describe('the message transits of a moving interval', () => {
   const move = fc.record({ from: fc.integer({ min: -60, max: 90 }), to: fc.integer({ min: -30, max: 120 }) });
 
-  it.each(SPECS)('are those of the same stretch walked anew', (spec) => {
+  it.each(SPECS)('equal those of the same interval computed from scratch', (spec) => {
     fc.assert(
       fc.property(fc.array(move, { minLength: 1, maxLength: 12 }), (moves) => {
         const timeline = Timeline.of(spec);
@@ -103,7 +103,7 @@ describe('the passages of a stretch that moves', () => {
     );
   });
 
-  it('keeps those that have ended as they are, and does not walk the steps behind them again', () => {
+  it('reuse completed transits, and do not revisit their steps', () => {
     const timeline = run(SPECS[0] as ClusterSpec);
     const before = listMessageTransitsIncrementally(timeline, 100, 500).filter(({ endStep }) => endStep !== null);
     const visited: number[] = [];
@@ -120,7 +120,7 @@ describe('the passages of a stretch that moves', () => {
 });
 
 describe('lanes and cuts', () => {
-  it.each(SPECS)('are at every step what the world shows', (spec) => {
+  it.each(SPECS)('match the world at every step', (spec) => {
     const timeline = run(spec);
     const { servers } = timeline.spec;
     for (let step = 0; step <= STEPS; step += 13) {

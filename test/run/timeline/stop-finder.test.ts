@@ -18,8 +18,8 @@ const TRIGGERS = [
   { when: { type: 'RoleChanged', server: null, fields: { to: 'leader' }, nth: 2 } },
 ] as const;
 
-describe('beats', () => {
-  it('are found as far as the run was played, in its order', () => {
+describe('stops', () => {
+  it('are found as far as the run was simulated, in run order', () => {
     const timeline = Timeline.of(spec);
     const finder = new StopFinder(timeline, TRIGGERS);
     expect(finder.all()).toEqual([]);
@@ -33,14 +33,14 @@ describe('beats', () => {
     expect(timeline.eventsOf(leads?.step ?? 0).some(({ fact }) => fact.type === 'RoleChanged')).toBe(true);
   });
 
-  it('at a time stop before the steps of that time', () => {
+  it('at a time come before the steps at that time', () => {
     const timeline = runTimeline(spec, { atUs: 300_000 });
     const stop = new StopFinder(timeline, TRIGGERS).all().find(({ beat }) => beat === 0);
     expect(timeline.index.atUs(stop?.step ?? -1)).toBe(150_000);
     expect(timeline.index.atUs((stop?.step ?? -1) + 1)).toBe(165_000);
   });
 
-  it('are walked forward and back', () => {
+  it('can be traversed forward and backward', () => {
     const timeline = runTimeline(spec, { atUs: 300_000 });
     const finder = new StopFinder(timeline, TRIGGERS);
     const first = finder.nearest({ step: 0, atUs: 0 }, 1);

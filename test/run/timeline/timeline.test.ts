@@ -27,12 +27,12 @@ function expectSame(world: World, other: World | undefined): void {
 
 const run = (spec: ClusterSpec, steps = STEPS) => runTimeline(spec, { steps });
 
-describe('a run with more under way than anybody could look at', () => {
+describe('a run with too much in flight', () => {
   const scenario: Scenario = { raftlight: 1, servers: 9, raft: { heartbeatMs: 0.001 }, network: { latencyMs: 5000 } };
   const crowded = Timeline.of(scenarioToSpec(scenario));
   crowded.extendTo({ steps: 50_000 });
 
-  it('goes no further, and every step of it can be seen', () => {
+  it('stops growing, and every step of it can still be viewed', () => {
     expect(crowded.isFull).toBe(true);
     const { queue } = crowded.worldAt(crowded.steps);
     expect(queue.length).toBeGreaterThan(10_000);
@@ -41,7 +41,7 @@ describe('a run with more under way than anybody could look at', () => {
     for (const step of [0, 175, 176, 177, 600, crowded.steps]) expectSame(crowded.worldAt(step), expected[step]);
   });
 
-  it('goes on when there is less', () => {
+  it('continues when less is in flight', () => {
     const fewer = crowded.branch(crowded.steps, [
       {
         place: { afterStep: crowded.steps },
@@ -55,7 +55,7 @@ describe('a run with more under way than anybody could look at', () => {
 });
 
 describe('seeking', () => {
-  it.each(SPECS)('shows at every step what straight play shows', (spec) => {
+  it.each(SPECS)('returns the same world at every step as an uninterrupted run', (spec) => {
     const expected = simulateDirectly(spec, STEPS);
     const timeline = run(spec);
     expect(timeline.steps).toBe(expected.length - 1);
@@ -71,14 +71,14 @@ describe('seeking', () => {
     }
   });
 
-  it('gives the same world object for the same step', () => {
+  it('returns the same world object for the same step', () => {
     const timeline = run(SPECS[0] as ClusterSpec, 300);
     const world = timeline.worldAt(250);
     timeline.eventsOf(200);
     expect(timeline.worldAt(250)).toBe(world);
   });
 
-  it('gives the same run whether it grows in one go, by time slices or step by step', () => {
+  it('produces the same run whether it grows in one call, in time slices or step by step', () => {
     const spec = SPECS[1] as ClusterSpec;
     const whole = run(spec, 600);
     const slices = Timeline.of(spec);
@@ -116,7 +116,7 @@ describe('the index', () => {
     }
   });
 
-  it('jumps to what the explained events say, in both directions', () => {
+  it('jumps to the steps that match the explained events, in both directions', () => {
     // A candidate that starts another election makes a new decision, but its role does not change.
     const timeline = run(SPECS[2] as ClusterSpec, 800);
     const steps: number[] = [];
@@ -143,7 +143,7 @@ describe('explained events', () => {
     return all;
   };
 
-  it.each(SPECS)('are those of a run that explains from its start, causes included', (spec) => {
+  it.each(SPECS)('equal those of a run with explanations enabled from the start, causes included', (spec) => {
     const expected = eventsByTrace(spec, 500);
     const timeline = run(spec, 500);
     for (let step = timeline.steps; step >= 1; step -= 7) {
@@ -156,7 +156,7 @@ describe('explained events', () => {
     }
   });
 
-  it('are the same when visited in one go, over a branch too', () => {
+  it('are the same when visited in one pass, also across a branch', () => {
     const timeline = run(SPECS[2] as ClusterSpec, 300).branch(250, [
       { place: { afterStep: 250 }, action: { do: 'crash', server: 1 } },
     ]);
@@ -187,7 +187,7 @@ describe('explained events', () => {
 describe('branches', () => {
   const base = { ...(SPECS[0] as ClusterSpec), actions: [] };
 
-  it('share the past and leave the parent as it was', () => {
+  it('share the past and leave the parent unchanged', () => {
     const parent = run(base, 600);
     const worlds = simulateDirectly(base, 600);
     const branch = parent.branch(300, [{ place: { afterStep: 300 }, action: { do: 'crash', server: 1 } }]);
@@ -199,7 +199,7 @@ describe('branches', () => {
     for (const step of [301, 450, 600]) expectSame(parent.worldAt(step), worlds[step]);
   });
 
-  it('compute what their own list of actions computes from the start', () => {
+  it('equal a run of their own action list from the start', () => {
     let timeline = run(base, 400);
     const moves = [
       [120, { do: 'crash', server: 2 }],
@@ -215,7 +215,7 @@ describe('branches', () => {
     }
   });
 
-  it('drop what was planned for later', () => {
+  it('drop actions that were scheduled for later', () => {
     const later = { place: { atUs: 10_000_000 }, action: { do: 'crash', server: 1 } } as const;
     const timeline = Timeline.of({ ...base, actions: [later] });
     timeline.extendTo({ steps: 50 });
@@ -225,7 +225,7 @@ describe('branches', () => {
 });
 
 describe('violations', () => {
-  it('are kept with their step, and a branch from before knows nothing of them', () => {
+  it('are stored with their step, and an earlier branch does not have them', () => {
     // In this seed a server votes twice within 1,000 steps.
     const broken = run(runSwarm(21, (plain) => ({ ...plain, broken: ['voteTwice'] })).spec, 1024);
     const first = broken.violations[0];
@@ -238,7 +238,7 @@ describe('violations', () => {
     expect(same.violations).toEqual(broken.violations.filter((violation) => violation.step <= step));
   });
 
-  it('are found again by a branch that goes the same way', () => {
+  it('are found again by a branch that takes the same steps', () => {
     const { spec } = runSwarm(5, (plain) => ({ ...plain, broken: ['voteTwice'] }));
     const timeline = run(spec, 3000);
     const without = { ...timeline.spec, actions: [] };
@@ -249,8 +249,8 @@ describe('violations', () => {
   });
 });
 
-describe('what is committed in fact', () => {
-  it('stays so when every server has forgotten it in a crash', () => {
+describe('an entry that is actually committed', () => {
+  it('stays committed when every server has forgotten that in a crash', () => {
     const spec = scenarioToSpec({
       raftlight: 1,
       seed: 10,

@@ -10,7 +10,7 @@ const written = ({ step, address, lamport, term }: LamportAndTermRow): string =>
   `#${step} ${address}: ${lamport.own}|${lamport.heard ?? '-'}>${lamport.now} ${term?.own}|${term?.heard ?? '-'}>${term?.now} ${term?.by}`;
 
 describe('two clocks', () => {
-  it('tell the lecture’s story: max and one for Lamport; for a term the larger one, and one to stand', async () => {
+  it('match the lecture: Lamport takes the maximum plus one; a term takes the maximum, plus one for an election', async () => {
     const rows = listLamportAndTermRows(await run('term-is-a-clock', 8), 0, 7);
     expect(rows.map(written)).toEqual([
       '#1 1: 0|->1 3|->3 stays',
@@ -24,7 +24,7 @@ describe('two clocks', () => {
   });
 
   it.each(['how-could-f-happen', 'connected-majority', 'figure-3-4', 'first-election'])(
-    'are right at every event of %s, also when the list begins later',
+    'are correct at every event of %s, even if the list starts later',
     async (id) => {
       const timeline = await run(id, 400);
       const rows = listLamportAndTermRows(timeline, 0, timeline.steps);

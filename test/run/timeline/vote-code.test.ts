@@ -41,7 +41,7 @@ describe('RequestVote as code', () => {
     expect(traceRaftVoteCode({ ...ASKED, ...change }).granted).toBe(raft);
   });
 
-  it('takes line by line: what is not reached is not lit', () => {
+  it('traces line by line, and does not highlight unreached lines', () => {
     expect(traceSlideVoteCode(ASKED).lines).toEqual(['on', 'newer', 'else', 'refuse']);
     expect(traceRaftVoteCode({ ...ASKED, votedFor: 2 }).lines).toEqual([
       'on',
@@ -67,13 +67,13 @@ describe('RequestVote as code', () => {
     ['how-could-f-happen', null],
     ['request-vote-slide', null],
     ['request-vote-slide', 'lost'],
-  ])('Raft’s lines say what a run of Raft does: %s %s', async (id, variant) => {
+  ])('Raft’s lines match a run of Raft: %s %s', async (id, variant) => {
     const steps = await decided(id, variant, 1500);
     expect(steps.length).toBeGreaterThan(1);
     for (const { asked, granted } of steps) expect(traceRaftVoteCode(asked).granted).toBe(granted);
   });
 
-  it.each(['off', 'lost-off'])('the slide’s lines say what a run with its rule does: %s', async (variant) => {
+  it.each(['off', 'lost-off'])('the slide’s lines match a run with its rule: %s', async (variant) => {
     const steps = await decided('request-vote-slide', variant, 1000);
     expect(steps.some(({ asked, granted }) => traceRaftVoteCode(asked).granted !== granted)).toBe(true);
     for (const { asked, granted } of steps) expect(traceSlideVoteCode(asked).granted).toBe(granted);

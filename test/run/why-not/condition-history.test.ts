@@ -11,7 +11,7 @@ function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.flatMap((one) => [one, ...all(one.parts)]);
 }
 
-it('says that a cut link has been cut since the step in which it was', () => {
+it('reports the step since which a link has been cut', () => {
   const spec = scenarioToSpec(defaultScenario);
   const timeline = Timeline.of(spec);
   timeline.extendTo({ atUs: 300_000 });

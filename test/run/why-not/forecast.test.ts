@@ -17,13 +17,13 @@ const ANY_LEADER = { kind: 'anyLeader' } as const;
 
 const crash = (...servers: string[]) => servers.map((server) => ({ at: 800, do: 'crash', server }));
 
-describe('who leads if everybody waits', () => {
-  test('the leader that there is, where a majority hears it', () => {
+describe('the forecast leader if nobody intervenes', () => {
+  test('is the current leader if a majority hears from it', () => {
     const { waiting, repairs } = forecastAt(1000, { servers: 3 });
     expect([waiting?.server, repairs]).toEqual([2, []]);
   });
 
-  test('is found out a few hundred steps at a time', () => {
+  test('is computed a few hundred steps at a time', () => {
     const timeline = runTimeline({ raftlight: 1, servers: 5, actions: crash('S1', 'S2', 'S3') }, { atUs: 1_000_000 });
     const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
     let looks = 0;
@@ -32,19 +32,19 @@ describe('who leads if everybody waits', () => {
     expect([outlook.causes.length, outlook.repairs.length, outlook.isComplete]).toEqual([1, 0, false]);
   });
 
-  test('nobody, where most servers have crashed: one of them has to come back', () => {
+  test('is none if most servers have crashed: one of them has to restart', () => {
     const { waiting, repairs } = forecastAt(1000, { servers: 5, actions: crash('S1', 'S2', 'S3') });
     expect(waiting).toBeNull();
     expect(repairs.map(({ actions }) => actions)).toEqual([1, 2, 3].map((server) => [{ do: 'restart', server }]));
   });
 
-  test('nobody, where two have to come back: no single repair is offered', () => {
+  test('is none if two have to restart: no single repair is offered', () => {
     const { waiting, repairs } = forecastAt(1000, { servers: 5, actions: crash('S1', 'S2', 'S3', 'S4') });
     expect(waiting).toBeNull();
     expect(repairs.map(({ size }) => size)).toEqual([2, 2, 2]);
   });
 
-  test('nobody, where the old leader reaches only a bridge whose votes its heartbeats hold back', () => {
+  test('is none if the old leader reaches only a bridge server, whose votes its heartbeats suppress', () => {
     const cut = (from: string, to: string) => ({ at: 600, do: 'cut', from, to, both: true });
     const others = ['S1', 'S2', 'S3', 'S4'].map((other) => cut('S5', other));
     const { waiting, repairs } = forecastAt(3000, {
@@ -60,7 +60,7 @@ describe('who leads if everybody waits', () => {
 
 describe('in random outages', () => {
   // `npm run more -- outages 300` checks many more outages.
-  test('every sentence comes true, and every repair brings a leader and a commit', () => {
+  test('every prediction comes true, and every repair leads to a leader and a commit', () => {
     // With seed 5141, a leader still commits before a removed server deposes it.
     const seeds = [5141, ...Array.from({ length: caseCount(9, 60) }, (_, place) => place + 1)];
     const misses = seeds.flatMap((seed) => {

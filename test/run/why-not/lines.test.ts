@@ -46,7 +46,7 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
   return { wrong, compared };
 }
 
-it('every line of every answer is as the state says, at the stops of scenes', async () => {
+it('every line of every answer matches the state, at the stops of scenes', async () => {
   let compared = 0;
   for (const [place, { id, variant, name }] of ALL_SCENES.entries()) {
     if (!isFullSuite && place % 12 !== 0) continue;
@@ -64,7 +64,7 @@ it('every line of every answer is as the state says, at the stops of scenes', as
   expect(compared).toBeGreaterThan(1000);
 });
 
-it('in random outages, too, and has been so since the event that is named', () => {
+it('every line also matches in random outages, and has held since the event that it names', () => {
   for (let seed = 1; seed <= caseCount(2, 40); seed++) {
     const { spec, world } = sampleReachableState(seed);
     const timeline = Timeline.of(spec);

@@ -26,7 +26,7 @@ const FAULTS = [
   ['a cut network', { do: 'partition', groups: [['S1'], ['S2', 'S3']] }, 'Partitioned'],
 ] as const;
 
-test.each(FAULTS)('an election timer runs out because of %s', (_, fault, type) => {
+test.each(FAULTS)('an election timer expires because of %s', (_, fault, type) => {
   const timeline = run([
     { at: 500, ...fault },
     { at: 600, do: 'submit', client: 'C1', command: 'set x 1' },
@@ -35,7 +35,7 @@ test.each(FAULTS)('an election timer runs out because of %s', (_, fault, type) =
   expect([silencer?.fact.type, silencer?.atUs]).toEqual([type, 500_000]);
 });
 
-test('a slow disk holds the heartbeats back', () => {
+test('a slow disk delays the heartbeats', () => {
   const timeline = run([
     { at: 500, do: 'setDisk', server: 'S1', writeMs: 900 },
     { at: 510, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },

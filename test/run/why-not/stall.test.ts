@@ -12,7 +12,7 @@ function atMs(ms: number, members: object) {
 
 const crash = ['S1', 'S2'].map((server) => ({ at: 1000, do: 'crash', server }));
 
-test('a cluster without a leader stands still after five election timeouts, since the leader crashed', () => {
+test('a cluster without a leader is stalled after five election timeouts, dated from the leader’s crash', () => {
   expect(atMs(2400, { actions: crash })).toBeNull();
   expect(atMs(2700, { actions: crash })).toMatchObject({
     question: { kind: 'anyLeader' },
@@ -21,7 +21,7 @@ test('a cluster without a leader stands still after five election timeouts, sinc
   });
 });
 
-test('a client that waits for long has a cause, too', () => {
+test('a client that waits a long time also gets a cause', () => {
   const actions = [
     { at: 500, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
     { at: 600, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
@@ -30,7 +30,7 @@ test('a client that waits for long has a cause, too', () => {
   expect(found).toMatchObject({ question: { kind: 'answer', request: 1 }, sinceUs: 600_000 });
 });
 
-test('nothing stands still where a leader answers, or where time stands still on purpose', () => {
+test('no stall is reported while a leader responds or time is deliberately frozen', () => {
   expect(atMs(4000, {})).toBeNull();
   expect(atMs(4000, { timers: { frozen: true }, actions: [{ at: 3999, do: 'crash', server: 'S1' }] })).toBeNull();
 });

@@ -6,7 +6,7 @@ import { runWhyNotTrial, type WhyNotTrial } from './brute-force.ts';
 const STATES = caseCount(40, 150);
 const SHARE = caseCount(0.9, 0.95);
 
-test(`of ${STATES} random states: what an answer says is missing is what is missing`, () => {
+test(`in ${STATES} random states, an answer reports exactly what is missing`, () => {
   const trials: WhyNotTrial[] = [];
   for (let seed = 1; trials.filter(({ inReach }) => inReach).length < STATES; seed++) {
     const trial = runWhyNotTrial(seed);

@@ -50,7 +50,7 @@ describe('a phone', () => {
     expect(hall.lead()).toMatchObject({ phones: 1, counts: [{ 2: 1 }] });
   });
 
-  it('cannot answer when the room has gone on, and learns that at once', async () => {
+  it('cannot answer after the class has moved on, and is told so immediately', async () => {
     const { hall, phone } = await openClass();
     await phone.choose(1);
     const closed = createPollScreen('one', undefined, false);
@@ -128,8 +128,8 @@ describe('a phone', () => {
   });
 });
 
-describe('after a restart of the server', () => {
-  it('the same key gets code, groups and answers back, also behind a closed door', async () => {
+describe('after a server restart', () => {
+  it('the same key recovers the code, groups and answers, even if joining is closed', async () => {
     const hall = new ClassFixture();
     const screen = createPollScreen('one', [
       createQuestionView('one', ['Yes', 'No']),
@@ -154,7 +154,7 @@ describe('after a restart of the server', () => {
 });
 
 describe('the limits', () => {
-  it('let a full room join at once, slow down what follows, and end at a thousand phones', async () => {
+  it('let a full class join at once, throttle further joins, and stop at a thousand phones', async () => {
     const hall = new ClassFixture();
     const { code } = hall.lead();
     const troubles = async (count: number) => (await hall.phones(count, code)).flatMap(({ trouble }) => trouble ?? []);
@@ -167,7 +167,7 @@ describe('the limits', () => {
     ).toEqual(['full']);
   });
 
-  it('keep new phones out while the door is closed', async () => {
+  it('reject new phones while joining is closed', async () => {
     const { hall, code, phone } = await openClass();
     hall.lead(createPollScreen('one'), LECTURER_KEY, false);
     const late = await hall.phone({ class: code });
@@ -178,7 +178,7 @@ describe('the limits', () => {
     expect(late.trouble).toBeNull();
   });
 
-  it('free the place of a silent phone, which gets one again when it wakes', async () => {
+  it('free the slot of an idle phone, which gets a new one when it wakes', async () => {
     const { hall, code, phone } = await openClass();
     await phone.choose(1);
     hall.nowMs += CLASS_SERVER_LIMITS.silentMs;
@@ -202,7 +202,7 @@ describe('the limits', () => {
     }
   });
 
-  it('refuse one class too many, and keep nothing of one that has ended', () => {
+  it('reject one class too many, and retain nothing of one that has ended', () => {
     const hall = new ClassFixture();
     const codes = Array.from(
       { length: CLASS_SERVER_LIMITS.classes },

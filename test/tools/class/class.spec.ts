@@ -273,7 +273,7 @@ test('the take-home page of a lecture in Chinese is complete, and in Chinese', a
 });
 
 if (IS_FULL_LECTURE) {
-  test('a room, a speaker and four phones go through three questions', async ({ browser, server }) => {
+  test('an audience window, a speaker and four phones go through three questions', async ({ browser, server }) => {
     const laptop = await browser.newContext({
       viewport: { width: 1366, height: 768 },
       reducedMotion: 'reduce',

@@ -63,7 +63,7 @@ describe('the class as the cluster', () => {
     expect(timeline.spec.actions).toEqual(scenarioToSpec(scene).actions);
   });
 
-  it('does what the majority of a group says, and what Raft does after a tie or without answers', () => {
+  it('follows the majority of a group, or Raft after a tie or without answers', () => {
     expect([resolveGroupVote(3, 2, false), resolveGroupVote(2, 3, true)]).toEqual([true, false]);
     expect([resolveGroupVote(4, 4, true), resolveGroupVote(4, 4, false), resolveGroupVote(0, 0, true)]).toEqual([
       true,
@@ -106,7 +106,7 @@ describe('the class as the cluster', () => {
 
   const seeds = Array.from({ length: Number(process.env['CLASS_SEEDS'] ?? 6) }, (_, nth) => nth + 1);
   it.each(seeds)(
-    'blames somebody for each broken rule, and replays from its link, with random mistakes %i',
+    'attributes each violation to a decision, and replays from its link, with random mistakes %i',
     async (seed) => {
       const dice = new RandomStream(seed);
       const scenario: Scenario =
@@ -133,7 +133,7 @@ describe('the answers to a question', () => {
     expect(computePercentCorrect(letters, { typed: { 1: 9 }, heard: counts }, 1)).toBe(50);
   });
 
-  it('count for each server that was chosen, and are right only if all servers are', () => {
+  it('count for each chosen server, and are correct only if all servers are', () => {
     const right = encodeGuessAsPhoneAnswer([1, 3]);
     const heard = { [right]: 3, [encodeGuessAsPhoneAnswer([1])]: 2, [encodeGuessAsPhoneAnswer([])]: 1 };
     expect(countVotesPerOption(servers, { typed: {}, heard })).toEqual([5, 0, 3]);
@@ -141,7 +141,7 @@ describe('the answers to a question', () => {
     expect(computePercentCorrect(servers, { typed: { 0: 4 }, heard }, right)).toBeNull();
   });
 
-  it('call for a talk from 30 to 70 % right', () => {
+  it('prompt a discussion when 30 to 70 % are correct', () => {
     expect([29, 30, 70, 71].map(getPeerInstructionAdvice)).toEqual(['explain', 'talk', 'talk', 'goOn']);
   });
 });

@@ -78,7 +78,7 @@ it('shows each group only what its own server knows', async () => {
   expect(views[4]?.options).toEqual([]);
 });
 
-it('keeps the stops of the scene for the class after a mistake, and lets those of another scene rest', async () => {
+it('keeps the stops of the class scene after a mistake, and suspends those of any other scene', async () => {
   const isWhatIf = async (id: string): Promise<boolean> => {
     await open(id);
     decide({}, { [NO_OPTION]: 9 });

@@ -69,7 +69,7 @@ describe('a phone', () => {
     expect(await fetch(`${phones}123456/`)).toMatchObject({ status: 200, url: `${phones}123456` });
   });
 
-  it('reaches neither the page, nor a scene, nor the requests of a lecturer', async () => {
+  it('cannot access the page, a scene or the lecturer’s endpoints', async () => {
     const paths = [
       ...Object.keys(FILES),
       'open',
@@ -101,7 +101,7 @@ describe('a phone', () => {
     expect(await statusOf(home)).toBe(404);
   });
 
-  it('changes no count with nonsense', async () => {
+  it('cannot change a count with invalid requests', async () => {
     const { code } = await lead();
     const { token } = (await postJson(`${phones}phone`, { class: code, answer: { poll: 'one', value: 1 } }))
       .body as PhoneResponse;
@@ -122,7 +122,7 @@ describe('a lecturer', () => {
     expect(statuses).toEqual([401, 401, 401, 200]);
   });
 
-  it('gets the own page only under the name of this computer, and only JSON leads a class', async () => {
+  it('gets the local page only under this computer’s host name, and controls a class only with JSON requests', async () => {
     const status = await new Promise((resolve) => {
       request(own, { headers: { host: 'example.org' } }, (response) => resolve(response.resume().statusCode)).end();
     });
@@ -137,7 +137,7 @@ describe('the servers', () => {
     expect(await (await fetch(own, { headers: { range: 'bytes=5-2' } })).text()).toBe('the page');
   });
 
-  it('serve the files that replace those of the start', async () => {
+  it('serve files that were replaced after startup', async () => {
     rmSync(folder, { recursive: true });
     expect(await statusOf(own)).toBe(404);
     writeFiles();
@@ -187,7 +187,7 @@ describe('the command', () => {
     wlan0: network('192.0.2.20'),
   });
 
-  it('says where it listens, and names the real network first', () => {
+  it('prints its addresses, the physical network first', () => {
     const addresses = listServerUrls('0.0.0.0', 4176, networks);
     expect(addresses).toEqual(['http://192.0.2.20:4176/', 'http://192.0.2.1:4176/']);
     expect(listServerUrls('::1', 4176, networks)).toEqual(['http://[::1]:4176/']);
@@ -208,7 +208,7 @@ describe('the command', () => {
     ['--home example.org', '--home: expected an address such as https://'],
     ['--host 127.0.0.1 --page nowhere', '--page: the built page is not in nowhere'],
     [`--host 127.0.0.1 --page ${folder} --port ${new URL(phones).port}`, '--port: 127.0.0.1 cannot listen on port'],
-  ])('says what is wrong with an option (%#)', async (options, sentence) => {
+  ])('reports an invalid option (%#)', async (options, sentence) => {
     expect(await runCliInMemory(`class ${options}`)).toMatchObject({
       exit: 2,
       errors: expect.stringContaining(sentence) as string,

@@ -109,7 +109,7 @@ it('the page finds the lines of a finding in an archive and in the files beside 
   }
 });
 
-it('an incident that came in batches is the same', () => {
+it('an incident that is transferred in batches is unchanged', () => {
   const recording = parseSampleLogs(loadSampleLogs('etcd-cluster'));
   const report = diagnoseClusterLogs(recording);
   const incident = { report, lanes: buildClusterDiagramData(recording, report) };

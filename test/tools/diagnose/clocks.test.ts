@@ -10,7 +10,7 @@ const elections = (...seconds: readonly number[]): LogObservation[] =>
 const requests = (...seconds: readonly number[]): LogObservation[] =>
   lines('n2', { type: 'newerTerm', peer: null, term: null, isAnswer: false }, seconds);
 
-test('requests that follow all elections after the same time belong to them', () => {
+test('requests that follow every election after the same delay are matched to those elections', () => {
   const [echo] = estimateVoteRequestDelays([...elections(0, 1.4, 3.1, 4.3, 6), ...requests(3, 4.4, 6.1, 7.3, 9)]);
   expect(echo).toEqual({ from: 'n1', to: 'n2', afterUs: 3_000_000 });
 });
@@ -25,7 +25,7 @@ test('the elections of both servers count together', () => {
   ]);
 });
 
-test('where elections follow each other regularly and lines are missing, two delays can fit almost as well', () => {
+test('with regular elections and missing lines, two delays can fit almost equally well', () => {
   const starts = elections(0, 4.205, 5.969, 7.728, 9.14, 22.697, 35.378);
   expect(
     estimateVoteRequestDelays([

@@ -56,11 +56,11 @@ describe('a sample line', () => {
     ['{term} leads {term}', { kind: 'partTwice', name: 'term' }],
     ['{time} {server}', { kind: 'noText' }],
     ['x'.repeat(501), { kind: 'tooLong', most: 500 }],
-  ])('%s is refused', (pattern, problem) => {
+  ])('%s is rejected', (pattern, problem) => {
     expect(valuesOf(pattern, '')).toEqual(problem);
   });
 
-  it('takes a time that grows only with the length of the line', () => {
+  it('is matched in time that grows only with the length of the line', () => {
     const line = `${'a {any} '.repeat(20)}{server} a b`;
     const tookMs = measureCpuMs(() => {
       expect(valuesOf(line, 'a '.repeat(5_000))).toBeNull();
@@ -70,7 +70,7 @@ describe('a sample line', () => {
   });
 });
 
-describe('the time of a line', () => {
+describe('the timestamp of a line', () => {
   const day = Date.UTC(2026, 0, 2) * 1000;
   it.each([
     ['{time} ', '001500 ', 1_500_000],
@@ -86,7 +86,7 @@ describe('the time of a line', () => {
     expect(observations).toMatchObject([{ atUs, server: 'S1', fact: { type: 'role', role: 'leader', term: 2 } }]);
   });
 
-  it('goes on after midnight', () => {
+  it('continues past midnight', () => {
     const described = [{ ...ELECTED, line: `{time} ${ELECTED.line}` }];
     const lines = '23:59:59.9 S1 became leader in T1\n00:00:00.1 S2 became leader in T2\n';
     const [first, , second] = read(described, { 'out.log': lines }).observations;
@@ -94,7 +94,7 @@ describe('the time of a line', () => {
   });
 });
 
-it('takes a file for the log of one server if its lines name none', () => {
+it('treats a file as one server’s log if its lines name no server', () => {
   const described: LogLineRuleSource[] = [
     { line: 'I lead term {term}', means: 'became leader' },
     { line: 'leader is {peer} in term {term}', means: 'follows leader' },
@@ -106,7 +106,7 @@ it('takes a file for the log of one server if its lines name none', () => {
   ]);
 });
 
-it('knows who wrote a line that names nobody, if other lines of the file do', () => {
+it('infers the writer of an unnamed line from other lines of the file', () => {
   const described: LogLineRuleSource[] = [
     { line: '{time} Vote granted for Node {peer} in term {term}', means: 'vote given' },
     { line: '{time} Node {server} became the leader for term {term}', means: 'became leader' },
@@ -117,7 +117,7 @@ it('knows who wrote a line that names nobody, if other lines of the file do', ()
   expect(read(described, { 'dump.txt': both }).servers.map(({ key }) => key)).toEqual(['S1', 'S2']);
 });
 
-it('keeps the clusters of several tests apart, as their terms start again', () => {
+it('separates the clusters of several tests, as their terms restart', () => {
   const described: LogLineRuleSource[] = [
     { line: 'Test ({any}):', means: 'new cluster' },
     { line: '{time} S{server} follows', means: 'became follower' },
@@ -132,7 +132,7 @@ it('keeps the clusters of several tests apart, as their terms start again', () =
   expect(mixed.safety.violations).toHaveLength(1);
 });
 
-it('tells of lost contact, as the servers of one file are the whole cluster', () => {
+it('reports lost contact, as the servers in one file are the whole cluster', () => {
   const described: LogLineRuleSource[] = [
     { ...ELECTED, line: `{time} ${ELECTED.line}` },
     { line: '{time} S{server} cannot reach S{peer}', means: 'contact lost' },
@@ -147,7 +147,7 @@ it('tells of lost contact, as the servers of one file are the whole cluster', ()
   );
 });
 
-describe('the first description of a line', () => {
+describe('the suggested pattern', () => {
   it.each([
     ['003210 S1 T2 became leader', '{time} S{server} T{term} became leader', 'became leader'],
     ['S0 -> S2 vote granted T3', 'S{server} -> S{peer} vote granted T{term}', 'vote given'],
@@ -158,12 +158,12 @@ describe('the first description of a line', () => {
     ],
     ['Node 1: vote denied for Node 2, S3', 'Node {server}: vote denied for Node {peer}, S{any}', 'vote refused'],
     ['S1 commitIndex: 12', 'S{server} commitIndex: {index}', 'committed'],
-  ])('of "%s" is a good guess, and fits it', (line, described, means) => {
+  ])('for "%s" is a good guess, and matches it', (line, described, means) => {
     expect(suggestLogLineRule(line)).toEqual({ line: described, means });
     expect(valuesOf(described, line)).toMatchObject({ server: expect.stringMatching(/^[01]$/) as string });
   });
 
-  it('of the beginning of a test fits every test', () => {
+  it('for the start of a test matches every test', () => {
     const { line, means } = suggestLogLineRule('Test (3A): initial election ...');
     expect(means).toBe('new cluster');
     expect(valuesOf(line, 'Test (3B): basic agreement ...')).toEqual({});

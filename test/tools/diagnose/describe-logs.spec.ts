@@ -31,9 +31,7 @@ async function openWith(page: Page, files: DroppedFiles, url = './'): Promise<vo
   }).toPass();
 }
 
-test('a person describes the lines of an own program, reads the report and saves the description', async ({
-  browser,
-}) => {
+test('a user describes a custom log format, reads the report and saves the description', async ({ browser }) => {
   // Uses the single-file build, because this feature may be used offline.
   const url = pathToFileURL('dist/raftlight.html').href;
   const page = await browser.newPage();
@@ -91,7 +89,7 @@ test('a person describes the lines of an own program, reads the report and saves
   await page.close();
 });
 
-test('a description with a mistake is answered with its place', async ({ page }) => {
+test('an error in a description is reported with its location', async ({ page }) => {
   await openWith(page, [
     ['lab.json', '{\n  "logFormat": 1,\n  "lines": [{ "line": "{sever} leads", "means": "started" }]\n}'],
   ]);

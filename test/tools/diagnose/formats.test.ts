@@ -14,7 +14,7 @@ const JSON_LINE = `{"level":"info","ts":"2026-01-02T03:04:05.678Z","caller":"raf
 const CONSOLE = `2026-01-02T03:04:05.678Z\tinfo\traft\tetcdserver/zap_raft.go:77\t${TEXT}`;
 const OLD = `raft2026/01/02 03:04:05 INFO: ${TEXT}`;
 
-describe('a line of etcd is read', () => {
+describe('an etcd log line is parsed', () => {
   it.each([
     ['as JSON', JSON_LINE],
     ['in the console format', CONSOLE],
@@ -59,12 +59,12 @@ it.each([
   ['from CloudWatch', '@timestamp,@message', '2026-01-02 03:04:05.678'],
   ['from Grafana', 'Date,Line,tsNs,id', '2026-01-02T03:04:05.678Z'],
   ['from Kibana', '"@timestamp",message,"_id"', '"Jan 2, 2026 @ 03:04:05.678"'],
-])('a table is read %s', (_, columns, time) => {
+])('a table is parsed %s', (_, columns, time) => {
   const row = `${time},"${JSON_LINE.replaceAll('"', '""')}",1767323045678000000,"x1"`;
   expect(read(columns, row, `${time},hello,1767323045678000001,"x2"`).facts).toEqual([LEADS]);
 });
 
-it('tells servers apart by the labels of Loki, and not by the time before a line', () => {
+it('distinguishes servers by Loki labels, not by the timestamp before a line', () => {
   const lines = ['a', 'b', 'a'].map(
     (pod, nth) =>
       `2026-01-02T03:04:0${nth}Z {pod="${pod}", x="${nth}"} 2026-01-02T03:04:0${nth}.000Z [INFO]  raft: vote granted: from=c term=4 tally=1`,
@@ -74,7 +74,7 @@ it('tells servers apart by the labels of Loki, and not by the time before a line
   expect(new Set(read(...since).observations.map(({ server }) => server))).toEqual(new Set(['some']));
 });
 
-it('tells servers apart by the machine that syslog names, and knows when they wrote', () => {
+it('distinguishes servers by syslog host name, and reads their timestamps', () => {
   const lines = ['a', 'b', 'a'].map(
     (host, nth) => `<14>1 2026-01-02T03:04:0${nth}.678Z ${host} consul 7 - - raft: vote granted: from=c term=4 tally=1`,
   );
@@ -83,7 +83,7 @@ it('tells servers apart by the machine that syslog names, and knows when they wr
   expect(observations[1]?.atUs).toBe(Date.UTC(2026, 0, 2, 3, 4, 1, 678) * 1000);
 });
 
-it('takes the time with a zone where the server wrote one without', () => {
+it('prefers the timestamp with a time zone if the server wrote one without', () => {
   const [observation] = read(`2026-01-02T03:04:05.680123456Z raft2026/01/02 11:04:05 INFO: ${TEXT}`).observations;
   expect(observation?.atUs).toBe(Date.UTC(2026, 0, 2, 3, 4, 5, 680) * 1000 + 123);
 });
@@ -95,7 +95,7 @@ it('reads times in other zones, and the leap day', () => {
   expect(observation?.atUs).toBe(Date.UTC(2024, 1, 29, 18, 0, 0, 250) * 1000);
 });
 
-describe('hashicorp/raft says the same', () => {
+describe('hashicorp/raft lines yield the same observations', () => {
   const candidate: LogFact = { type: 'role', role: 'candidate', term: 7 };
   it.each([
     [
@@ -118,7 +118,7 @@ describe('hashicorp/raft says the same', () => {
     expect(read(line).facts).toEqual([candidate]);
   });
 
-  it('and names a server by the name that its owner gave it', () => {
+  it('and a server gets the name that its operator gave it', () => {
     const { servers } = read(
       '2026-01-02T03:04:05.1Z [INFO]  agent.server.raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:d35b096d-d361-e4d3-5b5e-8c0ab8ba44db Address:10.0.0.1:8300}]"',
       '2026-01-02T03:04:05.1Z [INFO]  agent.server.raft: entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader=',
@@ -137,13 +137,13 @@ it('reads the epochs of Kafka as terms, and does not miss a server that cannot r
   expect(facts).toEqual([{ type: 'role', role: 'candidate', term: 3 }]);
 });
 
-it('takes what users wrote for text, not for events', () => {
+it('treats user-written content as text, not as events', () => {
   const request = `key:\\"${TEXT}\\"`;
   const line = `{"level":"warn","ts":"2026-01-02T03:04:05.678Z","msg":"apply request took too long","took":"150ms","request":"${request}"}`;
   expect(read(line).facts).toEqual([{ type: 'slow', what: 'apply', count: 1, worstUs: 150_000 }]);
 });
 
-it('counts the lines that say nothing about Raft', () => {
+it('counts the lines that are unrelated to Raft', () => {
   expect(read('hello', JSON_LINE, '', '{"level":"info","msg":"x"}', '{broken').files).toMatchObject([
     { format: 'etcd', lines: 5, telling: 1 },
   ]);
@@ -167,6 +167,6 @@ it.each([
   ['many quotation marks', `request "${'" with result "'.repeat(20_000)}`],
   ['many brackets', '['.repeat(200_000)],
   ['much data of syslog', `<14>1 - - - - - ${'[a="b"]'.repeat(40_000)}`],
-])('is not held up by a line of %s', (_, line) => {
+])('is not slowed down by a line of %s', (_, line) => {
   expect(measureCpuMs(() => expect(read(line).facts).toEqual([]))).toBeLessThan(1000);
 });

@@ -57,13 +57,13 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
   const report = analyzeSampleLogs(logs);
   const sentences = listFindingSentences(report);
 
-  it.each(Object.keys(SAVED_VARIANTS))('tell the same %s', (how) => {
+  it.each(Object.keys(SAVED_VARIANTS))('yield the same report %s', (how) => {
     expect(listFindingSentences(analyzeSampleLogs(SAVED_VARIANTS[how]?.(logs) ?? [])).sort()).toEqual(
       [...sentences].sort(),
     );
   });
 
-  it('tell the same in UTF-16 and with a byte-order mark', () => {
+  it('yield the same report in UTF-16 and with a byte-order mark', () => {
     const utf16 = (text: string): Uint8Array =>
       new Uint8Array(Uint16Array.from(`\uFEFF${text}`, (c) => c.charCodeAt(0)).buffer);
     expect(listFindingSentences(analyzeSampleLogs(logs, utf16))).toEqual(sentences);
@@ -81,20 +81,20 @@ describe.each(SAMPLE_CLUSTERS)('the report about %s', (cluster) => {
     );
   };
 
-  it.each(logs)('says nothing wrong about $name alone', (log) => {
+  it.each(logs)('makes no false claim about $name alone', (log) => {
     expect(wrongAbout([log])).toEqual([]);
   });
 
-  it('says nothing wrong if one file has the lines of all servers by time, without names', () => {
+  it('makes no false claim if one file interleaves the lines of all servers, without names', () => {
     expect(wrongAbout([mergeLogs(logs)])).toEqual([]);
   });
 
-  it('says nothing wrong if one file has the lines of two servers by time, without names', () => {
+  it('makes no false claim if one file interleaves the lines of two servers, without names', () => {
     for (let nth = 1; nth < logs.length; nth++)
       expect(wrongAbout(logs.toSpliced(nth - 1, 2, mergeLogs(logs.slice(nth - 1, nth + 1))))).toEqual([]);
   });
 
-  it.each(LOG_DAMAGE_KINDS)('says nothing wrong if %s', (damage) => {
+  it.each(LOG_DAMAGE_KINDS)('makes no false claim if %s', (damage) => {
     const wrong: string[] = [];
     for (let seed = FIRST; seed <= LAST; seed++)
       wrong.push(...wrongAbout(damageLogs(logs, damage, seed)).map((text) => `seed ${seed}: ${text}`));
@@ -104,7 +104,7 @@ describe.each(SAMPLE_CLUSTERS)('the report about %s', (cluster) => {
 
 // Logs of servers that never reached each other reveal nothing about their clock offsets.
 it.each(SAMPLE_CLUSTERS.filter((cluster) => cluster !== 'etcd-certificates'))(
-  'the report about %s has no doubts, as nothing is missing',
+  'the report about %s has no caveats, as nothing is missing',
   (cluster) => {
     const { summary, about, findings } = toEnglishReportText(analyzeSampleLogs(loadSampleLogs(cluster)));
     const text = [summary, about, ...findings.map((finding) => finding.text)].join(' ');
@@ -112,7 +112,7 @@ it.each(SAMPLE_CLUSTERS.filter((cluster) => cluster !== 'etcd-certificates'))(
   },
 );
 
-it('counts what the log tells, in both languages, and not what happened', () => {
+it('words counts as what the log reports, not what happened, in both languages', () => {
   const log = loadSampleLogs('etcd-disks')
     .slice(0, 1)
     .map(({ name, lines }) => ({
@@ -127,12 +127,12 @@ it('counts what the log tells, in both languages, and not what happened', () => 
   expect(textIn(zhHans)).toMatch(/n1 的磁盘很慢：日志记录了 [23] 次耗时过长的写入。/);
 });
 
-it('says which file mixes the lines of several servers without their names', () => {
+it('names the file that mixes the lines of several servers without their names', () => {
   const { about } = toEnglishReportText(analyzeSampleLogs([mergeLogs(loadSampleLogs('etcd-cluster'))]));
   expect(about).toContain('all.log has the lines of several servers.');
 });
 
-it('tells times also when no line says who the voters are', () => {
+it('reports times even if no line lists the voters', () => {
   const lines = loadSampleLogs('etcd-cluster').flatMap((log) =>
     log.lines.filter((line) => !/configuration|added/.test(line)),
   );
@@ -140,7 +140,7 @@ it('tells times also when no line says who the voters are', () => {
     expect(sentence).toMatch(/^\d\d:\d\d:/);
 });
 
-it('corrects a clock that is 3 seconds ahead, and says so', () => {
+it('corrects a clock that is 3 seconds ahead, and reports that', () => {
   const logs = loadSampleLogs('etcd-cluster');
   const late = (text: string): string =>
     text.replace(/"ts":"([^"]+)"/, (_, time: string) => `"ts":"${new Date(Date.parse(time) + 3000).toISOString()}"`);

@@ -44,14 +44,14 @@ function draw(lines: readonly string[]): void {
   );
 }
 
-it('says where the logs do not show how long a cut lasted', () => {
+it('notes when the logs do not show how long a cut lasted', () => {
   draw(LEADS);
   expect(screen.queryByText('end unknown')).toBeNull();
   draw([...LEADS, ...IS_CUT_OFF]);
   expect(screen.getAllByText('end unknown')).not.toHaveLength(0);
 });
 
-it('copies for a ticket the 500 events around the time in sight, and says that there are more', () => {
+it('copies for a ticket the 500 events around the visible time, and notes that there are more', () => {
   const { report } = incidentOf(LEADS);
   const startUs = report.fromUs ?? 0;
   const findings = report.findings

@@ -16,7 +16,7 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
   const { report, lanes } = incident;
   const startUs = report.fromUs ?? 0;
 
-  it('show as leader at any time whom the report names', () => {
+  it('show at any time the leader that the report names', () => {
     const addresses = new Map(report.servers.map(({ key }, nth) => [key, nth + 1]));
     expect(report.reigns.length > 0).toBe(!/alone|certificates/.test(cluster));
     for (const { leader, fromUs, term } of report.reigns) {
@@ -26,7 +26,7 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
     }
   });
 
-  it('become a scenario that plays, at every moment of the report', () => {
+  it('convert to a runnable scenario at every moment of the report', () => {
     for (const { fromUs } of report.findings) {
       const scenario = createScenarioFromLogsAt(incident, fromUs - startUs, 'A moment');
       // No events occur while no server is running.
@@ -49,7 +49,7 @@ it('shows who was cut off from whom for as long as it lasted', () => {
   expect([...getCutLinksAt(lanes, endUs - startUs)]).toEqual([]);
 });
 
-it('plays on with the members of that moment, and takes a server without a log to run', () => {
+it('continues with the members at that moment, and assumes that a server without a log is running', () => {
   const incident = incidentOf('etcd-cluster', 'n2.log');
   const runningAt = (time: string) => {
     const day = new Date((incident.report.fromUs ?? 0) / 1000).toISOString().slice(0, 11);

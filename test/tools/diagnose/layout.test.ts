@@ -25,7 +25,7 @@ describe('a day of logs', () => {
     ),
   );
 
-  it('is drawn with no more pieces than can be told apart', () => {
+  it('is drawn with no more segments than can be distinguished', () => {
     const frame = frameOf(0, 24 * HOUR_US);
     const seen = getLaneSegments(frame, changes, 1, 24 * HOUR_US);
     expect(seen.length).toBeLessThan(300);
@@ -35,19 +35,19 @@ describe('a day of logs', () => {
       expect(x + width).toBeCloseTo(seen[place + 1]?.x ?? frame.right, 5);
   });
 
-  it('shows every change of a few seconds, and what was before them', () => {
+  it('shows every change within a few seconds, and the state before them', () => {
     const seen = getLaneSegments(frameOf(10_500_000, 5_000_000), changes, 2, 24 * HOUR_US);
     expect(seen.map(({ change }) => change.term)).toEqual([10, 11, 12, 13, 14, 15]);
   });
 
-  it('shows a short time without a leader as a bar that can be seen', () => {
+  it('shows a short leaderless period as a visible bar', () => {
     const bar = /^M([\d.]+) 0H([\d.]+)V/.exec(
       buildTimeRangeBarsPath(frameOf(0, 24 * HOUR_US), [{ fromUs: HOUR_US, toUs: HOUR_US + 1 }]),
     );
     expect(Number(bar?.[2]) - Number(bar?.[1])).toBeGreaterThanOrEqual(2);
   });
 
-  it('gets a closer look at what would be too small', () => {
+  it('zooms in on a range that would be too small to see', () => {
     const whole = getFullTimeWindow(24 * HOUR_US);
     const second = { fromUs: 5 * HOUR_US, toUs: 5 * HOUR_US + 1_000_000 };
     const close = fitTimeWindowToRange(whole, second);
@@ -57,17 +57,17 @@ describe('a day of logs', () => {
   });
 });
 
-describe('the clock below the lanes', () => {
+describe('the time axis below the lanes', () => {
   const labelsOf = (fromUs: number, spanUs: number): string[] =>
     computeWallClockTicks(frameOf(fromUs, spanUs), startUs).map(({ label }) => label);
 
-  it('tells round times, as exactly as they differ', () => {
+  it('labels round times, with enough precision to distinguish them', () => {
     expect(labelsOf(0, HOUR_US)).toContain('23:00');
     expect(labelsOf(0, 60_000_000)).toContain('22:30:30');
     expect(labelsOf(0, 1_000_000)).toContain('22:30:00.400');
   });
 
-  it('names a new day', () => {
+  it('labels a new day', () => {
     expect(labelsOf(0, 24 * HOUR_US)).toContain('2026-12-19');
   });
 });
@@ -75,7 +75,7 @@ describe('the clock below the lanes', () => {
 it.each([
   ['a wide place', { width: 740, height: 130 }, 1],
   ['a phone', { width: 330, height: 280 }, 2],
-])('six servers stand in %s without covering each other', (_, size, rows) => {
+])('six servers fit in %s without overlap', (_, size, rows) => {
   const { centres, scale } = layOutServerGrid(size, 6);
   expect(new Set(centres.map(({ y }) => y)).size).toBe(rows);
   expect(scale).toBeGreaterThan(0.6);

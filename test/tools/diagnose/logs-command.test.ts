@@ -40,7 +40,7 @@ const FILES = Object.fromEntries(
 );
 const ALL = Object.keys(FILES).join(' ');
 
-it('tells what happened, with the lines that show it', async () => {
+it('reports what happened, with the supporting lines', async () => {
   const { exit, output, errors } = await logs(ALL, FILES);
   expect({ exit, errors }).toEqual({ exit: 0, errors: '' });
   expect(output).toContain('There was no leader 3 times');
@@ -62,7 +62,7 @@ it('prints one JSON object with --json', async () => {
   });
 });
 
-it('marks in JSON what the logs may tell too seldom, because lines are missing', async () => {
+it('marks in JSON the counts that may be too low because lines are missing', async () => {
   const slowIn = async (lines: readonly string[]): Promise<unknown> => {
     const { output } = await logs('n1.log --json', { 'n1.log': `${lines.join('\n')}\n` });
     const { findings } = JSON.parse(output) as { findings: Record<string, unknown>[] };
@@ -80,20 +80,20 @@ it.each(['', '--json', '--markdown'])('names no server, address or file with --n
   expect(output).not.toMatch(/server-\d|10\.77|\/var/);
 });
 
-it('writes names as text in Markdown', async () => {
+it('escapes names in Markdown', async () => {
   const line = '{"level":"info","ts":"2026-01-02T03:04:05Z","msg":"starting an etcd server","name":"<b>*n1*"}\n';
   const { output } = await logs('a.log --markdown', { 'a.log': line });
   expect(output).toContain('\\<b\\>\\*n1\\* started.');
 });
 
-describe('what Raft does not allow', () => {
+describe('a violation of Raft', () => {
   const FILE = {
     'etcd.log': ['a switched to configuration voters=(10 11)', 'a became leader at term 4', 'b became leader at term 4']
       .map((msg, second) => JSON.stringify({ level: 'info', ts: `2026-01-02T03:04:1${second}Z`, msg }))
       .join('\n'),
   };
 
-  it('comes last in the report, and ends the command with 3', async () => {
+  it('comes last in the report, and makes the command exit with 3', async () => {
     const { exit, output } = await logs('etcd.log', FILE);
     expect(exit).toBe(3);
     expect(output).toMatch(/03:04:12\.0 {2}a and b.*\n.*\n\n.*These logs show 1 thing that Raft does not allow\.\n$/);
@@ -126,13 +126,13 @@ describe('bad input', () => {
     ['nothing.log', 'nothing.log: there is no such file'],
     ['words.txt', 'words.txt: none of its 2 lines says anything about Raft. Logs of etcd, Consul'],
     ['empty.log', 'empty.log: none of its 0 lines says anything about Raft.'],
-  ])('"logs %s" ends with a sentence', async (line, sentence) => {
+  ])('"logs %s" exits with an error message', async (line, sentence) => {
     const { exit, output, errors } = await logs(line, { 'words.txt': 'some\nwords\n', 'empty.log': '' });
     expect({ exit, output }).toEqual({ exit: 2, output: '' });
     expect(errors).toContain(sentence);
   });
 
-  it('does not keep the good files from being read', async () => {
+  it('does not prevent the valid files from being read', async () => {
     const { exit, output, errors } = await logs(`${ALL} words.txt`, { ...FILES, 'words.txt': 'some\n' });
     expect(exit).toBe(0);
     expect(output).toContain('server-1 was removed');
@@ -140,7 +140,7 @@ describe('bad input', () => {
   });
 });
 
-it.each(SAMPLE_CLUSTERS)('tells everything about %s in Chinese, too', (cluster) => {
+it.each(SAMPLE_CLUSTERS)('reports everything about %s in Chinese, too', (cluster) => {
   const { summary, findings } = localizeLogReport(analyzeSampleLogs(loadSampleLogs(cluster)), zhHans);
   for (const text of [summary, ...findings.map((finding) => finding.text)]) {
     expect(text).toMatch(/\p{Script=Han}.*。$/u);
@@ -148,19 +148,19 @@ it.each(SAMPLE_CLUSTERS)('tells everything about %s in Chinese, too', (cluster) 
   }
 });
 
-describe('logs of a program that somebody describes', () => {
+describe('logs in a custom format', () => {
   const manual = readFileSync('docs/cluster-logs.md', 'utf8');
   const blockOf = (kind: string): string => new RegExp(`^\`\`\`${kind}\n(.*?)^\`\`\``, 'ms').exec(manual)?.[1] ?? '';
   const format = blockOf('json');
   const log = blockOf('log');
 
-  it('are told as the manual says', async () => {
+  it('are reported as the manual documents', async () => {
     const { exit, output, errors } = await logs('--format lab.json out.log', { 'lab.json': format, 'out.log': log });
     expect({ exit, errors }).toEqual({ exit: 0, errors: '' });
     expect(output).toBe(blockOf('report'));
   });
 
-  it('are read alike with other line ends, capitals and a byte-order mark', async () => {
+  it('are read the same with other line endings, capitalization and a byte-order mark', async () => {
     const windows = `\ufeff${format.replaceAll('\n', '\r\n').replace('"means": "stopped"', '"Means": "Stopped"')}`;
     const files = { 'lab.json': windows, 'out.log': `\ufeff${log.replaceAll('\n', '\r\n')}` };
     expect((await logs('--format lab.json out.log', files)).output).toBe(blockOf('report'));
@@ -180,13 +180,13 @@ describe('logs of a program that somebody describes', () => {
     [format.replace('"stopped"', '"stoped"'), 'lines[5].means: Expected one of: became leader, '],
     [format.replace('voted for S{peer}', 'voted'), 'lines[2].line: To say this, the line needs the part {peer}.'],
     [format.replace('1', '2'), 'lab.json:2:16: logFormat: Expected "logFormat": 1.'],
-  ])('end with a sentence and its place if the description is wrong: %#', async (text, sentence) => {
+  ])('fail with an error message and its location if the description is invalid: %#', async (text, sentence) => {
     const { exit, errors } = await logs('--format lab.json out.log', { 'lab.json': text, 'out.log': log });
     expect(exit).toBe(2);
     expect(errors).toContain(sentence);
   });
 
-  it('lead to the way out where no line is known, and where none fits', async () => {
+  it('suggest a fix if no line is recognized, or if none matches the description', async () => {
     const files = { 'lab.json': format, 'other.log': 'S1 leads\n', 'out.log': log };
     expect((await logs('out.log', files)).errors).toContain('add --format FILE');
     expect((await logs('--format lab.json other.log', files)).errors).toContain(

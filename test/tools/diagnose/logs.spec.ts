@@ -15,7 +15,7 @@ for (const [where, urlOf] of [
   ['served', (baseURL: string) => baseURL],
   ['from a disk', () => pathToFileURL('dist/raftlight.html').href],
 ] as const) {
-  test(`the logs of a real cluster tell why there was no leader, ${where}`, async ({ browser, baseURL }) => {
+  test(`the logs of a real cluster explain why there was no leader, ${where}`, async ({ browser, baseURL }) => {
     const context = await browser.newContext({ viewport: { width: 1366, height: 768 } });
     const page = await context.newPage();
     await page.goto(`${urlOf(baseURL ?? '')}#/diagnose`);
@@ -38,7 +38,7 @@ for (const [where, urlOf] of [
   });
 }
 
-test('the report is copied with a picture, both without names if the person wants it', async ({ page, context }) => {
+test('the report is copied with a picture, both anonymized on request', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   // The image is rendered from text, so the test can search that text for a name.
   await page.addInitScript(() => {
@@ -75,7 +75,7 @@ test('the report is copied with a picture, both without names if the person want
   }
 });
 
-test('files that are dropped on the page are opened, and others are told apart', async ({ page }) => {
+test('log files dropped on the page are opened, and distinguished from other files', async ({ page }) => {
   await page.goto('./#/scene/split-vote');
   await page.waitForFunction(() => 'raftlight' in window);
   const drop = (name: string, text: string): Promise<void> =>
@@ -98,7 +98,7 @@ test('files that are dropped on the page are opened, and others are told apart',
   await expect(page.locator('.diagnose-report')).toBeVisible();
 });
 
-test('on a phone, the report opens with its answer in sight', async ({ page }) => {
+test('on a phone, the report opens with its answer visible', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#/diagnose');
   await page.locator('input[type=file]').setInputFiles(FILES);

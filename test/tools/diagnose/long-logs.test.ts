@@ -41,7 +41,7 @@ function flappingLogs() {
   return lines.map((own, server) => ({ name: `n${server + 1}.log`, lines: own }));
 }
 
-it('of logs that are too long, the report tells the longest failure and what is rare, and counts the rest', () => {
+it('for very long logs, the report covers the longest failure and rare events, and counts the rest', () => {
   const recording = parseSampleLogs(flappingLogs());
   expect(recording.observations.length).toBeLessThan(MAX_UNSAMPLED_LOG_FACTS / 3);
   const report = diagnoseClusterLogs(recording);

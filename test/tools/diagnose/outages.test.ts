@@ -40,20 +40,20 @@ it.each([
   [KILLED, 'it was killed'],
   ['etcd.service: A process of this unit has been killed by the OOM killer.', 'it was killed for lack of memory'],
   ['etcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT', 'it failed with the exit code 2'],
-])('takes from the process manager how a leader ended: %s', (line, reason) => {
+])('reads from the process manager how a leader exited: %s', (line, reason) => {
   expect(
     summaryOf(journal('n1', ...leaderLines('a1', 1, 2), [10, line]), journal('n2', ...leaderLines('b2', 11.5, 3))),
   ).toContain(`no leader for 1.5 s, from 08:00:10.0 on. The process of a1, the leader, ended: ${reason}.`);
 });
 
-it('does not take the end of another service for that of the server', () => {
+it('does not mistake the exit of another service for that of the server', () => {
   expect(
     analyzeSampleLogs([journal('n1', ...leaderLines('a1', 1, 2), [10, KILLED.replace('etcd', 'etcd-backup')])])
       .troubles,
   ).toEqual([]);
 });
 
-it('tells why no other server could win', () => {
+it('explains why no other server could win', () => {
   const tries = [3, 4, 5, 6].flatMap((term) => candidateLines('b2', 7 + 1.5 * term, term));
   const report = analyzeSampleLogs([
     journal('n1', ...leaderLines('a1', 1, 2), [10, KILLED]),
@@ -73,7 +73,7 @@ it('tells why no other server could win', () => {
   ]);
 });
 
-it('tells both bounds where all machines lost their power, and nobody wrote when', () => {
+it('reports both bounds if all machines lost power and no log records when', () => {
   const boots: Line[] = [
     [0, '-- Boot 12ab --'],
     [20, 'starting an etcd server'],
@@ -89,7 +89,7 @@ it('tells both bounds where all machines lost their power, and nobody wrote when
   );
 });
 
-describe('where all servers end without a word', () => {
+describe('when all servers exit without logging it', () => {
   const follows: Line = [1, 'raft.node: b2 elected leader a1 at term 2'];
   const logsWith = (...more: Line[]): SampleLogFile[] => [
     journal('n1', ...leaderLines('a1', 1, 2), ...more, [103, 'starting an etcd server']),
@@ -97,7 +97,7 @@ describe('where all servers end without a word', () => {
     journal('n3', [1, 'raft.node: c3 elected leader a1 at term 2'], [101, 'starting an etcd server']),
   ];
 
-  it('all had ended when the first one started again, also a leader that came back after the election', () => {
+  it('all were down when the first one restarted, including a leader that returned after the election', () => {
     const report = analyzeSampleLogs(logsWith());
     expect(report.troubles.map(({ fromUs }) => fromUs)).toEqual(Array(3).fill(report.troubles[0]?.fromUs));
     expect(toEnglishReportText(report).summary).toMatch(
@@ -106,13 +106,13 @@ describe('where all servers end without a word', () => {
     expect(outagesToJson(report)).toMatchObject([{ cause: ['power loss', 'killed'], who: ['a1', 'b2', 'c3'] }]);
   });
 
-  it('any line of the leader shows that it still ran', () => {
+  it('any line from the leader shows that it was still running', () => {
     const chatter = [20, 40, 60].map((second): Line => [second, 'finished scheduled compaction']);
     expect(summaryOf(...logsWith(...chatter))).toContain('no leader for 2 to 42 s');
   });
 });
 
-it('trusts what others noticed more than the first lines of a slow start', () => {
+it('prefers the observations of other servers to the first lines of a slow start', () => {
   const slow = journal(
     'n1',
     ...leaderLines('a1', 1, 2),
@@ -125,7 +125,7 @@ it('trusts what others noticed more than the first lines of a slow start', () =>
   expect(summaryOf(slow, journal('n2', missed, ...leaderLines('b2', 11.5, 3)))).toContain('1.5 s, from 08:00:10.0 on');
 });
 
-it('tells the time without a majority after a leader was stopped although another server was down', () => {
+it('reports the time without a majority after a leader was stopped while another server was down', () => {
   const hands: Line[] = [
     [10, 'Stopping etcd.service'],
     [10, 'a1 starts to transfer leadership to b2'],
@@ -143,13 +143,13 @@ it('tells the time without a majority after a leader was stopped although anothe
   expect(summaryOf(...logs)).toMatch(/2 s, from 08:00:10.0 on. b2, the leader, had no majority any more/);
 });
 
-it('tells that a leader has ended, although no line tells for how long nobody led', () => {
+it('reports that a leader exited, although no line shows how long there was no leader', () => {
   expect(summaryOf(journal('n1', ...leaderLines('a1', 1, 2), [30, 'starting an etcd server']))).toContain(
     'no leader for an unknown time, from 08:00:30.0 on. The process of a1, the leader, ended.',
   );
 });
 
-it('learns from others since when a server was gone whose log begins with its start', () => {
+it('infers from other logs since when a server was down if its own log begins at its start', () => {
   const missed: Line = [10, 'failed to dial b2 on stream Message (connection refused)'];
   const leader = journal('n1', ...leaderLines('a1', 1, 2), [2, 'peer b2 became active'], missed);
   const log = journal('n2', [20, 'starting an etcd server'], [20, 'b2 became follower at term 2']);
@@ -158,7 +158,7 @@ it('learns from others since when a server was gone whose log begins with its st
   );
 });
 
-it('tells that nobody led where all logs begin with a start after which the servers hold an election', () => {
+it('reports no leader if all logs begin with a start that is followed by an election', () => {
   const again = (id: string, term: number): Line[] => [
     [20, 'starting an etcd server'],
     [20.1, `newRaft ${id} [peers: [], term: ${term}, commit: 9, applied: 0, lastindex: 9, lastterm: ${term}]`],
@@ -171,7 +171,7 @@ it('tells that nobody led where all logs begin with a start after which the serv
   expect(outagesToJson(analyzeSampleLogs(logsAt(0)))).toEqual([]);
 });
 
-it('finds the end of the first leader where a follower only names it as the one before', () => {
+it('finds the exit of the first leader if a follower names it only as the previous leader', () => {
   const voter = journal(
     'n2',
     [3, 'peer c3 became active'],
@@ -181,7 +181,7 @@ it('finds the end of the first leader where a follower only names it as the one 
   expect(summaryOf(leader, voter)).toContain('from 08:00:10.0 on. The process of a1, the leader, ended');
 });
 
-it('counts back from the loss of a majority with the timeout of the leader, not with that of the others', () => {
+it('dates the loss of a majority with the leader’s timeout, not that of the others', () => {
   const slow = (name: string): SampleLogFile =>
     journal(name, [0, 'starting an etcd server'], [0, 'election = 10000ms']);
   const down: Line[] = [
@@ -210,7 +210,7 @@ it('does not blame a missing majority while a leader still commits its own remov
   expect(summaryOf(...logs)).toContain('4 s, from 08:00:10.0 on');
 });
 
-it('knows a server that never starts by the address under which the others miss it', () => {
+it('identifies a server that never starts by the address at which the others fail to reach it', () => {
   const lines = (...texts: string[]) => texts.map((text) => `2026-03-01 08:00:01.000000 I | embed: ${text}`);
   const { servers } = analyzeSampleLogs([
     {
@@ -237,12 +237,12 @@ describe('hashicorp/raft', () => {
   const follows = (second: number): Line => [second, 'entering follower state'];
   const misses: Line = [23, 'heartbeat timeout reached, starting election: last-leader=s1'];
 
-  it('has handed over where a server wins without a timeout', () => {
+  it('infers a leadership transfer when a server wins without a timeout', () => {
     const logs = [consul('s1', ...leads(11, 2), follows(20)), consul('s2', follows(10), ...leads(20, 3))];
     expect(listFindingSentences(analyzeSampleLogs(logs)).at(-1)).toContain('s1 handed over');
   });
 
-  it('has not heard a server for longer than a new leader says', () => {
+  it('infers a longer loss of contact than a new leader logs', () => {
     const starts = (second: number): Line[] => [[second, 'initial configuration: index=1'], follows(second)];
     const lost: Line = [41.51, 'failed to contact: server-id=s1 time=500ms'];
     const timeout: Line = [41, 'heartbeat timeout reached, starting election: last-leader='];
@@ -250,13 +250,13 @@ describe('hashicorp/raft', () => {
     expect(summaryOf(consul('s1', ...leads(11, 2), ...starts(45)), next)).toMatch(/1 to 30 s.*ended together/);
   });
 
-  it('was gone only briefly where a follower ran on and did not miss it', () => {
+  it('infers a short outage if a follower kept running and did not miss the leader', () => {
     const again = consul('s1', ...leads(11, 2), [40, 'initial configuration: index=1'], follows(40));
     const late: Line = [41, misses[1]];
     expect(summaryOf(again, consul('s2', follows(10), late, ...leads(41, 3)))).toContain('no leader for 1 to 3 s');
   });
 
-  it('has not found a leader where a candidate only learns of a higher term', () => {
+  it('infers no leader when a candidate only learns of a higher term', () => {
     const told: Line[] = [
       misses,
       [23, 'entering candidate state: term=3'],
@@ -266,7 +266,7 @@ describe('hashicorp/raft', () => {
     expect(summaryOf(consul('s2', follows(10), ...told))).toContain('no leader for at least 1 s');
   });
 
-  it('was paused where a leader steps down and has not said whom it misses', () => {
+  it('infers a pause when a leader steps down without naming an unreachable server', () => {
     const paused = consul('s1', ...leads(11, 2), [24, 'failed to contact quorum of nodes'], follows(24));
     expect(summaryOf(paused, consul('s2', follows(10), misses, ...leads(23, 3)))).toContain(
       's1, the leader, did nothing',
@@ -274,7 +274,7 @@ describe('hashicorp/raft', () => {
   });
 });
 
-it('finds the leader before, where it is named in the same second as the next one', () => {
+it('finds the previous leader if it is named in the same second as the next one', () => {
   const log = journal(
     'n2',
     ...leaderLines('b2', 10, 3).toSpliced(3, 0, [10, 'raft.node: b2 lost leader a1 at term 3']),
@@ -282,13 +282,13 @@ it('finds the leader before, where it is named in the same second as the next on
   expect(summaryOf(log)).toContain('no leader for 1 to 2 s, from 08:00:09.0 on. b2 no longer heard from a1');
 });
 
-it('tells what a single leader says outright, also in its last line', () => {
+it('reports what a single leader logs explicitly, even in its last line', () => {
   expect(summaryOf(journal('n1', [9, 'a1 stepped down to follower since quorum is not active']))).toContain(
     'stepped down, because it no longer heard from a majority',
   );
 });
 
-describe('the outages stay', () => {
+describe('the detected outages are unchanged', () => {
   const logs = loadSampleLogs('hashicorp-cluster');
   const outagesIn = (change: (lines: readonly string[]) => readonly string[]) =>
     outagesToJson(analyzeSampleLogs(logs.map(({ name, lines }) => ({ name, lines: change(lines) })))).map(
@@ -394,7 +394,7 @@ it.each<[string, ...object[]]>([
   expect(factsOf(text).map(({ fact }) => fact)).toMatchObject(facts);
 });
 
-it('calls a server after its pod where no line names it', () => {
+it('names a server after its pod if no line names it', () => {
   const log = {
     name: 'kube-system_etcd-cp1_12ab/etcd/0.log',
     lines: [`${AT} stderr F 8e9e05c52164694d became leader at term 4`],

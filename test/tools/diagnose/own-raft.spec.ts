@@ -6,7 +6,9 @@ import { en } from './texts.ts';
 
 const { ownRaft: words } = en;
 
-test('a trace opens at its first dangerous step, Raft plays on, and a reload asks for the file', async ({ page }) => {
+test('a trace opens at its first dangerous step, Raft continues from there, and a reload asks for the file', async ({
+  page,
+}) => {
   const buffer = Buffer.from(toJsonLines([...createSampleTrace(), ...createSampleTrace(['forgetTailOnRestart'])]));
   const open = () =>
     page.locator('input[type=file]').setInputFiles({ name: 'my.jsonl', mimeType: 'text/plain', buffer });

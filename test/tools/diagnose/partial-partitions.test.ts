@@ -7,7 +7,7 @@ import type { LogFact } from '../../../src/tools/diagnose/model/recording.ts';
 
 const SECOND_US = 1_000_000;
 
-it('tells a cut once that lasts over several reigns of the leader', () => {
+it('reports a cut once if it spans several leadership periods', () => {
   const misses = (second: number): ClusterLogEvent[] => [
     lineAt(second, { type: 'electionTimeout', lastLeader: 'n1' }),
     lineAt(second + 2, { type: 'contactLost', peer: 'n1', why: 'unreachable' }),

@@ -166,12 +166,12 @@ describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJ
     const report = analyzeSampleLogs(logs);
     const { findings } = toEnglishReportText(report);
 
-    it.each(done)('tells what was done at %s: %s', (time, says) => {
+    it.each(done)('reports what was done at %s: %s', (time, says) => {
       const near = findings.filter((finding) => Math.abs(secondsOf(finding.time) - secondsOf(time)) <= 1.5);
       expect(near.map(({ text }) => text)).toContainEqual(expect.stringContaining(says));
     });
 
-    it('names no trouble that nobody made', () => {
+    it('reports no fault that was not injected', () => {
       const made = done.map(([, says]) => says).join(' ');
       const troubles = report.troubles.filter(({ kind }) => kind !== 'stopped');
       const labels = new Map(report.servers.map(({ key, label }) => [key, label]));
@@ -179,7 +179,7 @@ describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJ
       expect(troubles).toHaveLength(FAULT_COUNTS[cluster]);
     });
 
-    it('agrees with every line in which a server says that it leads', () => {
+    it('agrees with every line in which a server logs that it is the leader', () => {
       const { observations } = parseSampleLogs(logs);
       const said = observations.flatMap(({ server, fact }) =>
         fact.type === 'role' && fact.role === 'leader' && fact.term !== null ? [`${server} ${fact.term}`] : [],
@@ -189,7 +189,7 @@ describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJ
       expect(told).toEqual(expect.arrayContaining(said));
     });
 
-    it('gives the lines on which each finding rests', () => {
+    it('cites the lines that support each finding', () => {
       for (const { evidence } of findings) {
         expect(evidence.length).toBeGreaterThan(0);
         for (const { file, line } of evidence) expect(logs[file]?.lines[line - 1]).toBeDefined();
@@ -239,7 +239,7 @@ function shutdownUntil(time: string, isWanted: (line: string) => boolean = () =>
   return toEnglishReportText(analyzeSampleLogs(logs)).summary;
 }
 
-it('the report about a cluster that was only shut down tells no outage', () => {
+it('the report about a cluster that was only shut down has no outage', () => {
   expect(shutdownUntil('04:50:33')).toBe(
     'There was no outage. When the logs end, no server leads, because n1, n2 and n3 were told to stop.',
   );
@@ -261,7 +261,7 @@ it('the report begins with the failure that has not ended, if there is one', () 
   );
 });
 
-describe('the log of Kafka', () => {
+describe('the Kafka log', () => {
   const state = (name: string, epoch = 0): string =>
     `Completed transition to ${name}(epoch=${epoch}, voters=[1, 2, 3]) from UnattachedState(epoch=0)`;
   const missing = 'Connection to node 2 (10.0.0.2:9093) could not be established. Node may not be available.';
@@ -273,7 +273,7 @@ describe('the log of Kafka', () => {
     ),
   });
 
-  it('tells, too, that there is no leader', () => {
+  it('also shows that there is no leader', () => {
     const failed = 'Election timed out before receiving sufficient vote responses to become candidate.';
     const round = [state('UnattachedState'), missing, state('ProspectiveState'), failed];
     expect(toEnglishReportText(analyzeSampleLogs([logOf([...round, ...round, ...round])])).summary).toBe(
@@ -281,7 +281,7 @@ describe('the log of Kafka', () => {
     );
   });
 
-  it('gives one finding for all elections that failed in a row, though the server is unattached between them', () => {
+  it('yields one finding for consecutive failed elections, although the server is unattached between them', () => {
     const rounds = [1, 2, 3, 4].flatMap((epoch) => [
       missing.replaceAll('2', '3'),
       missing,

@@ -81,7 +81,7 @@ function isPossible(what: string, line: number, event: TracedEvent): boolean {
   return next === undefined || JSON.stringify(next.state) === JSON.stringify(event.state);
 }
 
-it('finds a single changed value of a legal trace, or nobody can', () => {
+it('detects a single changed value in a legal trace, unless the change is undetectable', () => {
   const seeds = Array.from({ length: caseCount(100, 2000) }, (_, seed) => seed);
   const found = { asViolation: 0, asGap: 0, possible: 0 };
   const missed: string[] = [];

@@ -33,11 +33,11 @@ it.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>(
   ['commitToLastLogIndex', 5, 'twoCommitted'],
   ['stackChanges', 36, 'twoChanges'],
   ['answerOnAppend', 5, 'answerLost'],
-])('finds in the trace of a run what goes wrong with %s', (broken, seed, type) => {
+])('finds the violation in the trace of a run with %s', (broken, seed, type) => {
   expect(violationsIn(traceOf(seed, broken)).map((violation) => violation.type)).toContain(type);
 });
 
-it('finds nothing in runs that keep all rules, also if lines are missing', () => {
+it('finds nothing in runs that follow all rules, even if lines are missing', () => {
   for (let seed = 1; seed <= caseCount(3, 100); seed++) {
     const lines = traceOf(seed);
     const halves = [lines.filter((_, nth) => (nth * 7 + seed) % 5 > 0), lines.slice(lines.length / 3)];

@@ -38,7 +38,7 @@ describe.each([
     for (const some of [logs, ...logs.map((log) => [log])]) expect(violationsOf(some)).toEqual([]);
   });
 
-  it('with lines missing, doubled and cut off', () => {
+  it('with missing, duplicated and truncated lines', () => {
     for (let seed = 0; seed < caseCount(5, 300); seed++)
       expect(violationsOf(damaged(logs, seed)), `seed ${seed}`).toEqual([]);
   });
@@ -125,7 +125,7 @@ describe('a log shows', () => {
     expect(violationsOf([etcd('a became leader at term 4', fresh, 'b became leader at term 4')])).toEqual([]);
   });
 
-  it('nothing wrong when the same log is there under two names', () => {
+  it('nothing wrong when the same log is given under two names', () => {
     const lines = ['entering leader state', 'vote granted: from=v term=3 tally=2'].map(
       (text, second) => `2026-01-02T03:04:1${second}.000Z [INFO]  raft: ${text}`,
     );

@@ -21,7 +21,7 @@ const troubles = fc.array(
   { maxLength: 60 },
 );
 
-it('finds the same troubles as a search through all of them, by time', () => {
+it('finds the same faults by time as a linear search', () => {
   fc.assert(
     fc.property(troubles, time, time, (mixed, us, laterUs) => {
       const times = new IntervalIndex(mixed);

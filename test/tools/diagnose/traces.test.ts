@@ -24,7 +24,7 @@ describe("the trace of etcd's Raft library", () => {
     expect(servers.map(({ label }) => label)).toEqual(['1', '2', '3', '4', '5']);
   });
 
-  it('tells where each message that arrived was sent', () => {
+  it('matches each received message to its send', () => {
     const received = observations.filter(({ fact }) => fact.type === 'received');
     const sendings = matchReceivesToSends(observations);
     expect(received.length).toBe(50);
@@ -32,13 +32,13 @@ describe("the trace of etcd's Raft library", () => {
     for (const [arrival, sending] of sendings) expect(sending.atUs ?? 0).toBeLessThan(arrival.atUs ?? 0);
   });
 
-  it('tells the logs of all servers, also what followers appended', () => {
+  it('reconstructs the logs of all servers, including what followers appended', () => {
     const lengths = lengthsOf(observations);
     expect(lengths.length).toBeGreaterThan(250);
     expect(lengths.filter(({ known, said }) => known !== said)).toEqual([]);
   });
 
-  it('is read in the same way without the words around the event, and behind the time of Docker', () => {
+  it('is parsed the same without the text around the event, and after a Docker timestamp', () => {
     const log = loadEtcdRaftTrace('trace.ndjson');
     const facts = observations.map(({ fact }) => fact);
     for (const change of [
@@ -62,7 +62,7 @@ describe.each(ETCD_INTERACTION_FILES)('the interaction test %s', (name) => {
   });
 });
 
-it('keeps servers apart that have the same name in two traces', () => {
+it('distinguishes servers that have the same name in two traces', () => {
   const { servers } = parseSampleLogs([loadEtcdRaftTrace('campaign.txt'), loadEtcdRaftTrace('prevote.txt')]);
   const labels = servers.map(({ label }) => label);
   expect(labels).toEqual(['1', '2', '3', '1 (prevote)', '2 (prevote)', '3 (prevote)']);
@@ -78,12 +78,12 @@ describe('a log for ShiViz', () => {
     );
   };
 
-  it('tells who heard from whom, and not who was only heard of', () => {
+  it('yields direct messages only, not transitive knowledge', () => {
     expect(messagesIn(lines)).toEqual(['a to b in line 5', 'b to c in line 7']);
     expect(messagesIn(['', '', ...lines])).toEqual(['a to b in line 7', 'b to c in line 9']);
   });
 
-  it('may say in its first line how events are written, and in the second what separates runs', () => {
+  it('may define the event pattern in its first line, and the run separator in its second', () => {
     const header = '(?<clock>{.*}) (?<host>\\S+) (?<role>\\w+) (?<term>\\d+): (?<event>.*)';
     const run = ['{"a":1} a Leader 4: begins', '{"b":1,"a":1} b Follower 4: listens'];
     const log = { name: 'some.log', lines: [header, '^=== (?<trace>.*) ===$', ...run, '=== second ===', ...run] };
@@ -95,15 +95,18 @@ describe('a log for ShiViz', () => {
     );
   });
 
-  it('says nothing if its expression cannot be read', () => {
+  it('yields nothing if its regular expression is invalid', () => {
     const log = { name: 'some.log', lines: ['(?<event>.*)(?<host>.*)(?<clock>.*', '', ...lines] };
     expect(parseSampleLogs([log]).files).toMatchObject([{ telling: 0 }]);
   });
 });
 
-it.each(['metrics {"metrics":12}', '{"step":1,"loss":0.3}', 'a {"a":1}'])('takes a log with "%s" for a log', (line) => {
-  const text = '8e9e05c52164694d became leader at term 4';
-  const { files, observations } = parseSampleLogs([{ name: 'some.log', lines: [text, text, text, text, line] }]);
-  expect(files).toMatchObject([{ format: 'etcd', telling: 4 }]);
-  expect(observations.length).toBeGreaterThan(0);
-});
+it.each(['metrics {"metrics":12}', '{"step":1,"loss":0.3}', 'a {"a":1}'])(
+  'treats a log that contains "%s" as a plain log',
+  (line) => {
+    const text = '8e9e05c52164694d became leader at term 4';
+    const { files, observations } = parseSampleLogs([{ name: 'some.log', lines: [text, text, text, text, line] }]);
+    expect(files).toMatchObject([{ format: 'etcd', telling: 4 }]);
+    expect(observations.length).toBeGreaterThan(0);
+  },
+);

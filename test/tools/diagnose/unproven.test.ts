@@ -48,13 +48,13 @@ function textOf(...logs: SampleLogFile[]): string {
   return [summary, about, ...listFindingSentences(report)].join('\n');
 }
 
-it('lets nobody lead who has lost its majority in the last line', () => {
+it('reports no leader if the leader lost its majority in the last line', () => {
   const steps = [...START, ...ELECTION, [9, 'raft: a1 stepped down to follower since quorum is not active']] as const;
   expect(textOf(logOf('n1', [...START, ...ELECTION]))).toContain('leads in term 2');
   expect(textOf(logOf('n1', steps))).not.toContain('leads in term 2');
 });
 
-it('does not call an election lost because the next one comes long after it', () => {
+it('does not report an election as lost because the next one comes long after it', () => {
   // The lines with the vote counts are missing, so the line in which the server became leader may be missing too.
   const tries = (second: number): Lines => [
     ...START,
@@ -72,7 +72,7 @@ it('does not call an election lost because the next one comes long after it', ()
   expect(textOf(logOf('n1', tries(7)))).toContain('a1 started an election for term 3 and lost it.');
 });
 
-it('does not say that nobody leads where clocks differ', () => {
+it('does not claim that there is no leader when clocks differ', () => {
   const leader: Lines = [...START, ...ELECTION, [9, 'raft: a1 stepped down to follower since quorum is not active']];
   const follower = (...more: Lines): Lines => [[3.1, 'raft.node: b2 elected leader a1 at term 2'], ...more];
   const last = [12, 'rafthttp: peer c3 became active'] as const;
@@ -83,7 +83,7 @@ it('does not say that nobody leads where clocks differ', () => {
   expect(textWith(differ, last)).not.toContain('No leader until the logs end.');
 });
 
-it('takes no earlier line for the start of a process', () => {
+it('does not mistake an earlier line for the start of a process', () => {
   const restarted: Lines = [
     ...START,
     [31, 'raft: a1 became follower at term 3'],
@@ -92,7 +92,7 @@ it('takes no earlier line for the start of a process', () => {
   expect(textOf(logOf('n1', restarted))).toContain('03:04:50.0 a1 started again.');
 });
 
-it('does not say when a process started again if it wrote something before that', () => {
+it('does not report when a process restarted if it logged something before that', () => {
   const stopped: Lines = [...START, [5, 'pkg/osutil: received terminated signal, shutting down...']];
   const started: Lines = [[50, 'etcdmain: etcd Version: 3.4.23']];
   const between: Lines = [[20, 'rafthttp: peer b2 became active']];
@@ -100,7 +100,7 @@ it('does not say when a process started again if it wrote something before that'
   expect(textOf(logOf('n1', [...stopped, ...between, ...started]))).not.toContain('started again at');
 });
 
-it('takes the year from other lines where journald tells none', () => {
+it('takes the year from other lines if journald omits it', () => {
   const lines = START.map(
     ([second, text]) => `Jan  2 03:04:0${Math.floor(second)} m1 etcd[7]: 2026-01-02 03:04:01 I | ${text}`,
   );
@@ -110,7 +110,7 @@ it('takes the year from other lines where journald tells none', () => {
   expect(new Date(fromUs / 1000).getUTCFullYear()).toBe(2026);
 });
 
-it('takes no server for a new member while another one reads its log', () => {
+it('does not report a new member while another server replays its log', () => {
   const reads: Lines = [
     [1, 'etcdmain: etcd Version: 3.4.23'],
     [1.1, 'raft: newRaft a1 [peers: [], term: 1, commit: 3, applied: 0, lastindex: 3, lastterm: 1]'],
@@ -125,7 +125,7 @@ it('takes no server for a new member while another one reads its log', () => {
   expect(text).toMatch(/03:04:09\.0 \S+ was added/);
 });
 
-it('does not take a cut to last where the log that would tell its end is missing', () => {
+it('does not assume that a cut lasts if the log that would show its end is missing', () => {
   const lost = (peer: string): string => `rafthttp: failed to dial ${peer} on stream Message (i/o timeout)`;
   const alone: Lines = [
     ...START,
@@ -156,7 +156,7 @@ const LEADS: Lines = [
   [12.1, 'raft.node: b2 elected leader b2 at term 6'],
 ];
 
-it('does not say that a leader had to step down if its log begins too late to tell a hand-over', () => {
+it('does not claim that a leader had to step down if its log begins too late to show a transfer', () => {
   const follower: Lines = [
     [12.2, 'raft.node: c3 elected leader b2 at term 6'],
     [20.1, 'raft.node: c3 elected leader a1 at term 7'],
@@ -166,7 +166,7 @@ it('does not say that a leader had to step down if its log begins too late to te
   expect(textWith(...DEPOSED)).not.toContain('b2 had to step down');
 });
 
-it('does not say that a server came back with a higher term if it may have followed the leader', () => {
+it('does not claim that a server came back with a higher term if it may have followed the leader', () => {
   const tries = [4, 5, 6].flatMap(
     (term): Lines => [
       [term, `raft: a1 is starting a new election at term ${term - 1}`],
@@ -189,7 +189,7 @@ it('does not say that a server came back with a higher term if it may have follo
   expect(textWith(...election)).not.toContain('a1 came back with a higher term');
 });
 
-it('does not say that a server never ran if a log may be its own', () => {
+it('does not claim that a server never ran if a log may be its own', () => {
   const missed = '2026-01-02T03:04:09Z [WARN]  raft: failed to contact: server-id=s3 time=520ms';
   const ran = '2026-01-02T03:04:05Z [INFO]  raft: entering follower state: follower="Node at 10.0.0.3:7000 [Follower]"';
   const other = { name: 's1.log', lines: [missed] };
@@ -204,7 +204,7 @@ const FOLLOWER: Lines = [
   [3.1, 'raft.node: b2 elected leader a1 at term 2'],
 ];
 
-it('does not say that nobody leads if one log is there and no line tells who the voters are', () => {
+it('does not claim that there is no leader given a single log that does not list the voters', () => {
   const leader: Lines = [
     ...START.slice(0, 2),
     ...ELECTION,
@@ -216,7 +216,7 @@ it('does not say that nobody leads if one log is there and no line tells who the
   expect(textWith()).not.toContain('No leader until the logs end.');
 });
 
-it('does not say that nobody leads if somebody may have been elected before the other log begins', () => {
+it('does not claim that there is no leader if one may have been elected before the other log begins', () => {
   const leader: Lines = [...START, ...ELECTION, [15, 'etcdmain: etcd Version: 3.4.23']];
   const missed: Lines = [
     [9.9, 'etcdserver: restarting member b2 in cluster f at commit index 4'],
@@ -228,7 +228,7 @@ it('does not say that nobody leads if somebody may have been elected before the 
   expect(textWith(...missed)).not.toContain('No leader until the logs end.');
 });
 
-it('counts a server once that has two names', () => {
+it('counts a server with two names once', () => {
   const ran = (nth: number): string =>
     `2026-01-02T03:04:05Z [INFO]  raft: entering follower state: follower="Node at 10.0.0.${nth}:7000 [Follower]"`;
   const lost = (nth: number): string =>
@@ -244,7 +244,7 @@ it('counts a server once that has two names', () => {
   expect(textWith(silent, lost(2))).not.toContain('s1 lost contact');
 });
 
-it('says nothing about the majority of a leader that no configuration names', () => {
+it('makes no claim about the majority of a leader that no configuration names', () => {
   const election: Lines = [...ELECTION.slice(0, 3), ...ELECTION.slice(4)];
   const candidate: Lines = [
     [3, 'raft: b2 became candidate at term 2'],
@@ -259,7 +259,7 @@ it('says nothing about the majority of a leader that no configuration names', ()
   expect(violationsWith('178 195')).toBe(0);
 });
 
-it('takes losses of contact for one cut only if the log of the server would show its end', () => {
+it('merges losses of contact into one cut only if the server’s log would show its end', () => {
   // The log of n2 ends during a first partition from one server. Half a minute later, another server loses contact with
   // n2 in a second partition.
   const logs = damageLogs(loadSampleLogs('etcd-one-way'), 'each log begins and ends at any line', 20_223);

@@ -19,7 +19,7 @@ function countStandardErrors(hits: number, chance: number): number {
   return Math.abs(hits / RUNS - chance) / Math.sqrt((chance * (1 - chance)) / RUNS);
 }
 
-it('has the first election as soon as the dissertation computes it', () => {
+it('starts the first election as early as the dissertation predicts', () => {
   const scenario = {
     raftlight: 1,
     servers: 5,
@@ -39,7 +39,7 @@ it.each([
   { servers: 5, crashed: 1 },
   { servers: 5, crashed: 2 },
   { servers: 9, crashed: 4 },
-])('splits votes as often as the dissertation computes it: $crashed of $servers crashed', ({ servers, crashed }) => {
+])('splits votes as often as the dissertation predicts: $crashed of $servers crashed', ({ servers, crashed }) => {
   // The timeout range is 1000 ms. The minimum is long enough that the first election is decided before a second one
   // starts.
   const raft = { electionTimeoutMs: [5000, 6000], heartbeatMs: 2500 } as const;

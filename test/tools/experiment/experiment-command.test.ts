@@ -12,7 +12,7 @@ test('recommends an election timeout, and draws the curve behind it', async () =
   expect(exit).toBe(0);
 });
 
-test('measures something else with several values, as a table and as JSON', async () => {
+test('measures another metric for several values, as a table and as JSON', async () => {
   const line = 'experiment cluster.json --measure splitVotes --vary crashed=0,1 --vary timeoutMs=50,200 --runs 20';
   const { output, desk } = await runCliInMemory(`${line} --csv runs.csv`, CLUSTER);
   expect(output).toMatch(/crashed {2}timeoutMs +mean +error +missing/);
@@ -24,7 +24,7 @@ test('measures something else with several values, as a table and as JSON', asyn
   expect(points[3]).toMatchObject({ settings: { crashed: 1, timeoutMs: 200 }, runs: 20, missing: 0 });
 });
 
-test.each(['returningServer', 'cutConnection'])('says how often PreVote saves an election: %s', async (measure) => {
+test.each(['returningServer', 'cutConnection'])('reports how often PreVote avoids an election: %s', async (measure) => {
   const { output } = await runCliInMemory(`experiment cluster.json --measure ${measure} --runs 10`, CLUSTER);
   expect(output).toMatch(
     /^PreVote would have saved 100 % of these elections\.\n.* in \d+ of 60 runs, and with PreVote in 0\./,
@@ -34,7 +34,7 @@ test.each(['returningServer', 'cutConnection'])('says how often PreVote saves an
   expect(output).toMatch(/off +5 +1 /);
 });
 
-test('plays a figure of the dissertation and a network by name', async () => {
+test('runs a figure of the dissertation and a network by name', async () => {
   const figure = await runCliInMemory('experiment figure:9.9 --runs 50 -o figure.svg', {});
   expect(figure.output).toMatch(/^Figure 9\.9: elections across a continent\n/);
   expect(figure.desk.files.get('figure.svg')).toContain('<circle');
@@ -47,13 +47,13 @@ test.each([
   ['--measure leader', '--measure: expected one of newLeader, newLeaderHeard, splitVotes'],
   ['--runs 0', '--runs: expected a whole number from 1 to 5000000, found "0"'],
   ['--vary crashed=2', '2 of 5 servers would be running, and 3 are needed to elect a leader.'],
-])('says what is wrong with %s', async (option, message) => {
+])('reports the error in %s', async (option, message) => {
   const { exit, errors } = await runCliInMemory(`experiment cluster.json ${option}`, CLUSTER);
   expect(errors).toContain(message);
   expect(exit).toBe(2);
 });
 
-test('names the networks and figures that there are', async () => {
+test('lists the available networks and figures', async () => {
   const { exit, errors } = await runCliInMemory('experiment network:moon', {});
   expect(errors).toContain('there is no network "moon": expected network:oneDataCentre, network:threeZones');
   expect(exit).toBe(2);

@@ -6,7 +6,7 @@ import { openDefaultRun, renderRoute, replaceFieldText } from '../../page/page.t
 
 beforeEach(() => openDefaultRun({}, 0));
 
-it('recommends an election timeout for the cluster on show', async () => {
+it('recommends an election timeout for the displayed cluster', async () => {
   const place = await renderRoute('experiment');
   await waitFor(() => expect(place).toHaveTextContent(/Recommended: election timeouts from \d+ to \d+ ms/));
   // A recommendation based on only some of the runs is marked as preliminary.
@@ -17,7 +17,7 @@ it('recommends an election timeout for the cluster on show', async () => {
   expect(place).toHaveTextContent(/With 50 to 100 ms .* and \d+ days at 10 times\./);
 });
 
-it('compares a cluster with and without PreVote, and varies something else for the next question', async () => {
+it('compares a cluster with and without PreVote, and varies another parameter for the next question', async () => {
   const place = await renderRoute('experiment');
   await userEvent.click(screen.getByRole('button', { name: 'What PreVote saves when a server returns' }));
   await waitFor(() => expect(place).toHaveTextContent('PreVote would have saved 100 % of these elections.'));
@@ -25,7 +25,7 @@ it('compares a cluster with and without PreVote, and varies something else for t
   expect(screen.getByLabelText('Setting to vary')).toHaveValue('timeoutMs');
 });
 
-it('measures what somebody wants to know, and opens the slowest run', async () => {
+it('measures the chosen metric, and opens the slowest run', async () => {
   const place = await renderRoute('experiment');
   await userEvent.click(screen.getByRole('button', { name: 'Time to a new leader' }));
   await userEvent.selectOptions(screen.getByLabelText('Setting to vary'), 'Crashed servers');

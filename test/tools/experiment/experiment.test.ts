@@ -40,7 +40,7 @@ function only(experiment: Experiment): SettingCombination {
   return combination;
 }
 
-it.each(EXPERIMENT_MEASURE_NAMES)('gives the same numbers for %s however the runs are shared out', (measure) => {
+it.each(EXPERIMENT_MEASURE_NAMES)('gives the same numbers for %s however the runs are distributed', (measure) => {
   const combination = only(base);
   const together = measureRuns(combination, measure, 0, 6);
   expect([...measureRuns(combination, measure, 0, 4), ...measureRuns(combination, measure, 4, 2)]).toEqual([
@@ -61,15 +61,18 @@ it('shows a run as it was measured', () => {
   expect((run.nowUs - atUs) / 1000).toBe(measured);
 });
 
-it.each([0, 1, 2])('elects leaders across a continent as fast as the dissertation says, %i of 5 crashed', (crashed) => {
-  const { experiment, published } = DISSERTATION_FIGURES['9.9'];
-  const combination = ready(experiment)[crashed] as SettingCombination;
-  const times = measureRuns(combination, experiment.measure, 0, 1000).sort();
-  for (const { x, y } of published[crashed] ?? []) {
-    // The tail of a curve is based on too few runs to compare.
-    if (y <= 0.6) expect(Math.abs(quantile(times, y) - x) / x).toBeLessThan(0.03);
-  }
-});
+it.each([0, 1, 2])(
+  'elects leaders across a continent as fast as the dissertation reports, %i of 5 crashed',
+  (crashed) => {
+    const { experiment, published } = DISSERTATION_FIGURES['9.9'];
+    const combination = ready(experiment)[crashed] as SettingCombination;
+    const times = measureRuns(combination, experiment.measure, 0, 1000).sort();
+    for (const { x, y } of published[crashed] ?? []) {
+      // The tail of a curve is based on too few runs to compare.
+      if (y <= 0.6) expect(Math.abs(quantile(times, y) - x) / x).toBeLessThan(0.03);
+    }
+  },
+);
 
 it.each(['9.8a', '9.8b'] as const)('elects leaders as fast as the servers of figure %s did', (name) => {
   const { experiment, published } = DISSERTATION_FIGURES[name];
@@ -83,7 +86,7 @@ it.each(['9.8a', '9.8b'] as const)('elects leaders as fast as the servers of fig
   }
 });
 
-it('waits longer for all to hear from a leader than for the leader itself', () => {
+it('measures a longer time until all servers hear from a leader than until it is elected', () => {
   const combination = only({ ...base, scenario: { ...defaultScenario, network: { latencyMs: 20 } } });
   const [leads, heard] = (['newLeader', 'newLeaderHeard'] as const).map((measure) =>
     measureRuns(combination, measure, 0, 5),
@@ -101,7 +104,7 @@ function adviceFor(scenario: Scenario): ElectionTimeoutAdvice {
   return advice;
 }
 
-it('recommends a timeout a step away from the cliff, for data centres that are 40 ms apart', () => {
+it('recommends a timeout one step above the failure threshold, for data centres that are 40 ms apart', () => {
   const scenario = { raftlight: 1, servers: 3, network: { latencyMs: [20, 22] }, disks: { writeMs: 10 } } as const;
   const { recommended, cliffs } = adviceFor(scenario);
   expect(recommended).toMatchObject({ timeoutMs: 500, longestMs: 1000 });
@@ -147,7 +150,7 @@ it.each([
   expect(only({ ...base, vary }).cluster.spec.links[1]).toMatchObject({ lowUs: 20_000, highUs: 25_000 });
 });
 
-it.each(['9.6', '9.6b'] as const)('splits votes as often as figure %s says, for each latency and jitter', (name) => {
+it.each(['9.6', '9.6b'] as const)('splits votes as often as figure %s shows, for each latency and jitter', (name) => {
   const { experiment, published } = DISSERTATION_FIGURES[name];
   const expected = published.flat().map(({ y }) => y);
   const shares = ready(experiment).map(
@@ -188,7 +191,7 @@ it.each([
   ['0,5; 1,5', [0.5, 1.5]],
   ['５０，１００', [50, 100]],
   ['on, OFF, readIndex', [true, false, 'readIndex']],
-])('reads the values "%s"', (written, values) => {
+])('parses the values "%s"', (written, values) => {
   expect(parseSettingValues(written)).toEqual(values);
 });
 
@@ -198,7 +201,7 @@ it.each([
   [{ vary: [{ setting: 'slowdown', values: [-1] }] }, { kind: 'badNumber', name: 'slowdown', least: 0, most: 1000 }],
   [{ vary: [{ setting: 'servers', values: [] }] }, { kind: 'noValues', name: 'servers' }],
   [{ runs: 10_000_000 }, { kind: 'tooMany', runs: 10_000_000, most: 5_000_000 }],
-])('says why it cannot play %j', (change, error) => {
+])('reports why it cannot run %j', (change, error) => {
   expect(listSettingCombinations({ ...base, ...change })).toEqual({ ok: false, error });
 });
 
@@ -207,7 +210,7 @@ it('names the field of a scenario that a value does not fit', () => {
   expect(JSON.stringify(combinations)).toContain('network.lossPercent: expected a percentage');
 });
 
-it('writes a row for each run that was played', () => {
+it('writes a row for each completed run', () => {
   const experiment: Experiment = { ...base, vary: [{ setting: 'timeoutMs', values: [50, 100] }], runs: 2 };
   const numbers = [Float64Array.of(80.5, Infinity), Float64Array.of(120, Number.NaN)];
   expect(formatResultsAsCsv(experiment, ready(experiment), numbers).split('\r\n')).toEqual([

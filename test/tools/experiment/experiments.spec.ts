@@ -6,7 +6,7 @@ import { runPaletteCommand } from '../../browser/palette.ts';
 import { openMoment } from '../../browser/raftlight.ts';
 import { en } from './texts.ts';
 
-test('an experiment is played beside the page, and can be taken along', async ({ page, context }) => {
+test('an experiment runs in the background, and can be exported', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openMoment(page, await createMomentLink(defaultScenarioWith(), 400));
   await runPaletteCommand(page, en.topbar.places.experiment);

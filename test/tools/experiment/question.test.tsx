@@ -11,7 +11,7 @@ import {
   parseExperimentForm,
 } from '../../../src/tools/experiment/view/form-state.ts';
 
-it.each([...EXPERIMENT_SETTING_NAMES, 'S1-S2'])('offers values for %s that can be played', (along) => {
+it.each([...EXPERIMENT_SETTING_NAMES, 'S1-S2'])('offers runnable values for %s', (along) => {
   const written = {
     ...parseExperimentForm(undefined),
     question: 'latency',
@@ -38,7 +38,7 @@ it('opens the same question from its link', async () => {
 });
 
 it.each(['', 'no JSON', '[1]', '{"question":"what?","cluster":7}'])(
-  'asks its first question if a link says "%s"',
+  'falls back to its first question if a link contains "%s"',
   (text) => {
     expect(parseExperimentForm(text)).toEqual(parseExperimentForm(undefined));
   },

@@ -30,7 +30,7 @@ const searchFor = (query: string) => paste(screen.getByRole('searchbox'), query)
 const titles = () =>
   [...document.querySelectorAll('.learn-scenes .place-card')].map((card) => card.lastChild?.textContent);
 
-it('opens the first scene that it has found with Enter', async () => {
+it('opens the first search result with Enter', async () => {
   await renderRoute('learn');
   await searchFor('cut off leader commit');
   await userEvent.keyboard('{Enter}');
@@ -53,7 +53,7 @@ it('leads through ten scenes of Raft, each to the next', async () => {
   leavePlaylist();
 });
 
-it('says on the path what is at stake, hands over at the last stop, and ends at Practise', async () => {
+it('introduces each scene of the learning path, links to the next at the last stop, and ends at Practise', async () => {
   expect(Object.keys(labels.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
   render(<ContinueToPractiseButton />);
   for (const [place, { before, stake, handOver }] of Object.values(labels.path).entries()) {
@@ -80,13 +80,13 @@ it('keeps the answers to a scene that has become a variant', () => {
   expect(persistedAnswers.get()).toEqual({ 'repairing-logs/three': { 0: true }, bully: { 2: true } });
 });
 
-it('marks where a person has got to', async () => {
+it('marks the user’s progress', async () => {
   await renderRoute('learn');
   act(() => saveAnswerResult('same-log', null, 2, false));
   expect(screen.getByRole('button', { current: true })).toHaveTextContent('The first election');
 });
 
-it('has lectures that take as long as they say', () => {
+it('has lectures whose stated durations are correct', () => {
   expect(
     [NAMED_PLAYLISTS['lecture-45'], NAMED_PLAYLISTS.lecture].map((list) => buildPlaylistSchedule(list).at(-1)?.to),
   ).toEqual([45, 90]);
@@ -106,7 +106,7 @@ it('has every scene under exactly one subject', async () => {
 const PAPER =
   'partition, quorum, log replication, safety, linearizability, persist, votedFor, matchIndex, truncate, stale read, membership, Figure 7, §5.4.2';
 
-it('knows the words of the paper and of engineers, and so does "Find or do"', async () => {
+it('finds terms from the paper and from engineering, and so does "Find or do"', async () => {
   await renderRoute('learn');
   const dialog = await renderDialog({ kind: 'palette' }, palette.title);
   for (const query of PAPER.split(', ')) {
@@ -120,7 +120,7 @@ it('knows the words of the paper and of engineers, and so does "Find or do"', as
   }
 });
 
-it('tells Figure 7 of the paper from Figure 3.7 of the dissertation', async () => {
+it('distinguishes Figure 7 of the paper from Figure 3.7 of the dissertation', async () => {
   await renderRoute('learn');
   await searchFor('fig. 3.7');
   expect(titles()[0]).toBe('The old-term trap');
@@ -128,7 +128,7 @@ it('tells Figure 7 of the paper from Figure 3.7 of the dissertation', async () =
   expect(titles()).not.toContain('The old-term trap');
 });
 
-it('finds what people believe by its words, too', async () => {
+it('finds common beliefs by their text, too', async () => {
   await renderRoute('learn', 'beliefs');
   const [first = '', other = ''] = MYTHS.map(({ statement }) => statement);
   expect(screen.getByText(words.quoted(other))).toBeInTheDocument();
@@ -137,7 +137,7 @@ it('finds what people believe by its words, too', async () => {
   expect(screen.queryByText(words.quoted(other))).toBeNull();
 });
 
-it('says that nothing was found, and shows what is near', async () => {
+it('reports that nothing was found, and shows near matches', async () => {
   const place = await renderRoute('learn');
   await searchFor('votdeFor');
   expect(place).toHaveTextContent(palette.near);

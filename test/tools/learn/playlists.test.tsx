@@ -21,7 +21,7 @@ function getListedScenes(): (string | null)[] {
   return removers.map((button) => button.closest('li')?.querySelector('button')?.textContent ?? null);
 }
 
-it('is put together in the library, put in order, and kept', async () => {
+it('is assembled in the library, reordered and persisted', async () => {
   await openLibrary();
   for (const title of ['Vector clocks', 'Clocks drift', 'The bully algorithm']) {
     await userEvent.click(screen.getByRole('button', { name: `Add ${title} to your playlist` }));
@@ -38,7 +38,7 @@ it('is put together in the library, put in order, and kept', async () => {
   expect([getListedScenes(), persistedUserPlaylist.get()]).toEqual([[], []]);
 });
 
-it('is sent as a link', async () => {
+it('is shared as a link', async () => {
   userEvent.setup(); // Also installs a clipboard stub in jsdom.
   const written = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   const library = await openLibrary();
@@ -47,7 +47,7 @@ it('is sent as a link', async () => {
   expect(app().notice?.text).toBe('The link is copied.');
 });
 
-it('leads from scene to scene in the bar at the head of the page', async () => {
+it('navigates from scene to scene in the top bar', async () => {
   await openLibrary();
   await userEvent.click(screen.getByRole('button', { name: 'Open: A 90-minute lecture' }));
   render(<PlaylistWay />);
@@ -58,7 +58,7 @@ it('leads from scene to scene in the bar at the head of the page', async () => {
   expect(app().source).toMatchObject({ id: 'how-many-may-die' });
 });
 
-it('stays in the link of each of its scenes, until somebody changes the cluster', async () => {
+it('stays in the link of each of its scenes until the user changes the cluster', async () => {
   for (const [place, { id }] of NAMED_PLAYLISTS.lecture.entries()) {
     await openPlaylist(NAMED_PLAYLISTS.lecture, place);
     expect(await buildLinkHash()).toBe(`#/scene/${id}?list=lecture`);

@@ -8,7 +8,7 @@ import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs } from '.
 
 beforeEach(() => openDefaultRun({}, 300));
 
-it('makes a scene of what was played: stops where the cursor stands, a question that the run decides', async () => {
+it('creates a scene from the run, with stops at the cursor and a question that the run decides', async () => {
   render(<AuthorWindow />);
   await userEvent.click(screen.getByRole('button', { name: 'Play it and check' }));
   expect(screen.getByRole('alert')).toHaveTextContent('There is no stop yet.');
@@ -40,7 +40,7 @@ it('makes a scene of what was played: stops where the cursor stands, a question 
   });
 });
 
-it('says which step of the run is not possible', async () => {
+it('reports which step of the run is impossible', async () => {
   applyActions({ do: 'restart', server: 2 });
   render(<AuthorWindow />);
   await userEvent.click(screen.getByRole('button', { name: 'Play it and check' }));
@@ -89,7 +89,7 @@ it('asks for an answer in the picture, and replies to a wrong one', async () => 
   expect(app().scenario.beats?.[0]).toEqual(beat);
 });
 
-it('lets people find out which rule is broken', async () => {
+it('lets readers discover which rule is broken', async () => {
   openDefaultRun({ broken: ['voteTwice'] }, 300);
   render(<AuthorWindow />);
   const secret = screen.getByRole('checkbox', { name: /^Do not say which rules/ });

@@ -7,7 +7,7 @@ import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments
 
 const ungrouped = (mark: FigureMark): FigureMark[] => (mark.kind === 'group' ? mark.marks.flatMap(ungrouped) : [mark]);
 
-it('holds everything in its place while a recording plays, also where logs get shorter', async () => {
+it('keeps the layout fixed during a recording, even when logs get shorter', async () => {
   const stretch = computeAnimationLayout(
     { ...createFigureInputAt(await loadTestScene('repairing-logs'), 320), fromUs: 0 },
     'logs',

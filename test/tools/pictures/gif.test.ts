@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { quantizePixels } from '../../../src/tools/pictures/gif.ts';
 
-it('gives the ground its exact colour back where a message was, also beside edges of almost that colour', () => {
+it('restores the exact background colour where a message was, even beside edges of a similar colour', () => {
   const paper = [251, 251, 249];
   const ground = [242, 242, 238];
   const edges = Array.from({ length: 900 }, (_, nth) => [

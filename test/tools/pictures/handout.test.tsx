@@ -24,11 +24,11 @@ it.each([
   // Messages that were just sent are visible in flight in the cluster view, but not yet in a diagram.
   ['bully', ['cluster', 'cluster', 'diagram', 'diagram', 'diagram', 'diagram']],
   ['vector-clocks', ['diagram', 'diagram', 'diagram', 'diagram', 'diagram']],
-])('prints for each stop of %s what it is about', async (id, views) => {
+])('prints the subject of each stop of %s', async (id, views) => {
   expect((await stripOf(id)).map(({ view }) => view)).toEqual(views);
 });
 
-it('does not tell a long story again at each stop', async () => {
+it('does not repeat a long narration at each stop', async () => {
   // The previous stop is at 240 ms.
   expect((await stripOf('two-proposers')).at(-1)?.svg).toContain('>240 ms</text>');
 });
@@ -39,7 +39,7 @@ async function handoutOf(id: string): Promise<readonly PrintedStop[]> {
   return buildPrintedStops(app(), words, 'logs', false);
 }
 
-it('has one question of each scene in a part of a handout, and nothing that follows the last question', async () => {
+it('puts one question of each scene on a sheet, and omits everything after the last question', async () => {
   const stops = await handoutOf('old-term-trap');
   const asking = stops.filter(({ item }) => item !== null);
   const twice = [...stops, ...stops.map((stop) => ({ ...stop, text: `again ${stop.text}` }))];
@@ -56,7 +56,7 @@ it('has one question of each scene in a part of a handout, and nothing that foll
   expect(parts.flat().map(({ number }) => number)).toEqual(parts.flat().map((_, place) => place + 1));
 });
 
-it('does not show in the logs of a question what is committed', async () => {
+it('hides what is committed in the logs of a question', async () => {
   const logs = (await handoutOf('lagging-commit')).flatMap(({ pictures }) => pictures);
   expect(logs.length).toBeGreaterThan(0);
   for (const { svg } of logs) expect(svg).not.toMatch(/commit/);

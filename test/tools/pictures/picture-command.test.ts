@@ -3,7 +3,7 @@ import { listLanguages } from '../../../src/texts/languages.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 describe('picture', () => {
-  it('writes what the ending of the name says', async () => {
+  it('chooses the format by the file extension', async () => {
     const begins = {
       'a.svg': '<svg xmlns=',
       'a.TEX': '% Logs, 400.000 ms',
@@ -17,7 +17,7 @@ describe('picture', () => {
     }
   });
 
-  it('draws the processes of a lesson as a ring, and what they remember where others have logs', async () => {
+  it('draws the processes of a lesson as a ring, with their state in place of logs', async () => {
     expect((await runCliInMemory('picture scene:ring --at 400ms')).output).toContain(
       '<title>Cluster, 400.000 ms</title>',
     );
@@ -26,7 +26,7 @@ describe('picture', () => {
     expect(output).toContain('>P7, crashed</text>');
   });
 
-  it('speaks the languages of the page', async () => {
+  it('supports the languages of the page', async () => {
     expect((await runCliInMemory('picture scene:first-election --at 400ms --language zh')).output).toContain('任期 1');
   });
 
@@ -37,7 +37,7 @@ describe('picture', () => {
     ['--theme red', '--theme: expected light or dark, found "red"'],
     ['--language xx', `--language: expected ${listLanguages().join(' or ')}, found "xx"`],
     ['--at 1s -o nowhere/a.svg', '-o: the file nowhere/a.svg cannot be written'],
-  ])('says what is wrong with %s', async (options, sentence) => {
+  ])('reports the error in %s', async (options, sentence) => {
     const { exit, errors } = await runCliInMemory(`picture scene:first-election ${options}`);
     expect(exit).toBe(2);
     expect(errors).toContain(sentence);

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { app, openDefaultRun, renderDialog } from '../../page/page.tsx';
 
-it('shows the picture that it saves, and the run does not go on meanwhile', async () => {
+it('shows the picture that it saves, and pauses the run meanwhile', async () => {
   openDefaultRun({}, 200);
   act(() => app().play());
   const dialog = within(await renderDialog({ kind: 'picture' }, 'Pictures and recordings'));

@@ -15,7 +15,7 @@ test.beforeEach(async ({ page }) => {
   await page.getByRole('button', { name: en.figures.open }).click();
 });
 
-test('a long recording says how far it is, and can be ended by the key that began it', async ({ page }) => {
+test('a long recording shows progress, and can be stopped by the key that started it', async ({ page }) => {
   await page.getByLabel('One second shows').selectOption('10 ms');
   const gif = page.getByRole('button', { name: 'GIF', exact: true });
   await gif.press('Enter');

@@ -21,7 +21,7 @@ async function save(page: Page, kind: string): Promise<{ readonly name: string; 
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
-test('the page saves a moment with the same bytes as a program without a page, and as points', async ({ page }) => {
+test('the page saves a moment with the same bytes as the exporter in Node, and as a bitmap', async ({ page }) => {
   await page.goto('/#/scene/figure-3-8/off?s=60');
   await openDialog(page);
   await page.getByLabel('Picture of').selectOption('Space and time');
@@ -39,7 +39,7 @@ test('the page saves a moment with the same bytes as a program without a page, a
   expect(png.readUInt32BE(16)).toBe(1280);
 });
 
-test('a picture that only the page has is saved as it is on show', async ({ page }) => {
+test('a picture that only the page can draw is saved as displayed', async ({ page }) => {
   await page.goto('/#/scene/figure-3-8');
   await expect(page.locator('.log-table')).toBeVisible();
   await runPaletteCommand(page, en.pictures.names.elections);
@@ -52,7 +52,7 @@ test('a picture that only the page has is saved as it is on show', async ({ page
   expect(svg).not.toMatch(/var\(--|class=/);
 });
 
-test('what a room sees is saved with its headline, as SVG and on a slide, and the page is as before', async ({
+test('the presentation view is saved with its headline, as SVG and on a slide, and the page is unchanged', async ({
   page,
 }) => {
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
@@ -73,7 +73,9 @@ test('what a room sees is saved with its headline, as SVG and on a slide, and th
   expect(pdf).toMatch(/\/MediaBox \[0 0 90\d\S* 51\d/);
 });
 
-test('a lecture is taken into a course: its questions, a handout without answers, and the key', async ({ page }) => {
+test('a lecture is exported for a course: its questions, a handout without answers, and the answer key', async ({
+  page,
+}) => {
   const { figures, quiz } = en;
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/learn');

@@ -7,7 +7,7 @@ beforeEach(() => openDefaultRun({}, 0));
 
 const clickSearch = () => userEvent.click(screen.getByRole('button', { name: 'Look for a run' }));
 
-it('says why logs are impossible, or plays a run that leads there', async () => {
+it('explains why logs are impossible, or plays a run that produces them', async () => {
   const place = await renderRoute('practise', 'logs');
   const log = (server: number) => screen.getByRole('textbox', { name: `Log of S${server}` });
   await replaceFieldText(log(1), '1 1 4');

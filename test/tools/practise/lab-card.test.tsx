@@ -41,7 +41,7 @@ function allEvents(): string {
   return JSON.stringify(steps.flatMap((step) => timeline().eventsOf(step)));
 }
 
-it('does not say which rule is broken until a safety rule falls, and then says it of all events', async () => {
+it('hides the broken rule until a safety rule is violated, and then shows it for all events', async () => {
   expect(getVisibleBrokenRules(app().scenario)).toEqual([]);
   timeline().extendTo({ atUs: 60_000 });
   const [fallen] = timeline().violations;
@@ -56,7 +56,7 @@ it('does not say which rule is broken until a safety rule falls, and then says i
   expect(allEvents()).toContain('voteTwice');
 });
 
-it('takes a guess, and says when it is wrong', async () => {
+it('accepts a guess, and reports a wrong one', async () => {
   await userEvent.selectOptions(screen.getByLabelText(lab.guess), brokenRules.commitOldTerm);
   await userEvent.click(screen.getByRole('button', { name: lab.commit }));
   expect(screen.getByText(lab.wrong(brokenRules.commitOldTerm))).toBeInTheDocument();
@@ -65,7 +65,7 @@ it('takes a guess, and says when it is wrong', async () => {
   expect(await screen.findByRole('heading', { name: lab.ends.guessed })).toBeInTheDocument();
 });
 
-it('tells it to whoever gives up, and plays the run in which it fails', async () => {
+it('reveals the rule when the user gives up, and plays the run in which it fails', async () => {
   await userEvent.click(screen.getByRole('button', { name: lab.giveUp }));
   expect(await screen.findByRole('heading', { name: lab.ends.gaveUp })).toBeInTheDocument();
   expect(getVisibleBrokenRules(app().scenario)).toEqual(['voteTwice']);
@@ -81,7 +81,7 @@ function violationsIn(scenario: Scenario): number {
 }
 
 it.each(LAB_BROKEN_RULES)(
-  '%s: a safety rule falls after the acts to try, but not without them, and not in Raft',
+  '%s: a safety rule is violated after the suggested actions, but not without them, and not in Raft',
   (rule) => {
     const failing = createFailingLabScenario('', rule);
     expect(violationsIn(failing)).toBeGreaterThan(0);
@@ -90,7 +90,7 @@ it.each(LAB_BROKEN_RULES)(
   },
 );
 
-it('begins with a rule that fails after one act, says which act, and goes on when it is found', async () => {
+it('starts with a rule that fails after one action, names the action, and continues once it is found', async () => {
   labRulesFoundByUser.update(() => []);
   act(() => openNextLabExercise());
   expect(screen.getByText(lab.toTry.forgetVoteOnRestart)).toBeInTheDocument();

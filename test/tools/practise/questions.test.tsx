@@ -19,7 +19,7 @@ async function add(label: string, source: string): Promise<void> {
   await userEvent.click(screen.getByRole('button', { name: 'Add' }));
 }
 
-it('a breakpoint says how often it was hit, lists every hit, and stops from the one that is asked for', async () => {
+it('a breakpoint shows its hit count, lists every hit, and stops from the requested hit on', async () => {
   render(<BreakpointsDialog />);
   await add('Stop when', 'event.type == "VoteDecided"');
   const votes = Array.from({ length: 121 }, (_, step) => step).filter((step) =>
@@ -39,7 +39,7 @@ it('a breakpoint says how often it was hit, lists every hit, and stops from the 
   expect(app().cursor.step).toBe(votes[0]);
 });
 
-it('a wrong word is marked where it stands, and nothing is added', async () => {
+it('an invalid word is marked in place, and nothing is added', async () => {
   render(<BreakpointsDialog />);
   await userEvent.click(screen.getByLabelText('Stop when'));
   await userEvent.paste('event.type == "VoteDecied"');
@@ -47,7 +47,7 @@ it('a wrong word is marked where it stands, and nothing is added', async () => {
   expect(screen.getByRole('button', { name: 'Add' })).toBeDisabled();
 });
 
-it('a property has a verdict in words that leads to its event, and a strip', async () => {
+it('a property has a textual verdict that links to its event, and a strip', async () => {
   render(<RunPropertiesDialog />);
   await add('Claim', 'sometimes any(role == "leader")');
   const first = Array.from({ length: 121 }, (_, step) => step).find((step) =>

@@ -37,14 +37,14 @@ it('has every answer right after the scene was opened, and links to where each q
   }
 });
 
-it('tells what the scene says, whatever was done to its cluster', async () => {
+it('uses the original scene, whatever was done to its cluster', async () => {
   await openSceneAt('first-election');
   const before = await items();
   applyActions({ do: 'crash', server: 1 }, { do: 'crash', server: 2 }, { do: 'crash', server: 3 });
   expect(await items()).toEqual(before);
 });
 
-it('carries a scene of one’s own in the link, and lets a server be called anything', async () => {
+it('carries a custom scene in the link, and allows any server name', async () => {
   const says = (en: string) => ({ en });
   const scenario = parseScenario({
     raftlight: 1,
@@ -83,7 +83,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('keeps a saved file until a browser that asks first has read it', () => {
+it('keeps a download available until a browser that prompts first has read it', () => {
   vi.useFakeTimers();
   downloadFile('a.txt', 'text');
   vi.advanceTimersByTime(30_000);
@@ -92,7 +92,7 @@ it('keeps a saved file until a browser that asks first has read it', () => {
   expect(forgotten).toHaveBeenCalledExactlyOnceWith('blob:1');
 });
 
-it('prints the sheet or the key, also where the browser draws the paper later', async () => {
+it('prints the sheet or the answer key, even if the browser renders the print later', async () => {
   await openSceneAt('old-term-trap');
   const print = vi.fn();
   vi.stubGlobal('print', print);
@@ -106,7 +106,7 @@ it('prints the sheet or the key, also where the browser draws the paper later', 
   expect(document.documentElement).not.toHaveAttribute('data-print');
 });
 
-it('lists what was answered, and gives the questions with the key that the run computed', async () => {
+it('lists the given answers, and exports the questions with the answer key that the run computed', async () => {
   await openSceneAt('old-term-trap');
   goToNextStop(7);
   render(<LivePicture />);

@@ -21,7 +21,7 @@ async function ask(kind: string): Promise<void> {
   unmount();
 }
 
-it('asks at once, says what is wrong about a wrong answer, and goes on with another question', async () => {
+it('asks immediately, explains a wrong answer, and continues with another question', async () => {
   await ask(words.legalLog.title);
   render(<LivePicture />);
   expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
@@ -50,7 +50,7 @@ it('has a link that asks the same question', async () => {
   expect(computeCorrectAnswer(app(), 0)).toEqual(right);
 });
 
-it('goes on with the next question on the stage, too', async () => {
+it('continues with the next question in presentation mode, too', async () => {
   await ask(words.window);
   for (let press = 0; press < 20 && app().scenario.title === words.legalLog.title; press++) await advanceScene();
   expect(app().scenario.title).toBe(words.followerLog.title);
@@ -65,7 +65,7 @@ it('puts ten questions on a sheet, with the logs that the page shows in its pict
   expect(document.querySelector('.quiz-sheet')).toHaveTextContent(/S1: \d/);
 });
 
-it('asks the questions of scenes and random ones in one row, each once', async () => {
+it('asks scene questions and random ones in one sequence, each once', async () => {
   const { unmount } = render(<QuizSetupForm />);
   await userEvent.selectOptions(screen.getByLabelText(en.practise.subject), en.practise.anything);
   let before = app().source;

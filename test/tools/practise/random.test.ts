@@ -42,7 +42,7 @@ function sceneOf(question: RandomQuestion): Scenario {
 }
 
 describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
-  it('has the answer that its run gives, and no safety rule falls', () => {
+  it('has the answer that its run gives, and violates no safety rule', () => {
     for (const question of questionsOf(kind, level)) {
       const scene = sceneOf(question);
       const answer = computeAnswer(scene, 0, 60_000_000);
@@ -57,14 +57,14 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
     }
   });
 
-  it('is about a moment to which a run of Raft leads', () => {
+  it('is about a state that Raft can reach', () => {
     for (const { moment } of questionsOf(kind, level)) {
       const { logs, leader, term } = moment;
       expect(checkStateReachability({ logs, leader: { server: leader, term } }).possible).toBe(true);
     }
   });
 
-  it('has texts without gaps, a reply to each known mistake, and a link that is short enough to send', async () => {
+  it('has complete texts, a reply to each known mistake, and a link that is short enough to share', async () => {
     const [question] = questionsOf(kind, level);
     if (question === undefined) throw new Error('no seeds');
     const scene = sceneOf(question);
@@ -80,7 +80,7 @@ describe.each(EACH)('a random question of %s, level %i', (kind, level) => {
   });
 });
 
-describe('the keys, found in another way', () => {
+describe('the answer keys, verified independently', () => {
   it.each(DIFFICULTY_LEVELS)('a server wins if it starts elections and nobody else does: level %i', (level) => {
     for (const question of questionsOf('winners', level)) {
       const { servers } = sceneOf(question);

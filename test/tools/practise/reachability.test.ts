@@ -41,7 +41,7 @@ function simulateActions(spec: ClusterSpec): ClusterRun {
 
 const FIGURE_3_6 = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
 
-describe('what can have happened', () => {
+describe('reachability', () => {
   test('figure 3.6: all six followers are possible at once, and a run shows it', () => {
     const drawn: DrawnClusterState = { logs: FIGURE_3_6.map(termsOf), leader: { server: 1, term: 8 } };
     const verdict = checkStateReachability(drawn);
@@ -51,7 +51,7 @@ describe('what can have happened', () => {
     expect(run.host(1).state).toMatchObject({ raft: { role: 'leader', currentTerm: 8 } });
   });
 
-  test('a leader that only brings others what they lack leads the next term', () => {
+  test('a leader that only fills in the logs of others needs one more term', () => {
     const verdict = checkStateReachability({ logs: ['112', '112', '113'].map(termsOf) });
     expect(verdict.possible === true && verdict.terms.map(({ term }) => term)).toEqual([1, 2, 3, 4]);
   });
@@ -77,7 +77,7 @@ describe('what can have happened', () => {
     });
   });
 
-  test('it says which part of a drawing is wrong', () => {
+  test('reports which part of a drawing is wrong', () => {
     const logs = ['1', '12', '1'].map(termsOf);
     const whyNot = (drawn: Omit<DrawnClusterState, 'logs'>) => checkStateReachability({ logs, ...drawn });
     expect(whyNot({ leader: { server: 1, term: 3 } }).possible).toBe(true);
@@ -88,7 +88,7 @@ describe('what can have happened', () => {
     });
   });
 
-  test('it says the same as a search through all runs of three servers', () => {
+  test('agrees with an exhaustive search of the runs of three servers', () => {
     const commands = isFullSuite ? 2 : 1;
     const reached = new Set<string>();
     const search = new ExhaustiveSearch(

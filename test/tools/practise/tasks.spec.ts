@@ -51,7 +51,7 @@ async function solve(page: Page, solution: Solution): Promise<void> {
   await expect(solved).toBeVisible();
 }
 
-test('the page accepts three different solutions of three tasks, and keeps the results', async ({ page }) => {
+test('the page accepts three different solutions of three tasks, and persists the results', async ({ page }) => {
   for (const [name, solutions] of Object.entries(SOLUTIONS)) {
     await openPage(page, `#/task/${name}`);
     await page.getByRole('button', { name: tasks.hint }).waitFor();
@@ -68,7 +68,7 @@ test('the page accepts three different solutions of three tasks, and keeps the r
   await expect(page.getByText(tasks.about(3))).toBeVisible();
 });
 
-test('a link that was written by hand opens its run, and says what it did not understand', async ({ page }) => {
+test('a hand-written link opens its run, and reports what it did not understand', async ({ page }) => {
   await openPage(page, '#/Run?AT=2s&break=commitoldterm&seed=7&sever=3');
   await expect(page.getByRole('alert')).toContainText('Did you mean “servers”?');
   expect(await getPageScenario(page)).toMatchObject({ seed: 7, broken: ['commitOldTerm'] });

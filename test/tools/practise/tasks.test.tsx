@@ -32,7 +32,7 @@ function task(name: string): PractiseTask {
   return found;
 }
 
-describe('the files of the tasks', () => {
+describe('the task files', () => {
   it.each(PRACTISE_TASKS)('$name: its solution solves it, and waiting does not', (one) => {
     const slips: LinkParamWarning[] = [];
     expect(parseScenario(createTaskStartScenario(one))).toMatchObject({ ok: true });
@@ -43,7 +43,7 @@ describe('the files of the tasks', () => {
     expect(simulateAndJudgeMoves(one, '', 3)).toMatchObject({ state: 'open', reachedAt: null });
   });
 
-  it('have names of their own, all languages, and go from easy to hard', () => {
+  it('have unique names and all translations, and are ordered from easy to hard', () => {
     expect(new Set(PRACTISE_TASKS.map(({ name }) => name)).size).toBe(PRACTISE_TASKS.length);
     const texts = PRACTISE_TASKS.flatMap(({ title, hint, because }) => [title, hint, because]);
     for (const language of listLanguages().filter((one) => one !== 'en')) {
@@ -72,7 +72,7 @@ describe('the judge', () => {
     expect(simulateAndJudgeMoves(task(name), acts, 1).state).toBe(state);
   });
 
-  it('counts the cuts of one server at one moment as one act, and no others', () => {
+  it('counts only simultaneous cuts of one server as a single action', () => {
     const count = (acts: string): number => simulateAndJudgeMoves(task('one-command'), acts, 0.1).acts.length;
     expect(count('cut-S1-S2@10ms,cut-S1-S3@10ms')).toBe(1);
     expect(count('cut-S1-S2@10ms,cut-S3-S4@10ms')).toBe(2);
@@ -90,7 +90,7 @@ async function follow(hash: string): Promise<string | null | undefined> {
 describe('a task on the page', () => {
   beforeEach(() => bestMoveCountByTask.update(() => ({})));
 
-  it('stops where it is solved, keeps the result, and has a link that plays it for others', async () => {
+  it('stops when solved, persists the result, and has a link that replays it', async () => {
     act(() => openTask(task('two-leaders')));
     render(<LivePicture />);
     expect(await screen.findByText(words.left(3, 3))).toBeInTheDocument();
@@ -115,7 +115,7 @@ describe('a task on the page', () => {
     expect(bestMoveCountByTask.get()).toEqual({});
   });
 
-  it('has a link also where an act has no words', async () => {
+  it('has a link even if an action has no textual form', async () => {
     act(() => openTask(task('two-leaders')));
     seekToMs(55);
     applyActions({ do: 'delay', message: { from: 1, to: 2, ordinal: 1, copy: 0 }, byUs: 5000 });
@@ -127,14 +127,14 @@ describe('a task on the page', () => {
     expect(app().cursor.step).toBe(step);
   });
 
-  it('does not count a value that was set by hand', () => {
+  it('does not count a manually edited value', () => {
     act(() => openTask(task('two-leaders')));
     applyActions({ do: 'tell', address: 2, order: { type: 'Edit', edit: { field: 'role', value: 'leader' } } });
     expect(getCurrentTaskAttempt(app())?.state).toBe('forbidden');
     expect(bestMoveCountByTask.get()).toEqual({});
   });
 
-  it('says what its link has that it does not know', async () => {
+  it('reports the parts of its link that it does not recognize', async () => {
     expect(await follow('#/task/two-leader')).toBe(words.noTask('two-leader', 'two-leaders'));
     expect(await follow('#/TASK/10?do=crash-S9')).toContain('there is no server S9');
     expect(getCurrentTaskAttempt(app())?.task.name).toBe('two-leaders');

@@ -5,7 +5,7 @@ import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { stopDecisiveStepAnalysis } from '../../../src/tools/search/view/search-slots.tsx';
 import { app, openSceneAt, timeline } from '../../page/page.tsx';
 
-it('tells since when a broken rule could hardly be avoided, and leads there', async () => {
+it('shows from when a violation was almost unavoidable, and jumps there', async () => {
   onTestFinished(stopDecisiveStepAnalysis);
   await openSceneAt('figure-3-8', 'off', 240);
   render(<LivePicture />);

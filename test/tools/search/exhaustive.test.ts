@@ -56,7 +56,7 @@ const SHORTEST: readonly (readonly [
   ...(isFullSuite ? [['longerLogWins', 'leaderCompleteness', 16, 3, { elections: 3, commands: 2 }] as const] : []),
 ];
 
-test.each(SHORTEST)('%s: %s falls after %i events at the earliest', (name, falls, events, servers, bounds) => {
+test.each(SHORTEST)('%s: %s is violated after %i events at the earliest', (name, falls, events, servers, bounds) => {
   const spec = createTestSpec({ servers, broken: [name] });
   const search = new ExhaustiveSearch({ spec, step: 0 }, breaks(falls), { ...SINGLE_ELECTION_BOUNDS, ...bounds });
   search.advance(Infinity);

@@ -38,7 +38,7 @@ async function show(task: SearchTask): Promise<FoundScenario> {
   return found;
 }
 
-it('opens a run that was found from a run that was found, just as the search has played it', async () => {
+it('opens the result of a search that started from another result, exactly as the search ran it', async () => {
   resetAppStore(cluster);
   appStore.getState().seekTime(300_000);
   await showRunTo(3);
@@ -49,7 +49,7 @@ it('opens a run that was found from a run that was found, just as the search has
   expect(stateHash(currentTimeline(appStore.getState()).worldAt(step))).toBe(stateHash(played.worldAt(step)));
 });
 
-it('tells the run to whoever opens its file, and what the next event breaks', async () => {
+it('narrates the run when its file is opened, including what the next event violates', async () => {
   resetAppStore(cluster);
   await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const { step } = appStore.getState().cursor;
@@ -67,7 +67,7 @@ it('tells the run to whoever opens its file, and what the next event breaks', as
   expect(currentTimeline(appStore.getState()).violations).toHaveLength(1);
 });
 
-it('keeps the stops before the search, and leaves the run that was searched with all of its own', async () => {
+it('keeps the stops before the search, and leaves all stops of the original run intact', async () => {
   const before = { at: 100, text: { en: 'Nobody leads.' } };
   const after = { at: 5000, text: { en: 'The same server still leads.' } };
   resetAppStore({ ...cluster, beats: [before, after] });
@@ -83,7 +83,7 @@ it('keeps the stops before the search, and leaves the run that was searched with
   expect(appStore.getState().scenario.beats).toEqual(beats);
 });
 
-it('leaves out stops at later events where somebody goes on in another way', async () => {
+it('drops the stops at later events when the user branches off', async () => {
   resetAppStore(cluster);
   await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
   const told = appStore.getState().scenario.beats;

@@ -4,7 +4,7 @@ import { startJob } from '../../../src/runner/background-job.ts';
 import { searchJob } from '../../../src/tools/search/state/search-job.ts';
 import type { SearchProgressReport, SearchTask } from '../../../src/tools/search/state/task.ts';
 
-it('finds the loss of figure 3.7 soon where the same broken rule has done other harm', async () => {
+it('finds the loss of figure 3.7 quickly after the same broken rule has caused another violation', async () => {
   const scenario = emptyClusterScenario(3);
   const breaking = 'commitOldTerm';
   const task: SearchTask = {

@@ -36,14 +36,14 @@ const spec = createTestSpec({
 });
 const STEP = 400;
 
-test('the shortest way to a state leaves out heartbeats, and ends with the same roles, terms and logs', () => {
+test('the minimized run to a state omits heartbeats, and ends with the same roles, terms and logs', () => {
   const whole = runAt(spec, STEP);
   const short = minimize(spec, STEP, 'state');
   expect(short.step).toBeLessThan(STEP / 4);
   expect(rolesAndLogs(short)).toEqual(rolesAndLogs(whole));
 });
 
-test('what an event needs ends with that event', () => {
+test('the minimized run to an event ends with that event', () => {
   const whole = runAt(spec, STEP).record;
   const short = minimize(spec, STEP, 'event');
   expect(short.step).toBeLessThan(STEP / 4);

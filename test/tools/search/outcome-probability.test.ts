@@ -9,7 +9,7 @@ import {
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { SINGLE_ELECTION_BOUNDS } from './bounds.ts';
 
-test('the nearer a run is to its harm, the more of its random futures end with it', () => {
+test('the closer a run is to its violation, the more of its random continuations reach it', () => {
   const wanted: SearchGoalPredicate = (_, broken) => broken.some(({ invariant }) => invariant === 'electionSafety');
   const search = new ExhaustiveSearch(
     { spec: createTestSpec({ servers: 3, broken: ['voteTwice'] }), step: 0 },

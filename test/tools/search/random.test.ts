@@ -34,7 +34,7 @@ test.each([
   ['commitOldTerm', 1],
   ['stackChanges', 1],
   ['answerBeforeRound', 1],
-] as const)('%s: the run that is found is an ordinary run, and its last event breaks a safety rule', (name, seed) => {
+] as const)('%s: the result is an ordinary run, and its last event violates a safety rule', (name, seed) => {
   const { spec, step, broken, moves } = find(name, seed);
   expect(broken.length).toBeGreaterThan(0);
   expect(getViolationsUntil(spec, step)).toEqual(broken);
@@ -43,12 +43,12 @@ test.each([
   expect(getViolationsUntil({ ...spec, broken: [] }, step)).toEqual([]);
 });
 
-test('a fault that begins each run and does not matter is left out of the one that is found', () => {
+test('an irrelevant fault at the start of each run is removed from the result', () => {
   const { moves } = find('forgetVoteOnRestart', 1);
   expect(moves.filter((move) => move.do === 'act').map(({ action }) => action.do)).not.toContain('setDisk');
 });
 
-test('finds soon a run in which an old leader answers by its lease', () => {
+test('quickly finds a run in which an old leader answers from its lease', () => {
   const search = createBrokenRuleSearch('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 6);
   while (search.progress.foundRun === null && search.progress.events < 100_000) search.advance(1000);
   expect(search.progress.foundRun).not.toBeNull();
@@ -70,7 +70,7 @@ test('the same seed finds the same run', () => {
 });
 
 // `npm run more -- broken-rules kept` runs the same check over ten million events.
-test('with all rules kept, no random run breaks a safety rule', () => {
+test('with no rule broken, no random run violates a safety rule', () => {
   for (const { spec } of listStartPointsForBrokenRule('voteTwice', createTestSpec({ servers: 3 }))) {
     const search = createRandomSearch({ spec: { ...spec, broken: [] }, step: 0 }, (_, { length }) => length > 0, 1);
     search.advance(caseCount(1000, 40_000));

@@ -25,7 +25,7 @@ function rafts(from: typeof spec, until: number) {
   return run.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
 }
 
-test('the shortest way to a moment ends in the same logs, terms, votes, roles and commits', () => {
+test('the minimized run to a moment ends in the same logs, terms, votes, roles and commits', () => {
   const search = minimizeRunPreserving({ spec, step }, 'state');
   search.advance(Infinity);
   const { foundRun } = search.progress;
@@ -42,7 +42,7 @@ test('the shortest way to a moment ends in the same logs, terms, votes, roles an
   expect(standing(rafts(foundRun.spec, foundRun.step))).toEqual(standing(rafts(spec, step)));
 });
 
-test('only what matters for a condition is left', () => {
+test('only the events relevant to a condition remain', () => {
   const search = minimizeRunForGoal({ spec, step }, ({ hosts }) =>
     hosts.some(({ state }) => state.kind === 'server' && state.raft.commitIndex > 0),
   );

@@ -11,7 +11,7 @@ import {
 import { describeExhaustiveCoverage } from '../../../src/tools/search/say.ts';
 import { en, zhHans } from './texts.ts';
 
-it('says which runs were tried, and names only what could happen in them', () => {
+it('describes which runs were tried, and names only what could happen in them', () => {
   const all = { servers: 3, elections: 2, commands: 1, restarts: 0, changes: 0, lateMessages: false, states: 5105 };
   const text = describeExhaustiveCoverage(all, en);
   expect(text).toContain('all runs of 3 servers with up to 2 elections and 1 command. They lead to 5,105 different');
@@ -41,7 +41,7 @@ function found(length: number): NarratedFoundRun {
 const linesOf = (more: Partial<Scenario>): readonly string[] =>
   firstSteps(40, more).map((told) => describeNarratedStep(told, name, en));
 
-it('says who is removed, and that a removed leader stops leading', () => {
+it('names the removed server, and notes that a removed leader steps down', () => {
   const lines = linesOf({
     raft: { membership: 'single' },
     actions: [{ at: 200, do: 'removeServer', server: 'S1', remove: 'S1' }],
@@ -50,7 +50,7 @@ it('says who is removed, and that a removed leader stops leading', () => {
   expect(lines.join()).toContain('S1 is no voter in its configuration, so it stops leading.');
 });
 
-it('says which connections make a leader step down', () => {
+it('names the connections that make a leader step down', () => {
   const lines = linesOf({
     raft: { checkQuorum: true },
     actions: [
@@ -63,7 +63,7 @@ it('says which connections make a leader step down', () => {
   );
 });
 
-it('tells every event once, and begins another stop at an election and at a crash', () => {
+it('narrates every event once, and starts a new stop at an election and at a crash', () => {
   const told = found(14);
   const stops = buildNarrationStops(told, { en, 'zh-Hans': zhHans });
   const said = stops.map(({ text }) => text.en).join(' ');
@@ -75,14 +75,14 @@ it('tells every event once, and begins another stop at an election and at a cras
   expect(stops.at(-1)?.text).toMatchObject({ 'zh-Hans': expect.stringMatching(/。/) as string });
 });
 
-it('says what comes even if nothing happened before', () => {
+it('announces the violation even if no event precedes it', () => {
   const [stop, ...others] = buildNarrationStops(found(1), { en });
   expect(others).toEqual([]);
   expect(stop?.afterStep).toBe(0);
   expect(stop?.text.en).toMatch(/^The next event breaks the safety rule “Terms and votes”\. S1 has not heard/);
 });
 
-it('tells only the end of a long run, so that its link can be sent', () => {
+it('narrates only the end of a long run, so that its link can be shared', () => {
   const told = found(100);
   const stops = buildNarrationStops(told, { en });
   expect(stops).toHaveLength(8);

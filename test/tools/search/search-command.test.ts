@@ -22,7 +22,7 @@ test('without a rule it finds a run, and saves it as a scenario that breaks the 
   expect(played.exit).toBe(3);
 });
 
-test('prints the first violation before it searches on for harm that a client can see', async () => {
+test('prints the first violation before it searches on for one that a client can observe', async () => {
   const { exit, output } = await runCliInMemory('search cluster.json --break voteTwice --seconds 2', THREE_SERVERS);
   const [first, rest] = output.split(findRun.seekingHarm);
   expect(first).toMatch(/^Found a run of \d+ events\. Its last event breaks the safety rule “Terms and votes”/);
@@ -50,7 +50,7 @@ test('finds two leaders in the six events that they need', async () => {
   expect((await runCliInMemory(line, THREE_SERVERS)).output).toMatch(/^Found a run of 6 events\./);
 });
 
-test('says which settings it has chosen, and who is removed or added', async () => {
+test('reports which settings it chose, and which server is removed or added', async () => {
   const { output } = await runCliInMemory(
     'search cluster.json --break stackChanges --rule oneChangeAtATime',
     THREE_SERVERS,
@@ -59,13 +59,13 @@ test('says which settings it has chosen, and who is removed or added', async () 
   expect(output).toMatch(/It needs a cluster with these settings: membership "\w+"\n$/);
 });
 
-test('finds nothing in Raft, and says what was tried', async () => {
+test('finds nothing in Raft, and reports what was tried', async () => {
   const { exit, output } = await runCliInMemory('search cluster.json --seconds 1', THREE_SERVERS);
   expect(output).toMatch(/No run was found that breaks a safety rule\.\nTried: [\d,]+ random events in \d+ s\./);
   expect(exit).toBe(0);
 });
 
-test('where every cluster recovers without a rule, it says why instead of searching', async () => {
+test('explains why instead of searching if every cluster recovers without the rule', async () => {
   const { exit, output } = await runCliInMemory('search cluster.json --break failWhenDeposed', THREE_SERVERS);
   expect(output).toBe(`${findRun.recovers} ${findRun.whyRecovers.failWhenDeposed}\n`);
   expect(exit).toBe(0);

@@ -3,7 +3,7 @@ import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { startJob } from '../../../src/runner/background-job.ts';
 import { searchJob } from '../../../src/tools/search/state/search-job.ts';
 
-it('ends when somebody who hears of its progress stops it', async () => {
+it('ends when a progress listener stops it', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const task = {

@@ -35,7 +35,7 @@ it('opens a new cluster without the rule, right before the event that breaks a s
   expect(violationsNext().map(({ invariant }) => invariant)).toEqual(['termsAndVotes']);
 });
 
-it('goes on to what else the broken rule does', async () => {
+it('continues to the other violations that the broken rule causes', async () => {
   const request = { aim: { kind: 'anyRule' }, breaking: 'voteTwice' } as const;
   await searchFor(request, 'What goes wrong without this rule?');
   await userEvent.click(await screen.findByRole('button', { name: 'Election Safety' }));
@@ -43,7 +43,7 @@ it('goes on to what else the broken rule does', async () => {
   expect(await screen.findByText(/Its last event breaks .*“Election Safety”/)).toBeVisible();
 });
 
-it('opens a branch from the moment on show, right before the event that breaks a property', async () => {
+it('opens a branch from the displayed moment, right before the event that breaks a property', async () => {
   const from = app().cursor.step;
   const source = 'always all(currentTerm < 3)';
   await searchFor({ aim: { kind: 'always', source } }, 'Can this property be broken?');
@@ -63,14 +63,14 @@ it('finds two leaders at the same time with one click', async () => {
   expect([1, 2, 3, 4, 5].filter((id) => getRaftState(id).role === 'leader')).toHaveLength(2);
 });
 
-it('does not look for what is so already', async () => {
+it('does not search for a condition that already holds', async () => {
   const aim = { kind: 'always', source: 'always all(currentTerm < 1)' } as const;
   const place = await searchFor({ aim }, 'Can this property be broken?');
   expect(place).toHaveTextContent('the property is broken at this moment already');
   expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
 });
 
-it('leaves out of the run what its state does not need', async () => {
+it('removes the events that the state does not depend on', async () => {
   const whole = app().cursor.step;
   await searchFor({ aim: { kind: 'state' } }, 'Find a shorter way to this state');
   await showFoundRun();

@@ -11,7 +11,9 @@ const { findRun: words, invariants, menus } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('figure 8 is found beside the page, and opens right before a committed entry is overwritten', async ({ page }) => {
+test('figure 8 is found in the background, and opens right before a committed entry is overwritten', async ({
+  page,
+}) => {
   test.slow();
   await openMoment(page, await createMomentLink({ ...emptyClusterScenario(3), broken: ['commitOldTerm'] }, 0));
   await runPaletteCommand(page, words.titles.anyRule);
@@ -33,7 +35,7 @@ test('figure 8 is found beside the page, and opens right before a committed entr
   await expect.poll(() => getCursorStep(page)).toBe(before + 1);
 });
 
-test('a broken rule that stops the cluster: the run opens right before its standstill', async ({ page }) => {
+test('a broken rule that stalls the cluster: the run opens right before the stall', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await startCounterexampleSearch(page, en.brokenRules.candidateWaits);
   await page.getByRole('button', { name: words.show }).click();
@@ -44,7 +46,9 @@ test('a broken rule that stops the cluster: the run opens right before its stand
   await expect(strip).toContainText(new RegExp(en.narration.standstill.leader('[\\d.]+')));
 });
 
-test('a broken rule after which every cluster recovers: the page says why, and does not search', async ({ page }) => {
+test('a broken rule after which every cluster recovers: the page explains why, and does not search', async ({
+  page,
+}) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await startCounterexampleSearch(page, en.brokenRules.staleTimeoutNow, 'transfers');
   await expect(page.getByRole('main')).toContainText(words.recovers);
@@ -53,7 +57,7 @@ test('a broken rule after which every cluster recovers: the page says why, and d
   expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
 });
 
-test('a property: the run that breaks it is a branch from the moment on show', async ({ page }) => {
+test('a property: the run that breaks it is a branch from the displayed moment', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   const from = await getCursorPosition(page);
   await runPaletteCommand(page, menus.properties);
@@ -69,7 +73,7 @@ test('a property: the run that breaks it is a branch from the moment on show', a
   expect(now.step).toBeGreaterThanOrEqual(from.step);
 });
 
-test('a search that is paused does nothing, and one whose page is left has ended', async ({ page }) => {
+test('a paused search does no work, and leaving its page ends it', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await runPaletteCommand(page, words.titles.anyRule);
   await page.getByRole('button', { name: words.lengths[120] }).click();

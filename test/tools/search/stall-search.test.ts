@@ -31,7 +31,7 @@ function harmAtEnd(scenario: Scenario) {
   return detectPermanentStall(spec, run.world(), THOROUGH_STALL_CHECK);
 }
 
-test('a server in a newer term that nobody listens to is left out, and the others do not stand still', () => {
+test('an ignored server in a newer term is left out, and the others do not stall', () => {
   const harm = harmAtEnd({
     ...emptyClusterScenario(5),
     raft: { stickiness: true },
@@ -48,7 +48,7 @@ test('a server in a newer term that nobody listens to is left out, and the other
   expect(said).toMatch(/S3 never takes part again: .* the others commit commands/);
 });
 
-test('leaders that are deposed again and again are no standstill if a command at the right time commits', () => {
+test('repeatedly deposed leaders are not a stall if a well-timed command commits', () => {
   const servers = ['S1', 'S2', 'S3', 'S4'];
   const harm = harmAtEnd({
     ...emptyClusterScenario(4),
@@ -67,13 +67,13 @@ test('leaders that are deposed again and again are no standstill if a command at
   expect(harm).toBeNull();
 });
 
-test('a cluster that would not get on with the rules kept is not blamed on the broken rule', () => {
+test('a cluster that would also stall with all rules intact is not blamed on the broken rule', () => {
   const split = { ...emptyClusterScenario(3), broken: ['candidateWaits'], actions: events('S1 S2 S3') } as const;
   expect(harmAtEnd(split)).toEqual({ kind: 'standstill' });
   expect(harmAtEnd({ ...split, network: { latencyMs: 400 } })).toBeNull();
 });
 
-test('the standstill that is found lasts whenever commands come, and Raft does better', () => {
+test('the stall that is found persists whenever commands arrive, and Raft does better', () => {
   const search = createRandomHarmSearch('candidateWaits', 1);
   while (search.progress.foundRun === null) search.advance(1);
   const { foundRun } = search.progress;

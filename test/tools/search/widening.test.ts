@@ -3,7 +3,7 @@ import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 import { IterativeWideningSearch } from '../../../src/tools/search/model/methods.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 
-test('clusters that can change also change in the runs that are tried', () => {
+test('clusters that allow membership changes also change in the searched runs', () => {
   const raft = { ...DEFAULT_SWITCHES, membership: 'single' } as const;
   const triedIn = (change: Parameters<typeof createTestSpec>[0]) => {
     const search = new IterativeWideningSearch(

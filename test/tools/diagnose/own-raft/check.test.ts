@@ -21,12 +21,12 @@ const minimalTrace = correctTrace.filter(
   ({ type }) => !['MessageSent', 'WriteCompleted', 'Applied', 'Crashed'].includes(type),
 );
 
-describe('a correct Raft is not accused', () => {
+describe('a correct Raft is not flagged', () => {
   it.each([1, 3, 36, 96])('in the random cluster %i', async (seed) => {
     expect(await checkTraceLines(createRandomTrace(seed).lines)).toMatchObject(CLEAN);
   });
 
-  it('with the least that a trace can hold', async () => {
+  it('with a minimal trace', async () => {
     expect(await checkTraceLines(minimalTrace.map((line) => ({ ...line, answer: undefined })))).toMatchObject(CLEAN);
   });
 
@@ -47,7 +47,7 @@ describe('a correct Raft is not accused', () => {
   });
 });
 
-describe('a broken rule is named at its event', () => {
+describe('a broken rule is reported at its event', () => {
   it.each<[BrokenRuleName, number, string]>([
     ['commitOldTerm', 12, 'commitsOlderTerm'],
     ['trustHeartbeats', 2, 'acceptsMismatch'],
@@ -92,7 +92,7 @@ describe('a broken rule is named at its event', () => {
   });
 });
 
-describe('what only keeps a cluster from getting on is listed as harmless', () => {
+describe('a bug that only prevents progress is listed as harmless', () => {
   const kindsIn = async (lines: readonly TraceJsonObject[]) =>
     (await checkTraceLines(lines)).harmless.map(({ kind }) => kind);
 
@@ -129,14 +129,14 @@ describe('a file for each process, with clocks that differ by hours', () => {
     return [...files.values()].reverse();
   };
 
-  it('gives no alarm', async () => {
+  it('raises no false alarm', async () => {
     for (const lines of [correctTrace, minimalTrace, createRandomTrace(2).lines, createRandomTrace(3).lines])
       expect(await runToCompletionAsync(checkTraces(await createTraceSources(...filesOf(lines))))).toMatchObject([
         CLEAN,
       ]);
   });
 
-  it('shows a bug', async () => {
+  it('reveals a bug', async () => {
     const { dangers } = await checkTraceLines(...filesOf(createSampleTrace(['forgetVoteOnRestart'])));
     expect(dangers[0]).toMatchObject({ kind: 'losesState', place: { line: 2 } });
   });
@@ -147,7 +147,7 @@ describe('a file for each process, with clocks that differ by hours', () => {
   });
 });
 
-describe('a mistake of the trace is named, and nobody is accused', () => {
+describe('an error in the trace is reported, and no server is blamed', () => {
   const HANDLERS = ['TimerFired', 'CommandReceived', 'RequestVoteRequest', 'AppendEntriesRequest'];
 
   it.each([...HANDLERS, 'Cluster', 'Started', 'RequestVoteResponse', 'AppendEntriesResponse'])(
@@ -173,7 +173,7 @@ describe('a mistake of the trace is named, and nobody is accused', () => {
     expect(mistakes[0]?.kind).toMatch(/early|otherAnswer/);
   });
 
-  it('answers without their request', async () => {
+  it('responses without their request', async () => {
     const bare = correctTrace.map((line) => ({
       ...line,
       request: undefined,
@@ -182,7 +182,7 @@ describe('a mistake of the trace is named, and nobody is accused', () => {
     expect(await checkTraceLines(bare)).toMatchObject({ dangers: [], mistakes: [{ kind: 'noRequest' }] });
   });
 
-  it('any member with any value ends with a result', async () => {
+  it('any value in any member yields a result', async () => {
     const place = correctTrace.findIndex((line) => callOf(line) === 'AppendEntriesResponse');
     for (const member of Object.keys(correctTrace[place] ?? {})) {
       for (const value of [null, -7, 1e15, 'x', [[]], { toString: 1 }]) {

@@ -44,12 +44,12 @@ describe('raftlight logs', () => {
     expect(last.split('\n').length).toBeLessThanOrEqual(15);
   });
 
-  it('ends with 0 for a correct Raft, and with 2 for a mistake of the trace', async () => {
+  it('exits with 0 for a correct Raft, and with 2 for an error in the trace', async () => {
     expect((await logs(toJsonLines(right))).exit).toBe(0);
     expect((await logs(toJsonLines(wrong.slice(1)))).exit).toBe(2);
   });
 
-  it('reads a file of Windows with a cut last line like a clean one', async () => {
+  it('reads a Windows file with a truncated last line like a clean one', async () => {
     const saved = Buffer.from(
       `\uFEFF${toJsonLines(wrong)}PASS\n{"atUs":1,"type":"Sta`.replaceAll('\n', '\r\n'),
       'utf16le',
@@ -86,7 +86,7 @@ describe('a recorded run', () => {
     }
   });
 
-  it('goes on with Raft from the right outcome', async () => {
+  it('continues with Raft from the correct outcome', async () => {
     const { timeline, events, step } = await played(wrong);
     const raft = timeline.branch(step - 1, [
       { place: { afterStep: step - 1 }, action: getRaftTakeoverAction(events[step - 1]) },
