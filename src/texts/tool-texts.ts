@@ -12,7 +12,7 @@ type LanguageModules<T> = Readonly<Record<string, T>>;
 export function selectByLanguage<T>(modules: LanguageModules<T>): (language: Language) => T {
   const byFolder = new Map(Object.entries(modules).map(([path, module]) => [path.split('/')[1], module]));
   const english = byFolder.get('en');
-  assert(english !== undefined, 'a tool has English texts');
+  assert(english !== undefined, 'every tool must have English texts');
   return (language) => byFolder.get(language) ?? english;
 }
 

@@ -51,7 +51,7 @@ export function createInitialWorld(spec: ClusterSpec): World {
     hosts.push(createHost(address, createClient(address), null, true, frozenFlags(false)));
   }
   const count = hosts.length;
-  assert(spec.links.length === count * count, 'a spec has a link for every pair of hosts');
+  assert(spec.links.length === count * count, 'a spec must have a link for every pair of hosts');
   const timers = count * TIMER_NAMES.length;
   const sentCounts = zeros(count * count);
   const envelopes = spec.messages.map((initial) => initialEnvelope(spec, initial, sentCounts, count));

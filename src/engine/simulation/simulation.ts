@@ -184,7 +184,7 @@ export class Simulation<State, Disk, Message, Note, Order>
   }
 
   private watch(): void {
-    assert(this.explaining, 'a plan with actions placed by event needs a simulation that explains');
+    assert(this.explaining, 'actions scheduled by event require a simulation with explanations enabled');
     this.schedule.watch(this.events);
   }
 

@@ -27,12 +27,12 @@ export function provideEngine(loaded: Engine): void {
  */
 export function createTimeline(scenario: Scenario): Timeline {
   if (engine !== null) return engine.createTimeline(scenario);
-  assert(scenario === defaultScenario, 'the engine is loaded before another run than the first visit’s is opened');
+  assert(scenario === defaultScenario, 'the engine must be loaded before any scenario but the default one is opened');
   return createPrerecordedTimeline(JSON.parse(firstMoment) as PrerecordedRunStart);
 }
 
 export function getStopFinderFromEngine(state: AppState): StopFinder {
-  assert(engine !== null, 'the engine is loaded before a scene is opened');
+  assert(engine !== null, 'the engine must be loaded before a scene is opened');
   return engine.findStops(state);
 }
 

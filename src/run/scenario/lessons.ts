@@ -30,7 +30,7 @@ export function createLessonProtocol(scenario: Scenario): { readonly lesson?: Le
   const { lesson, seed = SCENARIO_DEFAULTS.seed } = scenario;
   if (lesson === undefined) return {};
   const factory = loaded.get(lesson.protocol);
-  assert(factory !== undefined, 'a lesson is loaded before its scenario is run');
+  assert(factory !== undefined, 'a lesson must be loaded before its scenario is run');
   const names = Array.from({ length: serverCount(scenario) }, (_, index) => formatAddress(index + 1));
   const draw = (address: number, nth: number): number =>
     bitsToRange(randomBits(seed, RandomPurpose.lesson, address, 0, nth), 1, 99);

@@ -48,7 +48,7 @@ export function replaceActionInRun(
   target: ClusterPlacedAction,
   replacement: readonly ClusterPlacedAction[],
 ): EditedRun {
-  assert(timeline.spec.actions.includes(target), 'the action is one of this run');
+  assert(timeline.spec.actions.includes(target), 'the action must belong to this run');
   const stepOf = getFirstStepByAction(timeline);
   const taken = stepOf.get(target.action);
   const candidates = replacement.filter(({ off }) => off !== true).map((placed) => getLastSharedStep(timeline, placed));

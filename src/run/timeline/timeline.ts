@@ -241,7 +241,7 @@ export class Timeline {
   worldAt(step: number): World {
     const cached = this.worlds.get(step);
     if (cached !== undefined) return cached;
-    assert(step >= 0 && step <= this.steps, `step ${step} has been played`);
+    assert(step >= 0 && step <= this.steps, `step ${step} must already have been simulated`);
     this.viewer = this.runAt(step, this.viewer);
     const world = this.viewer.world();
     const [oldest] = this.worlds.keys();

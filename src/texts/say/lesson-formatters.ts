@@ -9,6 +9,6 @@ export async function loadLessonFormatters(): Promise<void> {
 }
 
 export function getLessonFormatters(): typeof Speech {
-  assert(loaded !== null, 'a lesson is shown when its words have come');
+  assert(loaded !== null, 'the lesson texts must be loaded before a lesson is shown');
   return loaded;
 }
