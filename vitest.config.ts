@@ -1,9 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { scenes } from './scripts/lib/scenes.mjs';
 
-/** The tests that need a DOM. */
-const DOM_TESTS = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
-
 // Separate from vite.config.ts, whose build plugins import the engine and take seconds to load.
 export default defineConfig(({ mode }) => {
   const shared = {
@@ -13,32 +10,21 @@ export default defineConfig(({ mode }) => {
     // The engine allocates many short-lived objects, so a larger young generation avoids most garbage collections.
     execArgv: ['--max-semi-space-size=64'],
   };
+  const dom = {
+    environment: 'jsdom',
+    expect: { poll: { timeout: 20_000 } }, // generous, for slow machines
+    setupFiles: ['test/setup.ts'],
+  };
+  const projects = [
+    { name: 'node', include: ['test/**/*.test.ts'], exclude: ['test/page/**'] },
+    { name: 'page', ...dom, include: ['test/page/**/*.test.ts'] },
+    // Rendering in jsdom is slow, so `npm test` leaves this project to `npm run test:heavy`.
+    { name: 'components', ...dom, include: ['test/**/*.test.tsx'] },
+  ];
   return {
     test: {
       maxWorkers: '100%', // by default one core is left free, which is half of a small machine
-      projects: [
-        {
-          plugins: [scenes()],
-          test: {
-            ...shared,
-            name: 'node',
-            environment: 'node',
-            include: ['test/**/*.test.ts'],
-            exclude: ['test/browser/**', ...DOM_TESTS],
-          },
-        },
-        {
-          plugins: [scenes()],
-          test: {
-            ...shared,
-            name: 'dom',
-            environment: 'jsdom',
-            expect: { poll: { timeout: 20_000 } }, // generous, for slow machines
-            include: DOM_TESTS,
-            setupFiles: ['test/setup.ts'],
-          },
-        },
-      ],
+      projects: projects.map((project) => ({ plugins: [scenes()], test: { ...shared, ...project } })),
     },
   };
 });

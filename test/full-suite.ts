@@ -8,3 +8,14 @@ export const isFullSuite = process.env['FULL_SUITE'] === 'true';
 export function caseCount(few: number, all: number): number {
   return isFullSuite ? all : few;
 }
+
+/** Returns every `stride`th case in `npm test`, and all cases in `npm run test:heavy`. */
+export function sampleCases<Case>(cases: readonly Case[], stride: number): readonly Case[] {
+  return isFullSuite ? cases : cases.filter((_, index) => index % stride === 0);
+}
+
+/** Returns the `pinned` seeds, which are known to trigger the behaviour. The heavy run adds the seeds 1 to `count`. */
+export function testSeeds(pinned: readonly number[], count: number): readonly number[] {
+  const sample = Array.from({ length: caseCount(0, count) }, (_, index) => index + 1);
+  return [...new Set([...pinned, ...sample])];
+}

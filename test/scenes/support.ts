@@ -104,9 +104,16 @@ export function linearizabilityVerdict(scene: SimulatedScene): string {
     .verdict;
 }
 
+const loadedScenes = new Map<string, Scenario>();
+
+/** Returns the same object for each request of a scene, so that its answer keys are computed only once. */
 export async function loadScene(id: string, variant: string | null = null): Promise<Scenario> {
+  const key = `${id}/${variant ?? ''}`;
+  const loaded = loadedScenes.get(key);
+  if (loaded !== undefined) return loaded;
   const scene = await loadSceneScenario(id, variant);
   if (!scene.ok) throw new Error(scene.error.map(formatScenarioProblem).join('\n'));
+  loadedScenes.set(key, scene.value);
   return scene.value;
 }
 

@@ -41,8 +41,9 @@ const lessons = scenes.filter(({ lesson }) => lesson !== undefined);
 const events = [...COVERAGE_STEP_EVENTS.flat(), ...lessons.flatMap((scene) => new SimulatedScene(scene, 2500).all())];
 
 describe('every event of a run', () => {
+  const texts = events.map(text);
+
   it('is described in complete sentences without missing values', () => {
-    const texts = events.map(text);
     const all = [...new Set(texts.flatMap(({ title, sentence, ruling }) => [title, sentence, ruling?.why ?? 'x']))];
     expect(all.filter((said) => /undefined|null|NaN|\[object|S0\b| {2}/.test(said) || said.trim() === '')).toEqual([]);
     expect(texts.filter(({ title }) => title.endsWith('.'))).toEqual([]);
@@ -56,12 +57,13 @@ describe('every event of a run', () => {
 
   it('has a table whose deciding row is named, for every decision', () => {
     const ruled = new Set<RuleId>();
-    for (const one of events) {
-      const { ruling } = text(one);
+    const undecided: RuleId[] = [];
+    for (const { ruling } of texts) {
       if (ruling === null) continue;
       ruled.add(ruling.rule);
-      expect(ruling.rows.filter((row) => row.weight === 'decides')).toHaveLength(1);
+      if (ruling.rows.filter((row) => row.weight === 'decides').length !== 1) undecided.push(ruling.rule);
     }
+    expect(undecided).toEqual([]);
     expect(Object.keys(rules).filter((rule) => !ruled.has(rule as RuleId))).toEqual([]);
   });
 });

@@ -26,7 +26,9 @@ import { actionAtMs, createTestSpec, submitAtMs } from './spec.ts';
 /**
  * The number of random histories. Run more with `HISTORIES=10000 npx vitest run test/engine/safety/answers.test.ts`.
  */
-const HISTORIES = Number(process.env['HISTORIES'] ?? caseCount(300, 600));
+const HISTORIES = Number(process.env['HISTORIES'] ?? caseCount(0, 600));
+/** Seeds with wrong answers, caused by answerByIndex, answerOnAppend, voteTwice, leaderOverwrites and readBeforeApplied. */
+const WRONG_ANSWER_SEEDS = [60, 123, 169, 185, 287];
 const CLIENTS = 3;
 
 /**
@@ -121,7 +123,14 @@ function compare(seed: number): number {
   return reported.size;
 }
 
-test('at every response the monitor agrees with a check of the whole history', () => {
+test.each(WRONG_ANSWER_SEEDS)(
+  'the monitor reports the wrong answers that a check of the whole history finds: seed %i',
+  (seed) => {
+    expect(compare(seed)).toBeGreaterThan(0);
+  },
+);
+
+test.runIf(HISTORIES > 0)('at every response the monitor agrees with a check of the whole history', () => {
   const counts = Array.from({ length: HISTORIES }, (_, place) => compare(place + 1));
   const runs = counts.filter((count) => count > 0).length;
   const answers = counts.reduce((sum, count) => sum + count, 0);

@@ -3,6 +3,7 @@ import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
 import type { FigureMark, TextMark } from '../../../src/picture/figure/mark.ts';
 import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { estimateTextWidth } from '../../../src/picture/layout/text-metrics.ts';
+import { sampleCases } from '../../full-suite.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
 
 /** Returns the texts of a figure with their absolute positions. */
@@ -32,7 +33,7 @@ function findOverlappingTexts(marks: readonly FigureMark[]): string[] {
   );
 }
 
-describe.each(SAMPLE_SCENE_MOMENTS)('%s at %i ms', (id, atMs) => {
+describe.each(sampleCases(SAMPLE_SCENE_MOMENTS, 3))('%s at %i ms', (id, atMs) => {
   it('produces the same bytes whether or not the run was simulated further', async () => {
     const scenario = await loadTestScene(id);
     const alone = createFigureInputAt(scenario, atMs);

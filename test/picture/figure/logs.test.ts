@@ -7,6 +7,7 @@ import { type Box, boxesOverlap, isBoxInside, type Size } from '../../../src/pic
 import { estimateTextWidth } from '../../../src/picture/layout/text-metrics.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
+import { sampleCases } from '../../full-suite.ts';
 import { createFigureInputAt } from './moments.ts';
 
 const SMALLEST = { width: 290, height: 150 };
@@ -41,7 +42,8 @@ function findLayoutProblems(options: LogViewOptions, box: Size): string[] {
 
 it('fits every label at every stop of every scene, down to the smallest box', async () => {
   const troubles = new Set<string>();
-  for (const file of readdirSync('src/scenes').filter((name) => name.endsWith('.json'))) {
+  const files = readdirSync('src/scenes').filter((name) => name.endsWith('.json'));
+  for (const file of sampleCases(files, 12)) {
     const { scenario, timeline, stops } = await simulateSceneToLastStop(file.replace('.json', ''));
     for (const stop of scenario.lesson === undefined ? stops : []) {
       const moment = { world: timeline.worldAt(stop.step), events: timeline.eventsOf(stop.step), isWhole: true };

@@ -4,7 +4,7 @@ import type { ClusterSpec, Fact, FactType } from '../../../src/engine/cluster/ty
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { TriggerJson } from '../../../src/run/scenario/types.ts';
-import { caseCount } from '../../full-suite.ts';
+import { caseCount, sampleCases } from '../../full-suite.ts';
 import { GOLDEN_LINK_SOURCES } from '../../golden/links.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { findUnexplainedChanges, type RecordedStep, visitRecordedSteps } from './walk.ts';
@@ -15,7 +15,7 @@ import { findUnexplainedChanges, type RecordedStep, visitRecordedSteps } from '.
  */
 
 const AFTERWARDS_MS = 2_000;
-const SEEDS = Array.from({ length: caseCount(5, 30) }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: caseCount(1, 30) }, (_, place) => place + 1);
 
 interface Found {
   readonly spec: ClusterSpec;
@@ -48,7 +48,7 @@ const NAMES = SCENES.flatMap(({ id, variants = [] }) => [
 ]);
 
 describe('every change is explained, and every decision follows from its values', () => {
-  it.each(NAMES)('in the scene %s %s', async (id, variant) => {
+  it.each(sampleCases(NAMES, 8))('in the scene %s %s', async (id, variant) => {
     const found = await sceneRun(id, variant);
     const { complaints: problems, decisions } = check(found);
     expect(problems).toEqual([]);

@@ -65,7 +65,7 @@ describe('the reason names the broken rule', () => {
 });
 
 // `npm run more -- reasons 300` checks many more.
-it.each(Array.from({ length: caseCount(2, 40) }, (_, index) => index + 1))(
+it.each(Array.from({ length: caseCount(1, 40) }, (_, index) => index + 1))(
   'every sentence about a decision is true in the random run %i with a broken rule',
   (seed) => {
     const { mistakes, decisions } = checkDecisionReasons(sampleBrokenRuleRun(seed));

@@ -7,6 +7,7 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { PUBLISHED_BROKEN_RULE_ORDER } from '../../../src/run/scenario/published.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { caseCount } from '../../full-suite.ts';
 import { anyScenario, anyScheduledAction } from './arbitrary.ts';
 
 function parsed(input: unknown): Scenario {
@@ -62,7 +63,7 @@ describe('formatScenario', () => {
         expect(again).toEqual(canonicalScenario(scenario));
         expect(formatScenario(again)).toBe(text);
       }),
-      { seed: 1, numRuns: 300 },
+      { seed: 1, numRuns: caseCount(60, 300) },
     );
   });
 
@@ -71,7 +72,7 @@ describe('formatScenario', () => {
       fc.property(anyScenario, (scenario) => {
         expect(scenarioToSpec(canonicalScenario(scenario))).toEqual(scenarioToSpec(scenario));
       }),
-      { seed: 2, numRuns: 300 },
+      { seed: 2, numRuns: caseCount(60, 300) },
     );
   });
 });

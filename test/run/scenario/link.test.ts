@@ -14,6 +14,7 @@ import {
   toBase64url,
 } from '../../../src/run/scenario/link.ts';
 import { formatSceneLink, type SceneLink } from '../../../src/run/scenario/scene-link.ts';
+import { caseCount } from '../../full-suite.ts';
 import { anyScenario } from './arbitrary.ts';
 
 const moment: Omit<RunLink, 'kind' | 'engine'> = {
@@ -66,7 +67,7 @@ describe('run links', () => {
           value: { ...expected, scenario: canonicalScenario(scenario) },
         });
       }),
-      { seed: 4, numRuns: 100 },
+      { seed: 4, numRuns: caseCount(30, 100) },
     );
   });
 
@@ -101,14 +102,14 @@ describe('run links', () => {
           expect(typeof (await parseLink(hash, deflateCompression)).ok).toBe('boolean');
         }
       }),
-      { seed: 5, numRuns: 200 },
+      { seed: 5, numRuns: caseCount(50, 200) },
     );
     await fc.assert(
       fc.asyncProperty(fc.uint8Array(), async (bytes) => {
         const packed = toBase64url(bytes);
         expect(await kindOf(`#/run/v1.${packed}.${hash64(packed).slice(0, 8)}`)).not.toBe('ok');
       }),
-      { seed: 6, numRuns: 200 },
+      { seed: 6, numRuns: caseCount(50, 200) },
     );
   });
 

@@ -65,10 +65,10 @@ it('every line of every answer matches the state, at the stops of scenes', async
 });
 
 it('every line also matches in random outages, and has held since the event that it names', () => {
-  for (let seed = 1; seed <= caseCount(2, 40); seed++) {
+  for (let seed = 1; seed <= caseCount(1, 40); seed++) {
     const { spec, world } = sampleReachableState(seed);
     const timeline = Timeline.of(spec);
-    timeline.extendTo({ steps: Math.min(world.step, 150) });
+    timeline.extendTo({ steps: Math.min(world.step, caseCount(60, 150)) });
     expect(wrongLines(timeline, timeline.steps, true).wrong, `seed ${seed}`).toEqual([]);
   }
 });

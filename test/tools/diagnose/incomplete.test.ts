@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import type { DiagnoseTexts } from '../../../src/tools/diagnose/texts/index.ts';
-import { caseCount } from '../../full-suite.ts';
+import { caseCount, sampleCases } from '../../full-suite.ts';
 import { findFalseReportClaims } from './compare-reports.ts';
 import { damageLogs, LOG_DAMAGE_KINDS } from './damage.ts';
 import { createFullLogReport } from './reference-report.ts';
@@ -17,7 +17,7 @@ import {
 import { en, zhHans } from './texts.ts';
 
 /** Seed range for the random log damage. Override it with `SEEDS=1000..1399`. */
-const [FIRST = 0, LAST = caseCount(4, 60) - 1] = (process.env['SEEDS']?.split('..') ?? []).map(Number);
+const [FIRST = 0, LAST = caseCount(1, 60) - 1] = (process.env['SEEDS']?.split('..') ?? []).map(Number);
 
 const ESCAPE = String.fromCharCode(27);
 
@@ -52,7 +52,7 @@ function mergeLogs(logs: readonly SampleLogFile[]): SampleLogFile {
   };
 }
 
-describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
+describe.each(sampleCases(SAMPLE_CLUSTERS, 9))('the logs of %s', (cluster) => {
   const logs = loadSampleLogs(cluster);
   const report = analyzeSampleLogs(logs);
   const sentences = listFindingSentences(report);
@@ -71,7 +71,7 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
   });
 });
 
-describe.each(SAMPLE_CLUSTERS)('the report about %s', (cluster) => {
+describe.each(sampleCases(SAMPLE_CLUSTERS, 9))('the report about %s', (cluster) => {
   const logs = loadSampleLogs(cluster);
   const whole = createFullLogReport(logs);
   const wrongAbout = (some: readonly SampleLogFile[]): string[] => {

@@ -1,14 +1,21 @@
 import { expect, it } from 'vitest';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { listOutagesBySeverity } from '../../../src/tools/diagnose/model/conclusions/report.ts';
-import { MAX_UNSAMPLED_LOG_FACTS } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
-import { parseSampleLogs, toEnglishReportText } from './samples.ts';
+import { DEFAULT_LOG_FACT_LIMITS } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
+import { isFullSuite } from '../../full-suite.ts';
+import { encodeUtf8, parseSampleLogs, toEnglishReportText } from './samples.ts';
 
 const IDS = ['aa01', 'bb02', 'cc03'];
-const ELECTIONS = 45_000;
-/** Index of the election that is preceded by an hour without a winner. */
-const LATE_ELECTION = 20_000;
-const LOST = 2400;
+/** The quick run divides the limits and the length of the logs by this factor. */
+const SCALE = isFullSuite ? 1 : 10;
+const LIMITS = {
+  maxUnsampled: DEFAULT_LOG_FACT_LIMITS.maxUnsampled / SCALE,
+  maxRetained: DEFAULT_LOG_FACT_LIMITS.maxRetained / SCALE,
+};
+const ELECTIONS = 45_000 / SCALE;
+/** Index of the election that is preceded by a long time without a winner. */
+const LATE_ELECTION = 20_000 / SCALE;
+const LOST = 2400 / SCALE;
 
 /** Generates logs in which each leader lasts five seconds before the next election. */
 function flappingLogs() {
@@ -42,8 +49,8 @@ function flappingLogs() {
 }
 
 it('for very long logs, the report covers the longest failure and rare events, and counts the rest', () => {
-  const recording = parseSampleLogs(flappingLogs());
-  expect(recording.observations.length).toBeLessThan(MAX_UNSAMPLED_LOG_FACTS / 3);
+  const recording = parseSampleLogs(flappingLogs(), encodeUtf8, LIMITS);
+  expect(recording.observations.length).toBeLessThan(LIMITS.maxUnsampled / 3);
   const report = diagnoseClusterLogs(recording);
   const [longest] = listOutagesBySeverity(report);
   expect(((longest?.toUs ?? 0) - (longest?.fromUs ?? 0)) / 1e6).toBeCloseTo(LOST * 1.5, -1);

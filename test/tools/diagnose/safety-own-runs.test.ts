@@ -6,7 +6,7 @@ import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
 import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import type { LoggedViolationDetail } from '../../../src/tools/diagnose/model/safety/violations.ts';
 import { withBrokenRules } from '../../engine/safety/spec.ts';
-import { caseCount } from '../../full-suite.ts';
+import { caseCount, isFullSuite } from '../../full-suite.ts';
 import { parseSampleLogs } from './samples.ts';
 
 /** The trace of a random run with faults, with these rules broken. */
@@ -23,7 +23,7 @@ function violationsIn(lines: readonly string[]) {
   return checkLogsForViolations(parseSampleLogs([{ name: 'trace.jsonl', lines }])).violations;
 }
 
-it.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>([
+it.runIf(isFullSuite).each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>([
   ['voteTwice', 28, 'twoLeaders'],
   ['longerLogWins', 107, 'olderLogElected'],
   ['alwaysTruncate', 72, 'committedMissing'],
@@ -38,7 +38,7 @@ it.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>(
 });
 
 it('finds nothing in runs that follow all rules, even if lines are missing', () => {
-  for (let seed = 1; seed <= caseCount(3, 100); seed++) {
+  for (let seed = 1; seed <= caseCount(1, 100); seed++) {
     const lines = traceOf(seed);
     const halves = [lines.filter((_, nth) => (nth * 7 + seed) % 5 > 0), lines.slice(lines.length / 3)];
     for (const some of [lines, ...halves]) expect(violationsIn(some), `seed ${seed}`).toEqual([]);

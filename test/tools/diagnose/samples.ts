@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import type { ClusterLogReport } from '../../../src/tools/diagnose/model/conclusions/report.ts';
 import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
+import type { LogFactLimits } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
 import type { ParsedClusterLogs } from '../../../src/tools/diagnose/model/recording.ts';
 import { type LocalizedLogReport, localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import { en as texts } from './texts.ts';
@@ -39,8 +40,9 @@ export function loadSampleLogs(cluster: SampleClusterName): SampleLogFile[] {
 export function parseSampleLogs(
   logs: readonly SampleLogFile[],
   encode: (text: string) => Uint8Array = encodeUtf8,
+  limits?: LogFactLimits,
 ): ParsedClusterLogs {
-  const reader = new ClusterLogReader();
+  const reader = new ClusterLogReader(null, limits);
   for (const { name, lines, isCut } of logs) {
     const file = reader.open(name);
     file.push(encode(lines.join('\n') + (isCut === true ? '' : '\n')));

@@ -122,7 +122,7 @@ describe('the answer keys, verified independently', () => {
     },
   );
 
-  it('of all small histories, one leads to the right log and none to the others', () => {
+  it.runIf(isFullSuite)('of all small histories, one leads to the right log and none to the others', () => {
     const pairs = new Set<string>();
     const alone = new Set<string>();
     for (const { logs, leader } of allHistories(3, 5)) {

@@ -88,7 +88,7 @@ describe('reachability', () => {
     });
   });
 
-  test('agrees with an exhaustive search of the runs of three servers', () => {
+  test.runIf(isFullSuite)('agrees with an exhaustive search of the runs of three servers', () => {
     const commands = isFullSuite ? 2 : 1;
     const reached = new Set<string>();
     const search = new ExhaustiveSearch(

@@ -9,7 +9,7 @@ import {
 } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 import type { SearchGoalPredicate } from '../../../src/tools/search/model/moves.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { isFullSuite, sampleCases } from '../../full-suite.ts';
 import { SINGLE_ELECTION_BOUNDS } from './bounds.ts';
 import { countReachableStatesNaively } from './naive-states.ts';
 
@@ -17,7 +17,15 @@ function breaks(name: InvariantName): SearchGoalPredicate {
   return (_, broken) => broken.some(({ invariant }) => invariant === name);
 }
 
-test.each([[3, 1, 0], [2, 2, 2], ...(isFullSuite ? [[3, 1, 1]] : [])] as [number, number, number][])(
+test.each([
+  [3, 1, 0],
+  ...(isFullSuite
+    ? [
+        [2, 2, 2],
+        [3, 1, 1],
+      ]
+    : []),
+] as [number, number, number][])(
   '%i servers, %i elections, %i commands: as many states as the page can reach',
   (servers, elections, commands) => {
     const spec = createTestSpec({ servers });
@@ -56,19 +64,22 @@ const SHORTEST: readonly (readonly [
   ...(isFullSuite ? [['longerLogWins', 'leaderCompleteness', 16, 3, { elections: 3, commands: 2 }] as const] : []),
 ];
 
-test.each(SHORTEST)('%s: %s is violated after %i events at the earliest', (name, falls, events, servers, bounds) => {
-  const spec = createTestSpec({ servers, broken: [name] });
-  const search = new ExhaustiveSearch({ spec, step: 0 }, breaks(falls), { ...SINGLE_ELECTION_BOUNDS, ...bounds });
-  search.advance(Infinity);
-  const { foundRun } = search.progress;
-  expect(foundRun?.moves).toHaveLength(events);
-  // The result is an ordinary run: replayed from the start, it violates the invariant in its last event and not before.
-  const run = openClusterRun(foundRun?.spec ?? spec);
-  const monitor = createInvariantMonitor(foundRun?.spec ?? spec, run.world());
-  const fell: number[] = [];
-  while (run.step < events) {
-    run.advance();
-    if (monitor.observe(run).some(({ invariant }) => invariant === falls)) fell.push(run.step);
-  }
-  expect(fell).toEqual([events]);
-});
+test.each(sampleCases(SHORTEST, 4))(
+  '%s: %s is violated after %i events at the earliest',
+  (name, falls, events, servers, bounds) => {
+    const spec = createTestSpec({ servers, broken: [name] });
+    const search = new ExhaustiveSearch({ spec, step: 0 }, breaks(falls), { ...SINGLE_ELECTION_BOUNDS, ...bounds });
+    search.advance(Infinity);
+    const { foundRun } = search.progress;
+    expect(foundRun?.moves).toHaveLength(events);
+    // The result is an ordinary run: replayed from the start, it violates the invariant in its last event and not before.
+    const run = openClusterRun(foundRun?.spec ?? spec);
+    const monitor = createInvariantMonitor(foundRun?.spec ?? spec, run.world());
+    const fell: number[] = [];
+    while (run.step < events) {
+      run.advance();
+      if (monitor.observe(run).some(({ invariant }) => invariant === falls)) fell.push(run.step);
+    }
+    expect(fell).toEqual([events]);
+  },
+);

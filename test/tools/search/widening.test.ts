@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
 import { IterativeWideningSearch } from '../../../src/tools/search/model/methods.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
+import { isFullSuite } from '../../full-suite.ts';
 
-test('clusters that allow membership changes also change in the searched runs', () => {
+test.runIf(isFullSuite)('clusters that allow membership changes also change in the searched runs', () => {
   const raft = { ...DEFAULT_SWITCHES, membership: 'single' } as const;
   const triedIn = (change: Parameters<typeof createTestSpec>[0]) => {
     const search = new IterativeWideningSearch(

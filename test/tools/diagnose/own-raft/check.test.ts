@@ -3,6 +3,7 @@ import { runToCompletionAsync } from '../../../../src/base/work.ts';
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import { checkTraces } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
+import { isFullSuite, sampleCases } from '../../../full-suite.ts';
 import { createSampleTrace } from './samples.ts';
 import {
   checkTraceLines,
@@ -22,7 +23,7 @@ const minimalTrace = correctTrace.filter(
 );
 
 describe('a correct Raft is not flagged', () => {
-  it.each([1, 3, 36, 96])('in the random cluster %i', async (seed) => {
+  it.each(sampleCases([1, 3, 36, 96], 4))('in the random cluster %i', async (seed) => {
     expect(await checkTraceLines(createRandomTrace(seed).lines)).toMatchObject(CLEAN);
   });
 
@@ -48,7 +49,7 @@ describe('a correct Raft is not flagged', () => {
 });
 
 describe('a broken rule is reported at its event', () => {
-  it.each<[BrokenRuleName, number, string]>([
+  const CASES: [BrokenRuleName, number, string][] = [
     ['commitOldTerm', 12, 'commitsOlderTerm'],
     ['trustHeartbeats', 2, 'acceptsMismatch'],
     ['commitGoesBack', 12, 'commitFalls'],
@@ -59,7 +60,9 @@ describe('a broken rule is reported at its event', () => {
 
     ['directSwitch', 2, 'changesTooMany'],
     ['refusalKeepsTimer', 2, 'keepsTimer'],
-  ])('%s', async (rule, seed, said) => {
+  ];
+
+  it.each(sampleCases(CASES, 4))('%s', async (rule, seed, said) => {
     expect(await runBrokenRuleTraceTrial(seed, rule)).toMatchObject({ outcome: 'at its event', said });
   });
 
@@ -96,7 +99,7 @@ describe('a bug that only prevents progress is listed as harmless', () => {
   const kindsIn = async (lines: readonly TraceJsonObject[]) =>
     (await checkTraceLines(lines)).harmless.map(({ kind }) => kind);
 
-  it.each<[BrokenRuleName, number, string]>([
+  it.runIf(isFullSuite).each<[BrokenRuleName, number, string]>([
     ['preVoteIgnoresLeader', 11, 'preVotesDespiteLeader'],
     ['preCandidateTrustsLeader', 5, 'refusesVote'],
     ['dropStaleAppends', 5, 'ignoresOldLeader'],
@@ -129,7 +132,7 @@ describe('a file for each process, with clocks that differ by hours', () => {
     return [...files.values()].reverse();
   };
 
-  it('raises no false alarm', async () => {
+  it.runIf(isFullSuite)('raises no false alarm', async () => {
     for (const lines of [correctTrace, minimalTrace, createRandomTrace(2).lines, createRandomTrace(3).lines])
       expect(await runToCompletionAsync(checkTraces(await createTraceSources(...filesOf(lines))))).toMatchObject([
         CLEAN,
@@ -182,7 +185,7 @@ describe('an error in the trace is reported, and no server is blamed', () => {
     expect(await checkTraceLines(bare)).toMatchObject({ dangers: [], mistakes: [{ kind: 'noRequest' }] });
   });
 
-  it('any value in any member yields a result', async () => {
+  it.runIf(isFullSuite)('any value in any member yields a result', async () => {
     const place = correctTrace.findIndex((line) => callOf(line) === 'AppendEntriesResponse');
     for (const member of Object.keys(correctTrace[place] ?? {})) {
       for (const value of [null, -7, 1e15, 'x', [[]], { toString: 1 }]) {

@@ -6,6 +6,7 @@ import type { LogFileFormat, LogFileInfo, LogLineLocation, ParsedClusterLogs } f
 import { EtcdRaftTraceParser, inferFollowerLogChanges } from '../traces/etcd-trace.ts';
 import { ClusterTraceFileParser, mergeTraceRuns } from '../traces/trace-file.ts';
 import { type ByteSink, LineSplitter, openFileOrTarArchive } from './file-lines.ts';
+import { DEFAULT_LOG_FACT_LIMITS, type LogFactLimits } from './long-log-sampler.ts';
 import { LogObservationCollector } from './observation-collector.ts';
 import { CsvLogParser, type UnwrappedLogLine, unwrapLogLines } from './server-line.ts';
 import type { LogTimestamp } from './time.ts';
@@ -32,11 +33,13 @@ export class ClusterLogReader {
   private readonly files: LogFileInfo[] = [];
   private readonly traces: ClusterTraceFileParser[] = [];
   private readonly customFormat: CustomLogFormat | null;
+  private readonly limits: LogFactLimits;
   private hasTrace = false;
 
   /** `customFormat` describes lines that the built-in parsers do not know. It takes priority if both match a line. */
-  constructor(customFormat: CustomLogFormat | null = null) {
+  constructor(customFormat: CustomLogFormat | null = null, limits: LogFactLimits = DEFAULT_LOG_FACT_LIMITS) {
     this.customFormat = customFormat;
+    this.limits = limits;
   }
 
   /** Opens a file, given its name without directories. Each file must be ended before the next one is opened. */
@@ -71,7 +74,7 @@ export class ClusterLogReader {
         const found = this.recordLine(serverLine, { file, line }, serverLine.source.split(/[ /]/)[0] || label);
         if (format === null || format === 'systemd') format = found ?? format;
         this.hasTrace ||= found === 'etcdRaftTrace';
-        if (found !== null && !this.hasTrace && this.customFormat === null) this.notes.compactIfNeeded();
+        if (found !== null && !this.hasTrace && this.customFormat === null) this.notes.compactIfNeeded(this.limits);
         if (found !== null) countRaftLine(found === 'systemd' ? null : serverLine.time, line);
       });
       if (isLast) this.notes.dropIfTruncated({ file, line }, text);

@@ -8,10 +8,15 @@ import { getProcessServer, type LogStream, type PendingObservation } from './log
  * longest leader searches begin and end. The others are reduced to counts.
  */
 
-/** Logs with up to this many Raft facts are kept in full. */
-export const MAX_UNSAMPLED_LOG_FACTS = 400_000;
-/** The number of facts kept from longer logs. One server may have at most a tenth of them in one bucket. */
-const MAX_RETAINED_FACTS = 100_000;
+export interface LogFactLimits {
+  /** Logs with up to this many Raft facts are kept in full. */
+  readonly maxUnsampled: number;
+  /** The number of facts kept from longer logs. One server may have at most a tenth of them in one bucket. */
+  readonly maxRetained: number;
+}
+
+export const DEFAULT_LOG_FACT_LIMITS: LogFactLimits = { maxUnsampled: 400_000, maxRetained: 100_000 };
+
 const BUCKET_US = 300 * US_PER_SECOND;
 
 interface Bucket {
@@ -49,13 +54,18 @@ export class LongLogSampler {
   /** Facts without a time, and first occurrences in buckets that are only counted. */
   private readonly single: PendingObservation[] = [];
   private readonly searchesUs = new WeakMap<PendingObservation, number>();
+  private readonly maxRetained: number;
+
+  constructor(maxRetained: number) {
+    this.maxRetained = maxRetained;
+  }
 
   add(drafts: readonly PendingObservation[]): void {
     for (const draft of drafts) {
       if (draft.atUs === null) this.single.push(draft);
       else this.addToBucket(draft, draft.atUs);
     }
-    if (this.size > 1.2 * MAX_RETAINED_FACTS) this.evictBuckets();
+    if (this.size > 1.2 * this.maxRetained) this.evictBuckets();
   }
 
   private addToBucket(draft: PendingObservation, us: number): void {
@@ -70,7 +80,7 @@ export class LongLogSampler {
     if (isNew) bucket.weightUs = Infinity;
     this.trackLeaderSearch(streamState, draft, us);
     const size = bucket.isGivenUp ? Infinity : (bucket.sizes.get(stream) ?? 0);
-    if (size < MAX_RETAINED_FACTS / 10) {
+    if (size < this.maxRetained / 10) {
       bucket.drafts.push(draft);
       bucket.sizes.set(stream, size + 1);
       this.size++;
@@ -142,7 +152,7 @@ export class LongLogSampler {
     });
     this.size = 0;
     for (const { piece: bucket } of ranked.sort((a, b) => b.weightUs - a.weightUs || b.piece.nth - a.piece.nth)) {
-      bucket.isGivenUp = this.size >= MAX_RETAINED_FACTS;
+      bucket.isGivenUp = this.size >= this.maxRetained;
       if (bucket.isGivenUp) for (const draft of bucket.drafts.splice(0)) this.count(bucket, draft);
       this.size += bucket.drafts.length;
     }

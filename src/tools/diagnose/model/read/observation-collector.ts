@@ -22,7 +22,7 @@ import {
   resolveLineTime,
   sortObservationsByTime,
 } from './log-stream.ts';
-import { LongLogSampler, MAX_UNSAMPLED_LOG_FACTS } from './long-log-sampler.ts';
+import { type LogFactLimits, LongLogSampler } from './long-log-sampler.ts';
 import { ServerNameResolver } from './names.ts';
 import type { UnwrappedLogLine } from './server-line.ts';
 
@@ -80,9 +80,9 @@ export class LogObservationCollector {
   }
 
   /** Limits memory use. Call it between log lines, but not for traces, whose checks need every event. */
-  compactIfNeeded(): void {
-    if (this.drafts.length < (this.sampler === null ? MAX_UNSAMPLED_LOG_FACTS : 2 * MUTABLE_TAIL_LENGTH)) return;
-    this.sampler ??= new LongLogSampler();
+  compactIfNeeded({ maxUnsampled, maxRetained }: LogFactLimits): void {
+    if (this.drafts.length < (this.sampler === null ? maxUnsampled : 2 * MUTABLE_TAIL_LENGTH)) return;
+    this.sampler ??= new LongLogSampler(maxRetained);
     this.sampler.add(this.drafts.splice(0, this.drafts.length - MUTABLE_TAIL_LENGTH));
     for (const stream of this.streams.values()) stream.early = stream.early?.slice(-MUTABLE_TAIL_LENGTH) ?? null;
   }
