@@ -233,3 +233,26 @@ describe('an action', () => {
     expect(lines).toEqual(straight);
   });
 });
+
+test('simultaneous timers fire in the order of their indexes, also if the lower one was set later', () => {
+  const sim = runToyScript([
+    [atTime(0), orderAction(1, setTimerEffect(1, 10))],
+    [atTime(5), orderAction(1, setTimerEffect(0, 5))],
+  ]);
+  expect(getRecordedInputs(sim, 1)).toEqual(['10 timer 0', '10 timer 1']);
+});
+
+test.each([
+  { atUs: 9, writes: 2 },
+  { atUs: 10, writes: 3 },
+])('group commit joins a write only until its turn begins: $writes writes at $atUs µs', ({ atUs, writes }) => {
+  const sim = runToyScript(
+    [
+      [atTime(0), orderAction(1, persistEffect)],
+      [atTime(1), orderAction(1, persistEffect)],
+      [atTime(atUs), orderAction(1, { type: 'Persist', joins: true })],
+    ],
+    { writeUs: [10, 10] },
+  );
+  expect(getRecordedInputs(sim, 1)).toHaveLength(writes);
+});
