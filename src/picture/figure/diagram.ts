@@ -18,7 +18,7 @@ import {
   toMessageLine,
   type VisibleStepRange,
 } from '../layout/space-time.ts';
-import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { drawLanes } from './lanes.ts';
 import { type Figure, type FigureMark, groupAt, roundToTenth, type ShapeStyle } from './mark.ts';
 import { getMessageAppearance } from './message-appearance.ts';
@@ -74,7 +74,7 @@ export function drawSpaceTimeDiagram(
 
 /** Returns the x at which the lanes start, to the right of the longest name. */
 export function computeLaneStartX(names: readonly string[]): number {
-  return Math.ceil(Math.max(...names.map((name) => estimateTextWidth(name, 15)))) + 22;
+  return Math.ceil(Math.max(...names.map((name) => estimateMaxTextWidth(name, 15)))) + 22;
 }
 
 export function drawLaneLabel(frame: SpaceTimeFrame, address: number, name: string): FigureMark {
@@ -110,7 +110,7 @@ export function buildSpaceTimeFigure(subject: FigureInput): Figure {
   const notes = [
     name.isLesson === true ? text.spacetime.lessonLegend : text.spacetime.legend,
     ...(passages === null ? [text.figureLabels.bars(step - fromStep)] : []),
-  ].flatMap((note) => (estimateTextWidth(note, 12) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
+  ].flatMap((note) => (estimateMaxTextWidth(note, 12) <= room ? note : note.split(/(?<=[.;:，：。]) */)));
   const picture = drawSpaceTimeDiagram(subject, frame, { fromStep, toStep: step, passages });
   const marks = [
     ...picture.marks,
@@ -147,7 +147,7 @@ function axisMarks(frame: SpaceTimeFrame, text: FigureInput['text']): FigureMark
   return getTimeAxisTicks(frame).flatMap((us, nth) => {
     const x = timeToX(frame, us);
     const label = text.spacetime.tick(formatMs(us).replace(/\.?0+$/, '') || '0', nth === 0);
-    const middle = Math.min(x, frame.right - estimateTextWidth(label, 12) / 2);
+    const middle = Math.min(x, frame.right - estimateMaxTextWidth(label, 12) / 2);
     const tickLabel = captionAt(middle, frame.bottom + 12, label, { anchor: 'middle', className: 'st-tick' });
     return [verticalLine(x, frame.top, frame.bottom, { stroke: 'line' }), tickLabel];
   });
@@ -232,7 +232,7 @@ function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): Fi
     const { message } = passage.envelope;
     if (message.type !== 'ClientRequest') return [];
     const text = formatCommandLabel({ kind: 'client', operation: message.operation });
-    const half = estimateTextWidth(text, 12) / 2;
+    const half = estimateMaxTextWidth(text, 12) / 2;
     const x = Math.min(start.x, frame.right - half);
     if (x - half < free) return [];
     free = x + half + 8;
@@ -257,7 +257,7 @@ function drawLessonMessageLabels(
     const broadcastKey = `${from} ${sentAtUs} ${message.name}`;
     if (labelled.has(broadcastKey) || Math.abs(end.y - start.y) < 24) return [];
     // Upper-case names are wider than ordinary text.
-    const half = { width: estimateTextWidth(message.name, 12) * 0.7, height: 8 };
+    const half = { width: estimateMaxTextWidth(message.name, 12) * 0.7, height: 8 };
     const position = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction)).find(({ x, y }) => {
       const isInside = x - half.width > frame.left && x + half.width < frame.right;
       return isInside && !taken.some((other) => boxesOverlap(boxAround({ x, y }, half), other));
@@ -271,6 +271,6 @@ function drawLessonMessageLabels(
 }
 
 function getLabelBox({ label, endX, labelY }: DiagramEventDot): Box {
-  const width = estimateTextWidth(label, 13);
+  const width = estimateMaxTextWidth(label, 13);
   return { x: endX - width, y: labelY - 11, width, height: 14 };
 }

@@ -11,7 +11,7 @@ import {
   type SpaceTimeFrame,
   timeToX,
 } from '../layout/space-time.ts';
-import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { buildPolylinePath, type FigureMark, type PathMark, roundToTenth, type ShapeStyle } from './mark.ts';
 import { captionAt, horizontalLine } from './subject.ts';
 import { getTermPatternStyle, TERM_HUE_COUNT } from './term-pattern.ts';
@@ -97,7 +97,7 @@ const THICKNESS = { follower: 5, 'pre-candidate': 9, candidate: 9, leader: 11 } 
 function bandMarks({ change, x, width }: LaneSegment, y: number, gap: number, text: LaneTexts): FigureMark[] {
   const { role, term, state } = change;
   const note = (label: string, middle: number): FigureMark[] =>
-    width < estimateTextWidth(label, 12) + 24
+    width < estimateMaxTextWidth(label, 12) + 24
       ? []
       : [captionAt(x + width / 2, middle, label, { anchor: 'middle', hasHalo: true })];
   if (state === 'down') {

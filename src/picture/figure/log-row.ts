@@ -9,7 +9,7 @@ import {
   MONO_LETTER_WIDTH,
 } from '../layout/log-grid.ts';
 import { type Box, expandBox, type Size } from '../layout/point.ts';
-import { countDisplayColumns, estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { countDisplayColumns, estimateMaxTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { formatStateMachine } from './log-facts.ts';
 import type { FigureMark, TextMark } from './mark.ts';
 import { captionAt, horizontalLine, verticalLine } from './subject.ts';
@@ -125,10 +125,10 @@ export function drawLogSummaryCards(
 
 /** Draws a card labelled with the first title that fits. */
 function drawCard(box: Box, titles: readonly string[], isHatched: boolean): FigureMark[] {
-  const title = titles.find((one) => estimateTextWidth(one, 12) <= box.width) ?? '';
+  const title = titles.find((one) => estimateMaxTextWidth(one, 12) <= box.width) ?? '';
   const x = box.x + box.width / 2;
   const y = box.y + box.height / 2;
-  const width = Math.min(box.width - 2, estimateTextWidth(title, 12) + 4);
+  const width = Math.min(box.width - 2, estimateMaxTextWidth(title, 12) + 4);
   const background: FigureMark = { kind: 'rect', x: x - width / 2, y: y - 7, width, height: 14, fill: 'paper' };
   const frame: FigureMark = { kind: 'rect', ...box, radius: 4, stroke: 'line-strong' };
   const titleMark = captionAt(x, y, title, { anchor: 'middle' });

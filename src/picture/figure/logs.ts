@@ -18,7 +18,7 @@ import {
   pickLabelledIndexes,
 } from '../layout/log-grid.ts';
 import { type Box, expandBox, type Size } from '../layout/point.ts';
-import { countDisplayColumns, estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { countDisplayColumns, estimateMaxTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import { VIOLATION_OCTAGON } from './annotations.ts';
 import {
   type CommittedPrefix,
@@ -156,7 +156,7 @@ function computeGridRequirements(
   const reference = pickReferenceLog(rows, null);
   const equal = Math.min(...logs.map((log) => (findFirstConflictIndex(log, reference) ?? log.lastIndex + 1) - 1));
   const digits = String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length;
-  const names = Math.max(...rows.map(({ address }) => estimateTextWidth(name(address), size.width < 300 ? 15 : 18)));
+  const names = Math.max(...rows.map(({ address }) => estimateMaxTextWidth(name(address), size.width < 300 ? 15 : 18)));
   // Reserve space for the longest role label, so that the logs do not shift when a role changes.
   const role = roleText(options.timeline.spec.raft.preVote ? 'pre-candidate' : 'candidate', 10, text);
   // Without pipelining, only the `nextIndex` triangle can appear after the last column.
@@ -173,7 +173,7 @@ function computeGridRequirements(
     isWhole: options.isWhole === true,
     digits,
     letters: Math.min(11, Math.max(3, ...logs.flatMap(getRecentCommandLengths))),
-    headWidth: Math.max(names + 12, hasRoles ? estimateTextWidth(role, 11) : 0),
+    headWidth: Math.max(names + 12, hasRoles ? estimateMaxTextWidth(role, 11) : 0),
     between: (hasState ? 4 : 0) + (hasProgress ? 7 : 0),
     stateWidth: hasState ? Math.min(Math.ceil(contents / 4) * 4 * MONO_LETTER_WIDTH + 8, size.width / 4) : 0,
     flowWidth: hasProgress ? flowWidth : 0,
@@ -236,7 +236,7 @@ function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
   const index = committed?.index ?? 0;
   const size = width < NARROW_WIDTH ? 12 : 14;
   // These labels consist mostly of narrow letters.
-  const measure = (value: string): number => estimateTextWidth(value, size) * 0.9;
+  const measure = (value: string): number => estimateMaxTextWidth(value, size) * 0.9;
   const x = getColumnEndX(grid, index);
   const y = grid.bottom + CAPTION_LINE_HEIGHT / 2;
   const open = hasOpen ? text.logs.mayBeOverwritten : '';
@@ -245,7 +245,7 @@ function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
   const caption = measure(long + open) + 14 < width ? long : text.logs.committedShort(index);
   const hasBoth = hasOpen && measure(caption + open) + 14 < width;
   // If there is space, leave enough margin on the left for the widest font.
-  const wanted = Math.max(x - 6, estimateTextWidth(caption, size));
+  const wanted = Math.max(x - 6, estimateMaxTextWidth(caption, size));
   const end = Math.max(measure(caption), Math.min(wanted, hasBoth ? width - measure(open) - 12 : width));
   const isVisible = index >= grid.first - 1 && index <= grid.last;
   return [
@@ -355,7 +355,7 @@ function legendMarks({ grid, leader, committed, text, hasState, hasProgress }: T
   let next = 8;
   return (grid.notes > 1 ? signs : []).map(([sign, label]) => {
     const x = next;
-    next += estimateTextWidth(label, 12) + 22;
+    next += estimateMaxTextWidth(label, 12) + 22;
     return { kind: 'group', x, y: grid.bottom + CAPTION_LINE_HEIGHT * 1.5, marks: [sign, captionAt(9, 0, label)] };
   });
 }

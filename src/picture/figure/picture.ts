@@ -1,4 +1,4 @@
-import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { buildClusterFigure } from './cluster.ts';
 import { buildSpaceTimeFigure } from './diagram.ts';
 import { buildLogsFigure } from './logs.ts';
@@ -36,7 +36,7 @@ function withNotRaftWarning(draw: (subject: FigureInput) => Figure): (subject: F
     const note = formatNotRaftWarning(subject);
     if (note === '') return figure;
     const mark = { kind: 'text', x: 16, y: figure.height + 12, text: note, size: 13, isStrong: true } as const;
-    const width = Math.max(figure.width, estimateTextWidth(note, 13) + 32);
+    const width = Math.max(figure.width, estimateMaxTextWidth(note, 13) + 32);
     return { ...figure, width, height: figure.height + 24, marks: [...figure.marks, mark] };
   };
 }

@@ -3,7 +3,7 @@ import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { readClockAt } from '../../engine/simulation/clock.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import type { Figure, FigureMark } from './mark.ts';
 import type { FigureInput } from './subject.ts';
 
@@ -29,7 +29,7 @@ export function buildProcessTableFigure(subject: FigureInput): Figure {
   const marks = columns.flatMap(({ head, cells }, column): FigureMark[] => {
     const left = x;
     x +=
-      Math.max(estimateTextWidth(head, 12), ...cells.map((cell) => estimateTextWidth(cell, FONT_SIZE + 1))) +
+      Math.max(estimateMaxTextWidth(head, 12), ...cells.map((cell) => estimateMaxTextWidth(cell, FONT_SIZE + 1))) +
       COLUMN_GAP;
     return [
       { kind: 'text', x: left, y: HEADER_HEIGHT - 11, text: head, size: 12, ink: 'text-2' },

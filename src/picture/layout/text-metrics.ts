@@ -15,3 +15,11 @@ export function estimateTextWidth(text: string, size: number): number {
   const narrow = count(/[ fijlrt.,:|]/g);
   return size * (0.59 * countDisplayColumns(text) - 0.25 * narrow + 0.1 * count(/[A-Z]/g) + 0.27 * count(/[mwMW…→]/g));
 }
+
+/**
+ * Estimates a line's width in an unknown font, for margins that must also hold in an exported picture. Unlike
+ * `estimateTextWidth` it allows nothing for narrow letters, which are much wider in common fallback fonts.
+ */
+export function estimateMaxTextWidth(text: string, size: number): number {
+  return countDisplayColumns(text) * size * 0.58;
+}

@@ -1,6 +1,6 @@
 import type { ColourToken, Figure, FigureMark, ShapeStyle, TextMark } from '../../picture/figure/mark.ts';
 import type { Point, Size } from '../../picture/layout/point.ts';
-import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
+import { estimateMaxTextWidth } from '../../picture/layout/text-metrics.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { createAxisWithTicksAt, createCategoryAxis, createNumericAxis, type PlotAxis } from './axes.ts';
 import type { Experiment } from './model/experiment.ts';
@@ -74,7 +74,7 @@ export function layOutLinePlot(plot: LinePlot, { width, height }: Size): Figure 
     [bottom, top],
     5,
   );
-  const left = MARGIN + 6 + Math.max(...y.ticks.map(({ text }) => estimateTextWidth(text, FONT_SIZE)));
+  const left = MARGIN + 6 + Math.max(...y.ticks.map(({ text }) => estimateMaxTextWidth(text, FONT_SIZE)));
   const edges = [left, width - 2 * MARGIN] as const;
   const maxTicks = Math.max(2, Math.floor(width / 90));
   const x = plot.names
@@ -136,7 +136,7 @@ function gridMarks(
   ]);
   let free = -Infinity;
   const columns = x.ticks.flatMap(({ at, text: label }): FigureMark[] => {
-    const half = estimateTextWidth(label, FONT_SIZE) / 2;
+    const half = estimateMaxTextWidth(label, FONT_SIZE) / 2;
     const tick = line([at, bottom], [at, bottom + 5], { stroke: 'line-strong' });
     if (at - half < free) return [tick];
     free = at + half + 8;
@@ -159,7 +159,7 @@ function zoneMarks({ zones = [] }: LinePlot, x: PlotAxis, left: number, [top, bo
     const begin = ends[nth - 1] ?? left;
     const end = ends[nth] ?? left;
     const fits = (lines: readonly string[]): boolean =>
-      lines.length <= MAX_LABEL_LINES && lines.every((one) => estimateTextWidth(one, FONT_SIZE) <= end - begin - 8);
+      lines.length <= MAX_LABEL_LINES && lines.every((one) => estimateMaxTextWidth(one, FONT_SIZE) <= end - begin - 8);
     const lines = forms.map((form) => wrapText(form, end - begin - 8)).find(fits) ?? [];
     return lines.map((one, row) =>
       text({ x: (begin + end) / 2, y: top + LINE_HEIGHT + row * (LINE_HEIGHT - 2) }, one, 'middle'),
@@ -174,7 +174,7 @@ function wrapText(content: string, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of content.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && estimateTextWidth(longer, FONT_SIZE) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && estimateMaxTextWidth(longer, FONT_SIZE) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
@@ -196,7 +196,7 @@ function markerMarks(
       return { y: Math.max(top, y.toPixel(value)), label: marked.beside[nth] ?? '' };
     })
     .sort((a, b) => a.y - b.y);
-  const isAtEdge = dots.some(({ label }) => at + 10 + estimateTextWidth(label, FONT_SIZE) > right);
+  const isAtEdge = dots.some(({ label }) => at + 10 + estimateMaxTextWidth(label, FONT_SIZE) > right);
   let free = top;
   const marks = dots.flatMap(({ y: dotY, label }): FigureMark[] => {
     free = Math.max(free + FONT_SIZE + 2, Math.min(dotY + LINE_HEIGHT, bottom - 4));
@@ -269,14 +269,14 @@ function layOutLegend(
   let y = LINE_HEIGHT;
   if (legend !== undefined) {
     marks.push(text({ x, y }, legend, 'start', 'text-2'));
-    x += estimateTextWidth(legend, FONT_SIZE) + 12;
+    x += estimateMaxTextWidth(legend, FONT_SIZE) + 12;
   }
   const samples = [
     ...curves.map(({ label }, nth) => ({ label, ...CURVE_STYLES[nth % CURVE_STYLES.length], thickness: 3 })),
     ...(marked === undefined ? [] : [{ label: marked.label, ...MARKER_STYLE }]),
   ];
   for (const { label, ...style } of samples) {
-    const wide = LEGEND_SAMPLE_WIDTH + 6 + estimateTextWidth(label, FONT_SIZE) + 18;
+    const wide = LEGEND_SAMPLE_WIDTH + 6 + estimateMaxTextWidth(label, FONT_SIZE) + 18;
     if (x > MARGIN && x + wide > width) {
       x = MARGIN;
       y = y + LINE_HEIGHT;
@@ -286,7 +286,7 @@ function layOutLegend(
     x += wide;
   }
   if (note !== undefined) {
-    if (x + estimateTextWidth(note, FONT_SIZE) > width) {
+    if (x + estimateMaxTextWidth(note, FONT_SIZE) > width) {
       x = MARGIN;
       y = y + LINE_HEIGHT;
     }

@@ -8,7 +8,7 @@ import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
-stubElementSize(1052, 400);
+stubElementSize(1050, 400);
 
 beforeEach(() => {
   openDefaultRun();
@@ -49,7 +49,7 @@ describe('the space-time diagram', () => {
     const axis = container.querySelector('.st-scrub');
     if (axis === null) throw new Error('expected an axis');
     axis.setPointerCapture = () => undefined;
-    fireEvent.pointerDown(axis, { button: 0, clientX: 42 + 200, pointerId: 1 });
+    fireEvent.pointerDown(axis, { button: 0, clientX: 40 + 200, pointerId: 1 });
     // 1000 px represent 500 ms, starting at -10 ms.
     expect(app().cursor.atUs).toBe(90_000);
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
 import type { FigureMark, TextMark } from '../../../src/picture/figure/mark.ts';
 import { FIGURE_BUILDERS, FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
-import { estimateTextWidth } from '../../../src/picture/layout/text-metrics.ts';
+import { estimateMaxTextWidth } from '../../../src/picture/layout/text-metrics.ts';
 import { sampleCases } from '../../full-suite.ts';
 import { createFigureInputAt, loadTestScene, SAMPLE_SCENE_MOMENTS } from './moments.ts';
 
@@ -15,7 +15,7 @@ function collectTexts(marks: readonly FigureMark[], x = 0, y = 0): TextMark[] {
 }
 
 function boxOf({ x, y, text, size, anchor = 'start' }: TextMark) {
-  const width = estimateTextWidth(text, size) * 0.85;
+  const width = estimateMaxTextWidth(text, size) * 0.85;
   const left = anchor === 'start' ? x : anchor === 'middle' ? x - width / 2 : x - width;
   return { left, right: left + width, top: y - size * 0.7, bottom: y };
 }

@@ -4,7 +4,7 @@ import { drawLogs, flattenLogsDrawing, type LogViewOptions } from '../../../src/
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
 import { type Box, boxesOverlap, isBoxInside, type Size } from '../../../src/picture/layout/point.ts';
-import { estimateTextWidth } from '../../../src/picture/layout/text-metrics.ts';
+import { estimateMaxTextWidth } from '../../../src/picture/layout/text-metrics.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { sampleCases } from '../../full-suite.ts';
@@ -23,7 +23,7 @@ function collectTexts(
     if (mark.kind === 'group') return collectTexts(mark.marks, x + mark.x, y + mark.y);
     if (mark.kind !== 'text' || mark.text === '') return [];
     const { text, size, anchor = 'start' } = mark;
-    const width = estimateTextWidth(text, size) * (mark.isCode || /^\d+$/.test(text) ? 1.04 : 0.85);
+    const width = estimateMaxTextWidth(text, size) * (mark.isCode || /^\d+$/.test(text) ? 1.04 : 0.85);
     const left = x + mark.x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
     return { text, size, x: left, y: y + mark.y - size * 0.7, width, height: size * 0.8 };
   });
