@@ -277,8 +277,8 @@ function parseEntryState(data: unknown): EntryState | null {
 }
 
 async function openFresh(hash: string, startFresh: () => void): Promise<void> {
-  // A route page has the first-visit run behind it.
   const wasPresenting = ['stage', 'speaker'].includes(appStore.getState().view.mode ?? '');
+  // A route such as `#/learn` names no run, so the default run is opened behind its page.
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/');
   // Never settles during the reload, so that the address keeps the link.
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
