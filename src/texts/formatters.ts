@@ -13,23 +13,23 @@ import type { ConditionClaim } from '../run/why-not/condition.ts';
 import type { RaftGuaranteeCaveats } from '../run/why-not/deviations.ts';
 import type { LeadershipStatus } from '../run/why-not/stall.ts';
 import type { WhyNotQuestion } from '../run/why-not/why-not.ts';
-import { describeUserAction } from './say/actions.ts';
-import { describeStepPreview } from './say/choices.ts';
-import { describeEditProblem } from './say/edits.ts';
-import { formatHostList } from './say/event-context.ts';
-import { describeEvent } from './say/events.ts';
-import { getLessonFormatters } from './say/lesson-formatters.ts';
-import { describeWireMessage, formatCommandResult } from './say/message.ts';
-import { describeLeadership, describeWhyNotAnswer, getRepairLabel, type WhyNotFinding } from './say/outlook.ts';
-import { describeClockRate, getMessageNoun } from './say/phrases.ts';
+import { describeUserAction } from './describe/actions.ts';
+import { describeStepPreview } from './describe/choices.ts';
+import { describeEditProblem } from './describe/edits.ts';
+import { formatHostList } from './describe/event-context.ts';
+import { describeEvent } from './describe/events.ts';
+import { getLessonFormatters } from './describe/lesson-formatters.ts';
+import { describeWireMessage, formatCommandResult } from './describe/message.ts';
+import { describeLeadership, describeWhyNotAnswer, getRepairLabel, type WhyNotFinding } from './describe/outlook.ts';
+import { describeClockRate, getMessageNoun } from './describe/phrases.ts';
 import {
   describeClaimVerdict,
   describeLinkMistakes,
   describeQueryError,
   describeSceneProblem,
-} from './say/problems.ts';
-import { describeBrokenRuleCost, describeViolationDetails } from './say/violations.ts';
-import { describeConditionClaim, describeWhyNotSubject } from './say/why-not.ts';
+} from './describe/problems.ts';
+import { describeBrokenRuleCost, describeViolationDetails } from './describe/violations.ts';
+import { describeConditionClaim, describeWhyNotSubject } from './describe/why-not.ts';
 import type { TextTemplates } from './texts.ts';
 import type { EventText, HostNamer } from './types.ts';
 

@@ -1,7 +1,7 @@
 import { SCENE_TRANSLATIONS } from 'virtual:scene-translations';
+import { loadLessonFormatters } from './describe/lesson-formatters.ts';
 import type { LessonTexts } from './en/lesson-texts.ts';
 import { getMessages, type Language, loadMessages } from './index.ts';
-import { loadLessonFormatters } from './say/lesson-formatters.ts';
 
 let isNeeded = false;
 

@@ -12,6 +12,7 @@ import type { ScheduledActionJson } from '../../run/scenario/types.ts';
 import { listActionsInRunOrder, type PlannedAction, replaceActionInRun } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { ModalDialog, ValidationErrorList } from '../dialogs/modal-dialog.tsx';
 import { ariaRoleProps } from '../gestures/pointing.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { useAppState } from '../state/hooks.ts';
@@ -20,7 +21,6 @@ import { toScenarioWithActions } from '../state/session.ts';
 import { appStore, currentBranch } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
-import { ModalDialog, ValidationErrorList } from '../windows/modal-dialog.tsx';
 
 /** Dialog that shows the branch tree on a time axis and lists the actions of the current branch. */
 export default function BranchesDialog() {

@@ -15,6 +15,7 @@ import { findDivergenceStep } from '../../run/timeline/edit.ts';
 import { ClusterAnimator } from '../cluster/cluster-animator.ts';
 import { ClusterRing, useClusterLayout } from '../cluster/ring.tsx';
 import { DifferenceTable } from '../details/inspector-components.tsx';
+import { ModalDialog } from '../dialogs/modal-dialog.tsx';
 import { ariaRoleProps } from '../gestures/pointing.ts';
 import { describeStep } from '../headline/headline-content.ts';
 import type { RenderedStep } from '../shared/displayed-step.ts';
@@ -24,7 +25,6 @@ import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';
 import { appStore, currentBranch } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
-import { ModalDialog } from '../windows/modal-dialog.tsx';
 
 type SideBySideRequest = Extract<DialogRequest, { readonly kind: 'sideBySide' }>;
 

@@ -7,14 +7,14 @@ import { votersOf } from '../../raft/configuration.ts';
 import { followersOf, type Role, type Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { CheckboxField, SelectField, TextField } from '../dialogs/fields.tsx';
+import { ModalDialog, ValidationErrorList } from '../dialogs/modal-dialog.tsx';
 import { listServerAddresses } from '../menus/topology.ts';
 import { Button } from '../shared/button.tsx';
 import { useWorldAtCursor } from '../state/hooks.ts';
 import { closeDialog, type DialogRequest } from '../state/open-dialog.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
-import { CheckboxField, SelectField, TextField } from '../windows/fields.tsx';
-import { ModalDialog, ValidationErrorList } from '../windows/modal-dialog.tsx';
 
 interface Editor {
   /** Renders a value as a button that opens the edit form, or as plain text if it cannot be edited. */

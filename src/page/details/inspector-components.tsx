@@ -1,4 +1,4 @@
-import '../windows/controls.css';
+import '../dialogs/controls.css';
 import './inspector.css';
 import { type ReactNode, useState } from 'react';
 import { formatMs } from '../../base/time.ts';

@@ -1,5 +1,5 @@
 import { useWork } from '../shared/use-work.ts';
-import '../windows/controls.css';
+import '../dialogs/controls.css';
 import './events.css';
 import { memo, type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { formatMs } from '../../base/time.ts';

@@ -1,5 +1,5 @@
-import '../windows/controls.css';
-import '../windows/dialogs.css';
+import '../dialogs/controls.css';
+import '../dialogs/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { getMessages } from '../../texts/index.ts';

@@ -23,7 +23,7 @@ const ContextMenu = lazyComponent(
   async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }),
   'menu',
 );
-const Dialogs = lazyComponent(async () => ({ default: (await import('../windows/dialogs.tsx')).DialogHost }), 'window');
+const Dialogs = lazyComponent(async () => ({ default: (await import('../dialogs/dialogs.tsx')).DialogHost }), 'window');
 const LivePicture = preload(lazyComponent(() => import('./live-picture.tsx')));
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));

@@ -1,7 +1,7 @@
 import type { WireMessage } from '../../engine/cluster/types.ts';
 import type { FlowState } from '../../raft/extensions/state.ts';
 import type { Role } from '../../raft/server.ts';
-import { describeWireMessage } from '../say/message.ts';
+import { describeWireMessage } from '../describe/message.ts';
 import { fillTemplate } from '../text.ts';
 import { words } from './words.ts';
 

@@ -1,4 +1,4 @@
-import { describeWireMessage, type MessageTexts } from '../say/message.ts';
+import { describeWireMessage, type MessageTexts } from '../describe/message.ts';
 import type { Messages } from '../table.ts';
 import { words } from './words.ts';
 

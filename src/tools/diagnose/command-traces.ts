@@ -2,6 +2,12 @@ import { runToCompletionAsync } from '../../base/work.ts';
 import { type CliIo, ExitCode } from '../../package/cli/io.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import {
+  describeRaftDeviation,
+  describeTraceDefect,
+  formatTracedClusterName,
+  summarizeTraceResult,
+} from './describe/own-raft.ts';
+import {
   type ClusterTraceResult,
   compareResultsBySeverity,
   countDeviation,
@@ -10,12 +16,6 @@ import {
 } from './model/own-raft/findings.ts';
 import { checkTraces, TraceFileReader } from './model/own-raft/read-trace.ts';
 import { getShortLogFileName } from './model/read/file-lines.ts';
-import {
-  describeRaftDeviation,
-  describeTraceDefect,
-  formatTracedClusterName,
-  summarizeTraceResult,
-} from './say/own-raft.ts';
 import { englishTexts as texts } from './texts/english.ts';
 
 type TraceCheckOptions = { readonly files: readonly string[] } & Readonly<

@@ -6,20 +6,20 @@ import { type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { parseLenientJsonFile } from '../../run/scenario/json-text.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { checkFilesIfTraces } from './command-traces.ts';
+import { parseLogFormatWithMessages } from './describe/custom-format.ts';
+import { formatIsoTimestamp, outagesToJson } from './describe/outages.ts';
+import {
+  formatReportAsMarkdown,
+  formatReportAsPlainText,
+  type LocalizedLogReport,
+  localizeLogReport,
+} from './describe/report.ts';
 import { diagnoseClusterLogs } from './model/conclusions/investigate.ts';
 import type { ClusterLogReport } from './model/conclusions/report.ts';
 import type { CustomLogFormat } from './model/formats/custom-format.ts';
 import { getShortLogFileName } from './model/read/file-lines.ts';
 import { ClusterLogReader } from './model/read/log-reader.ts';
 import { anonymizeLogs, type LogLineLocation, type ParsedClusterLogs } from './model/recording.ts';
-import { parseLogFormatWithMessages } from './say/custom-format.ts';
-import { formatIsoTimestamp, outagesToJson } from './say/outages.ts';
-import {
-  formatReportAsMarkdown,
-  formatReportAsPlainText,
-  type LocalizedLogReport,
-  localizeLogReport,
-} from './say/report.ts';
 import { englishTexts as texts } from './texts/english.ts';
 
 interface LogsArguments {

@@ -5,6 +5,7 @@ import { getFileArgument, type Subcommand, UsageError } from '../../package/cli/
 import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
+import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './describe.ts';
 import {
   type Experiment,
   listSettingCombinations,
@@ -38,7 +39,6 @@ import {
   recommendElectionTimeout,
 } from './model/timeout-advice.ts';
 import { buildExperimentPlot, layOutLinePlot } from './plot.ts';
-import { describeExperimentError, describePreVoteComparison, describeTimeoutAdvice } from './say.ts';
 import { englishTexts as en } from './texts/english.ts';
 
 const messages = en.experiments;

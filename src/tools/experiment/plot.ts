@@ -3,13 +3,13 @@ import type { Point, Size } from '../../picture/layout/point.ts';
 import { estimateMaxTextWidth } from '../../picture/layout/text-metrics.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { createAxisWithTicksAt, createCategoryAxis, createNumericAxis, type PlotAxis } from './axes.ts';
+import { formatCurveLabel, formatLegendCaption, formatLongDuration, getSettingLabel } from './describe.ts';
 import type { Experiment } from './model/experiment.ts';
 import type { PublishedDataPoint } from './model/figures.ts';
 import { EXPERIMENT_MEASURES, isDistributionMeasure } from './model/measures.ts';
 import { computeMeasurementStatistics, quantile } from './model/results.ts';
 import { formatSettingValue, type SettingValue } from './model/settings.ts';
 import type { ElectionTimeoutAdvice } from './model/timeout-advice.ts';
-import { formatCurveLabel, formatLegendCaption, formatLongDuration, getSettingLabel } from './say.ts';
 import type { ExperimentTexts } from './texts/index.ts';
 
 /** The data and labels of a line plot. */

@@ -1,8 +1,8 @@
 import { useState } from 'react';
+import { SelectField } from '../../page/dialogs/fields.tsx';
 import { Button } from '../../page/shared/button.tsx';
 import { useCurrentTimeline } from '../../page/state/hooks.ts';
 import { useToolTexts } from '../../page/state/text.ts';
-import { SelectField } from '../../page/windows/fields.tsx';
 import { parseQuestionQuery } from '../../run/questions/question.ts';
 import {
   type AnswerChoiceJson,

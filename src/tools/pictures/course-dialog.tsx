@@ -1,6 +1,8 @@
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { AsyncWork } from '../../base/work.ts';
+import { ModalDialog, SandboxWarning } from '../../page/dialogs/modal-dialog.tsx';
+import { downloadFile } from '../../page/dialogs/save-file.ts';
 import { type TextContext, useTextContext } from '../../page/headline/headline-content.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { buildIframeHtml, escapeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
@@ -11,8 +13,6 @@ import { loadWithRetry } from '../../page/state/resource-loading.ts';
 import { titleToFileName } from '../../page/state/share.ts';
 import { appStore } from '../../page/state/store.ts';
 import { getHostNamer, useToolTexts } from '../../page/state/text.ts';
-import { ModalDialog, SandboxWarning } from '../../page/windows/modal-dialog.tsx';
-import { downloadFile } from '../../page/windows/save-file.ts';
 import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
 import { formatPlaylist, formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';

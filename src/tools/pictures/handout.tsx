@@ -1,5 +1,7 @@
 import './pictures.css';
 import { useEffect, useState } from 'react';
+import { SelectField } from '../../page/dialogs/fields.tsx';
+import { fitsInQrCode, QrCode } from '../../page/dialogs/qr-code.tsx';
 import { useTextContext } from '../../page/headline/headline-content.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
@@ -8,8 +10,6 @@ import { useAppState } from '../../page/state/hooks.ts';
 import { sceneHasQuestions } from '../../page/state/scene-stops.ts';
 import { appStore } from '../../page/state/store.ts';
 import { useScenarioTitle, useToolTexts } from '../../page/state/text.ts';
-import { SelectField } from '../../page/windows/fields.tsx';
-import { fitsInQrCode, QrCode } from '../../page/windows/qr-code.tsx';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import { getFigureDisplayNames } from './picture-settings.tsx';

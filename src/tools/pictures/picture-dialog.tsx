@@ -1,11 +1,11 @@
 import './pictures.css';
 import { useState } from 'react';
+import { SelectField } from '../../page/dialogs/fields.tsx';
+import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/dialogs/modal-dialog.tsx';
+import { downloadFile } from '../../page/dialogs/save-file.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { appStore } from '../../page/state/store.ts';
 import { useToolTexts } from '../../page/state/text.ts';
-import { SelectField } from '../../page/windows/fields.tsx';
-import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/windows/modal-dialog.tsx';
-import { downloadFile } from '../../page/windows/save-file.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/picture.ts';
 import { svgTextToPng } from '../../picture/marks/svg-file.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';

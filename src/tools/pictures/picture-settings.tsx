@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useState } from 'react';
+import { SelectField } from '../../page/dialogs/fields.tsx';
 import { getSceneDiagram, getTimestampMode } from '../../page/state/diagram-options.ts';
 import { appStore, currentTimeline } from '../../page/state/store.ts';
 import { useToolTexts } from '../../page/state/text.ts';
-import { SelectField } from '../../page/windows/fields.tsx';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
+import { SelectField } from '../../page/dialogs/fields.tsx';
+import { downloadFile } from '../../page/dialogs/save-file.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { useToolTexts } from '../../page/state/text.ts';
-import { SelectField } from '../../page/windows/fields.tsx';
-import { downloadFile } from '../../page/windows/save-file.ts';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';

@@ -13,10 +13,10 @@ import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { startJob } from '../../runner/background-job.ts';
-import { describeQueryError } from '../../texts/say/problems.ts';
+import { describeQueryError } from '../../texts/describe/problems.ts';
+import { describeDecisiveEvent, describeExhaustiveCoverage } from './describe.ts';
 import { affectsLivenessOnly } from './model/methods.ts';
 import { buildNarrationStops, describeNarratedStep, narrateSteps } from './narration.ts';
-import { describeDecisiveEvent, describeExhaustiveCoverage } from './say.ts';
 import {
   countRandomSearchEvents,
   createBrokenRuleSearchTask,

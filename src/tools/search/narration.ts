@@ -4,11 +4,11 @@ import { type Configuration, membersOf, type ServerId, votersOf } from '../../ra
 import type { Server } from '../../raft/server.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { formatListWithAnd } from '../../texts/describe/event-context.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { formatListWithAnd } from '../../texts/say/event-context.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { describeDecisiveEvent, type FoundRunOutcome, getLostValuePlaceholders } from './say.ts';
+import { describeDecisiveEvent, type FoundRunOutcome, getLostValuePlaceholders } from './describe.ts';
 import type { SearchTexts } from './texts/index.ts';
 
 /** One step of a found run, with what its narration needs. */

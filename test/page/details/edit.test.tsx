@@ -2,9 +2,9 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
+import { DialogHost } from '../../../src/page/dialogs/dialogs.tsx';
 import NotRaft from '../../../src/page/shell/not-raft.tsx';
 import { openDialog } from '../../../src/page/state/open-dialog.ts';
-import { DialogHost } from '../../../src/page/windows/dialogs.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, currentLeaderId, getRaftState, openDefaultRun, select } from '../page.tsx';
 

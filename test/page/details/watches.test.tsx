@@ -2,8 +2,8 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import Inspector from '../../../src/page/details/inspector.tsx';
+import { WatchExpressionsDialog } from '../../../src/page/dialogs/query-dialogs.tsx';
 import { setWatches } from '../../../src/page/state/debug-queries.ts';
-import { WatchExpressionsDialog } from '../../../src/page/windows/query-dialogs.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep } from '../page.tsx';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
+import { localizeLogReport } from '../../../src/tools/diagnose/describe/report.ts';
 import type { DiagnoseTexts } from '../../../src/tools/diagnose/texts/index.ts';
 import { caseCount, sampleCases } from '../../full-suite.ts';
 import { findFalseReportClaims } from './compare-reports.ts';

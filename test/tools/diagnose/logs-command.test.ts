@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { runCommandLine } from '../../../src/package/cli/command.ts';
 import type { CliIo } from '../../../src/package/cli/io.ts';
 import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
-import { localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
+import { localizeLogReport } from '../../../src/tools/diagnose/describe/report.ts';
 import { analyzeSampleLogs, encodeUtf8, loadSampleLogs, SAMPLE_CLUSTERS } from './samples.ts';
 import { zhHans } from './texts.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { outagesToJson } from '../../../src/tools/diagnose/say/outages.ts';
+import { outagesToJson } from '../../../src/tools/diagnose/describe/outages.ts';
 import {
   analyzeSampleLogs,
   listFindingSentences,

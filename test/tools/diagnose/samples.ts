@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { type LocalizedLogReport, localizeLogReport } from '../../../src/tools/diagnose/describe/report.ts';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import type { ClusterLogReport } from '../../../src/tools/diagnose/model/conclusions/report.ts';
 import { ClusterLogReader } from '../../../src/tools/diagnose/model/read/log-reader.ts';
 import type { LogFactLimits } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
 import type { ParsedClusterLogs } from '../../../src/tools/diagnose/model/recording.ts';
-import { type LocalizedLogReport, localizeLogReport } from '../../../src/tools/diagnose/say/report.ts';
 import { en as texts } from './texts.ts';
 
 export const SAMPLE_CLUSTERS = [

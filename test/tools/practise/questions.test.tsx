@@ -1,9 +1,9 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import BreakpointsDialog from '../../../src/page/dialogs/breakpoints-dialog.tsx';
+import { RunPropertiesDialog } from '../../../src/page/dialogs/query-dialogs.tsx';
 import { setClaims } from '../../../src/page/state/debug-queries.ts';
-import BreakpointsDialog from '../../../src/page/windows/breakpoints-dialog.tsx';
-import { RunPropertiesDialog } from '../../../src/page/windows/query-dialogs.tsx';
 import { app, factTypesAt, openDefaultRun, replaceFieldText, seekStep, timeline } from '../../page/page.tsx';
 
 beforeEach(() => {

@@ -6,6 +6,7 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { buildRandomQuestionTexts } from '../../../src/tools/practise/describe.ts';
 import { checkStateReachability } from '../../../src/tools/practise/model/possible/reachability.ts';
 import type { LogEntryTerms } from '../../../src/tools/practise/model/possible/tree.ts';
 import { commonLogPrefixLength, listPossibleWinners } from '../../../src/tools/practise/model/random/election.ts';
@@ -18,7 +19,6 @@ import {
   type RandomQuestion,
   type RandomQuestionKind,
 } from '../../../src/tools/practise/model/random/question.ts';
-import { buildRandomQuestionTexts } from '../../../src/tools/practise/say.ts';
 import { isFullSuite } from '../../full-suite.ts';
 import { computeAnswer } from '../../scenes/answer-keys.ts';
 import { en, zhHans } from './texts.ts';

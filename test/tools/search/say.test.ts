@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { describeExhaustiveCoverage } from '../../../src/tools/search/describe.ts';
 import {
   buildNarrationStops,
   describeNarratedStep,
   type NarratedFoundRun,
   narrateSteps,
 } from '../../../src/tools/search/narration.ts';
-import { describeExhaustiveCoverage } from '../../../src/tools/search/say.ts';
 import { en, zhHans } from './texts.ts';
 
 it('describes which runs were tried, and names only what could happen in them', () => {

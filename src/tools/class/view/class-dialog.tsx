@@ -1,5 +1,8 @@
 import './class.css';
 import { useEffect, useState } from 'react';
+import { CheckboxField } from '../../../page/dialogs/fields.tsx';
+import { ModalDialog, ValidationErrorList } from '../../../page/dialogs/modal-dialog.tsx';
+import { QrCode } from '../../../page/dialogs/qr-code.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
 import { openPrintDialog } from '../../../page/shared/print-layout.tsx';
@@ -9,9 +12,6 @@ import { openSceneByRef } from '../../../page/state/playlist.ts';
 import { startPresenting } from '../../../page/state/presenting.ts';
 import { isPresentationMode } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { CheckboxField } from '../../../page/windows/fields.tsx';
-import { ModalDialog, ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
-import { QrCode } from '../../../page/windows/qr-code.tsx';
 import { beginClass, updateClassroomState, useClassroomStore } from '../state/class-store.ts';
 import { canClassPlayServers, isClassPlayingServers } from '../state/group-decisions.ts';
 import { endClass, getSelectedJoinUrl, listJoinUrls } from '../state/server-sync.ts';

@@ -1,5 +1,6 @@
 import './class.css';
 import { useEffect, useState } from 'react';
+import { QrCode } from '../../../page/dialogs/qr-code.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { isAudienceWindow } from '../../../page/state/audience.ts';
 import { useAppState } from '../../../page/state/hooks.ts';
@@ -8,7 +9,6 @@ import { currentTimeline, isPresentationMode } from '../../../page/state/store.t
 import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { QrCode } from '../../../page/windows/qr-code.tsx';
 import type { ServerDecision } from '../model/decisions.ts';
 import { sumCounts } from '../model/poll.ts';
 import { startClassController } from '../state/class-controller.ts';

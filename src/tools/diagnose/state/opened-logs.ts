@@ -7,8 +7,8 @@ import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
 import { startBackgroundJob } from '../../../runner/background-job.ts';
 import { loadMessages } from '../../../texts/index.ts';
+import { parseLogFormatWithMessages } from '../describe/custom-format.ts';
 import type { CustomLogFormat } from '../model/formats/custom-format.ts';
-import { parseLogFormatWithMessages } from '../say/custom-format.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 import {
   analyzeLogFiles,

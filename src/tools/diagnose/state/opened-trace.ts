@@ -6,10 +6,10 @@ import { Timeline } from '../../../run/timeline/timeline.ts';
 import { delay } from '../../../runner/run-work.ts';
 import { loadMessages } from '../../../texts/index.ts';
 import { fillTemplate } from '../../../texts/text.ts';
+import { formatTracedServerName } from '../describe/own-raft.ts';
 import { type ClusterTraceResult, compareResultsBySeverity } from '../model/own-raft/findings.ts';
 import { checkTraces, TraceFileReader } from '../model/own-raft/read-trace.ts';
 import { buildRunFromTrace, findStepOfTraceLine, type TraceRun } from '../model/own-raft/recorded-run.ts';
-import { formatTracedServerName } from '../say/own-raft.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 
 type CheckedTraceFiles = { readonly files: readonly File[]; readonly clusters: readonly ClusterTraceResult[] };

@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { downloadFile } from '../../../page/dialogs/save-file.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { downloadFile } from '../../../page/windows/save-file.ts';
 import { SvgCanvas } from '../../../picture/marks/drawing.tsx';
 import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
 import { inlineComputedStyles, svgElementToPng } from '../../../picture/marks/svg-file.ts';
-import { formatReportAsMarkdown, type LocalizedLogReport, localizeLogReport } from '../say/report.ts';
+import { formatReportAsMarkdown, type LocalizedLogReport, localizeLogReport } from '../describe/report.ts';
 import { type DiagnoseTexts, getDiagnoseTexts } from '../texts/index.ts';
 import { computeLogDiagramFrame, type LogDiagramProps, LogDiagramSvg } from './lanes.tsx';
 

@@ -26,8 +26,8 @@ import {
 } from '../../../picture/layout/space-time.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../../picture/marks/patterns.ts';
+import { formatOutageDuration } from '../describe/findings.ts';
 import { type ClusterLogReport, listLeaderlessPeriods, sortOutagesBySeverity } from '../model/conclusions/report.ts';
-import { formatOutageDuration } from '../say/findings.ts';
 import type { ClusterDiagramData, LogTimeRange } from '../state/lanes.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 import {

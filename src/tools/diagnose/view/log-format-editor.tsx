@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { SelectField, TextField } from '../../../page/dialogs/fields.tsx';
+import { downloadFile } from '../../../page/dialogs/save-file.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { SelectField, TextField } from '../../../page/windows/fields.tsx';
-import { downloadFile } from '../../../page/windows/save-file.ts';
 import { fillTemplate } from '../../../texts/text.ts';
+import { describeLineRuleError } from '../describe/custom-format.ts';
 import {
   compileLogLineRule,
   DEFAULT_LOG_TIME_UNIT,
@@ -18,7 +19,6 @@ import {
 import { matchLogLineRule } from '../model/formats/custom-log-parser.ts';
 import { LOG_PATTERN_PLACEHOLDERS, type LogPatternPlaceholder } from '../model/formats/line-pattern.ts';
 import { type LogTimeUnit, US_PER_LOG_TIME_UNIT } from '../model/read/time.ts';
-import { describeLineRuleError } from '../say/custom-format.ts';
 import { readFirstLines } from '../state/analyze-logs.ts';
 import { getLastCustomLogFormat, reanalyzeLogsWithFormat } from '../state/opened-logs.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';

@@ -1,11 +1,25 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { CheckboxField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { CheckboxField } from '../../../page/windows/fields.tsx';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { fillTemplate } from '../../../texts/text.ts';
+import {
+  describeLogFinding,
+  describeOutageCause,
+  describeOutageRecovery,
+  type FormattedFinding,
+  formatOutageDuration,
+} from '../describe/findings.ts';
+import {
+  createReportFormatContext,
+  describeLogCoverage,
+  formatReportSummary,
+  selectUrgentFindings,
+} from '../describe/report.ts';
+import { describeLoggedViolations } from '../describe/violations.ts';
 import {
   type ClusterLogReport,
   type LeaderChangeFinding,
@@ -14,20 +28,6 @@ import {
   listOutagesBySeverity,
 } from '../model/conclusions/report.ts';
 import { anonymizeReport } from '../model/recording.ts';
-import {
-  describeLogFinding,
-  describeOutageCause,
-  describeOutageRecovery,
-  type FormattedFinding,
-  formatOutageDuration,
-} from '../say/findings.ts';
-import {
-  createReportFormatContext,
-  describeLogCoverage,
-  formatReportSummary,
-  selectUrgentFindings,
-} from '../say/report.ts';
-import { describeLoggedViolations } from '../say/violations.ts';
 import type { LogAnalysisResult, LogLineTextByLocation } from '../state/analyze-logs.ts';
 import { getClusterMembersAt } from '../state/lanes.ts';
 import { createScenarioFromLogsAt, MAX_SCENARIO_SERVERS } from '../state/scenario.ts';

@@ -9,14 +9,14 @@ import type { AppState } from '../../../page/state/types.ts';
 import { drawLogEntry } from '../../../picture/figure/log-row.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { fillTemplate } from '../../../texts/text.ts';
-import { compareResultsBySeverity, type RaftDeviation } from '../model/own-raft/findings.ts';
-import { findStepOfTraceLine, getRaftTakeoverAction } from '../model/own-raft/recorded-run.ts';
 import {
   describeRaftDeviation,
   describeTraceDefect,
   formatTracedClusterName,
   summarizeTraceResult,
-} from '../say/own-raft.ts';
+} from '../describe/own-raft.ts';
+import { compareResultsBySeverity, type RaftDeviation } from '../model/own-raft/findings.ts';
+import { findStepOfTraceLine, getRaftTakeoverAction } from '../model/own-raft/recorded-run.ts';
 import { getOpenedTrace, openTraceAtLine } from '../state/opened-trace.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 

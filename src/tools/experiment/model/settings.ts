@@ -267,7 +267,7 @@ export function formatSettingValue(value: SettingValue): string {
   return typeof value === 'object' ? `${value[0]}..${value[1]}` : String(value);
 }
 
-/** Why an experiment cannot be run. src/tools/experiment/say.ts formats it for the user. */
+/** Why an experiment cannot be run. src/tools/experiment/describe.ts formats it for the user. */
 export type ExperimentError =
   | { readonly kind: 'unknownSetting'; readonly name: string; readonly meant: string | null }
   | { readonly kind: 'badNumber'; readonly name: string; readonly least: number; readonly most: number }

@@ -1,14 +1,15 @@
 import { useEffect, useState } from 'react';
+import { SelectField, TextField } from '../../../page/dialogs/fields.tsx';
+import { ValidationErrorList } from '../../../page/dialogs/modal-dialog.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
 import { appStore } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { SelectField, TextField } from '../../../page/windows/fields.tsx';
-import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';
+import { describeExperimentError, getSettingLabel } from '../describe.ts';
 import { MAX_EXPERIMENT_RUNS } from '../model/experiment.ts';
 import { DISSERTATION_FIGURE_NAMES } from '../model/figures.ts';
 import { EXPERIMENT_MEASURE_NAMES } from '../model/measures.ts';
@@ -18,7 +19,6 @@ import {
   listLinkSettingNames,
   NETWORK_PRESET_NAMES,
 } from '../model/settings.ts';
-import { describeExperimentError, getSettingLabel } from '../say.ts';
 import { clearExperiment, startExperiment, useExperimentState } from '../state/experiment-store.ts';
 import { type ExperimentTexts, getExperimentTexts } from '../texts/index.ts';
 import {

@@ -1,17 +1,18 @@
 import { type MouseEvent, useMemo, useState } from 'react';
+import { SelectField } from '../../../page/dialogs/fields.tsx';
+import { downloadFile, getCsvSeparator } from '../../../page/dialogs/save-file.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useElementSize } from '../../../page/shared/use-size.ts';
 import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { SelectField } from '../../../page/windows/fields.tsx';
-import { downloadFile, getCsvSeparator } from '../../../page/windows/save-file.ts';
 import { figureToSvg } from '../../../picture/figure/svg.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { svgTextToPng } from '../../../picture/marks/svg-file.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';
+import { describePreVoteComparison, describeTimeoutAdvice, describeTimeoutCost, getSettingLabel } from '../describe.ts';
 import {
   type Experiment,
   getExperimentRunScenario,
@@ -30,7 +31,6 @@ import {
 import { formatSettingValue } from '../model/settings.ts';
 import { type ElectionTimeoutAdvice, recommendElectionTimeout } from '../model/timeout-advice.ts';
 import { buildExperimentPlot, type ExperimentPlotData, type LinePlot, layOutEnlargedLinePlot } from '../plot.ts';
-import { describePreVoteComparison, describeTimeoutAdvice, describeTimeoutCost, getSettingLabel } from '../say.ts';
 import { type ExperimentProgress, stopExperiment } from '../state/experiment-store.ts';
 import { getExperimentTexts } from '../texts/index.ts';
 import {

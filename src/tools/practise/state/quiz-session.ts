@@ -10,6 +10,7 @@ import type { ScenarioOrigin } from '../../../page/state/types.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { listLanguages, loadMessages } from '../../../texts/index.ts';
+import { buildRandomQuestionTexts } from '../describe.ts';
 import { generateRandomQuestion } from '../model/random/generate.ts';
 import {
   buildRandomQuestionScenario,
@@ -18,7 +19,6 @@ import {
   RANDOM_QUESTION_KINDS,
   type RandomQuestionParams,
 } from '../model/random/question.ts';
-import { buildRandomQuestionTexts } from '../say.ts';
 import { getPractiseTexts } from '../texts/index.ts';
 
 /** Runs a quiz session: the questions of scenes, interleaved with and followed by randomly generated ones. */

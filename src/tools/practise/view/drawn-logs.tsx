@@ -1,25 +1,25 @@
 import { type SubmitEvent, useState } from 'react';
 import type { World } from '../../../engine/cluster/types.ts';
+import { SelectField, TextField } from '../../../page/dialogs/fields.tsx';
+import { ValidationErrorList } from '../../../page/dialogs/modal-dialog.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useWorldAtCursor } from '../../../page/state/hooks.ts';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { SelectField, TextField } from '../../../page/windows/fields.tsx';
-import { ValidationErrorList } from '../../../page/windows/modal-dialog.tsx';
 import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import type { HostNamer } from '../../../texts/types.ts';
+import { describeImpossibleLogs, describeTermPlan } from '../describe.ts';
 import { buildRunFromTermPlans } from '../model/possible/play-plan.ts';
 import {
   checkStateReachability,
   type DrawnClusterState,
   type ReachabilityResult,
 } from '../model/possible/reachability.ts';
-import { describeImpossibleLogs, describeTermPlan } from '../say.ts';
 import { getPractiseTexts, type PractiseTexts } from '../texts/index.ts';
 
 /** The form always uses default server names, regardless of the labels in the current run. */

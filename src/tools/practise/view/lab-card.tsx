@@ -1,8 +1,9 @@
-import '../../../page/windows/controls.css';
-import '../../../page/windows/dialogs.css';
+import '../../../page/dialogs/controls.css';
+import '../../../page/dialogs/dialogs.css';
 import { useEffect, useState } from 'react';
 import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
+import { SelectField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
 import { showRuleInSummary } from '../../../page/state/panels.ts';
@@ -11,7 +12,6 @@ import { restoreSession, serializeSession } from '../../../page/state/session.ts
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { SelectField } from '../../../page/windows/fields.tsx';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { findFirstManualEditStep } from '../../../run/timeline/edit.ts';
 import {

@@ -1,5 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { SelectField } from '../../../page/dialogs/fields.tsx';
+import { buildQuizItems } from '../../../page/dialogs/quiz-items.ts';
 import { type TextContext, useTextContext } from '../../../page/headline/headline-content.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
@@ -8,8 +10,6 @@ import { withLoadError } from '../../../page/state/resource-loading.ts';
 import { appStore } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { SelectField } from '../../../page/windows/fields.tsx';
-import { buildQuizItems } from '../../../page/windows/quiz-items.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';

@@ -1,6 +1,7 @@
 import './practise.css';
 import { useEffect, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
+import { TextField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
 import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
@@ -8,7 +9,6 @@ import { useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
 import { openRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
 import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
-import { TextField } from '../../../page/windows/fields.tsx';
 import {
   countMovesInBestSolution,
   createTaskScenarioWithMoves,

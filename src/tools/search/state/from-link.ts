@@ -5,7 +5,7 @@ import { claimToSearchGoal, type SearchGoal } from '../../../run/query/goal.ts';
 import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';
 import { serverCount } from '../../../run/scenario/types.ts';
 import { getMessages } from '../../../texts/index.ts';
-import { TWO_LEADERS_PROPERTY } from '../say.ts';
+import { TWO_LEADERS_PROPERTY } from '../describe.ts';
 import { openSearchPage } from './search-store.ts';
 
 const GOAL_BY_NAME: { readonly [name: string]: SearchGoal } = {

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
+import { SelectField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
@@ -10,16 +11,15 @@ import { closeRoute } from '../../../page/state/route.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
-import { SelectField } from '../../../page/windows/fields.tsx';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { getHostLabel } from '../../../run/scenario/types.ts';
-import { affectsLivenessOnly } from '../model/methods.ts';
 import {
   describeDecisiveEvent,
   describeExhaustiveCoverage,
   getFoundRunBranchName,
   TWO_LEADERS_PROPERTY,
-} from '../say.ts';
+} from '../describe.ts';
+import { affectsLivenessOnly } from '../model/methods.ts';
 import { countRandomSearchEvents, findBestFoundScenario, getElapsedSearchMs } from '../state/parallel-search.ts';
 import {
   beginSearch,

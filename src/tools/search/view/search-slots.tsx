@@ -11,10 +11,10 @@ import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 import type { BackgroundJobHandle } from '../../../runner/background-job.ts';
 import { fillTemplate } from '../../../texts/text.ts';
+import { describeProbabilityJump } from '../describe.ts';
 import type { ClientVisibleHarm } from '../model/moves.ts';
 import { findDecisiveStep, getRolloutHitRate } from '../model/outcome-probability.ts';
 import type { StepRolloutCounts } from '../model/search.ts';
-import { describeProbabilityJump } from '../say.ts';
 import { createSearchTask, openSearchPage, startSearchWorker } from '../state/search-store.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 

@@ -1,4 +1,4 @@
-import { formatListWithAnd } from '../../../texts/say/event-context.ts';
+import { formatListWithAnd } from '../../../texts/describe/event-context.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import {
   type ClusterLogReport,

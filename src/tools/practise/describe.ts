@@ -1,6 +1,6 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { majorityOf } from '../../raft/configuration.ts';
-import { formatHostList } from '../../texts/say/event-context.ts';
+import { formatHostList } from '../../texts/describe/event-context.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { TermPlan, UnreachableReason } from './model/possible/reachability.ts';

@@ -1,8 +1,8 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { searchPaletteItems } from '../../../src/page/dialogs/palette-dialog.tsx';
 import { openDialog } from '../../../src/page/state/open-dialog.ts';
-import { searchPaletteItems } from '../../../src/page/windows/palette-dialog.tsx';
 import { en } from '../../../src/texts/en/index.ts';
 import {
   app,
