@@ -42,7 +42,10 @@ interface FrameMessage {
   readonly text?: string;
 }
 
-/** This file is built three times, because a module, a classic script and a bundle each locate the page differently. */
+/**
+ * How this build is loaded. The file is built three times, because a module, a classic script and a bundle each locate
+ * Raftlight's page differently.
+ */
 declare const USED_AS: 'module' | 'script' | 'bundled';
 
 /** `document.currentScript` is available only during a script's initial execution. */
@@ -62,8 +65,8 @@ async function getDefaultPageUrl(): Promise<string> {
 }
 
 /**
- * The iframe's name. It lets the host page detect that it was served in place of Raftlight, as a site's fallback for
- * unknown URLs.
+ * The iframe's name. Some sites answer unknown URLs with their own page, which then loads inside the iframe instead of
+ * Raftlight. A `<raft-light>` on that page detects this by its window's name.
  */
 const FRAME_NAME = 'raft-light';
 /**
@@ -104,7 +107,10 @@ export class RaftLight extends Element {
   private opening: readonly object[] = [];
   /** Commands issued before the iframe was ready. Null once it is. */
   private waiting: FrameMessage[] | null = [];
-  /** The calls that were sent right after `opening`. They are lost with the frame if the page refuses the scenario. */
+  /**
+   * The commands sent right after those in `opening`. If the scenario is refused, the iframe is discarded, so they are
+   * kept to be queued again.
+   */
   private sentAtStart: readonly FrameMessage[] = [];
   /** Whether the frame is empty because its scene or scenario could not be opened. Only `open()` can fill it again. */
   private hasFailed = false;

@@ -31,7 +31,7 @@ export async function loadMessages(language: Language): Promise<void> {
     import(`./${language}/index.ts`) as Promise<{ readonly messages: Messages }>,
     SCENE_TRANSLATIONS[language]?.raft(),
   ]);
-  // The table is loaded for every lazy component, and the translations need merging only once.
+  // Merge the scene translations only on the first call. Every lazy component calls this function.
   if (tables[language] !== messages) Object.assign(messages.sayings, translations?.scenes);
   tables[language] = messages;
 }

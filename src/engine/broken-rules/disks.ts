@@ -18,7 +18,7 @@ export const BROKEN_DISK_RULES = {
     falls: ['matchIndexIsTrue', 'committedIsDurable', 'leaderCompleteness', 'stateMachineSafety'],
     restarts: (restart) => (id, disk) => {
       const { log, configurationIndex } = disk;
-      // Never drop a configuration entry, so that only the log is wrong.
+      // Never drop a configuration entry: this broken rule should damage the log, but leave the membership intact.
       const isLost = log.lastIndex > Math.max(log.baseIndex, configurationIndex);
       return restart(id, isLost ? { ...disk, log: log.truncateFrom(log.lastIndex) } : disk);
     },

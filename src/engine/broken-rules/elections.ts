@@ -268,7 +268,8 @@ export const BROKEN_ELECTION_RULES = {
       rewriteOutgoing('PreVoteResponse', (response, { currentTerm }) =>
         response.voteGranted ? { ...response, term: currentTerm } : response,
       )(
-        // The pre-candidate treats it as the response to a request of that same term.
+        // Raft expects a grant to name the requested term, one above the pre-candidate's own. Add one on receipt, so
+        // that the pre-candidate counts a grant that names its current term.
         rewriteIncoming('PreVoteResponse', (response) =>
           response.voteGranted ? { ...response, term: response.term + 1 } : response,
         )(step, protocol),

@@ -19,7 +19,7 @@ export function forceAnswer(answer: boolean): Omit<BrokenRule, 'breaks'> {
     decides: {
       voteRule: () => answer,
       logMatchingCheck: () => answer,
-      // The forced answer does not apply to earlier entries that a majority already stores.
+      // Force the answer only from the acknowledged index on. For earlier entries, Raft's own decision stands.
       commitRule: ({ index }, { input }, commits) =>
         index >= (acknowledgedIndex(input) ?? Infinity) ? answer : commits,
     },

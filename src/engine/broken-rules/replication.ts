@@ -132,7 +132,7 @@ export const BROKEN_REPLICATION_RULES = {
       const outcome = step(before, input, config);
       const { log, commitIndex, configurationIndex } = before;
       const appends = input.type === 'CommandReceived' && outcome.server.log !== log;
-      // Never overwrite a configuration entry, so that only the log is wrong.
+      // Never overwrite a configuration entry: this broken rule should damage the log, but leave the membership intact.
       if (!appends || log.lastIndex <= Math.max(commitIndex, configurationIndex)) return outcome;
       const shorten = beforeEachStep((turn) => replaceLog(turn, log.truncateFrom(log.lastIndex), log.lastIndex));
       return shorten(step, protocol)(before, input, config);

@@ -291,8 +291,8 @@ export function listActiveClauses(event: TraceEvent, step: readonly TraceEvent[]
 export function findClauseForRule(rule: string, boxes: readonly ClauseBox[]): ClauseId | null {
   const shown = boxes.flatMap(({ clauses }) => clauses);
   const rulePosition = (id: ClauseId): number => (CLAUSES[id].rules as readonly string[]).indexOf(rule);
-  // Prefer clauses that list the rule early. Clauses of the state box come last, because they only name the variables
-  // that rules use.
+  // Prefer clauses that list the rule early. The summary's box of state variables ranks last, because its clauses only
+  // name the variables that rules use.
   const ranked = shown
     .filter((id) => rulePosition(id) >= 0)
     .sort((a, b) => rank(a) - rank(b) || rulePosition(a) - rulePosition(b));

@@ -121,8 +121,8 @@ export function retryAfterDeadline<C extends PendingCall>(turn: CallContext, cal
 }
 
 /**
- * Returns whether a refusal or redirect comes from the server that the client is waiting for. Any other one is late or
- * duplicated, and acting on it would send the command twice or report an appended command as failed.
+ * Returns whether a refusal or redirect comes from the server that the client is waiting for. One from any other server
+ * is late or duplicated, and acting on it would send the command twice or report an appended command as failed.
  */
 export function isFromCurrentAttempt(call: PendingCall, from: ServerId): boolean {
   return from === call.server && !call.resting;

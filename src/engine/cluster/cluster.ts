@@ -88,8 +88,8 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
       spec.electionTimeout,
       spec.heartbeatUs,
     );
-  // Indexed by server id. Servers without overrides share one context, which is also at index 0 for servers that join
-  // later.
+  // Creates the contexts in an array indexed by server id. Servers without overrides share one context, which is also
+  // stored at index 0 for servers that join later.
   const createContexts = (explain: boolean): readonly ServerContext[] => {
     const common = createContext(0, explain);
     return Array.from({ length: spec.servers + 1 }, (_, id) =>
@@ -127,7 +127,8 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     blankDisk: (address) => {
       if (address > CLIENT_ADDRESS_BASE) return null;
       const blank = createBlankDisk(spec, address);
-      // A server cannot distinguish a new disk from a wiped one.
+      // With `catchUpBeforeVote`, even a new server must catch up before it votes: it cannot tell its empty disk from a
+      // wiped one.
       return getServerRaftConfig(spec, address, false).catchUpBeforeVote
         ? { ...blank, mayVote: 'onceCaughtUp' }
         : blank;
@@ -203,8 +204,8 @@ export function getSpecLink(spec: ClusterSpec, from: number, to: number): Networ
 }
 
 /**
- * Replaces the `LEADER_PLACEHOLDER` placeholder in an action with the current leader. Returns null if the action needs
- * a leader and there is none.
+ * Replaces `LEADER_PLACEHOLDER` in an action with the current leader. Returns null if the action needs a leader and
+ * there is none.
  */
 function resolveLeaderPlaceholder(action: ClusterAction, hosts: World['hosts']): ClusterAction | null {
   if (!usesLeaderPlaceholder(action)) return action;
@@ -240,10 +241,7 @@ function usesLeaderPlaceholder(action: ClusterAction): boolean {
   return 'server' in action && action.server === LEADER_PLACEHOLDER;
 }
 
-/**
- * Moves the leader into the group that contains the `LEADER_PLACEHOLDER` placeholder, even if another group lists it by
- * name.
- */
+/** Moves the leader into the group that contains `LEADER_PLACEHOLDER`, even if another group lists it by name. */
 function resolveLeaderInGroups(
   groups: readonly (readonly Address[])[],
   leader: Address,
@@ -269,7 +267,7 @@ export function exceedsRunLimits(run: ClusterRun): boolean {
 
 /** Large worlds are checkpointed less often, so that memory grows linearly with the run instead of quadratically. */
 export function isWorthCheckpointing(run: ClusterRun, last: World): boolean {
-  // A world also stores a match counter for each event-triggered action.
+  // A checkpoint's size is its in-flight messages and writes, plus one match counter per event-triggered action.
   return countInFlight(run) + last.actionsDone.matches.length <= ITEMS_PER_STEP * (run.step - last.step);
 }
 

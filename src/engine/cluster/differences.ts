@@ -150,7 +150,7 @@ function byRequest(operations: LazyJson | undefined): LazyRecord {
   return Object.fromEntries(list.map(({ request, operation }) => [request, operation]));
 }
 
-/** Messages are compared by name only: a message is either in flight or not. */
+/** Keys the messages by name and ignores their contents, so that a difference only says whether one is in flight. */
 function byName(messages: LazyJson | undefined): LazyRecord {
   const list = (messages ?? []) as readonly { readonly name: string; readonly type: string }[];
   return Object.fromEntries(list.map(({ name, type }) => [name, type]));

@@ -107,7 +107,10 @@ function stepRaft(member: ServerMember, raftInput: Input, input: ClusterInput, c
   return work.snapshotIndex === 0 ? done : takeSnapshot(done, work.snapshotIndex, input, context);
 }
 
-/** Lets Raft act immediately on any majority in a state that was set by the scenario or by a user's edit. */
+/**
+ * Lets Raft act immediately on a majority of votes or acknowledgements that no message brought about, because the
+ * scenario's initial state or a user's edit put it there.
+ */
 function checkGivenMajority(done: ServerOutcome, input: ClusterInput, context: ServerContext): ServerOutcome {
   if (done.state.raft.role === 'follower') return done;
   return mergeOutcomes(done, stepRaft(done.state, { type: 'StateGiven', localUs: input.localUs }, input, context));
@@ -150,7 +153,7 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
     case 'Received': {
       const { from, message } = input;
       if (message.type === 'ClientResponse') return null;
-      // Lesson protocols never share a run with Raft, so every other message is a Raft message.
+      // The cast to a Raft message is safe, because a run never mixes Raft with a lesson protocol.
       if (!isRequestFromClient(message)) return { type: 'MessageReceived', from, message: message as Message, localUs };
       if (message.type === 'ClientRequest' && message.read !== undefined) {
         return createReadInput(message, message.read, from, localUs);

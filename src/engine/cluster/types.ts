@@ -204,7 +204,7 @@ export class MutableClient {
   finished: List<FinishedOperation>;
   /** The number of requests made so far. Requests are numbered from 1. */
   requestCount: number;
-  /** The highest index that the client has seen applied. 0 if no switch needs it. */
+  /** The highest index that the client has seen applied. Stays 0 unless `monotonicReads` is on. */
   seenIndex: number;
   /** The id of the client's latest session, or 0 if it never had one. */
   session: number;

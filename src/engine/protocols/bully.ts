@@ -77,7 +77,7 @@ export function bullyElectionProtocol(setting: LessonSetting): LessonProtocol {
     Received: (turn, { from, message }) => receive(turn, from, message.name),
     TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? coordinate(turn) : holdElection(turn)),
     Told: holdElection,
-    // No election at the start of the run; a process that starts later has restarted after a crash.
+    // Hold an election only on a restart after a crash, not when all processes start at step 0.
     Started: (turn, { step }) => (step === 0 ? undefined : holdElection(turn)),
   });
 }

@@ -136,7 +136,8 @@ class FileSearchRules {
     if (owners.length > 0) turn.note(hasFile ? 'hasFile' : 'findsInIndex', { owners, to: from });
     else if (others.length > 0) turn.note('asksNeighbours', { asked: others });
     else turn.note(neighbours.length === 0 ? 'findsNothingInIndex' : 'endsQuestion', { from });
-    // Only a central index knows that nobody has the file.
+    // Send an empty answer only from a hub without neighbours: it is a central index, so it knows that nobody has the
+    // file.
     if (owners.length > 0 || neighbours.length === 0) this.answer(turn, question, owners);
     turn.sendToAll(others, 'QUERY', { question, hops: hops - 1 });
   }

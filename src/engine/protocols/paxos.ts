@@ -55,7 +55,7 @@ export function paxosProtocol(setting: LessonSetting): LessonProtocol {
   return defineLessonProtocol<PaxosState, PaxosTurn>({
     turn: (self, nowUs) => new PaxosTurn(self, nowUs, setting),
     fresh: () => INITIAL_STATE,
-    // The highest number is kept so that no proposer uses a number twice.
+    // Even the forgetful process persists `highest`, so that no proposer uses a proposal number twice.
     onDisk: ({ promised, accepted, highest }, address) =>
       address === forgetful ? { highest } : { promised, accepted, highest },
     Received: (turn, { from, message: { name, values } }) => turn.handleMessage(from, name, values),

@@ -35,7 +35,7 @@ export function ringElectionProtocol(setting: LessonSetting): LessonProtocol {
     TimerFired: (turn) => turn.handleTimeouts(),
     Told: (turn) => turn.startList(),
     Started: (turn, { step }) => {
-      // No election at the start of the run; a process that starts later has restarted and knows no coordinator.
+      // Start an election only on a restart, when the process knows no coordinator, and not when all start at step 0.
       if (step === 0) return;
       turn.accept(null);
       turn.startList();

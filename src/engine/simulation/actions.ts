@@ -221,7 +221,8 @@ function resume<State, Disk, Message, Note, Order>(
   const host = sim.host(server);
   sim.emit(server, { type: 'Resumed' }, []);
   sim.timers.resume(sim.timerIndex(server, 0), host);
-  // The queue and the host identify a write by reference, so both must get the same new object.
+  // Pending writes are copied with a new due time below. The queue and the host identify a write by reference, so both
+  // must get the same copy.
   let { writes } = host;
   for (const item of host.inbox) {
     const due =

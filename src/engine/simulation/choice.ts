@@ -43,7 +43,7 @@ function timerDueTime<State, Disk, Message, Note, Order>(
   if (dueUs !== Infinity) return dueUs;
   const { clock, frozen, paused } = sim.host(server);
   const remainingUs = sim.timers.parkedUs[index] ?? -1;
-  // A paused host's timers are parked too, but they cannot be chosen.
+  // Of the timers that are not running, only a frozen one can be chosen, and not while its host is paused.
   if (remainingUs < 0 || paused || frozen[timer] !== true) return null;
   return localToVirtualTime(clock, readClockAt(clock, nowUs) + remainingUs);
 }

@@ -110,9 +110,10 @@ export function computeEventCauses<Fact>(
 }
 
 /**
- * Scans back only to the previous event of the same category, which has the same cause, because a server that catches
- * up applies thousands of entries in one step. A Started event counts as a host's first event, since only the start of
- * a run involves several hosts.
+ * Returns the index of the event in this step that causes `fact`: the last decision for a message, timer or write, and
+ * otherwise the first event. The backward scan ends at the previous event of the same category and reuses its cause,
+ * because a server that catches up applies thousands of entries in one step. It also ends at a Started event, because
+ * step 0 starts several hosts and each one's events begin there.
  */
 function findCauseInStep<Fact>(events: readonly SimTraceEvent<Fact>[], fact: Fact): number {
   const followsDecision = DECISION_EFFECT_TYPES.includes(typeOf(fact));

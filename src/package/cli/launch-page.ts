@@ -1,4 +1,7 @@
-/** The update normally takes a second or two. If it never ends, the page opens anyway. */
+/**
+ * How long to wait for the service worker and the HTTP cache to update, which normally takes a second or two. After
+ * this time the page opens anyway.
+ */
 const UPDATE_TIMEOUT_MS = 20_000;
 
 /**

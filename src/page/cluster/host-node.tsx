@@ -28,7 +28,7 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts }: P
   const { ring, order } = setting.scene;
   const { label, disc, marks, timer } = draw(host, setting);
   const kind = disc === null ? 'client' : 'server';
-  // Do not animate the role that a server has when it first appears.
+  // Track whether the role has changed since mounting, so that only changes are animated and the initial role is not.
   const [firstDisc, setFirstDisc] = useState<typeof disc | 'changed'>(disc);
   if (firstDisc !== disc && firstDisc !== 'changed') setFirstDisc('changed');
   const currentBet = useStore(leaderBetStore);

@@ -22,7 +22,7 @@ export function ModalDialog(props: {
     const element = dialog.current;
     if (element === null) return;
     element.showModal();
-    // By default the browser would focus the close button, which comes first.
+    // Focus the first useful control. By default the browser would focus the close button, which comes first.
     const first = element.querySelector<HTMLElement>(
       'form :is(input, select), .palette-input, .scene, [data-first] :is(button, select)',
     );

@@ -22,7 +22,10 @@ import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../timeline-bar/timeline-b
 import { ModalDialog } from './modal-dialog.tsx';
 
 const MAX_RESULTS = 60;
-/** Items that leave an open route page alone. All others close it, because their effect is shown in the picture. */
+/**
+ * Ids of the items that keep a route page (such as Learn) open. All other items close it, because their effect shows in
+ * the cluster view that it covers.
+ */
 const ROUTE_INDEPENDENT_IDS = /^(scene|broken|0\.(theme|language|help|share|search))/;
 
 /** The command palette: searches actions, scenes, jumps and event numbers by name. */

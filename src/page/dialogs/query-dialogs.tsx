@@ -96,7 +96,8 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
     if (parsed === null || 'problem' in parsed || refusal !== null) return;
     onAdd(parsed.query);
     setSource('');
-    // The button is about to be disabled, and a disabled button swallows key presses, including Escape.
+    // Move the focus to the input: the submit button is about to be disabled, and a disabled button swallows key
+    // presses, including Escape.
     input.current?.focus();
   };
   const applyCompletion = (word: string): void => {

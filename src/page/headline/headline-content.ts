@@ -81,7 +81,8 @@ export interface HeadlineContent {
 
 /**
  * Builds the headline and lets tools modify it. During playback it names the leader, because a stop's text holds only
- * at that stop and events pass too quickly to read. Lessons have no leader, so they describe the event at `paced`.
+ * at that stop and events pass too quickly to read. Lesson protocols have no leader, so for them it describes the event
+ * at `paced`, a throttled step that changes slowly enough to read.
  */
 export function buildHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
   return getTools().reduce(

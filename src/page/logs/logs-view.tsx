@@ -76,14 +76,20 @@ const getMentionedDetails = weakMemoize(({ text, question, because }: StopJson) 
   };
 });
 
-/** A detail is shown at the stop that mentions it, or throughout if at least a third of the scene's stops do. */
+/**
+ * Returns whether a scene's narration calls for this detail in the log view: at a stop that mentions it, or throughout
+ * if at least a third of the stops do.
+ */
 function sceneMentions(state: AppState, marks: 'hasState' | 'hasProgress'): boolean {
   const { beats = [] } = state.scenario;
   const mentioning = beats.filter((beat) => getMentionedDetails(beat)[marks]);
   return mentioning.some((beat) => 3 * mentioning.length >= beats.length || beat === getLastReachedStop(state));
 }
 
-/** True outside the tutorial and presentation mode, if no scene is open or the Details or Events panel is. */
+/**
+ * Returns whether the user is exploring the run rather than following a narration: no scene is open, or the Details or
+ * Events panel is. Always false in the tutorial and in presentation mode.
+ */
 function useIsDebugging(): boolean {
   const { chosen, latest } = useStore(panelOverridesStore);
   const persisted = useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
@@ -99,8 +105,8 @@ function useLogViewOptions(isDebugging: boolean, height: number): LogViewOptions
   const scenario = useAppState((state) => state.scenario);
   const playing = useAppState((state) => state.playing);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
-  // In a short container, the leader's indexes would crowd out the entries, so show them only once a server is
-  // selected.
+  // In a short container, the nextIndex and matchIndex markers would crowd out the entries, so show them only once a
+  // server is selected.
   const wantsProgress = isDebugging && (selected !== null || height >= listLogRows(drawn.world).length * 42 + 80);
   return {
     ...drawn,

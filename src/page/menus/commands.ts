@@ -281,7 +281,7 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     item('undo', () => store.undo(), store.undoStack.length > 0 ? null : why.nothingToUndo, 'Ctrl Z'),
     item('redo', () => store.redo(), store.redoStack.length > 0 ? null : why.nothingToRedo, 'Ctrl Y'),
     item('startAgain', () => store.openScenario(store.scenario, store.source), replayBlockedReason(context)),
-    // The settings, like the variables in watches and properties, apply only to Raft and not to lessons.
+    // The settings dialog configures Raft, so it is not offered for lesson protocols.
     ...(isLesson ? [] : [open('settings', replayBlockedReason(context))]),
     item('present', () => startPresenting('stage'), null, 'F'),
     item('summary', () => openPanel('rules'), null, 'S'),

@@ -175,7 +175,8 @@ function useMenuPlacement(
     element.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - width - MARGIN))}px`;
     element.style.top = `${Math.max(MARGIN, Math.min(y, innerHeight - height - MARGIN))}px`;
     const first = element.querySelector<HTMLElement>('[aria-current="true"]') ?? element.querySelector('.menu-item');
-    // After a click, focus the menu rather than an item. Otherwise Space would crash a server instead of playing.
+    // After a click, focus the menu rather than its first item. Otherwise Space would run that item, such as "Crash",
+    // instead of resuming playback.
     (isSmall && opener === null && path.length === 0 ? element : first)?.focus();
   }, [request, isSmall, path]);
   useEffect(() => {

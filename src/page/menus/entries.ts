@@ -88,12 +88,14 @@ export function buildMenuEntries(
     const parts = MAIN_MENU_SECTIONS.flatMap(([part, slots]) =>
       take(slots).map((entry, index) => (index === 0 ? { ...entry, heading: menus.headings[part] } : entry)),
     );
-    // A phone has no space for both the navigation and the class entry, and classes are not hosted from phones.
+    // On a phone, the navigation links take the place of the entry for hosting a class. There is no space for both, and
+    // classes are not hosted from phones.
     return hasPlaces ? [...take(['places']), ...parts.filter(({ id }) => id !== 'class')] : parts;
   }
   const layout = LAYOUTS[target.kind];
   const small = take(layout?.small ?? []);
-  // The remaining cluster commands are available in the main menu, in a panel or through the navigation links.
+  // Append all unlisted commands, except for the cluster: its others are available in the main menu, in a panel or
+  // through the navigation links.
   const more = [...take(layout?.more ?? []), ...(target.kind === 'cluster' ? [] : take())];
   const full = limitEntries(MAX_FULL_ENTRIES, [...small, ...more], context);
   if (!isSmall || (full.length <= MAX_COMPACT_ENTRIES && more.length <= 1)) return full;

@@ -25,11 +25,11 @@ export default function ProcessesView() {
   const isCompared = useAppState(shouldShowFileSystemComparison);
   const asking = useAppState(isAwaitingAnswer);
   const isPresenting = useAppState(isPresentationMode);
-  // Clocks keep running between events.
+  // While paused, use the cursor's exact time, because the processes' clocks keep running between events.
   const atUs = useAppState((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
   const { hosts, clocks, columns } = buildProcessTable({ timeline, step, atUs, name, text });
-  // Minor columns are hidden first: pending requests and, beside finger tables, the neighbours that the ring already
-  // shows.
+  // The columns to hide first when space is short: pending requests and answers and, if Chord's finger tables are
+  // shown, the neighbours, which the ring already shows.
   const { pending, answers, fingers, successors, predecessor, accepted } = text.lessonTexts.fields;
   const minor: string[] = [
     pending,

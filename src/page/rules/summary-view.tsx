@@ -41,7 +41,8 @@ export default function RaftSummaryView() {
   const [open, setOpen] = useState<ClauseId | null>(null);
   const [chosen, setChosen] = useState<ClauseId | null>(null);
   const { raft } = timeline.spec;
-  // A disabled mechanism can still be triggered manually. Its box appears once one of its clauses has been counted.
+  // An extension that is switched off can still be triggered by hand, so its box is also shown once one of its clauses
+  // has applied in the run.
   const usedClauses = CLAUSE_IDS.filter((id) => tally.count(id) > 0).join();
   const boxes = useMemo(() => listClauseBoxes(raft, (id) => usedClauses.split(',').includes(id)), [raft, usedClauses]);
   if (asked !== answered) {
@@ -145,7 +146,10 @@ interface HighlightedClauses {
   readonly all: ReadonlySet<ClauseId>;
 }
 
-/** Returns the clauses applied in a step. A state clause is never `first`, since state changes only through rules. */
+/**
+ * Returns the clauses applied in a step. A clause that only describes state variables is never `first`, because they
+ * change only through some other clause.
+ */
 function getHighlightedClauses(timeline: Timeline, step: number): HighlightedClauses {
   const events = timeline.eventsOf(step);
   const all = new Set(events.flatMap((event) => listActiveClauses(event, events)));

@@ -18,7 +18,7 @@ export function getCausalCones(timeline: Timeline, step: number): CausalCones | 
   const cached = cache.get(timeline)?.get(step);
   if (cached?.steps === steps) return cached.cones;
   const cones = computeCausalCones(index, step, timeline.worldAt(step).hosts.length);
-  // Two entries are enough: the selected event and the current one.
+  // Keep only two cache entries per timeline, which is enough for the selected event and the current one.
   const recent = new Map([...(cache.get(timeline) ?? [])].slice(-1));
   cache.set(timeline, recent.set(step, { steps, cones }));
   return cones;

@@ -45,10 +45,10 @@ function followCursor(kind: ViewKind) {
   let displayed = readCursor(appStore.getState());
   const hasMoved = (state: AppState): boolean =>
     currentTimeline(state) !== displayed.timeline || state.cursor.step !== displayed.step;
-  // Growth during a long-running task is shown when the task ends.
+  // New steps in the timeline also need a render, but during a long-running task that waits until the task ends.
   const isOutdated = (state: AppState): boolean =>
     hasMoved(state) || (state.progress === null && displayed.timeline.steps !== displayed.steps);
-  /** Null means synchronously. */
+  /** Returns how long to wait before the next render, or null to render synchronously. */
   const getDelayMs = (state: AppState): number | null => {
     if (currentTimeline(state) !== displayed.timeline) return null;
     if (state.playing) return PLAYBACK_INTERVAL_MS[kind];

@@ -19,7 +19,7 @@ export function lazyComponent<P extends object>(
   let Loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;
   const loadAll = async (): Promise<void> => {
-    // The texts of simulator components are in the initial message table.
+    // Components of the 'simulator' resource use only the texts in the initial bundle. Others need the full table.
     const messages = resource === 'simulator' ? null : loadMessages(appStore.getState().language);
     const [module] = await Promise.all([load(), messages, loadEngine()]);
     Loaded = module.default;

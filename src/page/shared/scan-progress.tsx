@@ -31,7 +31,7 @@ export interface ScanProgress {
 /** Advances scans to a step in time slices, so that the page stays responsive. */
 export function useScans(scans: readonly IncrementalScan[], step: number): ScanProgress {
   const [isStopped, setStopped] = useState(false);
-  // A backlog of a few batches is scanned during render.
+  // Catch up synchronously during render if a scan is only a few batches behind.
   for (const scan of scans) if (!isStopped && step - scan.step <= 4 * scan.batchSize) scan.scanTo(step);
   const behind = scans.find((scan) => scan.step < step);
   const minStep = Math.min(step, ...scans.map((scan) => scan.step));

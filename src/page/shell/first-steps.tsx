@@ -54,11 +54,12 @@ export default function FirstVisitTutorial() {
   const { phase, leader, other, first, voters = [], ...numbers } = tutorial;
   const isAsking = useAppState((state) => isLeaderBetOpen(state, currentBet)) && leader !== undefined;
   const favourite = useAppState((state) => getPredictedLeader(state, currentBet));
-  // Stay slow at step 0, which is displayed while a slow link loads. The linked run would inherit a faster speed.
+  // Never speed up at step 0. It is displayed while a link is still loading, and the linked run would inherit the
+  // faster speed.
   useAutomaticSpeed(step === 0 ? READING_SPEED : (SPEED_BY_PHASE[phase] ?? READING_SPEED));
   const nameOf = (who: number | undefined): string => (who === undefined ? '' : name(who));
   const names = { leader: nameOf(leader), other: nameOf(other), first: nameOf(first) };
-  // The first use of Intl.ListFormat loads locale data, which should not delay the first click.
+  // Skip Intl.ListFormat while there are no voters: its first use loads locale data and would delay the first click.
   const voted = voters.length === 0 ? '' : new Intl.ListFormat(language).format(voters.map(name));
   const outcome = leader === undefined ? 'placed' : leader === favourite ? 'won' : 'lost';
   return (

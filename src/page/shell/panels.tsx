@@ -131,7 +131,8 @@ export function usePanelSlots(layout: ScreenLayout): readonly (readonly View[])[
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((panel) => panel !== main);
   if (layout === 'phone' || layout === 'sideways') return [[main, ...(isPage ? offered : beside)]];
-  // The rules summary needs the full height.
+  // The rules summary needs the full height, so it shares one tabbed slot with the other panel instead of being
+  // stacked.
   if (beside.length === 2 && beside.includes('rules')) return [[main], beside];
   const tabGroups = (beside.length > 2 ? TAB_GROUPS[layout] : undefined) ?? beside.map((panel) => [panel]);
   const slots = tabGroups.map((panels) => panels.filter((panel) => beside.includes(panel)));
@@ -170,7 +171,8 @@ interface SlotProps {
 
 /** A region that shows one of its views at a time. */
 export function PanelSlot({ views, isMain = false }: SlotProps) {
-  // In a long run, the content mounts in an interruptible render. During playback that render would rarely finish.
+  // In a long run, defer mounting the content to an interruptible render. Not during playback, whose updates would keep
+  // interrupting it.
   const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong());
   const active = useActiveView(views);
   const title = useTitles()[active];

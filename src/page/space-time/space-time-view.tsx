@@ -69,7 +69,8 @@ function useDiagram(size: Size) {
   const name = useHostNamer();
   const stamps = useTimestampMode();
   const paced = useDisplayedStep();
-  // During playback, an overlay hides the future instead, because it can move on every frame.
+  // The time at which the drawing ends, or null to draw the whole run. During playback it is null and an overlay hides
+  // the future, because an overlay can move on every frame without a redraw.
   const nowUs = useAppState((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
   const svg = useRef<SVGSVGElement>(null);
   const addresses = listLaneAddresses(paced);

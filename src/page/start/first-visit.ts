@@ -27,7 +27,7 @@ export function waitForFirstClickWindow(isReady: Promise<unknown>): Promise<void
       ({ target }) => target instanceof Element && !target.closest('[data-server]') && end(),
     );
     void isReady.then(() => requestAnimationFrame(() => setTimeout(end, FIRST_CLICK_WINDOW_MS)));
-    // A tab in the background gets no frames.
+    // Do not wait in a background tab, where the animation frame requested above would never fire.
     if (document.hidden) end();
   });
 }
@@ -50,8 +50,8 @@ const ENGINE_ACTIONS = [
  */
 export async function handOverToEngine(): Promise<void> {
   const actions = appStore.getState();
-  // After a failed load, a panel may load the engine first. Switch immediately, since it cannot show the recorded
-  // start.
+  // Switch in a listener, because after a failed load it may be a panel that loads the engine first. That panel cannot
+  // render the prerecorded run, so the switch must be immediate.
   const ready = new Promise<void>((resolve) => {
     onEngineLoaded(() => {
       appStore.setState(Object.fromEntries(ENGINE_ACTIONS.map((name) => [name, actions[name]])));

@@ -22,7 +22,7 @@ const UPDATE_CHECK_TIMEOUT_MS = 5000;
  */
 export async function reloadIfOutdated(): Promise<boolean> {
   try {
-    // A page without a controller came from the network.
+    // If no service worker controls the page, it came from the network and is up to date.
     if (navigator.serviceWorker.controller === null) return false;
     const registration = await navigator.serviceWorker.ready;
     const timeout = new Promise((resolve) => setTimeout(resolve, UPDATE_CHECK_TIMEOUT_MS));

@@ -56,7 +56,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     // For a long run, build the link in a separate task from the one that renders the page.
     routeStore.subscribe(() => update(isRunLong(appStore.getState()) ? 1 : 0));
     appStore.subscribe((now, before) => {
-      // Close the route page when the user changes the run from it, through the menu or with a file.
+      // Close the route page (such as Learn) when the user changes the run behind it, through the menu or with a file.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
       if (isChanged && entry.opening === null) closeRoute();
       update(URL_UPDATE_DELAY_MS);
@@ -114,7 +114,8 @@ function canKeepRun(route: RouteLocation | null, state: EntryState | null): bool
 async function sync(entry: CurrentEntry): Promise<void> {
   const fallbackBranches = entry.opening?.fallbackBranches ?? null;
   if (fallbackBranches !== null && fallbackBranches !== appStore.getState().branches) {
-    // The user has moved on. That gets a new entry, and "back" returns to the link that failed to load.
+    // The user has changed the run since a link failed to load. Give up on that link and push a new history entry, so
+    // that "back" returns to it.
     entry.opening = null;
     entry.shown = 'nothing';
     retryFailedLoads();
@@ -148,7 +149,8 @@ async function buildCursorHash(): Promise<string> {
   const state = appStore.getState();
   if (state.firstVisit && currentTimeline(state).spec.actions.length === 0) return '#/';
   const hash = await buildLinkHash(isEmbedded(state) ? state.view : getPlaylistLinkView(state));
-  // The link of a recorded run names a route that is not displayed, so do not use it.
+  // Fall back to `#/` if the link is too long, or if it names a route that is not displayed, as the link of a recorded
+  // run does.
   return parseRouteHash(hash) !== null || isLinkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
 }
 
@@ -233,7 +235,8 @@ function loadUnloadState(): EntryState | null {
 }
 
 /**
- * Returns whether the saved session is more than an untouched first visit. A run too long for a link has the same URL.
+ * Returns whether the saved session is more than an untouched first visit. The URL cannot tell, because it is also `#/`
+ * for a run that is too long for a link.
  */
 function hasUserProgress(saved: EntryState | null): boolean {
   const { firstVisit, branches = [] } = (saved?.raftlight ?? {}) as Partial<SerializedSession>;
@@ -278,9 +281,9 @@ function parseEntryState(data: unknown): EntryState | null {
 
 async function openFresh(hash: string, startFresh: () => void): Promise<void> {
   const wasPresenting = ['stage', 'speaker'].includes(appStore.getState().view.mode ?? '');
-  // A route such as `#/learn` names no run, so the default run is opened behind its page.
+  // A route such as `#/learn` names no run, so open the default run, which shows when the user leaves that page.
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/');
-  // Never settles during the reload, so that the address keeps the link.
+  // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
   if (!['fine', 'differs', 'written'].includes(outcome.kind)) startFresh();
   if (outcome.kind !== 'home') await loadMessages(appStore.getState().language);

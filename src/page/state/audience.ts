@@ -53,7 +53,8 @@ export function syncPresentationWindows(): () => void {
   const scheduleBroadcast = (): void => {
     timer ??= setTimeout(broadcast, BATCH_DELAY_MS);
   };
-  // Until its first message, the audience window shows a different scene, which it must not push to the speaker.
+  // Until it receives its first message, the audience window shows an unrelated scene, which it must not broadcast to
+  // the speaker's window.
   let isSynced = isSpeaker;
   const lead = (): void => {
     leads = isSpeaker || (isSynced && !overlayStore.getState().frozen);

@@ -62,7 +62,8 @@ export function applyActionsAtCursor(
     return { ...snapshot, branches, cursor };
   }
   const name = getBranchName(snapshot.branches.length + 1);
-  // Drop stops after later steps, whose numbers refer to different events on the new branch.
+  // Drop the stops that are placed after a later step, because step numbers from here on mean different events on the
+  // new branch.
   const beats = isScene ? [] : snapshot.scenario.beats?.filter(({ afterStep = 0 }) => afterStep <= step);
   return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, beats);
 }

@@ -11,7 +11,7 @@ export interface PrerecordedRunStart {
   /** The time, server, kind and marks of each step. */
   readonly steps: readonly (readonly [atUs: number, server: number | null, kind: number, marks: number])[];
   readonly termChanges: readonly TermChange[];
-  /** Disabled switches are omitted. That means the same, and makes the initial bundle smaller. */
+  /** The settings that the first render needs. Switches that are off are omitted, to keep the initial bundle small. */
   readonly spec: {
     readonly electionTimeout: ClusterSpec['electionTimeout'];
     readonly raft: Partial<ClusterSpec['raft']>;

@@ -6,7 +6,10 @@ import type { SceneLink } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 
-/** Links to later steps of a scene are not expected, and simulating this many steps takes no noticeable time. */
+/**
+ * Links to steps beyond this are not checked against a scene's former run. Such links are not expected, and simulating
+ * this many steps takes no noticeable time.
+ */
 const MAX_STEP = 5_000;
 
 /**

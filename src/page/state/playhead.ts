@@ -238,7 +238,7 @@ export class Playhead {
     }
     const { playUntil, scenario } = this.api.getState();
     const stop = scenario.beats === undefined ? null : this.findNextStop(goalUs);
-    // Playback also pauses at any stop that comes before the question's answer.
+    // Pause where the question's answer is revealed (`playUntil`), unless a scene stop comes first.
     if (playUntil !== null && playUntil.atUs <= goalUs && (stop === null || playUntil.step <= stop.step)) {
       this.stopAt(playUntil);
       return;

@@ -163,7 +163,7 @@ function skipToNextStop(): void {
 export async function rewindToPreviousStop(): Promise<void> {
   if (isLoadingScene) return;
   const { told, playing, pause } = appStore.getState();
-  // Playback has only just left a stop, so pause there.
+  // If playback is still at the stop that it started from, pause there instead of going back further.
   if (playing && getStopFinder(appStore.getState()).at(appStore.playhead.position()) !== null) {
     pause();
     return;
@@ -195,7 +195,7 @@ async function openPreviousScene(before: SceneRef): Promise<void> {
 function reopenQuestion(): void {
   const question = getActiveQuestion(appStore.getState());
   const { guesses } = appStore.getState();
-  // Keep a reader's own answer. Presentation mode always reopens, because it has no "ask again" button.
+  // Do not discard a guess that the user made, except in presentation mode, which has no "ask again" button.
   if (
     question === null ||
     (guesses[question.beat] !== REVEALED_WITHOUT_GUESS && !isPresentationMode(appStore.getState()))

@@ -136,7 +136,8 @@ export async function applyLinkLanguage(tag = ''): Promise<void> {
 const CORRECTED_SCENES: readonly string[] = ['legal-logs/hole'];
 
 /**
- * For a link without a fingerprint, returns one that never matches if the scene was corrected, and always otherwise.
+ * Returns the fingerprint to assume for a link that has none: one that never matches if the scene was corrected, and
+ * otherwise an empty one, which skips the check.
  */
 function getFallbackFingerprint({ scene, variant }: SceneLink): string {
   return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';

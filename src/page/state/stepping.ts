@@ -18,7 +18,7 @@ export function stepOver(): void {
   const { index } = currentTimeline(appStore.getState());
   const isHost = selection?.kind === 'server' || selection?.kind === 'client';
   const host = isHost ? selection.id : index.server(step);
-  // Network events have no host, so this goes to the very next event.
+  // `host` is null for a network event, in which case this seeks to the very next event.
   seekAhead((lastChecked) => findNextStepOfHost(index, host, lastChecked + 1));
 }
 

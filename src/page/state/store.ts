@@ -329,7 +329,7 @@ function editActions() {
     changeScenario: (change) => {
       const { scenario, source } = appStore.getState();
       const changed = change(scenario);
-      // A changed scene is not a library scene, whose short link would open the unmodified version.
+      // A modified library scene becomes 'custom', because the scene's short link would open the unmodified version.
       const kind: ScenarioOrigin = source.kind === 'file' ? source : { kind: 'custom' };
       commit(createInitialSnapshot(changed, kind, texts()), { playing: false, selection: null, firstVisit: false });
     },

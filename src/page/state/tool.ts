@@ -68,7 +68,10 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   violation: { readonly timeline: Timeline; readonly step: number; readonly rule: InvariantName };
   /** Behind the timeline's marks. `width` and `base` are in pixels, and `span` is its duration in microseconds. */
   timeline: { readonly timeline: Timeline; readonly span: number; readonly width: number; readonly base: number };
-  /** Beside the name of an invariant or property. `breaking` is a rule that the servers would break. */
+  /**
+   * Beside the name of an invariant, property or rule, for a button that searches for a run that reaches `goal`.
+   * `breaking` is a rule to break on purpose in that search.
+   */
   rule: {
     readonly goal: SearchGoal;
     readonly breaking?: BrokenRuleName;

@@ -121,7 +121,10 @@ export interface AppState {
   readonly progress: number | null;
   /** The user's answers to the scene's questions. */
   readonly guesses: GuessesByStop;
-  /** The question whose answer has been dismissed, so that the text of its reveal stop is shown instead. */
+  /**
+   * The index of the stop whose question has been answered and dismissed, or null. The headline then shows the text of
+   * the stop at which the answer was revealed.
+   */
   readonly told: number | null;
   /** The position at which playback pauses automatically to reveal a question's answer. */
   readonly playUntil: RunCursor | null;

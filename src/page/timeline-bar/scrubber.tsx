@@ -62,7 +62,10 @@ export function useSceneProgress(): SceneProgress | null {
   });
 }
 
-/** Simulates a copy of the run, because the panels would reveal everything simulated on the original. */
+/**
+ * Finds all of a scene's stops by simulating a copy of the run. Extending the original would let the panels show events
+ * that the user has not reached yet.
+ */
 function* locateStops(timeline: Timeline, beats: readonly StopJson[]): Work<Pick<SceneProgress, 'run' | 'stops'>> {
   const state = appStore.getState();
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
@@ -80,7 +83,7 @@ function useSpan(timeline: Timeline, plan: SceneProgress | null): number {
   const [widest, setWidest] = useState({ run, span: 0 });
   const last = plan?.stops.at(-1);
   let span = last === undefined ? US_PER_SECOND : Math.round(last.atUs * 1.06) + 10 * US_PER_MS;
-  // Ignore the simulated length of a scene, which runs ahead of the user in search of the next stop.
+  // In a scene, ignore how far the run is simulated, because the search for the next stop runs ahead of the user.
   const endUs = Math.max(plan?.isLeft === false ? 0 : timeline.endUs, appStore.getState().cursor.atUs);
   while (span < endUs) span *= 2;
   if (plan?.isLeft !== false) return span;
@@ -118,8 +121,8 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
       aria-valuenow={step}
       aria-valuetext={transport.position(step, timeline.steps, formatMs(timeline.index.atUs(step)))}
       onKeyDown={onKey}
-      // Do not take the focus: the next key press would show a focus ring to the audience. The global shortcuts do the
-      // same.
+      // Do not take the focus, or the next key press would show a focus ring to the audience. The keys still work,
+      // through the global shortcuts.
       onMouseDown={(event) => {
         event.preventDefault();
         if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
@@ -162,7 +165,7 @@ function onKey(event: KeyboardEvent): void {
     ArrowDown: store.stepBack,
     Home: () => store.seekStep(0),
     End: () => store.seekStep(currentTimeline(store).steps),
-    // In a scene, these keys are reserved for presentation clickers.
+    // In a scene, leave PageUp and PageDown to the global shortcuts, because presentation clickers send them.
     ...(store.scenario.beats === undefined && {
       PageUp: () => store.seekStep(step + PAGE_STEPS),
       PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),

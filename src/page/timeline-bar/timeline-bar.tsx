@@ -65,7 +65,7 @@ export function PlaybackBar() {
 function Position({ plan }: { readonly plan: SceneProgress | null }) {
   const { transport } = useText();
   const { step, timeline } = useDisplayedStep('picture');
-  // Also count the events that a long-running task simulates.
+  // Re-render as a long-running task progresses, so that the event count includes the steps that it simulates.
   useAppState((state) => state.progress);
   const { name, parent } = useAppState(currentBranch);
   const time = useRef<HTMLSpanElement>(null);

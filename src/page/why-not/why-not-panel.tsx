@@ -116,7 +116,8 @@ export function useWhyNotForecast(timeline: Timeline, step: number, question: Wh
     return new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
   }, [timeline, step, question]);
   const start = useMemo(() => (outlook === null ? null : () => outlook.work), [outlook]);
-  // One slice usually suffices. Skip it in a long run, where computing the answer has already used up the frame.
+  // Run the first slice during render, which usually completes the forecast. Not in a long run, where computing the
+  // answer has already used up the frame.
   useWork(start, { renderSliceMs: isRunLong() ? 0 : SLICE_MS });
   return outlook;
 }

@@ -81,7 +81,8 @@ export class AnnotationLayout {
     const half = { width: width / 2, height: height / 2 };
     // Text looks best directly beside, above or below its owner.
     const outward = (Math.round(getOutwardAngle(scene.ring, position) / (Math.PI / 2)) * Math.PI) / 2;
-    // A client's line and messages point towards the ring, so try turning away from that side first.
+    // The direction in which to try positions around the owner: away from the ring first, because a client's line and
+    // messages point towards it.
     const sense = Math.sin(getOutwardAngle(scene.ring, position) - outward) > 0.01 ? -1 : 1;
     const side = (component: number): number => Math.max(-1, Math.min(1, 2 * component));
     for (const { further, turn } of CANDIDATE_OFFSETS) {

@@ -74,7 +74,8 @@ export function buildNetworkFigure(
     }),
   );
   const cuts = buildPartitionLines(scene);
-  // With many servers, the regions would overlap a curved cut line, so omit them.
+  // Omit the background regions in a large cluster, where they would overlap a curved cut line, and if every cut is a
+  // circle around one server.
   const sides =
     scene.servers.length >= LARGE_CLUSTER_SIZE || cuts.every(({ isCircle }) => isCircle) ? [] : scene.groups;
   const partition = [
@@ -122,7 +123,7 @@ function cutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAreas):
   });
 }
 
-/** Offsets a trace into the same lane as its message. */
+/** Path options for the line that shows where a message travelled. It has the same sideways offset as the message. */
 const TRACE = { half: 9, ahead: 0, aside: MESSAGE_LANE_OFFSET };
 
 /** Draws what an event did to a message: the path by which it arrived, or the path up to a cross where it was lost. */
@@ -160,7 +161,7 @@ export function drawMessageTrace(
   );
   if (fraction === undefined) return [];
   const position = getPointOnPath(route, fraction);
-  // One label is enough for all crosses.
+  // Label only the first cross as "lost". That is enough to explain the others.
   if (!notes.marks.some(({ className }) => className === 'lost'))
     notes.add(position, 'lost-word', buildTextAnnotationVariants(text.cluster.lost));
   notes.marks.push(groupAt(position, [strokedPathMark('M-5 -5l10 10m0 -10l-10 10')], { className: 'lost' }));

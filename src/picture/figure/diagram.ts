@@ -256,7 +256,7 @@ function drawLessonMessageLabels(
     if (message.type !== 'Telling' || message.isQuiet) return [];
     const broadcastKey = `${from} ${sentAtUs} ${message.name}`;
     if (labelled.has(broadcastKey) || Math.abs(end.y - start.y) < 24) return [];
-    // Upper-case names are wider than ordinary text.
+    // Half the label's size. The factor is above 0.5 because message names are in wide upper-case letters.
     const half = { width: estimateMaxTextWidth(message.name, 12) * 0.7, height: 8 };
     const position = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction)).find(({ x, y }) => {
       const isInside = x - half.width > frame.left && x + half.width < frame.right;

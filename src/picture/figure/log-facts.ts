@@ -34,7 +34,7 @@ export function listLogRows(world: World): LogRowData[] {
 export interface CommittedPrefix {
   readonly log: Log;
   readonly index: number;
-  /** The committed prefix for the indexes that a snapshot has replaced in this log. */
+  /** An earlier committed prefix, whose log still has the entries that a snapshot has replaced in `log`. */
   readonly before: CommittedPrefix | null;
   /** True if no server knows yet that `index` is committed. */
   readonly isUnknown?: true;
@@ -163,7 +163,7 @@ function findVoteComparison({ server, fact }: TraceEvent, labels: VerdictTexts):
   const compared = explainComparisons(decision).findLast(
     ({ comparison, weight }) => LAST_ENTRIES.includes(comparison) && weight !== 'notCompared',
   );
-  // A pre-vote can also be refused because a leader exists.
+  // Show nothing unless the logs decided a refusal. A pre-vote can also be refused because a leader exists.
   if (compared === undefined || (!granted && compared.weight !== 'decides')) return null;
   const verdict = decision.brokenBy !== undefined ? labels.overruled : granted ? labels.grant : labels.refuse;
   const theirs = Number(compared.theirs);

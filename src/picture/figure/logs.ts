@@ -159,7 +159,8 @@ function computeGridRequirements(
   const names = Math.max(...rows.map(({ address }) => estimateMaxTextWidth(name(address), size.width < 300 ? 15 : 18)));
   // Reserve space for the longest role label, so that the logs do not shift when a role changes.
   const role = roleText(options.timeline.spec.raft.preVote ? 'pre-candidate' : 'candidate', 10, text);
-  // Without pipelining, only the `nextIndex` triangle can appear after the last column.
+  // The width reserved after the last column: for the flow-control state or, without pipelining, only for the
+  // `nextIndex` triangle.
   const flowWidth = !options.timeline.spec.raft.pipelining ? 8 : size.width < NARROW_WIDTH ? 48 : 92;
   const contents = hasState
     ? Math.max(7, ...members.map(({ machine }) => countDisplayColumns(formatStateMachine(machine))))
@@ -235,7 +236,7 @@ function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
   const { grid, committed, text, width } = table;
   const index = committed?.index ?? 0;
   const size = width < NARROW_WIDTH ? 12 : 14;
-  // These labels consist mostly of narrow letters.
+  // Scale the width estimate down, because these labels consist mostly of narrow letters.
   const measure = (value: string): number => estimateMaxTextWidth(value, size) * 0.9;
   const x = getColumnEndX(grid, index);
   const y = grid.bottom + CAPTION_LINE_HEIGHT / 2;
@@ -244,7 +245,7 @@ function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
   const long = committedText(committed, table);
   const caption = measure(long + open) + 14 < width ? long : text.logs.committedShort(index);
   const hasBoth = hasOpen && measure(caption + open) + 14 < width;
-  // If there is space, leave enough margin on the left for the widest font.
+  // The caption ends just left of the commit line, but far enough right that even the widest font is not clipped.
   const wanted = Math.max(x - 6, estimateMaxTextWidth(caption, size));
   const end = Math.max(measure(caption), Math.min(wanted, hasBoth ? width - measure(open) - 12 : width));
   const isVisible = index >= grid.first - 1 && index <= grid.last;

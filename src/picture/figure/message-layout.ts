@@ -163,7 +163,7 @@ function placeAtIdealPosition(
   if (atUs === null) return mark;
   const half = getGlyphEdgeDistance(look, angleTo(at, target)) + 3;
   const road = getPathBetweenHosts(scene, from, to, { half, ahead: ARROW_LENGTH, aside: MESSAGE_LANE_OFFSET });
-  // The engine drops such a message after half its latency.
+  // The engine drops a message on a cut link after half its latency, so scale its pace to reach the cut by then.
   const pace = isStopped ? 2 * getFractionBeforeCut(road, taken, half + ARROW_LENGTH + 4) : 1;
   const progress = Math.min(1, pace * messageProgressAt(envelope, atUs));
   return { ...mark, way: { road, progress }, at: getPointOnPath(road, progress) };
@@ -211,7 +211,8 @@ function bundleMessages(marks: readonly PlacedMessage[], scene: ClusterLayout): 
     const mark = others.length === 0 ? first : mergeMessages(first, others, scene);
     if (mark.way !== null) return [mark];
     const reach = getHostClearance(first.envelopes[0].from, scene.ring);
-    // The centroid of receivers on opposite sides is the sender itself, so give each receiver its own glyph.
+    // A merged arrow points at the centroid of its receivers. If they surround the sender, that is the sender itself,
+    // so give each receiver its own glyph.
     const isAround =
       distance(mark.at, mark.target) < reach + 40 && others.some(({ target }) => target !== first.target);
     if (isAround) {
@@ -285,7 +286,8 @@ export function layOutMessages(
       found ??= shiftToFreeSpot(mark, 1.6, taken, others) ?? shiftToFreeSpot(unlabelled, 1, taken, others);
     if (neighbour === undefined || distance(neighbour.at, at) > MAX_MERGE_DISTANCE)
       found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
-    // A lone glyph has nothing to merge with. Drop its arrow, which makes it smaller and lets it go anywhere.
+    // With no neighbour to merge into, search further and drop the arrow, which makes the glyph smaller and lets it go
+    // in any direction.
     for (const stride of neighbour === undefined ? [2, 4, 7] : []) {
       found ??= shiftToFreeSpot({ ...unlabelled, pointer: null }, stride, taken, others);
     }

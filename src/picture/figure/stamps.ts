@@ -19,7 +19,8 @@ export interface DiagramEventDot {
   /** The event's name and timestamp, such as `c (2,1,0)`. Empty if there is no space. */
   readonly label: string;
   /**
-   * The label's right edge. It ends at the dot, because everything to the right of the current event is in the future.
+   * The label's right edge. The label ends at the event's dot, because the area to the right of the current event
+   * represents the future.
    */
   readonly endX: number;
   /** Above the lane, or below it if a message arrives from above or another label is in the way. */

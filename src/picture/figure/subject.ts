@@ -16,8 +16,8 @@ export interface FigureInput {
   /** Start of the time range that leads up to the moment, for figures that show a range. */
   readonly fromUs: number;
   /**
-   * Set for a frame of a recording: its last moment and the one with the longest logs. Every frame reserves space for
-   * both, so that the layout is stable.
+   * Set for a frame of an exported animation: the animation's last moment and the one with the longest logs. Every
+   * frame reserves space for both, so that the layout is stable.
    */
   readonly recording?: { readonly last: RunPosition; readonly longest: RunPosition };
   /**

@@ -84,7 +84,10 @@ function escapeXml(text: string): string {
     .replaceAll('"', '&quot;');
 }
 
-/** Matches src/page/styles/tokens.css, except that the background is white so that a figure blends into a page. */
+/**
+ * The colours of exported figures. They match src/page/styles/tokens.css, except that the background is white so that a
+ * figure blends into a document.
+ */
 const COLOURS = {
   light: {
     text: '#14171d',

@@ -19,15 +19,18 @@ export interface LogGridRequirements {
   readonly rows: number;
   readonly lastIndex: number;
   /**
-   * The last index that can get a column. In a frame of a recording, it is less than the `lastIndex` that space is
-   * reserved for.
+   * The last index that can get a column. In a frame of an exported animation it can be less than `lastIndex`, which
+   * reserves space for later frames.
    */
   readonly endIndex: number;
   /** The index to keep visible when not all of them fit. */
   readonly anchor: number;
   /** The first visible index, if the user has scrolled there. */
   readonly from: number | null;
-  /** Drop the commands rather than collapse any entry, because a text may refer to any index. */
+  /**
+   * If true, cells omit their commands to make all entries fit rather than collapse any, because accompanying text may
+   * refer to any index.
+   */
   readonly isWhole: boolean;
   readonly digits: number;
   readonly letters: number;
@@ -84,7 +87,7 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
   return { ...vertical, ...columns, left: headWidth, right: headWidth + available, hasNumbers, stateWidth };
 }
 
-/** `needed` is the width that a column needs to show its commands. */
+/** Chooses the column width and the indexes that get a column. `needed` is the width that shows a cell's command. */
 function layOutColumns(
   available: number,
   needed: number,

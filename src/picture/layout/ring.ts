@@ -91,7 +91,8 @@ function layOutRingAtScale({ width, height }: Size, count: number, scale: number
   const across = Math.max(1, Math.min(width - 2 * reach - aside, height * Math.min(2, 0.6 + 0.2 * count)));
   const down = Math.max(1, Math.min(height - 2 * reach, 1.3 * across));
   const units = getEquidistantAngles({ x: across, y: down }, count).map((angle) => polarToPoint(ORIGIN, 1, angle));
-  // Fit the servers rather than the ellipse into the space, since an odd number of them misses its lowest point.
+  // Choose the radii so that the servers, rather than the whole ellipse, fill the space. With an odd number of servers,
+  // none is at the ellipse's lowest point.
   const radius = {
     x: count < 2 ? 0 : across / 2 / Math.max(...units.map(({ x }) => x)),
     y: count < 3 ? 0 : down / (1 + Math.max(...units.map(({ y }) => y))),

@@ -323,8 +323,8 @@ class QueryCompiler {
     if (name === 'times' || name === 'timesInAll') {
       const outside = this.usesEvents;
       const holds = this.compileAs(argument, 'flag', inside);
-      // The argument ranges over the run's past events, so it does not make the query depend on the current step's
-      // events.
+      // Restore the flag that compiling the argument may have set. The argument ranges over the run's past events, so
+      // the query does not depend on the current step's events.
       this.usesEvents = outside;
       return {
         kind: 'number',

@@ -38,7 +38,7 @@ export function validateScene(timeline: Timeline, scenario: Scenario): SceneProb
   const { servers } = timeline.spec;
   const unreadable = listQuestionParseErrors(scenario, servers);
   found.push(...unreadable.map(({ beat, member }) => ({ kind: 'unreadable' as const, beat, member })));
-  // As on the page, a stop comes after the crashes, cuts and elections at its time.
+  // Locate the stops as the page does: each comes after the crashes, cuts and elections scheduled for the same time.
   const asked = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
   const decided = new StopFinder(
     timeline,

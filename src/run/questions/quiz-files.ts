@@ -57,7 +57,8 @@ function formatWeightedOptions(options: readonly QuizServerOption[]): readonly s
 }
 
 /**
- * These questions link to their moment in the stem. Others link only in the feedback, since the run reveals the answer.
+ * Returns whether the user must see the run to answer. Such questions carry the link in their text. Others carry it
+ * only in the feedback, since the run reveals the answer.
  */
 function needsPicture(key: QuizAnswerKey | null): boolean {
   return key?.kind === 'index' || key?.kind === 'servers';

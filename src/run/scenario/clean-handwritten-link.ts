@@ -24,7 +24,10 @@ export function isTrackingParameter(name: string): boolean {
   return TRACKING_PARAMETER.test(name);
 }
 
-/** Runs before percent-decoding, which could turn parts of such a value into separators. */
+/**
+ * Strips the values of tracking parameters. Call before percent-decoding, which could turn parts of such a value into
+ * separators.
+ */
 function removeTrackingValues(link: string): string {
   return link.replace(/(?<=[?&])(\w+)=[^&?#]*/g, (parameter, name: string) =>
     isTrackingParameter(name) ? name : parameter,
@@ -52,12 +55,12 @@ const SUFFIX = /(?<=.)(?:#|:~:|(?<!\|)\|(?!\|)).*/s;
 const CHINESE_TEXT = /[\u3000-\u303f\uff01-\uff65…]|(?<=[a-z\d])[\u4e00-\u9fff]/gi;
 /** Punctuation that closes a sentence or a bracket, and more words after it. */
 const FOLLOWING_WORDS = /[.!?>\])][.,]?\s+(?=\p{L})/gu;
-/** Another parameter, or the time of an action: the link has not ended. */
+/** Matches another parameter or the time of an action. If one follows, the link has not ended yet. */
 const LINK_SYNTAX = /&[\w-]+=|@e?\d/i;
 
 function cutFollowingText(text: string): string {
   const link = text.replace(SUFFIX, '');
-  // A condition may itself contain brackets and spaces.
+  // If the link ends in a `find` condition, do not cut at punctuation: a condition can contain brackets and spaces.
   const patterns = /[?&]find=[^&]*(?:&&[^&]*)*$/i.test(link) ? [CHINESE_TEXT] : [CHINESE_TEXT, FOLLOWING_WORDS];
   const ends = patterns
     .flatMap((pattern) => [...link.matchAll(pattern)])

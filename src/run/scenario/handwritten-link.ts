@@ -148,14 +148,15 @@ export function parseHandwrittenLink(hash: string): Result<HandwrittenLink, Link
   const alone = cleanWrittenLink(hash);
   const [, word = '', path = '', query = ''] = LINK_PATTERN.exec(alone) ?? [];
   const kind = findWordIgnoringCase(word, ['run', 'search', 'scene', 'task'] as const);
-  // `#/run/` is followed by a packed run, or by a damaged remainder of one.
+  // A hand-written run link continues with a query. Anything else after `#/run/` is a generated link, perhaps damaged.
   if (kind === undefined || (kind === 'run' && !/^#\/?runs?\/?[?&]/i.test(alone))) return null;
   const params = new LinkParams(kind, query);
   return kind === 'scene' ? parseSceneUnlessGenerated(hash, path, query, params) : ok(buildLink(kind, path, params));
 }
 
 /**
- * The parser for generated links repairs more kinds of mangling, so it gets every link that it can parse completely.
+ * Parses a scene link as hand-written. Returns null if the parser for generated links understands all of it, because
+ * that parser repairs more kinds of mangling.
  */
 function parseSceneUnlessGenerated(hash: string, path: string, query: string, params: LinkParams) {
   const generated = parseSceneLink(extractLinkPath('scene', decodeMangledLink(hash)) ?? '');
@@ -183,7 +184,10 @@ function buildLink(kind: Exclude<Kind, 'scene'>, path: string, params: LinkParam
   return { ...link, opens: buildScenario(params), request };
 }
 
-/** Ignores a name followed by a line break, because mail can wrap a line in the middle of a name. */
+/**
+ * Returns whether the query has only parameters that the page generates, or tracking parameters. Ignores a name whose
+ * `=` is followed by a line break, because mail can wrap a line in the middle of a name.
+ */
 function hasOnlyGeneratedParams(query: string): boolean {
   const names = [...query.matchAll(/(?:^|[&?])([A-Za-z_]+)=(?![\r\n])/g)].map(([, name = '']) => name);
   return names.every((name) => [...GENERATED_PARAMS, 'l', 'm', 't'].includes(name) || isTrackingParameter(name));

@@ -51,7 +51,7 @@ export function decodeFileText(bytes: Uint8Array): { readonly text: string; read
   try {
     return { text: new TextDecoder('utf-8', { fatal: true }).decode(bytes), isGuess: false };
   } catch {
-    // Older editors save without marking the encoding. Nearly all Western ones use this one.
+    // Not valid UTF-8. Older editors do not mark their encoding, and nearly all Western ones use Windows-1252.
     return { text: new TextDecoder('windows-1252').decode(bytes), isGuess: true };
   }
 }

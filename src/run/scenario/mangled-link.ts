@@ -104,7 +104,7 @@ const MAX_TRAILING_WORDS = 50;
 /** Returns the possible originals of the text after `#/scene/`, dropping more and more trailing words. */
 export function sceneLinkCandidates(text: string): string[] {
   const plain = text.slice(0, MAX_SCENE_LINK_LENGTH);
-  // `=12` is a parameter value in a link, but an escape in quoted-printable mail.
+  // Decode quoted-printable only if the text shows signs of it, because its escapes look like parameter values (`=12`).
   const isMail = /=(?:3D|\s*[\r\n])/.test(plain);
   return (isMail ? [plain, decodeQuotedPrintable(plain)] : [plain]).flatMap(cleanedPrefixes);
 }

@@ -74,7 +74,8 @@ export function parseSceneLink(received: string): Result<SceneLink, LinkProblem>
   const candidates = [received, ...sceneLinkCandidates(decodeMangledLink(received))];
   const links = candidates.map(parseCandidate);
   const found = links.find(({ ok: isLink }, index) => isLink && GENERATED_QUERY_PATTERN.test(candidates[index] ?? ''));
-  // Later candidates contain less trailing text, so their errors are more likely to be about the link itself.
+  // If no candidate parses, report the last one's error. It has the least trailing text, so its error is most likely to
+  // be about the link itself.
   return (
     found ??
     links.find((link) => link.ok) ??

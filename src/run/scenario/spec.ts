@@ -236,7 +236,7 @@ export function mergeSpecIntoScenario(scenario: Scenario, spec: ClusterSpec): Sc
   const timeouts = changedTimeouts(scenarioToSpec(scenario), spec);
   return {
     ...rest,
-    // A search that starts with an empty cluster may have chosen a larger one.
+    // Take over the server count, because a search that starts from an empty cluster may have added servers.
     ...(servers !== serverCount(scenario) && { servers }),
     ...changedClusterFields(scenario, spec),
     ...((isChanged || timeouts !== null) && { raft: { ...scenario.raft, ...pickSwitches(raft), ...timeouts } }),

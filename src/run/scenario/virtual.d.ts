@@ -10,7 +10,7 @@ declare module 'virtual:scenes' {
     /** Its duration in the 90-minute lecture. Absent for scenes that are not part of it. */
     readonly lectureMinutes?: number;
     readonly variants?: readonly string[];
-    /** Maps the names in old links to variants that used to be separate scenes, or variants of them. */
+    /** Maps scene names in old links to the variants of this scene that replaced them when scenes were merged. */
     readonly merged?: { readonly [name: string]: string };
     /** The variant that holds the scene's former main run. */
     readonly former?: string;

@@ -40,7 +40,7 @@ function computePast(index: StepIndex, step: number, own: Address, hosts: number
   return past;
 }
 
-/** Returns the step at or before which nothing can extend the past. */
+/** Returns the step at which the backward pass can stop, because no earlier step can add to the causal past. */
 function earliest(past: ReadonlyMap<Address, number>, hosts: number): number {
   return past.size < hosts ? 0 : Math.min(...past.values());
 }

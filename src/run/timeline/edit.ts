@@ -64,7 +64,7 @@ export function replaceActionInRun(
 
 /** Returns the last step that is unaffected by an action that has not been applied yet. */
 function getLastSharedStep(timeline: Timeline, placed: ClusterPlacedAction): number {
-  // For an action triggered by an event, the first match is unknown without simulating, so share nothing.
+  // When an event-triggered action first fires is unknown without simulating, so assume that it affects every step.
   return getInsertionStep(timeline, placed) ?? 0;
 }
 

@@ -11,8 +11,8 @@ export interface SceneStop {
   readonly step: number;
   readonly atUs: number;
   /**
-   * The step before the crashes, cuts and elections at the stop's time. Links to any step from here on lead to the stop
-   * too.
+   * The step before the crashes, cuts and elections that happen at the stop's time. A position at any step from this
+   * one to `step` counts as being at the stop.
    */
   readonly fromStep?: number;
 }
@@ -20,7 +20,10 @@ export interface SceneStop {
 /** Stops that wait for an event are searched for only up to this step, which is ample for a scene. */
 const MAX_SEARCHED_STEPS = 20_000;
 
-/** Returns the stops that a run reaches by `step`. Later ones describe this particular continuation and no other. */
+/**
+ * Returns the stops that a run reaches by `step`, to keep in a run that diverges there. Later stops would describe
+ * events that do not happen in it.
+ */
 export function listStopsReachedBy(timeline: Timeline, beats: readonly StopJson[], step: number): readonly StopJson[] {
   const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().filter((stop) => stop.step <= step);
   return beats.filter((_, beat) => reached.some((stop) => stop.beat === beat));
@@ -41,7 +44,10 @@ export class StopFinder {
   private readonly timeline: Timeline;
   private readonly places: readonly ActionTrigger[];
   private readonly matches: number[];
-  /** Whether a position is a stop, which comes after the crashes, cuts and elections at the same time. */
+  /**
+   * Whether the position with this index is a stop, rather than the point at which an answer is revealed. Only a stop
+   * is moved after the crashes, cuts and elections at its time.
+   */
   private readonly isStop: (beat: number) => boolean;
   /** Stops whose step can still increase, because not all steps at their time have been simulated. */
   private readonly unsettled = new Set<number>();
@@ -58,7 +64,8 @@ export class StopFinder {
   /** Returns the first stop after a position, or the last one before it. Null if the simulated part has none. */
   nearest(from: { step: number; atUs: number }, direction: 1 | -1): SceneStop | null {
     const sorted = this.all();
-    // An unsettled stop would be visited twice: before the crashes and cuts at its time, and again after them.
+    // Going forward, skip stops whose step can still increase. They would be visited twice: before the crashes and cuts
+    // at their time, and again after them.
     const isSettled = ({ beat }: SceneStop): boolean => !this.unsettled.has(beat) || this.timeline.isFull;
     if (direction === 1) return sorted.find((stop) => isSettled(stop) && comesBefore(from, stop)) ?? null;
     return sorted.filter((stop) => comesBefore(stop, from)).pop() ?? null;

@@ -37,7 +37,10 @@ import { StepIndex, StepMark, type StepMarkName } from './step-index.ts';
 export const CHECKPOINT_INTERVAL_STEPS = 176;
 const MAX_CACHED_EXPLANATIONS = 256;
 const MAX_CACHED_WORLDS = 4;
-/** Spacing of the extra snapshots cached near recently viewed steps. Explaining a step also replays its causes. */
+/**
+ * Spacing in steps of the extra worlds cached between checkpoints, near recently viewed steps. They shorten replays,
+ * which add up because explaining a step also replays its causes.
+ */
 export const WAYPOINT_INTERVAL_STEPS = 16;
 const MAX_CACHED_WAYPOINTS = 128;
 
@@ -151,7 +154,10 @@ export class Timeline {
     return at(this.segments, this.segments.length - 1).engine.spec;
   }
 
-  /** Returns the engine that ran a step and the world before it, whose action counters refer to that engine's plan. */
+  /**
+   * Returns the engine that ran a step and the world before that step. They belong together, because a world's progress
+   * through the actions is only valid for one engine's action list.
+   */
   getStateBeforeStep(step: number): readonly [ClusterEngine, World] {
     const { engine, fromStep, world } = this.getSegment(step);
     return [engine, step - 1 === fromStep ? world : this.runAt(step - 1, null).world()];
@@ -279,8 +285,8 @@ export class Timeline {
   private findReplayStart(step: number): { segment: Segment; start: Checkpoint } {
     const segment = this.getSegment(step);
     const checkpoint = at(this.checkpoints, Math.floor(step / CHECKPOINT_INTERVAL_STEPS));
-    // A checkpoint from an earlier segment counts actions in that segment's plan, so start from this segment's own
-    // world.
+    // A checkpoint from an earlier segment tracks progress through that segment's action list, which is not valid here.
+    // In that case, start from this segment's own first world.
     const fits = checkpoint.world.step > segment.fromStep || segment === this.segments[0];
     return { segment, start: fits ? checkpoint : segment };
   }

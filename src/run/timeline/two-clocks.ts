@@ -83,7 +83,7 @@ function termAt(
     const now = host?.state.kind === 'server' ? host.state.raft.currentTerm : own;
     return { own, heard: null, now, by: now === own ? 'stays' : 'byHand' };
   }
-  // The term in a pre-vote is only hypothetical and is never adopted.
+  // If the term stayed although the message had a higher one, report none: a pre-vote's term is only hypothetical.
   return { own, heard: heard !== null && heard > own ? null : heard, now: own, by: 'stays' };
 }
 

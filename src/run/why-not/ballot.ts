@@ -81,7 +81,8 @@ function listVoterObjections(
   const stale = findDecisionByRule(notes, 'staleRequestRule');
   const parts =
     stale === null ? [] : [termNotOlderCondition(view, from, voter, request.term, server.currentTerm, stale)];
-  // A candidate that learns of a newer term starts its next election in the term after that.
+  // If the request is stale, evaluate the candidate's next one instead. It will have learned the voter's term and
+  // incremented it.
   const message = stale === null ? request : { ...request, term: server.currentTerm + 1 };
   const again = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message });
   const ignored = findDecisionByRule(again.notes, 'stickinessRule');
@@ -92,8 +93,8 @@ function listVoterObjections(
 }
 
 /**
- * Builds separate conditions for the free vote and the log comparison. A broken rule can grant the vote regardless of
- * both.
+ * Builds two conditions: the voter has not voted for another server, and the candidate's log is up to date. A broken
+ * rule can grant the vote regardless of both.
  */
 function buildVoteRuleConditions(
   view: ClusterView,
@@ -109,7 +110,7 @@ function buildVoteRuleConditions(
   ];
 }
 
-/** Builds the conditions for a pre-vote. The term and the free vote are listed only if they prevent it. */
+/** Builds the conditions for a pre-vote. Those about the term and an earlier vote are listed only if they are unmet. */
 function buildPreVoteRuleConditions(
   view: ClusterView,
   asker: Asker,

@@ -200,7 +200,7 @@ function knowsLeaderCondition(
   server: ServerId,
 ): WhyNotCondition {
   const known = view.server(server)?.leaderId ?? null;
-  // No server can know a leader that has not been elected yet.
+  // The condition cannot hold if the leader has yet to be elected.
   const holds = isActual && known === leader.id;
   const heartbeat = { do: 'fireTimer', server: leader.id, timer: HEARTBEAT_TIMER } as const;
   const next: ConditionRemedy[] =

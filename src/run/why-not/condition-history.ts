@@ -36,7 +36,7 @@ export class ConditionLastChangeFinder {
   private readonly unresolved: Set<string>;
   /** No unresolved condition has changed since this step. */
   private from: number;
-  /** The states just before that step, back to the checkpoint from which they were replayed. */
+  /** The worlds just before step `from`, back to the checkpoint from which they were replayed. */
   private readonly before: World[] = [];
 
   constructor(timeline: Timeline, step: number, answer: WhyNotAnswer) {

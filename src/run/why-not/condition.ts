@@ -154,7 +154,7 @@ export function createCondition(
 /** Conditions from different moments are considered the same if these fields are equal. */
 const IDENTIFYING_FIELDS: readonly string[] = [
   ...['of', 'server', 'leader', 'voter', 'candidate', 'from', 'to', 'asker', 'index', 'client', 'request'],
-  // A restarted timer counts as a different condition.
+  // Include the due time, so that a restarted timer counts as a different condition.
   'dueAtUs',
 ];
 
@@ -271,7 +271,8 @@ export function chooseCheapestSufficientSet<P>(
     chosen.push(id);
   }
   if (!isEnough(chosen)) return null;
-  // A joint configuration needs both halves, and the cheapest parts may all be in one, so drop those not needed.
+  // Drop the parts that turned out to be unnecessary. A joint configuration needs two majorities, and the greedy pass
+  // may have picked too many from one of them.
   let needed: readonly P[] = chosen;
   for (const id of chosen.slice().reverse()) {
     const fewer = needed.filter((other) => other !== id);

@@ -32,7 +32,7 @@ export function getVisibleSubconditions(condition: WhyNotCondition): readonly Wh
   const isCount = claim.key === 'majority' || claim.key === 'stored';
   if (isCount) return parts;
   const missing = filterUnmetConditions(parts);
-  // If something else is unmet, it is obvious that no message has arrived.
+  // Hide "the message has not arrived" if something else is unmet, since that already explains it.
   const relevant = missing.filter((part) => !isMessageArrival(part));
   return relevant.length > 0 ? relevant : missing;
 }

@@ -210,7 +210,8 @@ export function couldWinElection(view: ClusterView, id: ServerId): boolean {
   for (let round = 0; round < MAX_ELECTION_ROUNDS; round++) {
     contender = simulateVoteRound(view, withWritesCompleted(view, simulateBecomingCandidate(view, contender)));
     if (contender.role === 'leader') return true;
-    // In a term in which no server has voted yet, only the logs decide.
+    // Give up after losing in a term in which no server had voted yet: only the logs decided that, so retrying cannot
+    // help.
     if (contender.currentTerm > newest) return false;
   }
   return false;

@@ -86,7 +86,7 @@ export class WhyNotForecast {
 
   private *compute(planned: TrialStartState): Work {
     const { spec, world } = planned;
-    // The same state as it would be if the user took over.
+    // The same state without the scripted actions that have yet to begin, as if the user took over.
     const own = withoutUpcomingActions(planned);
     yield;
     const now = answerWhyNotQuestion(spec, world, this.question).conditions;
@@ -112,7 +112,8 @@ export class WhyNotForecast {
         answerWhyNotQuestion(spec, this.isPrevented ? later : own.later, question).conditions,
       );
       const observation = yield* observeForCauses(this.isPrevented ? { spec, world: later } : planned);
-      // If leaders come and go, having none at the end is coincidence rather than a reason.
+      // A question about an entry or a client needs no causes if the cluster makes progress, unless the forecast
+      // ends without a leader. Leaders then come and go, so that ending is a coincidence and not the real reason.
       const isLeaderless = this.lasting[0]?.claim.key === 'leads';
       this.causes =
         isEntryOrClientQuestion(question) && observation.makesProgress && !isLeaderless

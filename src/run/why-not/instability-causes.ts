@@ -62,7 +62,8 @@ export function* findInstabilityCauses(observation: RunObservation): Work<readon
   const suspects = SUSPECT_FINDERS.flatMap((find) => find(observation));
   const blamed = yield* blame(observation, suspects);
   if (blamed.length > 0) return blamed;
-  // Silencing a candidate also removes its vote, which another may need, so this is tested separately.
+  // Test candidates that cannot win only in a second round, because silencing one also removes its vote, which another
+  // candidate may need.
   const hopeless = suspectHopelessCandidates(observation);
   const silenced = hopeless.length === 0 ? [] : yield* blame(observation, [...hopeless, ...suspects]);
   if (silenced.length > 0) return silenced;
@@ -234,7 +235,7 @@ function suspectBrokenRules({ start }: RunObservation): Suspect[] {
   if (spec.broken.length === 0) return [];
   // Do not reveal the broken rule if the user is meant to find it.
   const trouble = { key: 'broken', rules: spec.secret === true ? [] : spec.broken } as const;
-  // A broken rule may have left a server without an election timer, which never happens in Raft.
+  // A broken rule may have left a candidate without an election timer, so the trial without that rule also fires it.
   const { sight: view, servers } = getNetwork(start);
   const timeOuts = servers
     .filter((id) => view.electionDueUs(id) === null && view.host(id)?.frozen[ELECTION_TIMER] !== true)

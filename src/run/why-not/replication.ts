@@ -311,7 +311,7 @@ export function entryApplyConditions(view: ClusterView, id: number, index: numbe
   const leadership = findCurrentOrNextLeader(view, (server) => serverHasEntry(server, index, term));
   const { leader } = leadership;
   if (leader === null) return [...leadership.conditions];
-  // Another entry has replaced it or will do so, so it is never applied.
+  // If the leader lacks the entry, another one has replaced it or will do so, and it is never applied.
   const own = leaderHasEntryCondition(leader, index, term);
   if (!own.holds) return [...leadership.conditions, own];
   const holds = leader.commitIndex >= index;

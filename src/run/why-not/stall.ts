@@ -87,8 +87,8 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
   const cause = leaders.some(({ state }) => state === 'followed')
     ? null
     : findRelevantCause(spec, world, leaders.length > 0);
-  // A cause ignores servers that cannot win anyway. The headline has no space for that caveat, so such a cause is
-  // dropped.
+  // A stall cause disregards servers that cannot win anyway, and the headline has no space for that caveat. So drop a
+  // cause that disagrees with which servers actually reach a majority.
   const central = servers.filter(
     ({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...listResponders(id)]),
   );

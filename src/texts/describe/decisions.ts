@@ -162,7 +162,8 @@ function explainVote({ outcome, decisive, values, self }: EvaluatedRule<'voteRul
   if (decisive === 'voteIsFree' || decisive === 'voteWouldBeFree') {
     return values.votedFor === self ? 'votedForItself' : 'votedForOther';
   }
-  // A voter whose log has grown since then can refuse the same candidate.
+  // Explain a repeated request by the earlier vote only if it is granted again. A voter whose log has grown since that
+  // vote can refuse the same candidate.
   const isRepeated = values.votedFor === values.candidateId && values.requestTerm === values.currentTerm;
   if (isRepeated && outcome) return 'votedBefore';
   if (values.lastLogIndex === 0) return 'voterLogIsEmpty';

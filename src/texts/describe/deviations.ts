@@ -107,7 +107,8 @@ export function describeEndangeredInvariant(
   const { title } = texts.invariants[invariant];
   const isViolated = fallen.includes(invariant);
   const direct = broken.filter(({ falls }) => falls.includes(invariant));
-  // Violating one invariant can cause others to be violated.
+  // If no broken rule threatens this invariant directly, blame those that threaten any, because one violation can cause
+  // others.
   const blamed = direct.length === 0 && isViolated ? broken.filter(({ falls }) => falls.length > 0) : direct;
   if (blamed.length === 0) return isViolated ? fillTemplate(endangeredSomehow, { title }) : '';
   const labels = blamed.map(({ name }) => `“${texts.brokenRules[name]}”`);

@@ -145,7 +145,7 @@ export function describeLeadership({ leaders, candidates, cause }: LeadershipSta
     }),
   );
   if (leaders.length === 0) sentences.push(labels.notHappened.anyLeader);
-  // The leaders' sentences already say which servers they reach.
+  // If there are leaders, omit causes about connectivity: their sentences already say which servers they reach.
   if (cause !== null && (leaders.length === 0 || cause.key === 'tooFewRun')) sentences.push(causeText(cause, context));
   else if (candidates.length > 0) sentences.push(narration.candidates(candidates.map(context.name)));
   return sentences.join(betweenSentences);

@@ -58,7 +58,10 @@ const uncertain = {
   leaseRuns: '{who}’s lease runs until {leaseUntilUs} by its own clock, which now shows {localUs}.',
 } as const;
 
-/** Describes only the values when a server decides against them. The usual explanation would add what Raft does. */
+/**
+ * Sentences for a decision that goes against the compared values. They state only the values, whereas the usual
+ * explanations would go on to say what Raft does.
+ */
 const values = {
   votedBefore: '{who} already voted for {candidateId} in term {currentTerm}.',
   outsider: '{candidateId} is not in the configuration of {who}.',

@@ -29,7 +29,8 @@ export function recordClockChange(
   const areApart = Math.max(...rates) * 100 > slowest * (100 + spec.raft.clockDriftPercent);
   if (areApart && !wereApart) strains.add({ fromUs: nowUs, untilUs: Infinity });
   if (areApart || !(wereApart || hasJumped)) return;
-  // A lease that started earlier may still be running.
+  // After a jump or the end of a drift, leases stay unsafe for one more lease duration, because one that started
+  // earlier may still be running.
   const leaseUs = Math.ceil((spec.electionTimeout.lowUs * NOMINAL_CLOCK_RATE_PPM) / slowest);
   strains.add({ fromUs: nowUs, untilUs: nowUs + leaseUs });
 }

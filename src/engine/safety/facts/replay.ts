@@ -43,8 +43,8 @@ const UNKNOWN: CommandResult = { ok: true, value: null };
  */
 export class LogReplay {
   /**
-   * Null for an entry that explains no answer: only the state machine after it is known, or its result belongs to
-   * another command.
+   * The replayed entry at each index. Null if it cannot justify any client's response: the entry itself is unknown
+   * (only the state machine after it is), or its result belongs to another command.
    */
   private entries: (Entry | null)[] = [];
   private results: CommandResult[] = [];
@@ -158,8 +158,8 @@ export class LogReplay {
 
 /**
  * Returns the response that a correct state machine stores for a command, including the index at which the command ran.
- * Tries the machine after the whole step first, and computes the one right after the command only if that has discarded
- * the response.
+ * Looks in the machine at `last`, the end of the step. Only if that has already discarded the response is the machine
+ * at `index` computed.
  */
 function findStoredResponse(
   { session, sequence }: SessionStamp,
@@ -193,7 +193,7 @@ function reconstructCompactedEntry(
   const { atUs, kind, envelope, after } = step;
   if (after?.state.kind !== 'server' || index !== was.log.lastIndex + 1) return null;
   const term = after.state.raft.currentTerm;
-  // A timer step is the server's own election, which it wins immediately.
+  // A sole voter appends an entry on a timer only when it elects itself, so the entry is the new leader's no-op.
   if (kind === StepKind.timer) return { term, command: NO_OP };
   if (envelope === null || envelope.message.type === 'ClientResponse' || !isRequestFromClient(envelope.message))
     return null;
@@ -255,8 +255,8 @@ export class ReferenceMachines {
   }
 
   /**
-   * Records the machine at an index whose entry is unknown. What is applied there never changes, so it holds for every
-   * branch.
+   * Records the machine at an index whose entry is unknown. The entry applied at an index never changes, so the machine
+   * is valid in every branch of the run.
    */
   setKnown(index: number, machine: StateMachine): void {
     this.known.set(index, machine);

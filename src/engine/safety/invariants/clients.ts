@@ -30,7 +30,7 @@ export const CLIENT_INVARIANTS = {
   linearizability: {
     title: 'Linearizability',
     statement: 'To its clients the cluster looks like one server that runs one command after the other.',
-    /** Keeps the log replay up to date, against which answers are compared. */
+    /** Reports nothing itself. It only updates the log replay against which `checkAnswer` compares the responses. */
     check(change, facts) {
       facts.replay.replayApplied(change, facts);
     },
@@ -95,7 +95,8 @@ function tryOtherOrders(
   const name = formatCallId({ client, request: finished.request });
   let { hasOtherOrder, effort, reported } = facts.disputes.at(key) ?? NO_DISPUTE;
   let { contradicting } = byLog;
-  // An entry that is not yet applied may still produce the result that the client received.
+  // The log order refutes the answer only once its index has been replayed. Until then, an entry that is not yet
+  // applied may still produce the result that the client received.
   let isWrong = byLog.place === null && finished.index <= facts.replay.count;
   if (effort < MAX_STATES_PER_KEY) {
     const history = historyForKey(key, answer.hosts, reported, facts);
@@ -204,7 +205,7 @@ function reportAnswer(
       otherAnswer: other.result?.ok === true ? other.result.value : null,
       otherAnsweredAtUs: other.returnedAtUs,
     }),
-    // Equal times do not show which came first, so the step numbers are added.
+    // If the other answer arrived at the very time this request started, add step numbers to show which came first.
     ...(other?.returnedAtUs === startedAtUs && { askedStep: startedStep, otherAnsweredStep: other.returnedStep }),
   };
   report({ servers: [server], values, ...(allowedBy !== null && { allowedBy }) }, formatCallId({ client, request }));

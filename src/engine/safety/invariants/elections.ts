@@ -53,7 +53,7 @@ export const ELECTION_INVARIANTS = {
       else if (after.disk !== null) checkRestart(is.id, after.disk, is, report);
       const { disk } = after;
       if (disk === before.disk || disk === null || before.disk === null) return;
-      // A server that knows that its disk was wiped does not rely on the term or vote that were on it.
+      // Skip the check for a wipe that the server knows of: it does not rely on the term or vote that it has lost.
       const wasEmptied = disk.mayVote === 'onceCaughtUp' && before.disk.mayVote !== 'onceCaughtUp';
       if (!wasEmptied) checkTermAndVote('disk', is.id, before.disk, disk, report);
       if (disk.votedFor === null) return;

@@ -148,7 +148,7 @@ function checkFollower(leader: Leader, follower: Server | null, id: number, repo
 /** Two logs that share one entry share all entries before it, so only the entry at `index` is compared. */
 function logsAgreeAt(leader: Server, follower: Server, index: number): boolean {
   if (follower.currentTerm > leader.currentTerm) return true;
-  // A follower that knows that it lost its log reports this in its next response.
+  // Exempt a follower that knows that it lost its log. Its next response tells the leader so.
   if (follower.mayVote === 'onceCaughtUp') return true;
   if (index < leader.log.baseIndex || index < follower.log.baseIndex) return true;
   return leader.log.termAt(index) === follower.log.termAt(index);
