@@ -47,7 +47,10 @@ const RUNS_PER_BATCH = 50;
 const PLOT_SIZE = { width: 900, height: 520 };
 const DEFAULT_RUNS = 1000;
 
-/** Null options default to those of the figure, or of the election timeout experiment. */
+/**
+ * The options of `raftlight experiment`. A null option takes its value from the chosen figure, or else from the default
+ * experiment on election timeouts.
+ */
 interface ExperimentArguments {
   readonly measure: ExperimentMeasureName | null;
   readonly vary: readonly VariedSetting[] | null;

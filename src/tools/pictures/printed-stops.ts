@@ -50,7 +50,8 @@ export async function buildPrintedStops(
   return stops.flatMap(({ beat, step, atUs }, nth) => {
     const json = scene.scenario.beats?.[beat];
     if (json === undefined) return [];
-    // A diagram starts at the previous stop, unless almost nothing has happened since. A short lesson is shown in full.
+    // A diagram covers the time since the previous stop, or a default span if almost nothing has happened since then. A
+    // short run of one of the small teaching protocols is shown from its start.
     const before = stops[nth - 1]?.atUs ?? 0;
     const hasNews = before < atUs && step - (stops[nth - 1]?.step ?? 0) > 2;
     const fromUs =

@@ -37,8 +37,8 @@ const NextQuestion = lazyComponent(() => import('./view/quiz-setup.tsx'), 'story
 const importQuizSession = () => import('./state/quiz-session.ts');
 
 /**
- * Whether the run is part of a quiz session, so that another question follows. The session marks the scenes that it
- * opens.
+ * Whether the run is part of a quiz session, so that another question follows. The session sets `isPractised` on the
+ * scenes that it opens.
  */
 const isQuizQuestion = (source: ScenarioOrigin): boolean => source.kind === 'random' || 'isPractised' in source;
 

@@ -170,8 +170,8 @@ function runText({ head, events, settings }: PrintedRun): string {
 
 /** Builds the search task. Returns null if the goal already holds at the starting point. */
 function buildTask(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: CliIo): SearchTask | null {
-  // A specific goal or start time refers to the given run. Otherwise the search may choose the settings that a rule
-  // needs.
+  // A specific goal or start time refers to the run in the given file. Without one, the search may ignore the file and
+  // choose a cluster whose settings make the broken rule matter.
   const mayChoose =
     atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !affectsLivenessOnly(breaking)));
   if (breaking !== null && mayChoose) return { ...createBrokenRuleSearchTask(breaking, aim), seed };

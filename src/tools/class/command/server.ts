@@ -93,7 +93,10 @@ function phonePageHandler(): RequestHandler {
   };
 }
 
-/** The page without the subfolders of `assets`, where the build puts scenes and their translations (vite.config.ts). */
+/**
+ * Matches the app's files that a phone may load through a take-home link. It excludes the subfolders of `assets`, where
+ * the build puts scenes and their translations (vite.config.ts).
+ */
 const TAKE_HOME_FILE = /^\/(|index\.html|early\.js|[\w-]+\.(png|svg|webmanifest)|assets\/[\w.-]+)$/;
 
 /** Serves the page for a take-home link. Scenes hold the answers to questions that are still to come, so they are withheld. */
@@ -105,7 +108,8 @@ async function sendTakeHomeFile(
 ): Promise<void> {
   if (TAKE_HOME_FILE.test(path)) await sendFile(folder, path, request, response);
   else if (path.startsWith('/assets/scene-translations/')) {
-    // The page cannot switch language without these modules, so it gets empty ones. The link has the translations it needs.
+    // Scene translations are withheld too, but the page cannot switch language if these modules fail to load, so serve
+    // empty ones. The take-home link itself contains the translations that it needs.
     response.writeHead(200, { ...PRIVATE_HEADERS, 'content-type': 'text/javascript' }).end('export const scenes = {};');
   } else sendText(response, 404, NOTHING_HERE);
 }

@@ -176,7 +176,7 @@ export function applyGroupAnswers(
   round.forEach(({ message, raft }, nth) => {
     const answer = answers[nth] ?? raft;
     if (answer === raft) return;
-    // An earlier answer of the round can change how many events come before this one.
+    // Look up the decision's step again: an answer applied earlier in this round can change how many events precede it.
     const choice = findNextDecision(run, from, (one) => formatMessageRef(one.message) === formatMessageRef(message));
     if (choice === null) return;
     const { step, atUs } = choice;

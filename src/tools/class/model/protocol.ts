@@ -46,7 +46,10 @@ interface PollScreenBase {
   readonly poll: string;
   readonly isOpen: boolean;
   readonly language: string;
-  /** The correct answer and the take-home link. Both are null until the answer has been revealed. */
+  /**
+   * The correct answer, and in `home` the take-home link, which opens the run on the student's phone. Both are null
+   * until the answer has been revealed.
+   */
   readonly right: number | null;
   readonly home: string | null;
 }

@@ -79,7 +79,8 @@ async function updateDecisionRound(): Promise<void> {
   const state = appStore.getState();
   const classState = classroomStore.getState();
   if (isSettling || overlayStore.getState().frozen) return;
-  // The lecturer has gone back, so the groups decide again.
+  // If the lecturer has rewound to before the last round of decisions, discard its result so that the groups decide
+  // again.
   if (classState.decided !== null && compareCursors(state.cursor, classState.decided.at) < 0)
     updateClassroomState({ decided: null });
   const round = getPendingDecisions(state, classState);

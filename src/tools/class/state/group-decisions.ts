@@ -221,8 +221,8 @@ export function getGroupDecisionHeadline(
   }
   const broken = isClassPlayingServers(state, classState) ? findLatestViolation(state) : null;
   const blame = broken === null ? null : describeViolationCause(state, classState, broken);
-  // Hide the default line below, which would name the server at fault. At a stop, that line holds the stop's text and
-  // stays.
+  // If the groups at fault are too small to be named (`blame` is empty), also hide the line below the headline, which
+  // would name their server. At a scene's stop that line holds the stop's text, so it stays.
   return blame === null
     ? null
     : { above: blame, ...(blame === '' && getStopAtCursor(state) === null && { below: '' }) };

@@ -14,11 +14,13 @@ export function outagesToJson(report: ClusterLogReport) {
   return listLeaderlessPeriods(report).map(({ finding, fromUs, toUs }) => {
     const { earliestUs, latestUs } = finding;
     const [cause, blamed] = attributeOutage(finding);
-    // A higher term may have spread among several servers that were isolated together.
+    // If a server rejoined with a higher term, it may have got that term from others that were isolated with it, so
+    // also blame the servers that were losing elections just before the outage.
     const alone = cause[0] === 'returned' ? lost.during(fromUs - 2 * timeoutUs, fromUs - 1) : [];
     const who = [
       ...blamed,
-      // A leader without a log may have exited together with the others.
+      // If the majority was gone and the leader's log is missing, blame the leader too: it may have exited with the
+      // others.
       ...servers.flatMap(({ key, hasLog }) => (key === finding.before && !hasLog && finding.lacksMajority ? key : [])),
       ...alone.map(({ server }) => server),
       ...(finding.lacksMajority ? finding.absent.map(({ server }) => server) : []),
@@ -38,18 +40,23 @@ export function outagesToJson(report: ClusterLogReport) {
   });
 }
 
-/** Within an uncertain range, the true time usually lies near the proven end. */
+/**
+ * Estimates how far an outage extends beyond its proven start or end, given the most that it could extend. The true
+ * time usually lies near the proven one.
+ */
 const estimateExtraUs = (uncertaintyUs: number): number => Math.min(uncertaintyUs / 2, 800_000);
 
-/** Estimates how long before its first proof a leaderless period began. */
+/** Estimates how much earlier a leaderless period began than the logs can prove. */
 function estimateEarlierStartUs(
   { cause, before, after, fromUs, earliestUs }: LeaderChangeFinding,
   timeoutUs: number,
 ): number {
   const uncertaintyUs = fromUs - earliestUs;
-  // Had the others made progress meanwhile, they would have rejected a server that returned with an older log.
+  // The challenger won, so assume the earliest start: had the old leader kept replicating while the challenger was
+  // away, the others would have refused to vote for its older log.
   if (cause.kind === 'challenged' && cause.peer === after?.leader && before !== null) return uncertaintyUs;
-  // If no server was left to notice the end, the logs give no hint. Two thirds of the range fitted test clusters best.
+  // If no server was left to notice that the leader was gone, the logs do not show when it happened. Two thirds of the
+  // uncertain range fitted test clusters best.
   const isLost = ['ended', 'unknown', 'majorityGone'].includes(cause.kind) && uncertaintyUs > 2 * timeoutUs;
   return isLost ? Math.min((uncertaintyUs * 2) / 3, 15 * timeoutUs) : estimateExtraUs(uncertaintyUs);
 }
@@ -118,7 +125,7 @@ const CAUSE_LABELS: Partial<Record<ServerFault['kind'] | NonNullable<ServerFault
 function getCauseLabels({ kind, why, failedStarts, fromUs, toUs, peers }: ServerFault): string[] {
   const labels = CAUSE_LABELS[kind] ?? (failedStarts && why !== 'removed' ? ['crash loop'] : why && CAUSE_LABELS[why]);
   if (labels !== undefined || kind === 'failed') return labels ?? ['unknown'];
-  // No machine reboots that quickly, so a brief outage is not a power loss.
+  // No machine reboots within two seconds, so a server that is back that quickly did not lose power.
   const isBrief = peers.length === 0 && toUs !== null && (toUs > fromUs || kind === 'vanished') && toUs - fromUs < 2e6;
   return isBrief ? ['stopped', 'killed'] : ['power loss', 'killed'];
 }

@@ -116,7 +116,10 @@ type ProcessFact =
   | { readonly type: 'timeoutSet'; readonly timeoutUs: number }
   | { readonly type: 'complaint'; readonly what: LoggedErrorKind }
   | SlownessFact
-  /** For `lengthUs` from here on, the lines of all servers were counted but not kept. */
+  /**
+   * Stands in for a part of a very long log: for `lengthUs` from here on, the lines of all servers were reduced to
+   * counts.
+   */
   | ({ readonly type: 'counted'; readonly lengthUs: number } & Readonly<ElectionLineCounts>)
   /** The server measured a difference of `byUs` between its own clock and the peer's. */
   | { readonly type: 'clockDiffers'; readonly peer: ServerKey; readonly byUs: number };

@@ -102,8 +102,8 @@ export async function openTraceAtLine(
   const { spec, played } = run;
   let timeline = await replayToEnd(spec, played.length);
   const safeSteps = findStepOfTraceLine(played, cluster.dangers[0]?.place.nth ?? 0) || Infinity;
-  // The engine's invariants do not allow for harmless deviations, so a violation before the first dangerous one is a
-  // false alarm.
+  // The engine's invariants also fail on some harmless deviations from Raft. A violation before the first dangerous
+  // deviation is therefore a false alarm, so replay again with the invariants turned off.
   if (timeline.violations.some(({ step }) => step < safeSteps)) {
     spec.recorded.isWhole = false;
     timeline = await replayToEnd(spec, played.length);

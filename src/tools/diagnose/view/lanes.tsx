@@ -101,7 +101,8 @@ function useTimeZoom(
     zooming.current = watched;
     return () => watched.destroy();
   }, [svg, left, right, onWindow]);
-  // This also runs after the zoom handler is recreated, because a new one has no window yet.
+  // Tell the zoom handler the visible time window. This also runs after the handler is recreated, because a new one has
+  // none yet.
   useEffect(() => zooming.current?.show(frame.window), [frame]);
   return useCallback((factor) => zooming.current?.by(factor), []);
 }
@@ -216,7 +217,10 @@ export function LogDiagramSvg({
   );
 }
 
-/** Returns the ranges in which lines were only counted, so that the servers' states are unknown. */
+/**
+ * Returns the time ranges of a very long log whose lines were reduced to counts, so that the servers' states are
+ * unknown.
+ */
 function listCountedRanges({ findings, fromUs: startUs }: ClusterLogReport): LogTimeRange[] {
   const times = findings.flatMap((finding) => (finding.type === 'counted' ? finding.times : []));
   return times.map(({ fromUs, toUs }) => ({ fromUs: fromUs - (startUs ?? 0), toUs: toUs - (startUs ?? 0) }));
@@ -237,7 +241,7 @@ function locateUnknownCutEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs
   return ends.filter(({ x, y }, nth) => ends.findIndex((end) => end.x === x && end.y === y) === nth);
 }
 
-/** The width in pixels reserved for a label after a partition or over a counted range. */
+/** The width in pixels reserved for a label after a partition, or over a range whose lines were reduced to counts. */
 const LABEL_WIDTH = 90;
 
 /** Positions the headings above time ranges. Of two that would overlap, the one earlier in the list is kept. */

@@ -150,8 +150,8 @@ function useReportSelection({ report, lanes }: LogAnalysisResult) {
     if (us === undefined || us === null) return { chosen, window, atUs: lanes.endUs };
     const fromUs = us - startUs;
     const toUs = (typeof chosen === 'number' ? us : (chosen?.toUs ?? report.toUs ?? us)) - startUs;
-    // Servers that fail together do so slightly apart, so pick a time just after the start. For an unobserved exit,
-    // keep the start, as the first server is about to restart.
+    // Show the cluster slightly after the finding starts, because servers that fail together do so slightly apart. If
+    // the exits were not logged, show the start itself, because the first server restarts right after it.
     const isUnseen = typeof chosen === 'object' && chosen?.type === 'leaderChange' && chosen.cause.kind === 'ended';
     return {
       chosen,

@@ -69,7 +69,10 @@ export interface ElectionTimeoutCost {
   readonly secondsIfSlowest: number;
 }
 
-/** At this slowdown, timeouts up to `tooShortMs` fail, and those from `worksMs` on work. */
+/**
+ * A cliff is the timeout below which the time without a leader rises sharply. At this slowdown, timeouts up to
+ * `tooShortMs` fail, and those from `worksMs` on work.
+ */
 interface Cliff {
   readonly slowdown: number;
   readonly tooShortMs: number;
@@ -93,8 +96,9 @@ function isAsGood(one: MeasurementStatistics, best: MeasurementStatistics): bool
 }
 
 /**
- * Recommends the timeout that does best at the greatest slowdown, among those at least one step beyond the last cliff.
- * Ties go to the shortest, which does best while the network is healthy.
+ * Recommends an election timeout. The candidates are the tested timeouts that work at every slowdown, except the
+ * shortest of them, which leaves a safety margin. The one that does best at the greatest slowdown wins. Ties go to the
+ * shortest, which does best while the network is healthy.
  */
 export function recommendElectionTimeout(
   { scenario, vary }: Experiment,
@@ -129,7 +133,10 @@ function findLowestMean(curve: readonly MeasurementStatistics[]): MeasurementSta
   return curve.reduce((a, b) => (b.mean < a.mean ? b : a));
 }
 
-/** Returns the index of the shortest timeout from which the results reach their minimum without a cliff. */
+/**
+ * Returns the index of the shortest timeout that works: from it up to the best one, none is more than `CLIFF_FACTOR`
+ * times worse than the best.
+ */
 function findFirstWorkingIndex(curve: readonly MeasurementStatistics[]): number {
   const best = findLowestMean(curve);
   return curve.slice(0, curve.indexOf(best)).findLastIndex(({ mean }) => mean > CLIFF_FACTOR * best.mean) + 1;

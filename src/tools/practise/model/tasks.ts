@@ -27,7 +27,7 @@ interface TaskFile {
 }
 
 export interface PractiseTask extends TaskFile {
-  /** The stable name used in links and saved results. The number changes when an earlier task is added. */
+  /** The stable name used in links and saved results, unlike `number`, which changes when an earlier task is added. */
   readonly name: string;
   readonly number: number;
 }
@@ -50,7 +50,10 @@ export function suggestClosestTaskName(written: string): string | null {
   return findClosestName(written, TASK_NAMES);
 }
 
-/** Returns servers in term 1 with S1 as leader, so that the run has no earlier history in which to hide a move. */
+/**
+ * Returns servers in term 1 with S1 as leader. Starting from this state, not from a simulated election, leaves no
+ * earlier events among which a user could hide a move.
+ */
 function createServersLedByS1(count: number): Scenario['servers'] {
   const names = Array.from({ length: count }, (_, index) => `S${index + 1}`);
   const state = { currentTerm: 1, votedFor: 'S1', leaderId: 'S1' };

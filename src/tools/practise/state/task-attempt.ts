@@ -42,7 +42,7 @@ export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: num
 
 export interface TaskAttempt extends TaskVerdict {
   readonly task: PractiseTask;
-  /** The number of moves that came with the link, or 0 once the user has made a move. */
+  /** The number of moves that were loaded from a shared link, or 0 once the user has made a move of their own. */
   readonly given: number;
 }
 

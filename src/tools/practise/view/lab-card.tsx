@@ -157,7 +157,10 @@ function hasViolation(state: AppState): boolean {
   );
 }
 
-/** Reveals which rule is broken, which also applies to the events that have already happened. */
+/**
+ * Reveals which rule is broken. It reopens the session without the scenario's `secret` flag, so that the rule also
+ * shows in past events.
+ */
 function revealBrokenRule(end: LabOutcome): void {
   const state = appStore.getState();
   const { secret: _, ...scenario }: Scenario = state.scenario;

@@ -64,7 +64,8 @@ export function QuizExportButtons({
 }) {
   const { quiz } = useText();
   const base = titleToFileName(title) || 'questions';
-  // The page can offer two sheets, and the browser prints every one that is rendered, so render only this one.
+  // The page can offer two question sheets, and the browser would print both. So a sheet is rendered only while the
+  // store holds its ID.
   const id = useId();
   const isOnPaper = useStore(printingSheetStore) === id;
   const print = (what: 'sheet' | 'key'): void => {

@@ -17,7 +17,10 @@ const CLIENT_INVARIANTS: readonly InvariantName[] = ['linearizability', 'acknowl
 /** The search for client-visible harm gives up after this many events per server. */
 const MAX_EVENTS_PER_SERVER = 150_000;
 
-/** These runs are long and vary more in length than short ones, so more effort goes into finding a shorter one. */
+/**
+ * Runs that harm a client are long and vary widely in length, so more effort than usual goes into finding a shorter
+ * one.
+ */
 const EXTRA_EFFORT = { events: 200_000, runs: 12 };
 
 /**

@@ -34,10 +34,13 @@ export class CoverageGuidedExplorer {
   private readonly wanted: SearchGoalPredicate;
   private readonly dice: RandomStream;
   private readonly first: Checkpoint;
-  /** The checkpoints, by the kind of their state. */
+  /** The checkpoints, grouped by the coarse classification of their state (see `computeCoarseStateKind`). */
   private readonly kinds = new Map<number, Checkpoint[]>();
   private readonly cells = new Set<number>();
-  /** The cells seen since the last restart of the search. */
+  /**
+   * The coverage cells (see `computeCoverageCell`) seen since the last restart. Only a state in a new cell becomes a
+   * checkpoint.
+   */
   private readonly recent = new Set<number>();
   private details: typeof OPTIONAL_STATE_FEATURES;
   private restartInterval = 10_000;
@@ -93,7 +96,8 @@ export class CoverageGuidedExplorer {
       const cell = computeCoverageCell(run, kind);
       if (depth > this.first.depth + MAX_DEPTH || this.recent.has(cell)) continue;
       this.recent.add(cell);
-      // Subtract the kind, which depends on the details currently tracked.
+      // `cells` counts distinct states across restarts. A cell's number includes `kind`, whose meaning changes when a
+      // restart picks other optional features, so remove it to avoid counting a state twice.
       this.cells.add(cell - kind);
       const fork = monitor.fork(monitor.mark());
       this.addCheckpoint(kind, { world: run.world(), monitor: fork, mark: fork.mark(), past, depth, visits: 0 });
@@ -103,8 +107,8 @@ export class CoverageGuidedExplorer {
   }
 
   /**
-   * Discards the checkpoints. Some early ones are dead ends, and the more there are, the longer it takes to escape
-   * them.
+   * Discards the checkpoints and starts over. An early checkpoint can be a dead end, and the more checkpoints descend
+   * from it, the longer the search takes to escape.
    */
   private restart(): void {
     this.kinds.clear();

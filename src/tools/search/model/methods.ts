@@ -25,7 +25,10 @@ export function affectsLivenessOnly(breaking: BrokenRuleName | null): boolean {
   return breaking !== null && getBrokenRule(breaking).falls === undefined;
 }
 
-/** A repeated search uses the next seed, so the second search's seeds must be far from the first one's. */
+/**
+ * Added to the seed of the second of two parallel random searches. It is large because repeating a search uses the next
+ * seed, which must not repeat the other search's runs.
+ */
 const SECOND_SEARCH_SEED_OFFSET = 1_000_000;
 
 /**
@@ -64,7 +67,10 @@ const BASE_BOUNDS: ExhaustiveSearchBounds = {
   lateMessages: true,
 };
 
-/** Each level has so many more runs than the previous one that repeating the earlier ones costs little. */
+/**
+ * The bounds of successive exhaustive searches. Each allows so many more runs than the previous one that exploring the
+ * earlier runs again costs little.
+ */
 const WIDENING_BOUNDS: readonly ExhaustiveSearchBounds[] = [
   { ...BASE_BOUNDS, lateMessages: false },
   BASE_BOUNDS,

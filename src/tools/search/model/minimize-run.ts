@@ -53,7 +53,8 @@ function createSameEventGoal({ record }: ClusterRun, violations: readonly Violat
   const names = violations.map(({ invariant }) => invariant);
   return ({ record: current }, broken) =>
     current.address === address &&
-    // An event that the user triggered by hand has its natural step kind in the minimised run.
+    // If the user triggered the original event by hand, accept any step kind: the minimised run has it as an ordinary
+    // event, such as a timer or a delivery.
     (kind === StepKind.action || current.kind === kind) &&
     current.envelope?.message.type === envelope?.message.type &&
     current.envelope?.from === envelope?.from &&

@@ -238,7 +238,7 @@ type Delivery = Extract<SearchMove, { readonly do: 'deliver' | 'duplicate' }>;
 
 /**
  * Finds the in-flight message most similar to the move's: of the same type, preferably of the same term, and the oldest
- * on a tie. Terms can be lower because an election was removed.
+ * on a tie. The term need not match, because removing an election from the run lowers all later terms.
  */
 function findSimilarMessage(run: ClusterRun, { from, to, message }: Delivery): ClusterEnvelope | null {
   const ofType = listDeliverableMessages(run).filter(

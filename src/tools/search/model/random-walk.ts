@@ -198,7 +198,8 @@ export class RandomEventWalk {
   private sampleCommand(run: ClusterRun): ClusterAction | null {
     const { dice, spec } = this;
     if (spec.clients === 0) return null;
-    // Advance time first: only a request made strictly after a response must be consistent with it.
+    // If a client was answered at this very instant, let time pass before the next command. Linearizability only
+    // constrains a request made strictly after that response.
     if (run.hosts.some((host) => wasJustAnswered(host, run.nowUs))) return this.takeSoonest(run, run.nowUs + 1);
     const key = 'x';
     const value = dice.between(1, 9);

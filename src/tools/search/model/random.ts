@@ -37,7 +37,8 @@ export function createBrokenRuleSearch(
     ...starts.map((start): RunGeneratorConfig => [CoverageGuidedExplorer, start]),
     [LeaderSuccessionGenerator, at(starts, 0)] as const,
   ];
-  // Determining which settings a run needs takes longer than finding the run.
+  // Spend little extra effort on shorter runs: working out which settings each found run needs takes longer than
+  // finding it.
   return new RandomSearch({ sources, wanted, seed, ordinary, more: { events: 15_000, runs: 3 } });
 }
 

@@ -21,8 +21,8 @@ export class RunMinimizer implements IncrementalSearch {
   private foundRun: FoundRun;
   private events = 0;
   /**
-   * The number of events removed at once, and the index before which the next chunk ends. The events after it were
-   * found necessary.
+   * The number of events to try removing at once. `end` is the exclusive end index of the next chunk to try; the events
+   * from there on have proved necessary in this pass.
    */
   private chunkSize: number;
   private end: number;
@@ -68,7 +68,8 @@ export class RunMinimizer implements IncrementalSearch {
     const foundRun = replayMovesUntilGoal(this.origin, others, this.wanted);
     this.end = first;
     if (foundRun === null) return;
-    // Events that depended on the removed ones are gone too, so indexes may have shifted down.
+    // Keep the shorter run. Events that depended on the removed ones are gone too, so `end` must be clamped to its
+    // length.
     this.foundRun = foundRun;
     this.hasProgressed = true;
     this.end = Math.min(first, this.foundRun.moves.length);

@@ -143,15 +143,18 @@ const EXTRA_EVENTS = 200_000;
 
 const RUNS_PER_SEED = 1_000_000;
 
-/** A random stream that the random runs themselves do not use. */
+/**
+ * The ID of the random stream from which cluster settings are drawn. It differs from the streams that the runs
+ * themselves use.
+ */
 const SETTINGS_RANDOM_STREAM = 20;
 
 const isPermanentlyStalled: SearchGoalPredicate = (run, _, spec) =>
   detectPermanentStall(spec, run.world(), QUICK_STALL_CHECK) !== null;
 
 /**
- * A cluster can stall from its start, but a run needs at least one event. In that case use the cluster's natural first
- * event, not an irrelevant fault.
+ * A cluster can be stalled from its very start, but a found run needs at least one event. If the run is down to one,
+ * replace it with the event that would happen first anyway, so that no irrelevant fault gets the blame.
  */
 function preferNaturalFirstEvent({ start, foundRun }: FoundRunWithStart): FoundRun {
   if (foundRun.moves.length > 1) return foundRun;

@@ -75,8 +75,8 @@ export function withServerCount(spec: ClusterSpec, servers: number): ClusterSpec
 }
 
 /**
- * Limits are as tight as possible, so that few events reach them. Snapshots and membership changes are triggered
- * explicitly.
+ * Sets the limits as low as possible, so that a short run can reach them. Snapshots and membership changes need no
+ * setting here, because the search triggers them explicitly.
  */
 const TIGHT_LIMITS: Partial<Switches> = {
   clockDriftPercent: CLOCK_DRIFT_PERCENT,

@@ -21,8 +21,8 @@ const KIND_COUNT_LIMIT = 1 << 16;
 
 /**
  * Classifies a state by the number of leaders, how many of them have committed, how many requests were answered, which
- * false beliefs exist, and the given features. A search tries all kinds equally often, because violations mostly come
- * from rare kinds.
+ * outdated beliefs servers hold (such as a deposed leader's lease), and the given features. A search tries all kinds
+ * equally often, because violations mostly come from rare kinds.
  */
 export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL_STATE_FEATURES): number {
   let leaders = 0;
@@ -51,8 +51,9 @@ export function computeCoarseStateKind(run: ClusterRun, details: typeof OPTIONAL
 }
 
 /**
- * Returns the coverage cell that decides whether a state is new: its kind, how the servers compare (regardless of their
- * names), and how much is committed. States in one cell may differ in everything else.
+ * Returns a state's coverage cell, a coarse fingerprint by which the search decides whether the state is new. It
+ * combines the state's kind, how the servers compare (regardless of their names), and how much is committed. States in
+ * one cell may differ in everything else.
  */
 export function computeCoverageCell(run: ClusterRun, kind: number): number {
   let term = 0;

@@ -18,7 +18,7 @@ import {
 
 export const DEFAULT_SEARCH_SEED = 1;
 
-/** In a small cluster, runs are shorter and fewer. */
+/** Searches with a broken rule use a small cluster, because it has fewer and shorter runs to explore. */
 const SMALL_CLUSTER_SIZE = 3;
 
 /** Creates the task for a search in a new cluster that breaks this rule. */
@@ -38,7 +38,8 @@ export type SearchStrategyLauncher = (
 /** Chooses at most two strategies, since most devices have at least two cores. */
 function chooseStrategies({ aim, scenario, breaking }: SearchTask): readonly SearchStrategyName[] {
   if (isMinimizationObjective(aim)) return ['needed'];
-  // The exhaustive search ends each run at its first violation, which may not be the requested one.
+  // The exhaustive search ends each run at its first violation. With a broken rule that may not be the requested one,
+  // so it is then used only if any violation will do.
   const isRaft = breaking === null && (scenario.broken ?? []).length === 0;
   const triesAll =
     !affectsLivenessOnly(breaking) && createGoalChecker(aim).isAmongServers && (isRaft || aim.kind === 'anyRule');

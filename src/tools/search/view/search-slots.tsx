@@ -163,7 +163,7 @@ export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event'])
   return (
     <Button
       className="quiet"
-      // The search page has closed, and this is the button that the user will press next.
+      // Take the focus: the search page has just closed, and this is the button that the user will press next.
       ref={(button) => button?.focus()}
       onClick={show}
     >

@@ -120,7 +120,8 @@ function findLoggedExit(
   // Prefer the first line with a specific reason: a service manager only sees that the process is gone.
   const reasonLine = lines.find(({ fact }) => fact.why !== undefined && fact.why !== 'killed') ?? stop;
   const { type: _, ordered, ...how } = stop.fact.ordered ? stop.fact : { ...lines.at(-1)?.fact, ...reasonLine.fact };
-  // The next start line may be missing, but a server that reads its configuration has just started.
+  // The restart's own log line may be missing. A server logs its configuration at startup, so such a line after the
+  // stop also marks the restart.
   const start =
     processLines.find((event) => event.us > stop.us && isEventType(event, 'configuration') && how.why !== 'removed') ??
     next;
@@ -130,7 +131,8 @@ function findLoggedExit(
     (one) =>
       one.us > stop.us + SHUTDOWN_GRACE_US && one.us < (start?.us ?? Infinity) && !isEventType(one, 'stopped', 'ran'),
   );
-  // journald timestamps have a resolution of one second.
+  // A stop on a whole second probably has a journald timestamp, which lacks the fraction. A peer that saw the
+  // connection close within that second gives a more precise time.
   const closed = sliceByTime(mentions, stop.us, stop.us + US_PER_SECOND).find(
     (one) => stop.us % US_PER_SECOND === 0 && showsPeerExit(one),
   );
@@ -176,7 +178,8 @@ function inferSilentExit(
     next.us + CONNECTION_TIMEOUT_US,
   ).filter((event) => !showsPeerExit(event) || isConnectionRefused(event) || !isReopened(event, serverEvidence));
   const last = processLines.findLast((event) => !isEventType(event, 'ran')) ?? next;
-  // etcd would have logged a new connection itself. A peer that was frozen mistakes old connections for new ones.
+  // Whether a peer's line proves that this server was still alive. A plain "connection restored" does not: etcd would
+  // have logged the new connection on this side too, and a peer that was frozen mistakes old connections for new ones.
   const isHeard = (event: ClusterLogEvent): boolean =>
     isEventType(event, 'contactRestored') ? event.fact.isLate === true : showsPeerContact(event);
   const lastUs = (sliceByTime(mentions, last.us, next.us - US_PER_SECOND).findLast(isHeard) ?? last).us;
@@ -187,7 +190,8 @@ function inferSilentExit(
   const aliveUs = closed && !isConnectionRefused(closed) ? Math.max(lastUs, closed.us - US_PER_SECOND) : lastUs;
   const silence = findSilenceOnset(mentions, aliveUs, next.us, serverEvidence);
   const { sinceUs, earliestUs } = silence ?? estimateUnnoticedExit(processLines, lastUs, next.us, serverEvidence);
-  // Peers' observations take priority, because a line unrelated to Raft may be an early line of the next process.
+  // A last line unrelated to Raft (`ran`) proves that the process was alive, but only if it precedes the time when
+  // peers lost contact. A later one may be an early line of the next process.
   const ranUs = processLines.find((event) => isEventType(event, 'ran') && event.us < sinceUs)?.us ?? earliestUs;
   const fault = createUnexplainedExit(sinceUs, Math.max(earliestUs, ranUs), serverEvidence);
   const isClosed = sliceByTime(mentions, lastUs, next.us - US_PER_SECOND / 10).some(showsPeerExit);
@@ -421,7 +425,8 @@ function wouldHaveLogged(
   const { server, log, mentions, timeoutUs, missing, voters } = serverEvidence;
   const woken = sliceByTime(log, toUs, toUs + US_PER_SECOND);
   const isComplete = missing.noGapsNear(fromUs, toUs);
-  // The lines of its elections may be among the missing lines.
+  // If the log has gaps, the server may have been running and holding elections whose lines are missing. Its silence
+  // then counts only if the first thing it does afterwards is to learn of a newer term.
   const first = woken.find((event) => isEventType(event, 'newerTerm', 'electionTimeout', 'role'));
   if (!isComplete && !isEventType(first, 'newerTerm')) return false;
   if (toUs - fromUs <= Math.max(MIN_FREEZE_US, (isComplete ? 2.5 : 5) * timeoutUs)) return false;
@@ -438,7 +443,8 @@ function wouldHaveLogged(
 
 /** Reports a voter that has no log, that peers fail to reach, and that no peer ever heard from. */
 export function findNeverSeenFaults({ server, log, mentions, spans, voters }: ServerEvidence): ServerFault[] {
-  // A delayed report may refer to a time before the reporting server's log begins, and before the last contact.
+  // etcd reports a failed probe some seconds late. Near the start of the reporting server's log, such a report may be
+  // older than a successful contact that the log does not cover, so it is ignored.
   const isEarly = ({ server: writer, us }: ClusterLogEvent): boolean =>
     spans.some((span) => span.server === writer && us - span.fromUs < ETCD_PROBE_DELAY_US);
   const losses = mentions.filter(
@@ -451,7 +457,8 @@ export function findNeverSeenFaults({ server, log, mentions, spans, voters }: Se
   // If only one peer cannot reach the server, that peer may have lost its own network.
   const missedBy = new Set(losses.map((loss) => loss.server));
   const peers = missedBy.size === 1 ? [...missedBy] : [];
-  // The server was unreachable from the start, although etcd only logs this after ten seconds.
+  // Date the fault from the start of the reporting server's log, because etcd takes ten seconds to log an unreachable
+  // peer.
   const fromUs = spans.find((span) => span.server === first.server)?.fromUs ?? first.us;
   const evidence = toUniqueLineLocations(...losses.slice(0, 3));
   return [

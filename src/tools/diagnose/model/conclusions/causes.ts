@@ -72,7 +72,8 @@ function findEndByDowntime(
   const own = context.troubles
     .during(leaderPeriod.fromUs + 1, untilUs)
     .filter(({ server }) => server === leaderPeriod.leader);
-  // A server that is already shutting down can still be elected.
+  // Also accept a stop request shortly before the election, because a server that is shutting down can still be
+  // elected.
   const died = own.find(
     (one) => isProcessExit(one) && one.fromUs >= leaderPeriod.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
   );
@@ -128,7 +129,7 @@ function findQuorumLoss({ leader, fromUs, toUs }: LoggedLeaderPeriod, context: D
     const about = log.filter((event) => isEventType(event, 'contactLost') && event.fact.peer === peer);
     return findSilenceOnset(about, line.us - 2.5 * timeoutUs, line.us, context) ?? [];
   });
-  // hashicorp/raft steps down as soon as one more unreachable follower costs it the majority.
+  // Identifies the follower whose loss ended the majority: a hashicorp/raft leader steps down right after logging it.
   const isLast = ({ sinceUs, earliestUs, event }: SilenceOnset) =>
     sinceUs === earliestUs && line.us - event.us < SLOW_US / 50;
   silences.sort((a, b) => a.sinceUs - b.sinceUs);
@@ -150,7 +151,8 @@ function findEndByMajorityDown(
   const { troubles, timeoutUs } = context;
   const voters = context.voters(endUs);
   const loss = findQuorumLoss(leaderPeriod, context);
-  // If the leader logged a quorum loss, it is enough that a process may have exited by then.
+  // The other voters that were down when the leadership ended. If the leader logged losing its quorum, also include
+  // those that only may have exited by then.
   const gone = troubles
     .during(loss === null ? endUs : endUs - timeoutUs, loss === null ? endUs : endUs + MAX_SLOW_US)
     .filter(
@@ -189,7 +191,7 @@ function findEndByPartition(
       : { ...endFromLeaderFault(cut), cause: { kind: 'cutOff', peers: cut.peers, isHearsay: true } };
   return {
     ...loss,
-    // Followers may have lost contact with the leader earlier.
+    // Use the start of the leader's isolation if that is earlier: followers may notice it before the leader does.
     us: cut && cut.fromUs >= loss.earliestUs ? Math.min(loss.us, cut.fromUs) : loss.us,
     cause: { kind: 'cutOff', peers: cut?.peers ?? [] },
     evidence: [...(cut?.evidence ?? []), ...loss.evidence],
@@ -232,7 +234,8 @@ function findEndByTransfer(
     );
   const start = meanwhile(leaderPeriod.leader).findLast((event) => isEventType(event, 'transferStarted'));
   const lines = meanwhile(next.leader);
-  // With hashicorp/raft, the only sign of a transfer is an election without a preceding timeout.
+  // hashicorp/raft reveals a leadership transfer only as an election without a preceding timeout. The absence of a
+  // timeout line means something only if the new leader's log is complete at that time.
   const isComplete = missing.noGapsNear(us, us) && hasItemInTimeRange(logs.get(next.leader) ?? [], 0, us - SLOW_US);
   const isAsked =
     !followersLogLeader &&
@@ -249,7 +252,8 @@ function findEndByTransfer(
   const stop = sliceByTime(own, us - SHUTDOWN_GRACE_US, start?.us ?? us).findLast((event) =>
     isEventType(event, 'stopped'),
   );
-  // The stop line may be missing, but a server that was asked to stop soon logs nothing until it restarts.
+  // Tell an operator's transfer from one caused by a shutdown, even if the stop line is missing: a server that was
+  // shutting down logs nothing after the grace period until it restarts.
   const [, later] = findItemsAroundTime(own, us + SHUTDOWN_GRACE_US);
   const isRunning =
     later !== undefined && !sliceByTime(own, us, later.us).some((event) => isEventType(event, 'started'));
@@ -281,7 +285,8 @@ function findEndByHigherTerm(
   );
   const rivals = sliceByTime(events, us - SLOW_US / 5, us).filter((event) => entersRole(event, 'candidate'));
   const peer = [sign?.fact.peer, rivals.at(-1)?.server].find((one) => one && areDistinct(one, leader));
-  // A missing line could have shown a leadership transfer.
+  // Blaming another server's election needs a complete log, because a missing line could have shown a leadership
+  // transfer.
   const isComplete = hasItemInTimeRange(log, 0, us - SLOW_US) && missing.noGapsNear(fromUs, us);
   const plain = { us, earliestUs: us, evidence: toUniqueLineLocations(sign, end) };
   if (peer && (isComplete || sign?.fact.isAnswer))

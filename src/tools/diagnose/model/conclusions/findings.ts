@@ -54,7 +54,7 @@ function belongToSameGroup(a: ServerFault, b: ServerFault): boolean {
     one === other || (one !== null && other !== null && Math.abs(one - other) < GROUPING_TOLERANCE_US);
   const isSameTime = isNear(a.fromUs, b.fromUs) && isNear(a.toUs, b.toUs);
   const isSameKind = a.kind === b.kind && (a.kind !== 'failed' || a.why === b.why);
-  // Apart from each other, both servers must have lost the same peers.
+  // To count as the same fault, both servers must have lost contact with the same peers, not counting each other.
   const isShared = (peer: ServerKey): boolean => [a, b].every((one) => [one.server, ...one.peers].includes(peer));
   const others = [...a.peers, ...b.peers].filter((peer) => peer !== a.server && peer !== b.server);
   return isSameKind && a.server !== b.server && isSameTime && others.every(isShared);
@@ -208,7 +208,8 @@ function findInitialStarts({ logs }: LogEvidence): LogFinding[] {
 /** Whether the start is only inferred from a later line, so that it may have happened earlier. */
 function isImpliedStart(start: ClusterLogEvent, next: ClusterLogEvent | undefined): boolean {
   const isFull = isEventType(next, 'configuration') && next.fact.voters.length > 0;
-  // Kafka logs only its term, but does so right at startup.
+  // Some lines are always logged right at startup and so date the start exactly: a full configuration, the timeout
+  // setting, or Kafka's stored state (recognisable because it has a term but no last index).
   const isReported =
     isFull || isEventType(next, 'timeoutSet') || (isEventType(next, 'stateRead') && next.own?.lastIndex === undefined);
   return next?.file === start.file && next.line === start.line && !isReported;
@@ -246,11 +247,13 @@ function findClockSkew({ clockBounds: bounds, logs, clocksAheadUs, areClocksKnow
 export function findNeverHadLeader({ recording: { files }, logs, events }: LogEvidence): LogFinding[] {
   const tries = [...logs.values()].flatMap((log) => {
     const format = files[log[0]?.file ?? 0]?.format;
-    // A hashicorp/raft follower may have a leader without logging it.
+    // Two timeouts in a row show a failed election. A hashicorp/raft follower may have a leader without logging it, so
+    // its becoming a follower interrupts the sequence.
     const ends = log.filter(
       (event) => isEventType(event, 'electionTimeout') || (format === 'hashicorp' && entersRole(event, 'follower')),
     );
-    // Kafka logs the timeout of a running election, but not the timeout that started it.
+    // With Kafka one timeout is enough, because it logs only the timeout that ends a failed election, not the one that
+    // starts it.
     return ends.filter(
       (event, nth) =>
         !isEventType(event, 'role') && (format === 'kafka' || isEventType(ends[nth - 1], 'electionTimeout')),

@@ -107,7 +107,8 @@ function findServerFaults(
   leaderPeriods: readonly LoggedLeaderPeriod[],
 ): ServerFault[] {
   const absences = cases.flatMap((one) => {
-    // If no line links this name to a log, one of the other logs may belong to this server.
+    // A server that seems to have no log may be the author of another log under a different name. Unless that is ruled
+    // out, report no faults for it.
     const others = [...one.logs.keys()].filter((other) => !one.mentions.some(({ server }) => server === other));
     if (one.log.length === 0 && others.some((other) => !one.areDistinct(one.server, other))) return [];
     const stops = findProcessDowntimes(one);

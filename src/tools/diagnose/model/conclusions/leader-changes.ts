@@ -70,7 +70,10 @@ export function findLeaderChanges(
   });
 }
 
-/** Filters out unexplained intervals that may be part of the previous one, whose bounds then cover them. */
+/**
+ * Whether a leaderless interval gets its own finding. A short one with no clear cause does not if it may be part of the
+ * previous interval, whose `latestUs` then covers it.
+ */
 function isWorthReporting(
   { cause, fromUs, toUs, after }: LeaderChangeFinding,
   before: LeaderChangeFinding | undefined,
@@ -92,14 +95,15 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
     fromUs: Math.min(toUs, Math.max(fromUs, one.fromUs)),
     toUs: Math.min(toUs, one.toUs),
   });
-  // A leader survives a short loss of its majority if no server times out.
+  // Whether some server timed out during this interval. If none did, the leader survived the short loss of its
+  // majority.
   const isNoticed = (one: TimeIntervalUs): boolean =>
     sliceByTime(events, Math.max(one.fromUs, fromUs + timeoutUs / 2), one.toUs).some(showsLeaderOrQuorumTimeout);
   const counted = doClocksDiffer ? [] : proven.during(fromUs + timeoutUs / 2, toUs).map(clipped);
   const isSeen = next !== undefined && isElectionSeen(next, context);
   if (reign === undefined) {
-    // A cluster that starts for the first time has no outage, but servers that restart and hold an election had lost
-    // their leader.
+    // Before the first known leader: a new cluster's first election is no outage, unless it takes unusually long. But
+    // servers that restart and hold an election had lost an earlier leader.
     const usualUs = MAX_TIMEOUTS_TO_ELECT * timeoutUs + SHUTDOWN_GRACE_US;
     const long = counted.filter((one) => next && one.toUs - one.fromUs > usualUs);
     const back = context.troubles.during(toUs - usualUs, toUs).filter((one) => isProcessExit(one) && !one.failedStarts);
@@ -109,7 +113,8 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
       .find((one) => isEventType(one.first, 'started') && one.fromUs === startUs);
     return long.length === 0 && isSeen && search ? [{ fromUs: startUs, toUs }] : long;
   }
-  // A leader that loses its majority right after its election does not end the outage.
+  // Whether the leader lost its majority right after its election, in which case the previous outage effectively
+  // continues.
   const isAtOnce = (one: TimeIntervalUs): boolean =>
     one.fromUs - fromUs < 3 * MIN_OUTAGE_US && one.toUs - fromUs > US_PER_SECOND && one.toUs < context.endUs;
   const found = counted.filter(
@@ -122,7 +127,8 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
   }
   for (const search of searches.during(fromUs + timeoutUs / 2, toUs))
     found.push(...findClusterWidePart(search, succession, isSeen, context));
-  // In a leadership transfer, the old leader was in office until the transfer.
+  // Merge intervals that are up to this many election timeouts apart. Do not merge across a leadership transfer,
+  // because the old leader was in office until then.
   const timeouts = end?.cause.kind === 'handOver' ? 0 : context.missing.noGapsNear(fromUs, toUs) ? 2 : 1.5;
   const all = mergeTimeIntervals(found.map(clipped), timeouts * timeoutUs);
   return all.filter((one) => one.toUs > one.fromUs || one.toUs === toUs || one.fromUs === end?.us);
@@ -165,8 +171,8 @@ function isElectionSeen({ isHearsay, fromUs, term }: LoggedLeaderPeriod, { event
 }
 
 /**
- * Whether the logs rule out another leader after this end: either no term is left for it, or every majority includes a
- * log that would show it.
+ * Whether the logs prove that no unlogged leader was elected between this leader's end and the next known leader:
+ * either no term lies between the two, or every majority includes a server whose log would show it.
  */
 function rulesOutHiddenLeader(
   { reign, next, toUs }: Succession,
@@ -174,12 +180,13 @@ function rulesOutHiddenLeader(
   context: DiagnosisContext,
 ): boolean {
   const { voters, spans, missing, troubles, doClocksDiffer, followersLogLeader } = context;
-  // A leader that nobody could replace continues in its term.
+  // If no successor is known and other servers still name the old leader later, nobody replaced it and it stayed in
+  // office.
   const later = sliceByTime(context.allMentions.get(reign?.leader ?? '') ?? [], us + 2 * context.timeoutUs, toUs);
   if (!next && later.some((event) => isEventType(event, 'leaderKnown'))) return false;
   if (next?.term === (reign?.term ?? Number.NaN) + 1) return true;
-  // A hidden leader would have replicated an entry to a majority, which would then have rejected a candidate that lacks
-  // it.
+  // If the next leader was campaigning throughout and won, nobody led in between: such a leader would have replicated
+  // an entry to a majority, which would then have rejected a candidate that lacks it.
   const hasWon = (one: LeaderSearchInterval): boolean =>
     entersRole(one.last, 'leader') && one.fromUs < us + 3 * context.timeoutUs;
   if (context.searches.during(toUs, toUs).some(hasWon) && missing.noGapsNear(us, toUs)) return true;
@@ -205,8 +212,8 @@ function rulesOutHiddenLeader(
 }
 
 /**
- * Returns the part of one server's leader search in which the other servers had no leader either. The server may merely
- * have lost its own network.
+ * Given an interval in which one server was looking for a leader, returns the part in which the other servers had no
+ * leader either. The server may merely have lost its own network.
  */
 function findClusterWidePart(
   search: LeaderSearchInterval,
@@ -314,7 +321,8 @@ function findElectionObstacles(
   const absent = near.filter(
     (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs,
   );
-  // For some processes, only the next start is known.
+  // Counts the servers that were unavailable at a time. If only a server's restart is known (its fault has zero
+  // length), it counts as down until then.
   const countAt = (us: number) =>
     new Set(
       absent
@@ -333,10 +341,12 @@ function findElectionObstacles(
 function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: DiagnosisContext): boolean {
   const { proven, searches, timeoutUs, doClocksDiffer } = context;
   const { end, toUs } = succession;
-  // A leader that lacked a majority only at first continues without logging anything.
+  // A leader that lacked a majority only right after its election carries on without logging anything, so assume that
+  // it is still in office.
   if (end === null && fromUs - (succession.reign?.fromUs ?? 0) < 3 * MIN_OUTAGE_US) return false;
   if (end !== null && toUs - end.us > timeoutUs && rulesOutHiddenLeader(succession, end, context)) return true;
-  // A leader may have been elected just after the last line, unless too few servers were running.
+  // The interval proven leaderless at the end of the logs. Ignore it if an election has only just begun, because that
+  // may have been won after the last line.
   const last =
     doClocksDiffer || (toUs - fromUs < timeoutUs && searches.during(toUs, toUs).length > 0)
       ? undefined

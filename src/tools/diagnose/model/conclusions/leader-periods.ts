@@ -62,7 +62,8 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
       const before = log[nth - 1];
       if (!entersRole(event, 'leader') || (entersRole(before, 'leader') && event.us - before.us <= US_PER_SECOND))
         return [];
-      // hashicorp/raft does not log the term in which it becomes leader.
+      // hashicorp/raft does not log the term in which it becomes leader, so take the term from the preceding candidate
+      // line if that belongs to the same election.
       const isOwn =
         entersRole(before, 'candidate') &&
         (event.us - before.us < MIN_ELECTION_GAP_US || missing.noGapsNear(before.us, event.us));
@@ -73,7 +74,8 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
   const periods = found.filter(({ term }) => term === null || (!terms.has(term) && terms.add(term)));
   for (const event of events) {
     if (!isEventType(event, 'leaderKnown') || terms.has(event.fact.term)) continue;
-    // Old etcd versions also name servers that were never leader.
+    // Old etcd versions sometimes log a leader that never was one, so check the claim against that server's own role
+    // lines.
     const [before, after] = findItemsAroundTime(roles.get(event.fact.peer) ?? [], event.us);
     if (
       entersRole(before, 'follower') &&
@@ -157,7 +159,8 @@ function revealsUnknownLeader(
   const leader = getImpliedLeader(event) ?? '';
   const [last, next] = findItemsAroundTime(periods, showsLeaderOrQuorumTimeout(event) ? us - 1 : us);
   const isNews = isEventType(event, 'leaderKnown');
-  // A leader may log some lines after the one in which it steps down.
+  // A server's own leader-only line is no sign of another period as leader: such lines may trail the one in which it
+  // steps down.
   if (server === leader && (since ? !entersRole(since, 'candidate') : last)) return false;
   // Just after a leader change, lines still name the previous leader, both on servers that know the new one and on
   // those that do not.
@@ -203,10 +206,12 @@ function estimateLeadershipStart(
   const hasFound = entersRole(findItemsAroundTime(roles, sinceUs - 1)[0], 'candidate') && entersRole(since, 'follower');
   if (isEventType(event, 'leaderKnown')) return event.us;
   if (hasFound && lastUs < sinceUs && missing.noGapsNear(sinceUs, event.us)) return sinceUs;
-  // A late-heartbeat warning shows for how long the leader has sent none.
+  // A late-heartbeat warning says how long the leader has sent no heartbeat, so it was in office at least that long
+  // before.
   const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
   const latestStartUs = event.us - lateUs - (showsLeaderOrQuorumTimeout(event) ? 2.5 : Number(!last)) * timeoutUs;
-  // etcd would have logged any other leader since its log began.
+  // etcd followers log every leader change. If this complete log names no earlier leader, this one has led since the
+  // log began.
   const lines = followersLogLeader && !last && missing.noGapsNear(0, event.us) ? logs.get(event.server) : undefined;
   return Math.max(lastUs + 1, sinceUs, Math.min(latestStartUs, lines?.[0]?.us ?? latestStartUs));
 }

@@ -10,7 +10,7 @@ export interface TimeIntervalUs {
   toUs: number;
 }
 
-/** An interval in which a running server knew no leader, with its first and last log line. */
+/** A "leader search": an interval in which a running server knew no leader, with its first and last log line. */
 export interface LeaderSearchInterval extends TimeIntervalUs {
   readonly server: ServerKey;
   readonly first: ClusterLogEvent;
@@ -32,15 +32,17 @@ export function findLeaderSearches(
     .filter((event) => isEventType(event, 'counted'))
     .filter(({ fact }) => fact.leadersFound === 0);
   /**
-   * Whether the search continues to this event. Time covered by lines that were only counted, with no leader found, is
-   * ignored.
+   * Whether the server was still looking for a leader at this event. Parts of a very long log are reduced to counts
+   * (see long-log-sampler.ts); if nobody found a leader in such a part, its duration does not count as a gap between
+   * lines.
    */
   const continues = ({ last }: LeaderSearchInterval, event: ClusterLogEvent): boolean => {
     const countedUs = countedWithoutLeader.reduce(
       (sum, { us, fact }) => sum + Math.max(0, Math.min(event.us, us + fact.lengthUs) - Math.max(last.us, us)),
       0,
     );
-    // A server may wait once before and once after the counted lines.
+    // Allow the longer wait if the gap spans a part reduced to counts: the server may wait for a timeout both before
+    // and after it.
     const isComplete = countedUs > 0 || missing.noGapsNear(event.us, event.us);
     return staysLeaderless(last, event, event.us - last.us - countedUs, timeoutUs, isComplete);
   };
@@ -55,7 +57,8 @@ export function findLeaderSearches(
       )
         continue;
       if (open !== null && !continues(open, event)) open = null;
-      // A voter does not necessarily log that its candidate has won.
+      // A server that granted a vote may not log that its candidate won, so end its search if a leader was elected
+      // meanwhile.
       if (
         open !== null &&
         !isFound &&
@@ -90,7 +93,8 @@ function hasFoundLeader(first: ClusterLogEvent, log: LogEventList, nth: number):
   const before = log[nth - 1];
   const last = log[nth];
   if (!entersRole(last, 'follower') || last.fact.term !== null) return isEventType(last, 'leaderKnown');
-  // Every server starts as a follower, and a candidate also becomes one when it merely learns of a higher term.
+  // Becoming a follower does not always mean that a leader was found: every server starts as one, and a candidate also
+  // becomes one when it merely learns of a higher term.
   const isBehind = isEventType(before, 'newerTerm') ? before.fact.isAnswer : entersRole(before, 'candidate');
   const isRefusal = isEventType(before, 'voteRefused') && before.fact.reason === 'olderLog';
   const isAtOnce = (isBehind || isRefusal) && last.us - (before?.us ?? 0) < US_PER_SECOND / 50;
@@ -107,7 +111,7 @@ function staysLeaderless(
 ): boolean {
   if (isEventType(event, 'started') || (getImpliedLeader(event) !== null && !isEventType(event, 'leaderKnown')))
     return false;
-  // A follower that becomes a candidate without a timeout was asked to by its leader.
+  // A follower that becomes a candidate without a timeout is the target of a leadership transfer, so it had a leader.
   if (entersRole(event, 'candidate') && entersRole(last, 'follower')) return false;
   return waitUs <= (isComplete ? 3 * timeoutUs + US_PER_SECOND : 2.1 * timeoutUs);
 }

@@ -61,13 +61,13 @@ export class MembershipHistory {
     const now = this.configurations.at(-1)?.now ?? { voters: [], learners: [] };
     const log = this.evidence.logs.get(server) ?? [];
     const near = sliceByTime(log, us - NEARBY_LINES_US, us + NEARBY_LINES_US);
-    // During replay, each configuration is larger than the previous one. If the log ends there, a larger one may
-    // follow.
+    // A starting server replays its old configurations, each larger than the one before, so skip one that a larger one
+    // follows. If the log ends right there, the larger one may just be cut off.
     const isReplayed = near.some(
       (other) => other.us >= us && isEventType(other, 'configuration') && other.fact.voters.length > next.voters.length,
     );
     const isLargest = next.voters.length > now.voters.length && hasItemInTimeRange(log, us + NEARBY_LINES_US, Infinity);
-    // A server that has fallen behind reports old configurations late.
+    // Skip a configuration that was seen before: a server that has fallen behind reports old ones late.
     const isOld = this.configurations.some((before) => changesBetween(before.now, next).length === 0);
     if (next.voters.length === 0 || isReplayed || isOld || (isReplaying && !isLargest)) return;
     this.configurations.push({ us, now: next });

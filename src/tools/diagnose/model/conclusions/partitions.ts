@@ -234,13 +234,14 @@ export function flagUncertainPartitionEnd(fault: ServerFault, serverEvidence: Se
     ...sliceByTime(mentions, fromUs, untilUs).filter(showsLossOrTimeout),
   ];
   const times = [fromUs, ...signs.map(({ us }) => us).sort((a, b) => a - b), toUs ?? log.at(-1)?.us ?? fromUs];
-  // If lines are missing, an apparently one-way message may in fact have been the recovery.
+  // A long silence during a one-way partition suggests that the one-way message was in fact the recovery, and that the
+  // lines confirming it are missing.
   const isOver =
     isOneWay &&
     times.some((us, nth) => us - (times[nth - 1] ?? us) >= Math.max(MAX_ISOLATION_SILENCE_US, 3 * timeoutUs));
   const isLogged =
     endsWithContact(fault, serverEvidence) || wouldRecoveryBeLogged(fault, times.at(-2) ?? fromUs, serverEvidence);
-  // A log that begins or ends during the partition may lack the first contact.
+  // A log that begins or ends during the partition may lack the line that shows when contact was first restored.
   const spans = serverEvidence.spans.filter(({ server }) => [cut.server, ...cut.peers].includes(server));
   const isPartial = spans.some((span) => [span.fromUs, span.toUs].some((us) => fromUs < us && us < (toUs ?? 0)));
   return isLogged && !isOver && !isPartial && missing.noGapsNear(fromUs, untilUs)

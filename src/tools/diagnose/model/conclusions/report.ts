@@ -109,7 +109,7 @@ export type LogFindingDetail =
   | { readonly type: 'clocksDiffer'; readonly server: ServerKey; readonly peer: ServerKey; readonly byUs: number }
   /** A clock difference that the server measured and logged itself. */
   | { readonly type: 'clockMeasured'; readonly server: ServerKey; readonly peer: ServerKey; readonly byUs: number }
-  /** The intervals in which repetitive log lines were counted but not analysed. */
+  /** The intervals of a very long log whose repetitive lines were reduced to counts instead of being analysed. */
   | ({ readonly type: 'counted'; readonly times: readonly TimeIntervalUs[] } & ElectionLineCounts)
   /** The server is running but is not, or not yet, a member of the cluster. */
   | { readonly type: 'outsider'; readonly server: ServerKey };
@@ -178,7 +178,8 @@ export const listLeaderlessPeriods = weakMemoize(
  */
 export function sortOutagesBySeverity(times: readonly LeaderlessPeriod[]): LeaderlessPeriod[] {
   const getRank = (time: LeaderlessPeriod): number => (time.finding.toUs === null ? 0 : isPlannedOutage(time) ? 2 : 1);
-  // If all servers exited together, the logs prove only a small part of a long outage.
+  // If several servers exited together, nobody was left to log the outage and only a small part of it is proven. Count
+  // it from halfway between its earliest possible and its proven start.
   const lengthOf = ({ finding: { cause, earliestUs }, fromUs, toUs }: LeaderlessPeriod): number =>
     toUs - (cause.kind === 'ended' && cause.peers.length > 0 ? (earliestUs + fromUs) / 2 : fromUs);
   return [...times].sort((a, b) => getRank(a) - getRank(b) || lengthOf(b) - lengthOf(a));

@@ -72,12 +72,12 @@ export function getClockSkewBound(bounds: ClockSkewBounds, from: ServerKey, to: 
 export function computeClockSkewBounds({ observations, servers }: ParsedClusterLogs): ClockSkewBounds {
   const bounds: ClockSkewBounds = new Map();
   const { sent, candidates } = indexSends(observations);
-  // A server without a log may have started any term.
+  // Inferring who started a term needs every server's log, because a server without one may have started any term.
   if (servers.some(({ hasLog }) => !hasLog)) candidates.clear();
   const followers = new Set<ServerKey>();
   for (const { server, fact, atUs } of observations) {
-    // A follower learned its term from another server. A candidate may have raised it itself, in a line that is
-    // missing.
+    // Infer a message from the previous term's candidate only for followers, which must have learned that term from
+    // another server. A candidate may have raised the term itself, in a line that is missing.
     const arrival =
       getArrival(server, fact) ?? (followers.has(server) ? inferArrivalOfPreviousTerm(fact, candidates) : null);
     if (fact.type === 'role' && fact.role === 'candidate') followers.delete(server);
@@ -144,8 +144,9 @@ function inferArrivalOfPreviousTerm(
 }
 
 /**
- * Returns a key for a one-off event that other servers hear of, or null. Several simultaneous lines map to the same
- * key, because any of them may be missing.
+ * Returns a key for the message that this fact implies was sent (a vote request, a vote or a new leader's
+ * announcement), or null. The different lines logged for one such event map to the same key, because any of them may be
+ * missing.
  */
 function getSendKey(server: ServerKey, fact: LogFact): string | null {
   switch (fact.type) {

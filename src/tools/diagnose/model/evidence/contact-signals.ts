@@ -57,8 +57,9 @@ export function findSilenceOnset(
   const lines = sliceByTime(mentions, fromUs, toUs + CONNECTION_TIMEOUT_US);
   const found: SilenceOnset[] = [];
   const missed = lines.find(showsLeaderOrQuorumTimeout);
-  // Servers also close connections just after connecting. A follower that times out much later has heard from its
-  // leader since.
+  // A connection closed near `fromUs` need not mean silence, because servers also close connections just after
+  // connecting. If a follower times out only much later, it has heard from this server since, so such early lines are
+  // skipped.
   const isHeardLater = (missed ? missed.us : 0) > fromUs + 4 * timeoutUs;
   for (const event of lines) {
     if (event.us > (found[0]?.sinceUs ?? Infinity) + 2 * CONNECTION_TIMEOUT_US + 3 * timeoutUs) break;
@@ -67,7 +68,8 @@ export function findSilenceOnset(
       getElectionTimeoutEstimate(event.server, timeouts),
     );
     const sinceUs = event.us - minUs;
-    // The line may refer to an earlier silence.
+    // If the line does not say how long the peer was silent, the failed attempt may have begun long ago, during an
+    // earlier silence. Estimate that start, so that such lines can be skipped.
     const triedUs =
       maxUs === Infinity && showsPeerUnreachable(event) ? sinceUs - 2 * CONNECTION_TIMEOUT_US - timeoutUs : sinceUs;
     if (triedUs < fromUs - timeoutUs || sinceUs >= toUs || (isHeardLater && sinceUs < fromUs + 3 * SPREAD_US)) continue;
@@ -89,7 +91,8 @@ function getSilenceDurationBounds(event: ClusterLogEvent, timeoutUs: number): nu
   if (!isEventType(event, 'contactLost')) return [];
   const { why, silentUs, isRead, isAtLeast } = event.fact;
   if (silentUs !== undefined) return [silentUs, isAtLeast ? event.us : silentUs];
-  // An idle etcd stream carries three keepalives per connection timeout.
+  // An idle etcd stream carries three keepalives per connection timeout, so when a read times out, the peer has been
+  // silent for between two thirds of that timeout and all of it.
   if (isRead && why === 'unreachable') return [(CONNECTION_TIMEOUT_US * 2) / 3, CONNECTION_TIMEOUT_US];
   if (why === 'closed') return isDelayedLossReport(event) ? [] : [0];
   return why === null ? [] : [0, Infinity];

@@ -62,8 +62,8 @@ export function groupEventsByServer(
 }
 
 /**
- * Marks contact losses whose start is unknown: peers that a leader has not heard since its election, or finds lost
- * after a pause.
+ * Marks "contact lost" lines that do not reveal when the peer fell silent: a leader counts silence only from its own
+ * election, and a server that was paused notices the loss only when it resumes.
  */
 function markUnboundedSilences(log: LogEventList): LogEventList {
   let electedUs = -Infinity;

@@ -52,7 +52,8 @@ export function collectLogEvidence(recording: ParsedClusterLogs): LogEvidence {
   const missing = new LogGapDetector(recording, logs);
   const isKnown = isClockSkewKnown(clockBounds, logs);
   const isDifferent = clocksAheadUs.size > 0 || events.some(({ fact }) => fact.type === 'clockDiffers');
-  // With only two clocks to compare, either may be the wrong one.
+  // Whether some skewed clock was compared with at least two others (or the only other one). If only two of several
+  // clocks were compared, either may be the wrong one.
   const isMeasured = [...clocksAheadUs.keys()].some(
     (one) => (clockBounds.get(one)?.size ?? 0) >= Math.min(2, logs.size - 1),
   );
@@ -110,7 +111,8 @@ function estimateElectionTimeouts(
       const next = steps[nth + 1];
       if (!isEventType(event, 'electionTimeout') || event.fact.lastLeader !== null || !isEventType(before, 'role'))
         return [];
-      // etcd shortens its first wait as a follower.
+      // Only a full wait reveals the election timeout. etcd shortens its first wait as a follower, so that one is not
+      // used.
       const isWait =
         (before.fact.term === null || entersRole(before, 'pre-candidate')) && missing.noGapsNear(before.us, event.us);
       const isNextTerm =

@@ -10,7 +10,7 @@ const LINE_US = 1_000;
 
 /** The values extracted from a line by its pattern. */
 interface LineValues {
-  /** Empty if the pattern has no peer. Meanings that require one reject such patterns. */
+  /** Empty if the pattern has no `{peer}` placeholder, which is allowed only for line meanings that need no peer. */
   readonly peer: string;
   readonly term: number | null;
   readonly index: number;

@@ -175,7 +175,8 @@ const HASHICORP_RULES: readonly MessageRule[] = [
     /(?:(?<vote>request(?:Pre)?Vote) RPC(?=:| to|$)|failed to (?:heartbeat|(?:pipeline )?appendEntries))(?: to (?<peer>\{[^}]+\}|\S+): (?<error>.*))?/,
     (value, notes) => {
       const lost = parseContactLoss(value, notes);
-      // A candidate reuses old connections, which may have been closed long ago.
+      // A candidate reuses old connections, which may have been closed long ago, so a failed vote request is marked as
+      // a late report.
       return value('vote') !== '' && lost.why === 'closed' ? { ...lost, isLate: true } : lost;
     },
   ],
@@ -317,8 +318,8 @@ function recordSettings(value: LogFieldGetter, notes: LogObservationCollector): 
     .split(',')
     .map((member) => member.split('=')))
     if (address !== undefined) notes.names.registerAddress(address, name);
-  // etcd's default peer port is next to its client port. The initial cluster list is not used here, as it may be the
-  // misconfiguration.
+  // If the line gives only the host, assume etcd's default peer port. The address is not taken from the initial cluster
+  // list, because that list may be the very thing that is misconfigured.
   const address = value('host') ? `${value('host')}:2380` : value('initial-advertise-peer-urls');
   if (address !== '') notes.setWriterAddress(address, own || undefined);
   const timeoutUs = parseGoDurationUs(value('timeout', 'election-timeout'));
@@ -399,7 +400,8 @@ function recordKafkaTransition(value: LogFieldGetter, notes: LogObservationColle
       outgoing: [],
     });
   const leader = /\bleader(?:Id)?=(?:\S+ \(id: )?(\d+)/.exec(state)?.[1];
-  // After a failed PreVote, a server returns to its previous leader without having heard from it.
+  // The leader named here is no news if it was read from disk, or if the server returns to it after a failed PreVote.
+  // In neither case has the server heard from it.
   const isBack = ['null', `ProspectiveState(epoch=${term},`].some((start) => old.startsWith(start));
   if (leader !== undefined && !isBack)
     notes.record({ type: 'leaderKnown', peer: registerKafkaNode(leader, notes), term });

@@ -34,7 +34,10 @@ import {
 } from './steps.ts';
 import { hasSameTermVoteAndLastEntry, TracedServerTracker } from './traced-server.ts';
 
-/** Deviations that a correct server also shows if the trace line of a response is missing. */
+/**
+ * Deviations that a correct server would also appear to commit if the trace lacks the line for a response that it
+ * received.
+ */
 const RESPONSE_DEPENDENT_KINDS: readonly RaftDeviationKind[] = [
   'leadsUnelected',
   'sendsUnelected',
@@ -102,8 +105,8 @@ export class ClusterTraceChecker {
   private readonly progress = new TraceLivenessChecker((kind, step) => this.record(kind, step));
   private readonly doubts: { readonly difference: RaftDeviation; readonly excuse: () => TraceLoggerCall | null }[] = [];
   /**
-   * The first positive response of each kind that was sent before being persisted. It counts once such a response is
-   * received.
+   * For votes and for entries, the first positive response that was sent before the state it promises was persisted. It
+   * is reported as a deviation only once the trace shows such a response being received.
    */
   private readonly unsaved = new Map<
     RaftDeviationKind,
@@ -206,7 +209,8 @@ export class ClusterTraceChecker {
       applied !== null && applied.index <= server.now.commitIndex && !server.waiting.some((one) => one.applied);
     if (isDue) this.record(server.apply(applied), createNoOpStep(line, server.now));
     else if (request !== null) {
-      // A response logged in its own line may have waited for the disk until now.
+      // This line logs the sending of a response, which may have waited for the disk since the request was handled. It
+      // is a deviation only if the promised state is still not persisted now.
       const isOwed =
         isPositiveResponse(line.message) &&
         [...server.unsavedRequests].some((one) => getRpcMatchKey(one) === getRpcMatchKey(request));
@@ -248,9 +252,9 @@ export class ClusterTraceChecker {
   }
 
   /**
-   * Restarting the election timer on a newer term is harmless; restarting it for every candidate is not. One rejected
-   * candidate with a newer term fits both, so it is reported only if the server also does it within a term or its own
-   * election is repeatedly postponed.
+   * Detects a server that restarts its election timer for every candidate, even those it rejects. Restarting it on a
+   * newer term is harmless, and a single rejected candidate with a newer term fits both behaviours. So this is reported
+   * only if the server also does it within a term, or if its own election is postponed repeatedly.
    */
   private checkTimer(server: TracedServerTracker, step: TraceStepComparison, found: StepCheckFinding | null): void {
     if (step.message?.type !== 'RequestVoteRequest') server.postponedElections = 0;
@@ -359,7 +363,8 @@ export class ClusterTraceChecker {
     const unread = all
       .sort(compareByTraceLocation)
       .filter(({ kind }) => ['badMember', 'noRequest', 'noSnapshot'].includes(kind));
-    // After an unreadable line, logger calls only appear to be missing.
+    // The defects that prevent judging any of the trace. If a line was unreadable, report only that, because it makes
+    // logger calls appear to be missing.
     const spoiling =
       all[0]?.kind === 'notJson' ? [] : unread.length > 0 ? unread.slice(0, 1) : all.filter(invalidatesWholeTrace);
     const end = spoiling.length > 0 ? 0 : (all[0]?.place.nth ?? Infinity);

@@ -57,7 +57,8 @@ function checkTerm(step: TraceStepComparison): StepCheckFinding | null {
   const { line, message, before, own, raft, had } = step;
   if (own.currentTerm < before.currentTerm) return 'termFalls';
   if (line.type === 'TimerFired') return checkElectionStart(step);
-  // This line type also covers messages that the trace format lacks, such as TimeoutNow.
+  // `StateChanged` may raise the term for any reason: it also covers messages that the trace format lacks, such as
+  // TimeoutNow.
   if (line.type === 'StateChanged') return null;
   const startsElection = own.currentTerm > before.currentTerm && own.votedFor === own.id && own.role !== 'follower';
   if (

@@ -59,8 +59,9 @@ export class HandledRequestLog {
   }
 
   /**
-   * Handles a server that acted without the responses it needs. Responses in flight explain that if their arrival is
-   * never logged, which is only known at the end. The returned function yields the missing logger call, or null.
+   * For a server that acted without the responses it needs (it led without a majority of votes, say), checks whether
+   * the trace merely fails to log their arrival. That is known only at the end of the trace, so this returns a function
+   * to call then, which gives the missing logger call or null.
    */
   createMissingCallCheck(
     { kind }: RaftDeviation,

@@ -136,7 +136,8 @@ export class TraceLineParser {
     const all = Array.from({ length: this.size }, (_, index) => index + 1);
     const first = [0, 1].find((number) => counting.servers.includes(number));
     const areNumbered = first !== undefined && named.length === 0;
-    // Server 0 goes last, so that the others keep their numbers, here and in conditions such as `leader(S1)`.
+    // Internal IDs are 1-based. If the trace numbers its servers from 0, server 0 gets the last ID, so that the others
+    // keep their numbers, here and in conditions such as `leader(S1)`.
     for (const name of areNumbered ? all.map((id) => id % (this.size + first)) : named)
       this.getServerId(name, 'servers');
     this.configuration = this.parseConfiguration(cluster) ?? configurationOfVoters(all);

@@ -79,7 +79,8 @@ export class TraceLivenessChecker {
     if (line.answer === null || !isPositiveResponse(raftAnswer)) return;
     const timer = this.timers.get(own.id);
     if (!isPositiveResponse(line.answer)) {
-      // Its own election timer has expired, so it has no leader to protect.
+      // A (pre-)candidate's election timer has expired, so it cannot justify refusing the vote by still hearing from a
+      // leader.
       if (before.role === 'pre-candidate' || before.role === 'candidate') this.report('refusesVote', step);
     } else if (timer?.isByLeader && line.atUs - timer.setUs < MIN_TIMEOUT_FACTOR * (this.shortestUs ?? 0))
       this.report('preVotesDespiteLeader', step);

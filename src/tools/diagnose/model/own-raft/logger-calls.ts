@@ -11,7 +11,10 @@ export class LoggerCallChecker {
   /** `seen` holds the logger calls that wrote a line; `needed` holds where a call was first expected. */
   readonly seen = new Set<string>();
   private readonly needed = new Map<TraceLoggerCall, TraceLineLocation>();
-  /** The calls known to follow their state change and, below, the first response whose newer term was not adopted. */
+  /**
+   * The logger calls known to come after the state change that they record. `firstIgnoredTerm` is the first response
+   * whose newer term the server did not appear to adopt.
+   */
   private readonly correctlyOrdered = new Set<TraceLoggerCall>();
   private firstIgnoredTerm: (LocatedTraceDefect & { readonly call: TraceLoggerCall }) | null = null;
   private readonly mistakes = new Map<string, LocatedTraceDefect>();

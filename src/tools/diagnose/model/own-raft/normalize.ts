@@ -75,7 +75,8 @@ const MAX_COMMAND_LENGTH = 40;
 /** Returns a short text that is the same for equal commands. Empty for an entry without a command. */
 export function formatTracedCommand(command: unknown): string {
   if (typeof command === 'number') return String(command);
-  // Go's wire encoding turns empty values into nil, so both are stripped.
+  // Go's wire encoding turns empty arrays and maps into nil. Strip both forms, so that a command compares equal on all
+  // servers.
   const text = typeof command === 'string' ? command : JSON.stringify(command ?? null).replace(/null|\[]|{}|"/g, '');
   if (text.length <= MAX_COMMAND_LENGTH) return /^no[-_]?op$/i.test(text) ? '' : text;
   let hash = 0;

@@ -111,7 +111,8 @@ export class TraceFileReader {
     const short =
       text.length > 2 * QUOTED_LENGTH ? `${text.slice(0, QUOTED_LENGTH)} … ${text.slice(-QUOTED_LENGTH)}` : text;
     try {
-      // An object with its own `toString` property could not be converted to a string or number.
+      // Rename any `toString` key: it would shadow the method, and converting the object to a string or number would
+      // throw.
       const json = text.slice(text.indexOf('{')).replaceAll('"toString"', '"tostring"');
       this.lines.push({ line, text: short, json: normalizeTraceFieldNames(JSON.parse(json)) });
     } catch {
@@ -174,7 +175,10 @@ class TraceCheckSession {
   readonly clusters: ClusterTraceResult[] = [];
   private readonly visit: TraceLineVisitor | undefined;
   private open: OpenCluster | null = null;
-  /** The cluster in which each server run started. Its threads may keep logging into the next test. */
+  /**
+   * For each start of a server, the cluster that it belongs to. Its threads may keep logging after the next test has
+   * set up a new cluster.
+   */
   private readonly runs = new Map<string, number>();
   private nth = 0;
   private nowUs = 0;
@@ -224,7 +228,8 @@ class TraceCheckSession {
     const [first = streams[0]] = ready.sort((one, other) => dueUs(one) - dueUs(other));
     const chain: Stream[] = [];
     for (let next = first; next !== undefined; next = this.findLaggingSender(next, ready)) {
-      // A cycle means that a line is missing. Prefer a request, which can be checked without its sender's line.
+      // If the streams all wait for each other's sends, a line is missing. Continue with one whose next line receives a
+      // request, which can be checked without its sender's line.
       if (chain.includes(next)) return chain.find(({ files }) => !files[0]?.head?.json?.['request']) ?? next;
       chain.push(next);
     }

@@ -128,7 +128,7 @@ function isConsistentWithTrace(note: ClusterNote, { line, server }: TraceLineWit
   const agrees =
     'matched' in note ? note.matched : 'granted' in note ? note.granted : note.type === 'LeaderHeard' ? null : false;
   if (line.answer !== null && agrees !== null) return agrees === isPositiveResponse(line.answer);
-  // A trace does not show what a leader plans to send.
+  // Drop explanations of what a leader plans to send, because a trace does not show that.
   return !['BatchSent', 'NextIndexLowered', 'StaleRejectionIgnored', 'SnapshotSendingStarted'].includes(note.type);
 }
 
@@ -137,7 +137,7 @@ export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireM
   played: readonly TraceReplayEvent[] = [];
   first: readonly { readonly server: Server; readonly up: boolean }[] = [];
   timing: Pick<ClusterSpec, 'electionTimeout' | 'heartbeatUs'> | null = null;
-  /** No timer is set while the trace is replaying, so any timer sample means that Raft has taken over. */
+  /** Replaying a trace sets no timers, so once any timeout has been drawn, the built-in Raft has taken over. */
   private hasRaftTakenOver = this.timers.toTables().timerDraws.some((draws) => draws > 0);
 
   override start(): void {

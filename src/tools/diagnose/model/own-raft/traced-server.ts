@@ -28,8 +28,8 @@ export class TracedServerTracker {
   wasStopped = false;
   timerSetUs: number | undefined;
   /**
-   * Raft's result for the last line, if that line showed no change. The next line reveals whether the logger was called
-   * too early.
+   * If the last line showed no state change, the state that the built-in Raft would have reached. If the change shows
+   * up in the next line instead, the logger was called too early.
    */
   undone: { readonly call: TraceLoggerCall; readonly line: ParsedTraceLine; readonly raft: Server } | null = null;
   /** Sent requests and applied entries whose check is deferred, because the next line may explain them. */
@@ -82,7 +82,8 @@ export class TracedServerTracker {
     const sure = this.recentWrites.findLastIndex((write) => write.atUs <= sureUs);
     const isRestored = ({ saved }: { readonly saved: PersistedRaftState }): boolean => {
       const index = findFirstLogDifference(saved.log, log);
-      // A leader may have overwritten entries since then.
+      // The saved log must have survived the restart, except for entries that a leader has overwritten since that
+      // write.
       const hasLog =
         index > saved.log.lastIndex || (index <= log.lastIndex && findFirstLogDifference(this.now.log, log) > index);
       const hasVote = currentTerm === saved.currentTerm && (saved.votedFor ?? votedFor) === votedFor;

@@ -22,7 +22,10 @@ export interface LogStream {
   fromUs: number;
   toUs: number;
   lastUs: number;
-  /** The line before the longest pause since the last Raft line. If a start follows, the previous process wrote it. */
+  /**
+   * The line just before the longest gap in time since the last Raft line. If a process start follows, this is taken as
+   * the last line of the previous process.
+   */
   pause: { readonly place: LogLineLocation; readonly atUs: number; readonly lengthUs: number } | null;
   place: LogLineLocation;
   /** The offset to add to timestamps without a year. Null until a line reveals the year. */
@@ -43,7 +46,10 @@ export interface LogStream {
   signedUs: number;
   /** How often an earlier server's lines resumed after those of another server. */
   returns: number;
-  /** Across all changes of the logging server, how often time rose minus how often it fell. */
+  /**
+   * Over all points where the log switches to another server's lines: how often the timestamp rose, minus how often it
+   * fell.
+   */
   steps: number;
 }
 
@@ -182,7 +188,8 @@ export function attributeInterleavedLines(
   names: ServerNameResolver,
 ): void {
   const signers = drafts.map(({ signature }) => signature.server);
-  // The time of each server's last line before its next start. A server that has failed logs nothing further.
+  // Walking backwards, the time of each server's last line before its next start. A server that has failed logs nothing
+  // further, so one with later lines cannot be the author of a failure.
   const lastUs = new Map<string | null, number | null>();
   for (const [nth, { fact, atUs, signature, process }] of [...drafts.entries()].reverse()) {
     const other = 'peer' in fact && fact.peer && !MAY_BE_ITSELF.includes(fact.type) && names.resolveKey(fact.peer);
@@ -201,8 +208,9 @@ export function attributeInterleavedLines(
 }
 
 /**
- * Returns the indexes of neighbouring lines from the same step. Stops and slowness hit several servers at once, so only
- * a leader's next action identifies their author.
+ * Returns the indexes of the neighbouring lines that the same server probably logged in the same step. Stop and
+ * slowness lines appear on several servers at once, so they are linked only to a next line in which a leader hands over
+ * or steps down.
  */
 function findSameStepIndexes(drafts: readonly PendingObservation[], nth: number): number[] {
   const draft = drafts[nth];

@@ -5,7 +5,7 @@ import { getProcessServer, type LogStream, type PendingObservation } from './log
 /**
  * Bounds the memory used for very long logs. Time is divided into buckets shared by all servers. The most informative
  * buckets are kept in full: the first and last, those where a server logs a new kind of fact, and those where its
- * longest leader searches begin and end. The others are reduced to counts.
+ * longest leader searches (times in which it knows no leader) begin and end. The others are reduced to counts.
  */
 
 export interface LogFactLimits {
@@ -24,7 +24,8 @@ interface Bucket {
   drafts: PendingObservation[];
   readonly sizes: Map<LogStream, number>;
   /**
-   * The length of the longest leader search that begins or ends in the bucket. Infinity if it has a new kind of fact.
+   * The bucket's priority for being kept in full: the length of the longest leader search that begins or ends in it, or
+   * Infinity if it has a new kind of fact.
    */
   weightUs: number;
   isGivenUp: boolean;
@@ -51,7 +52,10 @@ export class LongLogSampler {
   private retained: Bucket[] = [];
   private size = 0;
   private readonly streamStates = new Map<LogStream, StreamState>();
-  /** Facts without a time, and first occurrences in buckets that are only counted. */
+  /**
+   * Facts kept outside the buckets: those without a time, and the first of each kind if its bucket is full or reduced
+   * to counts.
+   */
   private readonly single: PendingObservation[] = [];
   private readonly searchesUs = new WeakMap<PendingObservation, number>();
   private readonly maxRetained: number;
@@ -98,8 +102,9 @@ export class LongLogSampler {
   }
 
   /**
-   * Weights buckets by leader search length. This has no effect on newest-first logs, where only new kinds of fact add
-   * weight.
+   * Tracks how long a server has been without a leader, and raises the weight of the buckets in which that time begins
+   * and ends to its length, so that the longest outages are kept in full. In a log sorted newest first the lengths are
+   * negative and change nothing, so there only new kinds of fact add weight.
    */
   private trackLeaderSearch(streamState: StreamState, draft: PendingObservation, us: number): void {
     const { fact } = draft;
@@ -142,7 +147,8 @@ export class LongLogSampler {
       ...sorted.slice(-3),
       ...[...this.streamStates.values()].map(({ lastUs }) => this.getBucket(lastUs)),
     ];
-    // A bucket takes its neighbours' weight, because a failure needs the context before and after it.
+    // Rank each bucket by the highest weight among itself and its two neighbours, so that the lines before and after a
+    // failure are kept too.
     const ranked = sorted.map((bucket) => {
       const weights = [-1, 0, 1].map((by) => this.buckets.get(bucket.nth + by)?.weightUs ?? 0);
       return {

@@ -39,8 +39,8 @@ export class ServerNameResolver {
   }
 
   /**
-   * Records the machine, pod or file that a server's log comes from. If `logs` is 1, the origin counts only if it looks
-   * like a server name.
+   * Records the machine, pod or file that a server's log comes from. `logs` is the total number of logs. If there is
+   * only one, its origin is used only if it looks like a server name, such as `node1`.
    */
   registerOrigin(server: string, origin: string, logs: number): void {
     const isName = logs > 1 || /^[a-z][\w.-]*\d$/i.test(origin);

@@ -109,8 +109,8 @@ export class LogObservationCollector {
   }
 
   /**
-   * Discards the facts of a file's last line if it ends with a prefix of an earlier name or term, which indicates
-   * truncation.
+   * Discards the facts of a file's last line if the line seems to be cut off, that is, if it ends with only the
+   * beginning of a name or term seen earlier.
    */
   dropIfTruncated({ file, line }: LogLineLocation, text: string): void {
     const [end] = /[\w.:-]+$/.exec(text.slice(-100)) ?? [];
@@ -155,7 +155,8 @@ export class LogObservationCollector {
   /** Records that a new process logs from here on. In concatenated logs, it may be another server. */
   startProcess(): void {
     const { pause, process } = this.stream;
-    // Any line, whatever its content, proves that the previous process was still running.
+    // Record the previous process's last line as a sign of life: whatever its content, it proves that the process was
+    // running.
     if (pause !== null && this.drafts.findLast(({ stream }) => stream === this.stream))
       this.drafts.push({ ...this.createDraft({ type: 'ran' }), ...pause.place, atUs: pause.atUs });
     this.stream.process = { ...createLoggedProcess(process), isWhole: true };
@@ -294,10 +295,12 @@ class DuplicateFilter {
       moment = { atUs, statements: [] };
       this.moments.set(server, moment);
     }
-    // Without timestamps, all of a server's lines would share one moment, and a trace has many identical events.
+    // Facts without a timestamp never count as duplicates: they would all share one moment, and a trace has many
+    // identical events.
     const same = atUs === null ? [] : moment.statements.filter((other) => other.fact.type === fact.type);
     if (same.length > 0 && same.some((other) => JSON.stringify(other) === JSON.stringify({ fact, own }))) return true;
-    // The line that implies a start may be duplicated, or be in another file than the start line.
+    // Drop an inferred start if the same start is already known, from a duplicate line or from a start line in another
+    // file.
     const { statements } = moment;
     const hasStarted = (): boolean =>
       this.awaitState.has(server) ||

@@ -1,8 +1,9 @@
 import type { LogFact, ParsedClusterLogs, ServerKey } from '../recording.ts';
 
 /**
- * Groups servers into clusters, because a user may open the logs of several clusters at once. A server that no line
- * mentions may be a known one under another file's name.
+ * Groups servers into clusters by which of them mention each other, because a user may open the logs of several
+ * clusters at once. A server that no line mentions gets no cluster: it may be a known server whose log was named after
+ * its file.
  */
 export class ServerClusterIndex {
   private readonly numbers: ReadonlyMap<ServerKey, number>;

@@ -134,7 +134,7 @@ function collectLeaders(observations: readonly LogObservation[], clusters: Serve
     const { server, fact, own } = by;
     const names = getOrCreate(used, server, () => new Set());
     if (fact.type === 'configuration' && fact.voters.length > 0) {
-      // The line for the configuration that follows a joint one may be missing.
+      // A joint configuration implies the final one that follows it, whose own line may be missing, so record both.
       for (const one of [fact, { ...fact, outgoing: [] }])
         getOrCreate(all, clusters.getCluster(server), () => new Map()).set(getConfigurationKey(one), one);
       names.delete(getConfigurationKey(fact));
@@ -145,7 +145,8 @@ function collectLeaders(observations: readonly LogObservation[], clusters: Serve
     if (termKey !== null) getOrCreate(leaders, `${termKey} ${server}`, () => ({ by, term, names: [...names] }));
   }
   return [...leaders.values()].map(({ by, term, names }) => {
-    // If the leader never logged a configuration, its log starts too late to judge.
+    // If the leader logged no configuration before its election, its log starts too late to tell which majority it
+    // needed.
     const known = names.length === 0 ? [] : [...(all.get(clusters.getCluster(by.server))?.values() ?? [])];
     return { by, term, possible: known.filter((one) => !names.slice(0, -1).includes(getConfigurationKey(one))) };
   });

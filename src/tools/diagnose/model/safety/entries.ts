@@ -160,7 +160,8 @@ function* findMissingCommits(
       if (highest === null || commit.index > highest.index) highest = commit;
       if (commit.index > (lastIndexes.get(earlier) ?? Infinity)) own = { term: earlier, commit };
     }
-    // Terms never decrease along a log, so a log with that entry must end with at least that term.
+    // Terms never decrease along a log, so a log that contains the entry committed in `own.term` must end in at least
+    // that term.
     const isBehind = own !== null && lastTerm !== null && lastTerm < own.term;
     const missing = highest !== null && highest.index > lastIndex ? highest : isBehind ? own?.commit : null;
     if (missing)
@@ -189,7 +190,8 @@ export function* checkOneConfigChangeAtATime({ observations }: ParsedClusterLogs
     const known = getOrCreate(appended, `${own.term} ${server}`, () => []);
     if (index !== null && index !== known[0]?.index) known.unshift({ index, by });
     const [last, before] = known;
-    // The commit index never decreases, so an entry that is uncommitted here was uncommitted earlier too.
+    // The previous configuration is still uncommitted, and the commit index never decreases, so it was also uncommitted
+    // when the last one was appended.
     if (last && before && (own.commitIndex ?? Infinity) < before.index && before.index < last.index)
       yield createLoggedViolation(
         { type: 'twoChanges', server, index: before.index, next: last.index },

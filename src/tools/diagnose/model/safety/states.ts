@@ -174,7 +174,8 @@ export function checkStateTransitions(
         mismatches.push({ type: 'unexplained', what, server, evidence: toUniqueLineLocations(previous.by, by) });
     }
   }
-  // A decrease counts only if no mismatch touches its lines, because a restart would otherwise have been logged.
+  // A restart whose lines are missing could explain a decrease. So it counts as a violation only if the trace shows no
+  // other sign of missing lines, that is, if every mismatch shares a line with the decrease.
   const isSure = ({ evidence }: LoggedViolation): boolean =>
     mismatches.every(
       (gap) => toUniqueLineLocations(...gap.evidence, ...evidence).length < gap.evidence.length + evidence.length,

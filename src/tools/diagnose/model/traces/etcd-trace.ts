@@ -22,7 +22,10 @@ type TracedState = Required<Omit<SelfReportedState, 'lastTerm'>>;
 /** The context from a server's earlier events that is needed to interpret the next one. */
 interface PreviousEvent {
   readonly own: TracedState;
-  /** The number of entries that the leader is about to append. Several events may precede the log's growth. */
+  /**
+   * The number of entries whose append was logged but which `own.lastIndex` does not include yet. The library may log
+   * several append events before the log grows.
+   */
   readonly announced: number;
   readonly voters: string;
   /** The line of the last announced entry, used to skip duplicates. */
@@ -86,7 +89,8 @@ export class EtcdRaftTraceParser {
   }
 
   /**
-   * The event is logged before its entry is appended, and before the entries announced by the events just before it.
+   * Records the entry that a leader appends. The library logs the event before the log grows, possibly several times in
+   * a row, so the entry's index is the reported last index plus the number of appends announced so far.
    */
   private recordAppend(own: TracedState, server: string, line: string, isConfiguration: boolean): void {
     const before = this.before.get(server);

@@ -119,8 +119,8 @@ export class EtcdInteractionTestParser {
   }
 
   /**
-   * Forgets the server when the section order restarts, so that a paragraph with a missing heading is not attributed to
-   * it.
+   * Detects a new block of Ready output by its sections starting over, and forgets the current server. Otherwise a
+   * block whose heading is missing would be attributed to the previous block's server.
    */
   private trackReadyOrder(text: string): void {
     const position = READY_SECTION_ORDER.indexOf(/^(\w+)[: ]/.exec(text)?.[1] ?? '');

@@ -57,7 +57,10 @@ export const logsWindow = {
   unknown: 'unknown',
   noLog: 'no log',
   cutOff: 'cut off',
-  /** A finding that needs several logs combined is labelled as an inference. */
+  /**
+   * Says which log lines support a finding. If they come from several logs, the wording marks the finding as an
+   * inference.
+   */
   lines: (lines: number, logs: number) =>
     logs > 1
       ? `Concluded from ${lines} lines of ${logs} logs`

@@ -149,7 +149,10 @@ const losses = {
   notMember: 'Others refused their votes, because {server} is not a voter in their configuration.',
 } as const;
 
-/** The counts come from the log, which may be missing lines. */
+/**
+ * Findings about slow or failing servers. They say "the log reports", because the log may lack lines and the true count
+ * may be higher.
+ */
 const slow = {
   disk: 'The disk of {server} was slow: the log reports {count} {count:write|writes} that took too long.',
   diskFull: 'The disk of {server} was full: the log reports {count} {count:write|writes} that failed.',

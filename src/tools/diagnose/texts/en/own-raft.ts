@@ -1,4 +1,7 @@
-/** What the server did, and what Raft does instead. Each phrase follows the name of its subject. */
+/**
+ * For each dangerous deviation, what the traced server did and what Raft does instead. The phrases have no subject: the
+ * server's name or "Raft" is put in front.
+ */
 const dangers = {
   termFalls: { did: 'goes back from term {currentTerm} to term {newTerm}', raft: 'never lowers its term' },
   hidesTerm: {

@@ -137,7 +137,7 @@ export const experiments = {
   /** A label in the plot's legend. */
   recommendedHere: 'recommended',
   chosenHere: 'chosen',
-  /** Labels the region of the plot beyond a cliff. It is wrapped at spaces. */
+  /** Labels the region of the plot in which timeouts are too short to keep a leader. The label is wrapped at spaces. */
   tooShort: 'Too short',
   tooShortIf: 'Too short if all takes {factor} times as long',
   tooShortAt: 'Too short at {factor}×',

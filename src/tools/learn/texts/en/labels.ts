@@ -1,6 +1,9 @@
 import { path } from './path.ts';
 
-/** The texts that the tool shows before its chunks have loaded. The path's are part of a scene's first headline. */
+/**
+ * The texts that the tool shows before its chunks have loaded. They include the learning path's texts, because those
+ * appear in a scene's first headline.
+ */
 export const labels = {
   onPath: (place: number, all: number) => `Scene ${place} of ${all}`,
   toPractise: 'Practise what you have learned',

@@ -82,7 +82,8 @@ class ActionRecorder {
       const { log: theirs } = this.raft(follower);
       return theirs.lastIndex === lastIndex && theirs.lastTerm === log.termAt(lastIndex);
     };
-    // Each exchange moves back or forward by one entry.
+    // Each exchange moves the follower's nextIndex back or forward by one entry, so this many exchanges are always
+    // enough.
     for (let left = 4 * log.lastIndex + 20; left > 0 && !isThere(); left--) {
       if (!this.deliver(leader, follower, 'AppendEntriesRequest')) {
         this.perform({ do: 'takeTimer', server: leader, timer: HEARTBEAT_TIMER });

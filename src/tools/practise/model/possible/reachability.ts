@@ -137,7 +137,8 @@ class TermPlanner {
       leader?.term ?? 0,
       ...currentTerms.map((term) => term ?? 0),
     );
-    // Later leaders that append nothing can still replicate old entries.
+    // If some server's final term is unconstrained, allow extra terms: their leaders append nothing but can replicate
+    // old entries.
     const isOpen = logs.some((_, position) => (currentTerms[position] ?? null) === null);
     this.lastTerm = known + (isOpen ? logs.length : 0);
   }

@@ -33,14 +33,20 @@ export interface ExhaustiveSearchBounds {
   readonly changesInARun: number;
   /** Whether messages are still delivered to a receiver in a later term. Without them there are far fewer runs. */
   readonly lateMessages: boolean;
-  /** Whether the goal must be checked in every state, and not only in server transitions and commits. */
+  /**
+   * Whether to check the goal in every new state. Otherwise it is checked only for each new transition of a single
+   * server, and when a transition contradicts the recorded leaders or commits.
+   */
   readonly judgesStates?: boolean;
 }
 
 /** With more servers, there are too many permutations for symmetry reduction. */
 const MAX_PERMUTED_SERVERS = 5;
 
-/** The usage of each bound is counted in five bits of one number. */
+/**
+ * How many commands, restarts, heartbeats and configuration changes a run has used is packed into one number, five bits
+ * each. These are the increments.
+ */
 const Usage = { command: 1, restart: 1 << 5, heartbeat: 1 << 10, change: 1 << 15 } as const;
 const USAGE_MASK = 31;
 
@@ -48,7 +54,10 @@ function hashUsage(used: number): number {
   return Math.imul(used + 1, 0x9e3779b1);
 }
 
-/** Layout of a state in `states`: its length, history and usage of the bounds, followed by its servers and messages. */
+/**
+ * Each state in `states` starts with three numbers: its length, the ID of its leader and commit history, and its packed
+ * `Usage` counts. The IDs of its servers and messages follow.
+ */
 const HEADER_LENGTH = 3;
 
 /**
@@ -178,7 +187,8 @@ export class ExhaustiveSearch implements IncrementalSearch {
     const standing = states.at(state + HEADER_LENGTH + serverIndex);
     const knownSteps = transitions.after.length;
     const step = transitions.getTransition(standing, eventCode);
-    // Invariants about a single server show in its transitions, so each transition is checked once.
+    // Check a transition in the simulator only the first time it occurs. That suffices for invariants about a single
+    // server, which do not depend on the rest of the state.
     if (step === knownSteps) this.verifyInSimulator(eventCode, serverIndex);
     const after = transitions.after.at(step);
     const sent = transitions.sentFrom.at(step + 1) - transitions.sentFrom.at(step);

@@ -60,7 +60,8 @@ export function extendHistory(
   let { leaders, committed } = history;
   if (after.role === 'leader' && (before.role !== 'leader' || before.currentTerm !== term)) {
     if ((leaders[term] ?? null) !== null) return null;
-    // A leader elected late in an old term need not have what later leaders have committed.
+    // A new leader must have the entries committed in earlier terms only. One elected late, in an old term, may lack
+    // those that later leaders have committed.
     const lacks = (known: Committed | null, position: number): boolean =>
       known !== null && known.sinceTerm < term && !hasEntry(after, position + 1, known.entry);
     if (committed.some(lacks)) return null;

@@ -36,13 +36,15 @@ export function encodeServerForHashing({ server, up }: ServerWithStatus, tracksC
   };
   const id = formatAddress(server.id);
   if (!up) return { id, down: true, ...disk };
-  // Only pending reads are encoded lazily, and this search has no reads.
+  // The cast is safe: only pending reads are encoded as lazy values instead of plain JSON, and this search has no
+  // reads.
   const { votesGranted, leaderId, ...memory } = encodeVolatileState(server) as JsonRecord;
   return {
     id,
     ...disk,
     ...memory,
-    // A leader's votes no longer matter. Without contact times and clients, neither does a server's known leader.
+    // Omit what cannot affect the future: the votes of a server that is already leader, and the known leader unless
+    // contact times are tracked. (Clients would use it too, but this search has none.)
     ...(server.role !== 'leader' && { votesGranted }),
     ...(tracksContactTimes && { leaderId }),
   };

@@ -52,7 +52,9 @@ export class ServerTransitionCache {
   readonly after = new GrowableInt32Array();
   readonly sentFrom = new GrowableInt32Array();
   readonly sent = new GrowableInt32Array();
-  /** For each transition, 1 if it can affect the history. */
+  /**
+   * For each transition, 1 if it can add to or contradict the history of leaders and committed entries, otherwise 0.
+   */
   readonly historic = new GrowableInt32Array();
   private readonly before = new GrowableInt32Array();
   private readonly transitionCache = new IntPairMap();
