@@ -34,7 +34,8 @@ test('a lesson steps in both directions, asks a question, and takes the answer f
 test('a Raft page loads no code of the small protocols', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => {
-    if (/\/(?:lesson|process|paxos|chord)/.test(request.url())) loaded.push(request.url());
+    // `process-state` is a few accessors that the shared cluster drawing uses.
+    if (/\/(?:lesson|process(?!-state)|paxos|chord)/.test(request.url())) loaded.push(request.url());
   });
   await openScenePage(page, '#/scene/figure-3-8');
   await advanceToQuestion(page);
