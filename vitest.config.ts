@@ -1,6 +1,9 @@
 import { defineConfig } from 'vitest/config';
 import { scenes } from './scripts/lib/scenes.mjs';
 
+/** The tests that need a DOM. They load the whole page, so `npm test` leaves them to `npm run test:heavy`. */
+const DOM_TESTS = ['test/page/**/*.test.ts', 'test/**/*.test.tsx'];
+
 // Separate from vite.config.ts, whose build plugins import the engine and take seconds to load.
 export default defineConfig(({ mode }) => {
   const shared = {
@@ -10,16 +13,15 @@ export default defineConfig(({ mode }) => {
     // The engine allocates many short-lived objects, so a larger young generation avoids most garbage collections.
     execArgv: ['--max-semi-space-size=64'],
   };
-  const dom = {
-    environment: 'jsdom',
-    expect: { poll: { timeout: 20_000 } }, // generous, for slow machines
-    setupFiles: ['test/setup.ts'],
-  };
   const projects = [
-    { name: 'node', include: ['test/**/*.test.ts'], exclude: ['test/page/**'] },
-    { name: 'page', ...dom, include: ['test/page/**/*.test.ts'] },
-    // Rendering in jsdom is slow, so `npm test` leaves this project to `npm run test:heavy`.
-    { name: 'components', ...dom, include: ['test/**/*.test.tsx'] },
+    { name: 'node', include: ['test/**/*.test.ts'], exclude: DOM_TESTS },
+    {
+      name: 'dom',
+      environment: 'jsdom',
+      expect: { poll: { timeout: 20_000 } }, // generous, for slow machines
+      include: DOM_TESTS,
+      setupFiles: ['test/setup.ts'],
+    },
   ];
   return {
     test: {

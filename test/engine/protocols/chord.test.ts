@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChordNode } from '../../../src/engine/protocols/chord-ring.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { isFullSuite } from '../../full-suite.ts';
 import { simulateRandomChordRing } from './random-rings.ts';
 import { SimulatedLesson, simulateLesson } from './support.ts';
 
@@ -92,10 +93,13 @@ describe('chord', () => {
     expect(run.sent('KEYS')).toHaveLength(2);
   });
 
-  it('finds the right node for every key in random rings, in at most as many steps as an identifier has bits', () => {
-    // In the last one, two nodes join at the same time, and a key has to move twice.
-    const rings = [...Array.from({ length: 40 }, (_, seed) => seed + 1), 8594].map(simulateRandomChordRing);
-    expect(rings.flatMap(({ wrong }) => wrong)).toEqual([]);
-    expect(rings.some(({ joins, crashes }) => joins > 0 && crashes > 0)).toBe(true);
-  });
+  it.runIf(isFullSuite)(
+    'finds the right node for every key in random rings, in at most as many steps as an identifier has bits',
+    () => {
+      // In the last one, two nodes join at the same time, and a key has to move twice.
+      const rings = [...Array.from({ length: 40 }, (_, seed) => seed + 1), 8594].map(simulateRandomChordRing);
+      expect(rings.flatMap(({ wrong }) => wrong)).toEqual([]);
+      expect(rings.some(({ joins, crashes }) => joins > 0 && crashes > 0)).toBe(true);
+    },
+  );
 });

@@ -10,7 +10,7 @@ import { returnToOriginalScene } from '../../../src/page/state/presenting.ts';
 import { findAllSceneStops } from '../../../src/page/state/quiz.ts';
 import { seekToCursor } from '../../../src/page/state/store.ts';
 import { getMessages } from '../../../src/texts/index.ts';
-import { sampleCases } from '../../full-suite.ts';
+import { caseCount } from '../../full-suite.ts';
 import { app, getRaftState, openSceneAt, timeline, world } from '../page.tsx';
 
 /** Returns a random action that a speaker might apply during a presentation. */
@@ -133,12 +133,7 @@ function momentsAfter(step: number, atUs: number): number[] {
 
 const SEED = Number(process.env['SEED'] ?? 29);
 
-it.each(
-  sampleCases(
-    SCENES.map(({ id }, nth) => ({ id, nth })),
-    33,
-  ),
-)(
+it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % caseCount(11, 1) === 0))(
   'after a what-if at each stop of $id the script is suspended, the headline is true for ten seconds, and R returns',
   async ({ id, nth }) => {
     const dice = new RandomStream(SEED * 1000 + nth);

@@ -8,7 +8,6 @@ import { listServerAddresses } from '../../../src/page/menus/topology.ts';
 import { createCommandContext } from '../../../src/page/state/command.ts';
 import { isSelection, type MenuTarget } from '../../../src/page/state/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { isFullSuite } from '../../full-suite.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs, world } from '../page.tsx';
 
 const { menus } = en;
@@ -59,7 +58,7 @@ it('has at most twelve entries in a menu and five in a small one, and loses no c
   }
 });
 
-it.runIf(isFullSuite)('keeps those limits for the processes of every small protocol', async () => {
+it('keeps those limits for the processes of every small protocol', async () => {
   for (const { id } of LIBRARY) {
     if ((await openSceneAt(id)).lesson === undefined) continue;
     goToNextStop(2);

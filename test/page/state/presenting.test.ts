@@ -12,7 +12,6 @@ import { loadSessionDependencies, restoreSession, serializeSession } from '../..
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { appStore } from '../../../src/page/state/store.ts';
 import { LECTURE_PLAYLIST } from '../../../src/run/scenario/playlist.ts';
-import { isFullSuite } from '../../full-suite.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { resetAppStore } from '../reset-store.ts';
 
@@ -65,20 +64,15 @@ function distinctStops(seen: readonly string[]): string[] {
 const MAX_PRESSES = 2_000;
 
 describe('the ninety-minute lecture', () => {
-  it.runIf(isFullSuite)(
-    'advances from its first stop to its last with one key, and skips none',
-    { timeout: 120_000 },
-    async () => {
-      const wanted = await lecture();
-      expect(wanted.length).toBeGreaterThan(80);
-      await openPlaylist(LECTURE_PLAYLIST);
-      const seen = [describePosition()];
-      const last = wanted[wanted.length - 1];
-      for (let nth = 0; nth < MAX_PRESSES && seen[seen.length - 1] !== last; nth++)
-        seen.push(await press(advanceScene));
-      expect(distinctStops(seen)).toEqual(wanted);
-    },
-  );
+  it('advances from its first stop to its last with one key, and skips none', { timeout: 120_000 }, async () => {
+    const wanted = await lecture();
+    expect(wanted.length).toBeGreaterThan(80);
+    await openPlaylist(LECTURE_PLAYLIST);
+    const seen = [describePosition()];
+    const last = wanted[wanted.length - 1];
+    for (let nth = 0; nth < MAX_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(advanceScene));
+    expect(distinctStops(seen)).toEqual(wanted);
+  });
 
   it('reveals an answer first, and then the text of the stop at which it was decided', async () => {
     await openSceneByRef({ id: 'how-many-may-die', variant: null });
@@ -106,7 +100,7 @@ describe('the ninety-minute lecture', () => {
     expect(getLastReachedStop(appStore.getState())).toBe(appStore.getState().scenario.beats?.[1]);
   });
 
-  it.runIf(isFullSuite)('restores every stop from the state that survives a reload', { timeout: 120_000 }, async () => {
+  it('restores every stop from the state that survives a reload', { timeout: 120_000 }, async () => {
     await openPlaylist(LECTURE_PLAYLIST.slice(17, 20), 0);
     const seen = new Set<string>();
     for (let nth = 0; nth < 120; nth++) {

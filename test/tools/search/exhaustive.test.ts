@@ -64,7 +64,7 @@ const SHORTEST: readonly (readonly [
   ...(isFullSuite ? [['longerLogWins', 'leaderCompleteness', 16, 3, { elections: 3, commands: 2 }] as const] : []),
 ];
 
-test.each(sampleCases(SHORTEST, 4))(
+test.each(sampleCases(SHORTEST, 6))(
   '%s: %s is violated after %i events at the earliest',
   (name, falls, events, servers, bounds) => {
     const spec = createTestSpec({ servers, broken: [name] });

@@ -62,7 +62,7 @@ describe('a broken rule is reported at its event', () => {
     ['refusalKeepsTimer', 2, 'keepsTimer'],
   ];
 
-  it.each(sampleCases(CASES, 4))('%s', async (rule, seed, said) => {
+  it.each(sampleCases(CASES, 6))('%s', async (rule, seed, said) => {
     expect(await runBrokenRuleTraceTrial(seed, rule)).toMatchObject({ outcome: 'at its event', said });
   });
 
