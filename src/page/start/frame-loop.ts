@@ -28,5 +28,8 @@ export function startFrameLoop(): () => void {
   appStore.playhead.onWake(request);
   document.addEventListener('visibilitychange', request);
   request();
-  return () => document.removeEventListener('visibilitychange', request);
+  return () => {
+    appStore.playhead.onWake(() => undefined);
+    document.removeEventListener('visibilitychange', request);
+  };
 }

@@ -21,3 +21,11 @@ it('passes the time since the previous frame to the playhead, and requests no fr
   draw(5060);
   expect(waiting).toEqual([]);
 });
+
+it('requests no frames after it was stopped', () => {
+  const request = vi.spyOn(window, 'requestAnimationFrame').mockReturnValue(0);
+  resetAppStore({ raftlight: 1, servers: 3 });
+  startFrameLoop()();
+  appStore.getState().play();
+  expect(request).not.toHaveBeenCalled();
+});
