@@ -154,7 +154,7 @@ for (const { width, height, touch } of SIZES) {
       const released = new Promise<void>((resolve) => {
         release = resolve;
       });
-      const panels = /\/(logs-view|context-menu)-[^/]*\.js$/;
+      const panels = /\/(cluster-annotations|panels)-[^/]*\.js$/;
       await page.route(panels, async (route) => {
         await released;
         await route.continue();
