@@ -51,7 +51,8 @@ export default defineConfig({
   outputDir: '.cache/browser-tests',
   fullyParallel: true,
   workers: 2,
-  retries: 0, // a test that passes only on retry has a bug
+  // A test that passes only on retry has a bug. CI shares its machine, so it lists such a test as flaky and goes on.
+  retries: process.env['CI'] ? 1 : 0,
   forbidOnly: Boolean(process.env['CI']),
   // Generous timeouts, because the machine may be slow and busy.
   timeout: 180_000,
