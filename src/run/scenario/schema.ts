@@ -120,6 +120,17 @@ const light = eitherSchema(
   textSchema(32),
   objectSchema({ index: integerSchema(1, MAX_STEP), term: integerSchema(0, MAX_STEP) }),
 );
+/** An optional column of the server table. `progress` is the leader's nextIndex and matchIndex. */
+const column = enumSchema('role', 'term', 'votedFor', 'state', 'lastApplied', 'disk', 'progress');
+/** How the server table is shown. A scene sets these in `view`, and a stop overrides them in `focus`. */
+const tableFields = {
+  /** Whether the table is beside the cluster (the default), folded away, or shown without the cluster. */
+  table: optionalSchema(enumSchema('beside', 'folded', 'alone')),
+  /** Columns that are shown even when space is short. Those of a stop add to those of the scene. */
+  columns: optionalSchema(listSchema(7, column)),
+  /** Whether cells show what their server knows to be committed (the default) or only their term. */
+  cells: optionalSchema(enumSchema('commitment', 'neutral')),
+};
 /**
  * A stop of a scene. The correct answer is computed from the run, at `reveal` or else at the stop itself. `answer`, the
  * zero-based index of the correct choice, is for questions that the run does not decide.
@@ -131,6 +142,18 @@ const stopSchema = objectSchema({
     objectSchema({
       light: optionalSchema(light),
       view: optionalSchema(enumSchema('cluster', 'logs', 'spacetime', 'inspector')),
+      /** What the stop is about. Other servers, entries and messages are dimmed. */
+      servers: optionalSchema(listSchema(9, serverRefSchema)),
+      entries: optionalSchema(
+        listSchema(
+          16,
+          objectSchema({ index: integerSchema(1, MAX_STEP), term: optionalSchema(integerSchema(0, MAX_STEP)) }),
+        ),
+      ),
+      messages: optionalSchema(listSchema(16, messageNameSchema)),
+      ...tableFields,
+      /** What the picture hides while the stop's question is open. Defaults to everything that reveals commitment. */
+      hides: optionalSchema(enumSchema('commitment', 'nothing')),
     }),
   ),
   question: optionalSchema(translated),
@@ -540,6 +563,7 @@ export const scenarioSchema = objectSchema({
       stamps: optionalSchema(enumSchema('none', 'lamport', 'vector')),
       /** The picture shown in place of the logs. The default, none, shows the logs. */
       picture: optionalSchema(enumSchema('none', 'elections', 'vote', 'clocks', 'roles')),
+      ...tableFields,
       /** How much virtual time the space-time diagram shows at first, in ms. */
       spanMs: optionalSchema(millisecondsSchema(1)),
       /** The playback speed, in virtual seconds per real second. */

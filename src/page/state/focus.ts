@@ -1,0 +1,37 @@
+import { weakMemoize } from '../../base/memoize.ts';
+import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
+import type { Address, MessageRef } from '../../engine/simulation/types.ts';
+import type { FocusJson } from '../../run/scenario/types.ts';
+import { getActiveQuestion } from './quiz.ts';
+import { getStopAtCursor } from './scene-stops.ts';
+import type { AppState } from './types.ts';
+
+/** What a stop is about. An empty list dims nothing of its kind. */
+export interface StopFocus {
+  readonly servers: readonly Address[];
+  /** Without a term, an item stands for every entry at its index. */
+  readonly entries: NonNullable<FocusJson['entries']>;
+  readonly messages: readonly MessageRef[];
+}
+
+const NO_FOCUS: StopFocus = { servers: [], entries: [], messages: [] };
+
+const parseFocus = weakMemoize(
+  ({ servers = [], entries = [], messages = [] }: FocusJson): StopFocus => ({
+    servers: servers.map(parseAddressOrThrow),
+    entries,
+    messages: messages.flatMap((name) => parseMessageRef(name) ?? []),
+  }),
+);
+
+/** Returns the focus of the stop at the cursor, as a stable object. Empty between stops and during playback. */
+export function getStopFocus(state: AppState): StopFocus {
+  const focus = getStopAtCursor(state)?.focus;
+  return focus === undefined ? NO_FOCUS : parseFocus(focus);
+}
+
+/** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */
+export function isCommitmentHidden(state: AppState): boolean {
+  const question = getActiveQuestion(state);
+  return question?.stage === 'asked' && state.scenario.beats?.[question.beat]?.focus?.hides !== 'nothing';
+}

@@ -1,0 +1,92 @@
+import { MIN_TWO_LINE_CELL_HEIGHT, MONO_LETTER_WIDTH } from '../layout/log-grid.ts';
+import { expandBox, type Size } from '../layout/point.ts';
+import { countDisplayColumns, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import type { FigureMark, TextMark } from './mark.ts';
+import { captionAt } from './subject.ts';
+import { getTermPatternStyle } from './term-pattern.ts';
+
+/**
+ * `committed` (solid) and `uncommitted` (dashed) show what one server knows. `neutral` makes no claim about commitment.
+ * `removed` is an entry that the current event has truncated.
+ */
+export type EntryLook = 'committed' | 'uncommitted' | 'neutral' | 'removed';
+
+export interface EntryCell extends Size {
+  readonly term: number;
+  /** The command's label. If it is empty or does not fit, the cell shows only the term. */
+  readonly command: string;
+  readonly look: EntryLook;
+  /** The length of the longest command among neighbouring cells, so that all of them use the same layout. */
+  readonly letters?: number;
+  /** Omits the term's number and centres the command, as on a message. The colour still shows the term. */
+  readonly isCommandOnly?: boolean;
+}
+
+/** Draws a log entry with its top left corner at (0, 0). Logs, messages and the legend all use this. */
+export function drawEntryCell(cell: EntryCell): FigureMark[] {
+  const { width, height, term, look } = cell;
+  const box = { kind: 'rect', x: 0, y: 0, width, height, radius: Math.min(4, height / 5) } as const;
+  const outline = { ...box, ...expandBox(box, -0.8) };
+  if (look === 'removed') {
+    const ghost = { ...outline, stroke: 'line-strong', thickness: 1.5, dash: [2, 4] } as const;
+    return [ghost, ...drawEntryLabels(cell, { ink: 'text-3', isStruck: true })];
+  }
+  const fill = look === 'committed' ? (`term-${term}` as const) : (`tint-${term}` as const);
+  const pattern = getTermPatternStyle(term);
+  const body: FigureMark[] = [{ ...box, fill, ...pattern, className: 'entry-fill' }];
+  // Text needs a plain background, so the pattern shows only at the edge.
+  if ('pattern' in pattern) body.push({ ...box, ...expandBox(box, -4, -height / 9), fill });
+  if (look === 'committed') return [...body, ...drawEntryLabels(cell, { ink: `on-term-${term}` })];
+  const thickness = height < 20 ? 1.2 : 1.7;
+  const border = look === 'uncommitted' ? { ...outline, dash: [5, 3] } : outline;
+  body.push(
+    { ...border, stroke: 'casing', thickness: thickness + 0.6 },
+    { ...border, stroke: `term-${term}`, thickness },
+  );
+  return [...body, ...drawEntryLabels(cell, { ink: 'text' })];
+}
+
+/** Puts the command beside the term or below it, or omits it if a truncated version would be misleading. */
+function drawEntryLabels(
+  { width, height, term, command, letters = countDisplayColumns(command), isCommandOnly }: EntryCell,
+  style: Partial<TextMark>,
+): FigureMark[] {
+  const number = { ...style, isStrong: true, className: 'entry-term' };
+  const code = { ...style, isCode: true, className: 'entry-command' };
+  if (isCommandOnly === true) {
+    const size = Math.max(12, height * 0.54);
+    return [captionAt(width / 2, height / 2, command, { ...code, size, isStrong: true, anchor: 'middle' })];
+  }
+  const digits = String(term).length;
+  const isTall = height >= MIN_TWO_LINE_CELL_HEIGHT;
+  const isBelow = isTall && (digits + letters) * MONO_LETTER_WIDTH + 18 > width;
+  const maxLetters = (isBelow ? width - 2 : width - 8 - digits * MONO_LETTER_WIDTH) / MONO_LETTER_WIDTH;
+  const shown = abbreviateCommand(command, maxLetters);
+  if (shown === '') {
+    const size = Math.max(12, Math.min(18, height * 0.6, width / digits));
+    return [captionAt(width / 2, height / 2, String(term), { ...number, size, anchor: 'middle' })];
+  }
+  if (isBelow) {
+    return [
+      captionAt(width / 2, height * 0.29, String(term), {
+        ...number,
+        size: Math.max(12, height * 0.44),
+        anchor: 'middle',
+      }),
+      captionAt(width / 2, height * 0.73, shown, { ...code, anchor: 'middle' }),
+    ];
+  }
+  const longest = Math.max(letters, countDisplayColumns(shown));
+  const size = Math.max(12, Math.min(17, height * 0.5, width / (digits * 0.72 + longest * 0.6 + 1.9)));
+  const termSize = size > 12 ? size * 1.2 : size;
+  const gap = Math.max(3, Math.min(size * 0.65, (width - (digits * termSize + longest * size) * 0.6) / 3));
+  const left = captionAt(gap, height / 2, String(term), { ...number, size: termSize });
+  return [left, captionAt(2 * gap + digits * termSize * 0.6, 0, shown, { ...code, size, y: left.y })];
+}
+
+/** A truncated configuration would name the wrong servers, so configurations have their own abbreviations. */
+function abbreviateCommand(command: string, maxLetters: number): string {
+  if (countDisplayColumns(command) <= maxLetters) return command;
+  if (!command.startsWith('C ')) return maxLetters >= 5 ? truncateWithEllipsis(command, maxLetters) : '';
+  return [command.slice(2), command.includes('|') ? 'joint' : 'C'].find(({ length }) => length <= maxLetters) ?? '';
+}
