@@ -50,19 +50,14 @@ export function interceptSelectionClicks(interceptor: ClickInterceptor): () => v
   return () => void interceptors.delete(interceptor);
 }
 
-/**
- * Handles a click or Enter: selects the item, pauses playback and opens the compact menu. Null means the background.
- */
+/** Handles a click or Enter: selects the item and opens its compact menu. Null, the background, clears the selection. */
 export function selectAndOpenMenu(item: MenuTarget | null, element: Element, point = getElementCentre(element)): void {
   const selection = item !== null && isSelection(item) ? item : null;
   if (selection !== null && [...interceptors].some((intercept) => intercept(selection))) return;
-  const { playing, pause, select } = appStore.getState();
-  pause();
-  select(selection);
-  const isWide = item === null || item.kind === 'link';
-  openMenu(item ?? { kind: 'cluster' }, point, true, {
-    beside: isWide ? null : (element.closest(SELECTABLE_ELEMENT_SELECTOR) ?? element),
-    hasPaused: playing,
+  appStore.getState().select(selection);
+  if (item === null) return;
+  openMenu(item, point, true, {
+    beside: item.kind === 'link' ? null : (element.closest(SELECTABLE_ELEMENT_SELECTOR) ?? element),
     // After a mouse click, do not return the focus to the item, where the arrow keys would not step through events.
     opener: element.closest(':focus-visible'),
   });

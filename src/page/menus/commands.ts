@@ -13,6 +13,7 @@ import { listLanguages } from '../../texts/index.ts';
 import { LANGUAGE_NAMES } from '../../texts/languages.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { listActionMenuCommands } from '../action-bar/bar-commands.ts';
 import { startManualScheduling, stopManualScheduling } from '../choices/scheduling.ts';
 import { createBreakpoint } from '../state/breakpoints.ts';
 import {
@@ -25,7 +26,7 @@ import {
 import { getSceneDiagram, getTimestampMode, setSceneDiagram, setTimestampMode } from '../state/diagram-options.ts';
 import { openDialog, type ParameterlessDialogKind } from '../state/open-dialog.ts';
 import { isSelection, type MenuTarget } from '../state/open-menu.ts';
-import { openEventSearch, openPanel } from '../state/panels.ts';
+import { DEBUGGER_PANELS, openEventSearch, openPanel } from '../state/panels.ts';
 import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../state/playlist.ts';
 import { startPresenting } from '../state/presenting.ts';
 import { withLoadError } from '../state/resource-loading.ts';
@@ -82,6 +83,8 @@ function targetCommands(target: MenuTarget, context: CommandContext): readonly M
       return eventCommands(target.step, target.i, context);
     case 'messages':
       return [];
+    case 'actions':
+      return listActionMenuCommands(target.menu, context);
     case 'speed':
       return PLAYBACK_SPEEDS.toReversed().map((speed) => ({
         ...createMenuCommand(`speed.${speed}`, formatPlaybackSpeed(speed), () => context.store.setSpeed(speed)),
@@ -118,6 +121,8 @@ export function describeMenuTarget(target: MenuTarget, { world, text, name }: Co
     case 'page':
     case 'speed':
       return menus[target.kind];
+    case 'actions':
+      return text.actionBar.menus[target.menu];
     case 'cluster':
       return menus.cluster;
     default:
@@ -285,6 +290,11 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     ...(isLesson ? [] : [open('settings', replayBlockedReason(context))]),
     item('present', () => startPresenting('stage'), null, 'F'),
     item('summary', () => openPanel('rules'), null, 'S'),
+    ...DEBUGGER_PANELS.map((panel) =>
+      createMenuCommand(`panel.${panel}`, context.text.actionBar.showPanel(context.text.shell[panel]), () =>
+        openPanel(panel),
+      ),
+    ),
     ...playlistCommands(context),
     open('share'),
     open('palette', null, 'Ctrl K'),

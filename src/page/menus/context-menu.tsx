@@ -7,7 +7,7 @@ import { Button } from '../shared/button.tsx';
 import { createCommandContext } from '../state/command.ts';
 import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
 import { openDialogStore } from '../state/open-dialog.ts';
-import { closeMenu, dismissMenu, type MenuRequest, openMenuStore } from '../state/open-menu.ts';
+import { cancelMenu, closeMenu, dismissMenu, type MenuRequest, openMenuStore } from '../state/open-menu.ts';
 import { appStore, currentTimeline } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { describeMenuTarget } from './commands.ts';
@@ -59,7 +59,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
       ref={menu}
       className={store.view.mode === 'stage' ? 'menu menu-large' : 'menu'}
       role="menu"
-      aria-label={isPage || target.kind === 'speed' ? targetName : menus.title(targetName)}
+      aria-label={isPage || target.kind === 'speed' || target.kind === 'actions' ? targetName : menus.title(targetName)}
       onKeyDown={onKeyDown}
       tabIndex={-1}
     >
@@ -135,7 +135,7 @@ function handleMenuKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSma
   const item = items[index];
   if (key === 'ArrowDown') items[(index + 1) % items.length]?.focus();
   else if (key === 'ArrowUp') items.at(Math.max(0, index) - 1)?.focus();
-  else if (key === 'Escape' || key === 'Tab') closeMenu();
+  else if (key === 'Escape' || key === 'Tab') cancelMenu();
   else if (item === undefined) return false;
   else if (isActivationKey(key, item)) item.click();
   else if (['Home', 'End'].includes(key)) items.at(key === 'Home' ? 0 : -1)?.focus();
@@ -171,7 +171,7 @@ function useMenuPlacement(
     const { at, target, opener } = request;
     corner.current ??= isSmall ? findBestPosition(element, request) : at;
     const x = corner.current.x - (target.kind === 'page' || target.kind === 'speed' ? width : 0);
-    const y = corner.current.y - (target.kind === 'speed' ? height : 0);
+    const y = corner.current.y - (target.kind === 'speed' || target.kind === 'actions' ? height : 0);
     element.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - width - MARGIN))}px`;
     element.style.top = `${Math.max(MARGIN, Math.min(y, innerHeight - height - MARGIN))}px`;
     const first = element.querySelector<HTMLElement>('[aria-current="true"]') ?? element.querySelector('.menu-item');
@@ -181,13 +181,15 @@ function useMenuPlacement(
   }, [request, isSmall, path]);
   useEffect(() => {
     const onPointerDown = ({ target }: Event): void => {
-      if (target instanceof Node && menu.current?.contains(target) === false) dismissMenu();
+      if (!(target instanceof Element) || menu.current?.contains(target) !== false) return;
+      // The playback controls show a paused run, so a press on them must find it paused.
+      dismissMenu(target.closest('.transport') === null);
     };
     document.addEventListener('pointerdown', onPointerDown, true);
-    window.addEventListener('blur', closeMenu);
+    window.addEventListener('blur', cancelMenu);
     return () => {
       document.removeEventListener('pointerdown', onPointerDown, true);
-      window.removeEventListener('blur', closeMenu);
+      window.removeEventListener('blur', cancelMenu);
     };
   }, []);
   return menu;

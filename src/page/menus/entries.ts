@@ -20,6 +20,8 @@ const MAX_FULL_ENTRIES = 12;
 /** For each submenu, the pattern that the ids of its commands match. */
 const GROUPS = {
   tell: /^tell\./,
+  freezing: /^(pause|resume)\./,
+  timeouts: /^timeOut\./,
   connections: /^(cutOff|cutIncoming|cutOutgoing|healServer)$/,
   oneWay: /^cut(There|Back)$/,
   clock: /^(clock|freeze|unfreeze)/,
@@ -42,7 +44,7 @@ interface Layout {
 
 const LAYOUTS: { readonly [K in MenuTarget['kind']]?: Layout } = {
   server: {
-    small: ['tell', ['crash', 'restart'], ['pause', 'resume'], ['cutOff', 'healServer'], 'timeOut'],
+    small: ['tell', 'send', ['crash', 'restart'], ['pause', 'resume'], ['cutOff', 'healServer'], 'timeOut'],
     more: ['sendCommand', 'readHere', 'connections', 'clock', 'disk', 'membership', 'why'],
   },
   link: { small: [['healBoth', 'cutBoth'], 'healAll', 'oneWay', 'editLink'] },
@@ -91,6 +93,10 @@ export function buildMenuEntries(
     // On a phone, the navigation links take the place of the entry for hosting a class. There is no space for both, and
     // classes are not hosted from phones.
     return hasPlaces ? [...take(['places']), ...parts.filter(({ id }) => id !== 'class')] : parts;
+  }
+  if (target.kind === 'actions') {
+    const submenus = take(['freezing', 'timeouts']);
+    return [...take(), ...submenus];
   }
   const layout = LAYOUTS[target.kind];
   const small = take(layout?.small ?? []);

@@ -15,12 +15,14 @@ import {
   createMenuCommand,
   getHostUnavailableReason,
   type MenuCommand,
+  type MenuLabelKey,
   replayBlockedReason,
 } from '../state/command.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { withAnotherServer } from '../state/settings-form.ts';
 import { currentTimeline } from '../state/store.ts';
-import type { AppStore } from '../state/types.ts';
+import { createActionCommand } from './action-command.ts';
+import { createSendCommand, listLeaders } from './client-commands.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
 /** Returns the actions that cut or heal the given directed links, skipping those already in that state. */
@@ -51,7 +53,9 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
     () => openDialog({ kind: 'edit', server: host.address }),
     getHostUnavailableReason(host, context),
   );
+  const send = createSendCommand(context, 'send', context.text.actionBar.send, host.address);
   return [
+    ...(listLeaders(context.world).includes(host.address) ? [send] : []),
     ...processCommands(host, context),
     ...timerCommands(host, context),
     ...transferCommands(host, context),
@@ -66,12 +70,13 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
   ];
 }
 
-function processCommands(host: ClusterHost, { store, item, why }: CommandContext): readonly MenuCommand[] {
-  const server = host.address;
-  const act = (what: 'crash' | 'restart' | 'pause' | 'resume') => (): void => store.act({ do: what, server });
-  const first = host.up ? item('crash', act('crash')) : item('restart', act('restart'));
-  const second = host.paused ? item('resume', act('resume')) : item('pause', act('pause'), host.up ? null : why.down);
-  return [first, second];
+function processCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const create = (what: 'crash' | 'restart' | 'pause' | 'resume', reason: string | null = null): MenuCommand =>
+    createActionCommand(context, what, context.text.menus[what], [{ do: what, server: host.address }], reason);
+  return [
+    create(host.up ? 'crash' : 'restart'),
+    host.paused ? create('resume') : create('pause', host.up ? null : context.why.down),
+  ];
 }
 
 function timerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
@@ -86,7 +91,7 @@ function timerCommands(host: ClusterHost, context: CommandContext): readonly Men
     ? [menus.freezeHeartbeat, menus.unfreezeHeartbeat, menus.heartbeatNow]
     : [menus.freeze, menus.unfreeze, menus.timeOut];
   return [
-    createMenuCommand('timeOut', now, () => store.act({ do: 'fireTimer', server, timer }), stopped),
+    createActionCommand(context, 'timeOut', now, [{ do: 'fireTimer', server, timer }], stopped),
     frozen
       ? createMenuCommand('unfreeze', unfreeze, () => store.act({ do: 'unfreezeTimer', server, timer }), stopped)
       : createMenuCommand('freeze', freeze, () => store.act({ do: 'freezeTimer', server, timer }), stopped),
@@ -173,7 +178,10 @@ function hasSnapshot({ state }: ClusterHost): boolean {
   return state.kind === 'server' && state.raft.snapshot !== null;
 }
 
-function connectionCommands(host: ClusterHost, { world, store, item, why }: CommandContext): readonly MenuCommand[] {
+function connectionCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const { world, item, why } = context;
+  const create = (id: MenuLabelKey, actions: readonly ClusterAction[], reason: string | null): MenuCommand =>
+    createActionCommand(context, id, context.text.menus[id], actions, reason);
   const server = host.address;
   const others = listServerAddresses(world).filter((other) => other !== server);
   const incoming = others.map((other) => [other, server] as const);
@@ -191,10 +199,10 @@ function connectionCommands(host: ClusterHost, { world, store, item, why }: Comm
   );
   return [
     ...(host.state.kind === 'process' ? [] : [send]),
-    item('cutOff', () => cutOff(world, server, store), already(...cutIncoming, ...cutOutgoing)),
-    item('cutIncoming', () => store.act(...cutIncoming), already(...cutIncoming)),
-    item('cutOutgoing', () => store.act(...cutOutgoing), already(...cutOutgoing)),
-    item('healServer', () => store.act(...healed), alone ?? (healed.length === 0 ? why.notCut : null)),
+    create('cutOff', buildCutOffActions(world, server), already(...cutIncoming, ...cutOutgoing)),
+    create('cutIncoming', cutIncoming, already(...cutIncoming)),
+    create('cutOutgoing', cutOutgoing, already(...cutOutgoing)),
+    create('healServer', healed, alone ?? (healed.length === 0 ? why.notCut : null)),
   ];
 }
 
@@ -202,12 +210,12 @@ function connectionCommands(host: ClusterHost, { world, store, item, why }: Comm
  * Isolates a server. Uses one partition action if the links among the others are intact, else cuts only this server's
  * links.
  */
-function cutOff(world: World, server: Address, store: AppStore): void {
+function buildCutOffActions(world: World, server: Address): ClusterAction[] {
   const others = listServerAddresses(world).filter((other) => other !== server);
   const isIntact = others.every((from) => others.every((to) => from === to || !isLinkCut(world, from, to)));
-  if (isIntact) return store.act({ do: 'partition', groups: [[server], others] });
+  if (isIntact) return [{ do: 'partition', groups: [[server], others] }];
   const links = others.flatMap((other) => [[server, other] as const, [other, server] as const]);
-  store.act(...buildLinkActions(world, 'cut', links));
+  return buildLinkActions(world, 'cut', links);
 }
 
 const MAX_SERVERS = 9;

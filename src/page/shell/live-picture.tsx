@@ -1,5 +1,6 @@
 import './live-picture.css';
 import { Fragment, type TouchEvent, useRef, useSyncExternalStore } from 'react';
+import { ActionBar } from '../action-bar/action-bar.tsx';
 import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, SceneBranchActions } from '../headline/headline-actions.tsx';
@@ -11,7 +12,7 @@ import { navigateByArrowKey } from '../state/presenting.ts';
 import { isEmbedded, isPresentationMode } from '../state/store.ts';
 import { useTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { PanelSlot, PanelToggleBar, type ScreenLayout, usePanelSlots, ViewTabs } from './panels.tsx';
+import { DebuggerButton, PanelSlot, type ScreenLayout, usePanelSlots, ViewTabs } from './panels.tsx';
 
 const matchesMedia = (query: string): boolean => matchMedia(query).matches;
 
@@ -85,12 +86,17 @@ export default function LivePicture({ layout: given }: Props) {
         </div>
       )}
       {isSmall && main.length > 1 && <ViewTabs views={main} isMain />}
-      {!isPresenting && !isSmall && (
-        <div className="live-foot">
-          <InvariantStatus />
-          {!areViewsGiven && <PanelToggleBar />}
-        </div>
-      )}
+      <div className="live-foot">
+        <ErrorBoundary>
+          <ActionBar isCompact={isPresenting || isSmall} />
+        </ErrorBoundary>
+        {!isPresenting && !isSmall && (
+          <>
+            <InvariantStatus />
+            {!areViewsGiven && <DebuggerButton />}
+          </>
+        )}
+      </div>
     </div>
   );
 }

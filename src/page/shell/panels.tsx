@@ -1,5 +1,6 @@
-import { type ComponentType, type KeyboardEvent, useDeferredValue, useSyncExternalStore } from 'react';
+import { type ComponentType, type KeyboardEvent, useDeferredValue, useId, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
+import { Icon } from '../../picture/marks/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
@@ -221,27 +222,38 @@ export function ViewTabs({ views, isMain = false }: SlotProps) {
   );
 }
 
-/** Shows a toggle for each panel and one for all debugger panels. */
-export function PanelToggleBar() {
-  const { shell } = useText();
+/** Toggles all debugger panels. Its arrow opens a popover with a toggle for each panel. */
+export function DebuggerButton() {
+  const { shell, actionBar } = useText();
+  const popover = useId();
   const titles = { ...useTitles(), picture: useTitles(true).picture };
   const open = useOpenPanels();
   const offered = useAppStateShallow(offeredPanels);
   const areAllOpen = DEBUGGER_PANELS.every((panel) => open.includes(panel));
   return (
-    <fieldset className="panel-row" aria-label={shell.panels}>
-      <span aria-hidden="true">{shell.panels}</span>
-      {offered.map((panel) => (
-        <Button key={panel} aria-pressed={open.includes(panel)} onClick={() => togglePanels([panel])}>
-          {titles[panel]}
-        </Button>
-      ))}
-      <Button aria-pressed={areAllOpen} aria-keyshortcuts="P" onClick={() => togglePanels(DEBUGGER_PANELS)}>
-        {shell.all}{' '}
+    <div className="action-group">
+      <Button
+        aria-pressed={areAllOpen}
+        aria-keyshortcuts="P"
+        onMouseDown={(event) => event.preventDefault()}
+        onClick={() => togglePanels(DEBUGGER_PANELS)}
+      >
+        {actionBar.debugger}{' '}
         <span aria-hidden="true">
           <kbd>P</kbd>
         </span>
       </Button>
-    </fieldset>
+      <Button className="action-arrow" aria-label={actionBar.panels} popoverTarget={popover}>
+        <Icon name="down" />
+      </Button>
+      <fieldset id={popover} popover="auto" className="panel-row" aria-label={shell.panels}>
+        <span aria-hidden="true">{shell.panels}</span>
+        {offered.map((panel) => (
+          <Button key={panel} aria-pressed={open.includes(panel)} onClick={() => togglePanels([panel])}>
+            {titles[panel]}
+          </Button>
+        ))}
+      </fieldset>
+    </div>
   );
 }

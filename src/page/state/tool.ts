@@ -2,6 +2,7 @@ import type { ComponentType, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
@@ -26,6 +27,8 @@ export interface ToolPlugin {
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly MenuCommand[];
   /** Returns additional commands that appear only in the command palette. */
   readonly paletteCommands?: (context: CommandContext) => readonly MenuCommand[];
+  /** Returns why the tool does not allow an action in the current run, or null if it does. */
+  readonly refuseAction?: (action: ClusterAction, context: CommandContext) => string | null;
   /** Opens files that are not scenarios. Resolves to false if the tool does not recognize them. */
   readonly openFiles?: (files: readonly File[]) => Promise<boolean>;
   /** Returns overrides for parts of the headline, or null. */

@@ -81,7 +81,6 @@ export const shell = {
   progress: (percent: number) => `Playing the run: ${percent} %`,
   stop: 'Stop here',
   panels: 'Beside the picture:',
-  all: 'All',
   kept: 'One moment: this happens as soon as the simulator has loaded.',
   dismiss: 'Close',
   blank: 'The picture is off. Click, or press B or the full stop, to bring it back.',

@@ -97,6 +97,7 @@ export const menus = {
 
   why: {
     recorded: 'a recorded run has no scenario to play again',
+    task: 'this task does not allow it',
     nothingHappened: 'nothing has happened yet',
     nothingApplied: 'nothing was applied since its last snapshot',
     down: 'it has crashed',
@@ -129,6 +130,8 @@ export const menus = {
   headings: { picture: 'This picture', create: 'New', app: 'Raftlight' },
   groups: {
     tell: 'Tell it what to do',
+    freezing: 'Freeze a server',
+    timeouts: 'Time out now',
     connections: 'Connections',
     oneWay: 'Cut one way',
     clock: 'Clock and timer',

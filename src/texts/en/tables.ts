@@ -1,4 +1,5 @@
 /** Re-exports all text files of the language. */
+export * from './action-bar.ts';
 export * from './branches.ts';
 export * from './decisions.ts';
 export * from './dialogs.ts';

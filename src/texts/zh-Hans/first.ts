@@ -71,7 +71,6 @@ export const shell: Messages['shell'] = {
   progress: (percent) => `前往途中：${percent} %`,
   stop: '停在这里',
   panels: '图旁显示：',
-  all: '全部',
   kept: '请稍候：模拟器加载完成后就会执行。',
   dismiss: '关闭',
   blank: '画面已关闭。点击，或按 B 或句点键恢复。',

@@ -97,6 +97,7 @@ export const menus: Messages['menus'] = {
 
   why: {
     recorded: '所记录的运行没有可重放的场景文件',
+    task: '这个任务不允许这样做',
     nothingHappened: '还没有发生任何事件',
     nothingApplied: '上次快照之后没有应用过任何条目',
     down: '它已停机',
@@ -129,6 +130,8 @@ export const menus: Messages['menus'] = {
   headings: { picture: '当前画面', create: '新建', app: '本应用' },
   groups: {
     tell: '让它做一件事',
+    freezing: '冻结服务器',
+    timeouts: '立即超时',
     connections: '链路',
     oneWay: '单向切断',
     clock: '时钟与定时器',

@@ -50,6 +50,7 @@ export const practiseTool: ToolPlugin = {
     nextQuestion: NextQuestionSlot,
   },
   commands,
+  refuseAction: (action, { store, why }) => (taskAttempt.peek()?.isForbiddenByTask(store, action) ? why.task : null),
   headline: (state, defaultHeadline) => taskAttempt.peek()?.getTaskHeadline(state, defaultHeadline) ?? null,
   openLink: async (view, request) =>
     request?.kind === 'task' || view.task !== undefined ? (await taskAttempt.load()).openTaskLink(view, request) : null,

@@ -7,7 +7,8 @@ import { appStore } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { openDefaultRun, openSceneAt } from '../page.tsx';
 
-const { cluster, logs, spaceTime, events, details, all } = en.shell;
+const { cluster, logs, spaceTime, events, details } = en.shell;
+const all = en.actionBar.debugger;
 
 const shown = () => [...document.querySelectorAll('.region')].map((region) => region.getAttribute('aria-label'));
 const press = (name: string) => userEvent.click(screen.getByRole('button', { name }));

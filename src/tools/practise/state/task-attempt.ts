@@ -1,4 +1,5 @@
 import { usToMs } from '../../../base/time.ts';
+import type { ClusterAction } from '../../../engine/cluster/types.ts';
 import { persistedValue } from '../../../page/state/persisted.ts';
 import { closeRoute, openRoute } from '../../../page/state/route.ts';
 import { buildScenarioLinkHash, seekToLinkPosition } from '../../../page/state/share.ts';
@@ -15,6 +16,7 @@ import type { Scenario } from '../../../run/scenario/types.ts';
 import {
   createTaskScenarioWithMoves,
   groupActionsIntoMoves,
+  isActionAllowedInTask,
   judgeTaskAttempt,
   sortActionsByTime,
   type TaskVerdict,
@@ -62,6 +64,13 @@ export function getCurrentTaskAttempt(state: AppState): TaskAttempt | null {
   const isGiven = verdict.acts.flat().every((placed) => written.has(JSON.stringify(placed)));
   cachedAttempt = { key, now: { ...verdict, task, given: isGiven ? groupActionsIntoMoves(planned).length : 0 } };
   return cachedAttempt.now;
+}
+
+/** Returns whether an unsolved task is open and forbids the action. */
+export function isForbiddenByTask(state: AppState, action: ClusterAction): boolean {
+  const attempt = getCurrentTaskAttempt(state);
+  if (attempt === null || attempt.state === 'solved') return false;
+  return !isActionAllowedInTask(attempt.task, { action, place: { afterStep: state.cursor.step } });
 }
 
 // Stop playback when the goal is reached, and save the result.

@@ -1,0 +1,32 @@
+import type { Messages } from '../table.ts';
+
+/** Texts for the action bar and its menus. */
+export const actionBar: Messages['actionBar'] = {
+  region: '操作',
+  field: '命令',
+  send: '发送命令',
+  sendShort: (command) => `发送 ${command}`,
+  sendTo: (leader) => `发送给 ${leader}`,
+  sendShortTo: (command, leader) => `${command} 发给 ${leader}`,
+  waitsForLeader: '发送并等待领导者',
+  noLeader: (client) => `现在没有领导者。${client} 会不断询问各台服务器，直到有一台成为领导者。`,
+  chooseTarget: '选择客户端和服务器…',
+  read: (key) => `读取 ${key}`,
+  burst: (count) => `一次发送 ${count} 条命令`,
+  crash: (server) => `使 ${server} 崩溃`,
+  restart: (server) => `重启 ${server}`,
+  withState: (label, state) => `${label}（${state}）`,
+  partition: '分区',
+  isolate: (server) => `隔离 ${server}`,
+  isolateLeader: (leader) => `隔离领导者 ${leader}`,
+  minority: (servers) => `让领导者留在少数派中：${servers.join('、')}`,
+  split: (servers) => `隔离少数派：${servers.join('、')}`,
+  custom: '自选分组…',
+  heal: '恢复网络',
+  healShort: '恢复',
+  menus: { send: '更多发送方式', crash: '选择服务器', partition: '分区方式' },
+  unavailable: (reason) => `现在不行：${reason}。`,
+  debugger: '调试器',
+  panels: '选择面板',
+  showPanel: (panel) => `打开“${panel}”面板`,
+};
