@@ -42,7 +42,6 @@ interface DrawnCluster {
   readonly names: readonly DrawnPart[];
   readonly texts: readonly DrawnPart[];
   readonly discs: readonly Disc[];
-  readonly letters: readonly DrawnPart[];
   readonly arrows: readonly Arrow[];
   /** The total number of messages that the glyphs represent. */
   readonly messages: number;
@@ -61,9 +60,9 @@ export async function findClusterDrawingProblems(page: Page, world: World): Prom
     ...new Set([
       ...findMissing(drawn, world),
       ...findOverlaps(drawn),
+      ...findCoveredByOwnName(drawn),
       ...findClipped(drawn),
       ...findMisdirectedArrows(drawn),
-      ...findInwardBadges(drawn),
       ...hidden,
     ]),
   ];
@@ -125,6 +124,17 @@ function findOverlaps({ parts, names, discs }: DrawnCluster): string[] {
   ]);
 }
 
+/** A name is a part of its message, but must still leave the message's other parts free. */
+function findCoveredByOwnName({ parts }: DrawnCluster): string[] {
+  return parts
+    .filter(({ said }) => said.startsWith('name of'))
+    .flatMap((name) =>
+      parts
+        .filter((part) => part !== name && part.thing === name.thing && overlap(name.box, part.box))
+        .map((part) => `${name.said} covers ${part.said}`),
+    );
+}
+
 function findClipped({ room, parts, texts }: DrawnCluster): string[] {
   return [...parts, ...texts]
     .filter(
@@ -150,23 +160,6 @@ function findMisdirectedArrows({ arrows, hosts }: DrawnCluster): string[] {
     .map(({ from, to }) => `the arrow of ${from}>${to.join()} points past its receiver`);
 }
 
-/** Finds role badges that are not on the outer side of their server. */
-function findInwardBadges({ discs, letters }: DrawnCluster): string[] {
-  const middle = {
-    x: discs.reduce((sum, { x }) => sum + x, 0) / discs.length,
-    y: discs.reduce((sum, { y }) => sum + y, 0) / discs.length,
-  };
-  return letters
-    .filter(({ thing, box }) => {
-      const disc = discs.find((other) => other.thing === thing);
-      if (disc === undefined || discs.length < 2) return false;
-      const dx = (box.left + box.right) / 2 - disc.x;
-      const dy = (box.top + box.bottom) / 2 - disc.y;
-      return dx * (disc.x - middle.x) + dy * (disc.y - middle.y) <= 0;
-    })
-    .map(({ said }) => `${said} is on the inner side`);
-}
-
 /** Runs in the page. */
 function measureCluster(): DrawnCluster | null {
   const svg = document.querySelector<SVGSVGElement>('.cluster-drawing');
@@ -177,9 +170,7 @@ function measureCluster(): DrawnCluster | null {
     return new DOMRect(x / zoom, y / zoom, width / zoom, height / zoom);
   };
   const things = [
-    ...svg.querySelectorAll<SVGElement>(
-      '.server-node, .client-node, .message, .ring-note, .state-badge, .cut-mark, .lost',
-    ),
+    ...svg.querySelectorAll<SVGElement>('.server-node, .client-node, .message, .ring-note, .cut-mark, .lost'),
   ];
   const thingOf = (element: Element): number => things.findIndex((thing) => thing.contains(element));
   const partsOf = (selector: string, what: string): DrawnPart[] =>
@@ -189,9 +180,8 @@ function measureCluster(): DrawnCluster | null {
       const said = `${what} ${things[thing]?.dataset['message'] ?? element.textContent}`;
       return right > left ? [{ said, thing, box: { left, right, top, bottom } }] : [];
     });
-  const letters = partsOf('.role-badge', 'letter');
   const discs = [...svg.querySelectorAll('.server-node')].map((node): Disc => {
-    const circle = node.querySelector('.timer-track') ?? node.querySelector('.server-disc circle') ?? node;
+    const circle = node.querySelector('.timer-arc') ?? node.querySelector('.server-disc > *') ?? node;
     const { left, top, width } = boxOf(circle);
     const name = node.querySelector('.server-name')?.textContent ?? '';
     return { thing: thingOf(node), name, x: left + width / 2, y: top + width / 2, radius: width / 2 };
@@ -214,7 +204,7 @@ function measureCluster(): DrawnCluster | null {
   return {
     room: { left, right, top, bottom },
     parts: [
-      ...letters,
+      ...partsOf('.message-name', 'name of'),
       ...partsOf('.message-body', 'message'),
       ...partsOf('.message-count', 'count of'),
       ...partsOf('.message-pointer', 'arrow of'),
@@ -223,13 +213,12 @@ function measureCluster(): DrawnCluster | null {
       ...partsOf('.ring-note > *', 'words'),
     ],
     // Letters are less tall than their bounding boxes.
-    names: partsOf('.server-name, .server-term, .client-name', 'name').map(({ box, ...name }) => {
+    names: partsOf('.server-name, .server-role, .server-term, .client-name', 'name').map(({ box, ...name }) => {
       const trim = (box.bottom - box.top) * 0.22;
       return { ...name, box: { ...box, top: box.top + trim, bottom: box.bottom - trim } };
     }),
     texts: partsOf('text', 'text'),
     discs,
-    letters,
     arrows,
     messages: things.reduce((sum, { dataset }) => sum + Number(dataset['count'] ?? 0), 0),
     tallies: things.filter((thing) => thing.matches('.tally')).map(({ dataset }) => dataset['of'] ?? ''),

@@ -4,7 +4,7 @@ import { ELECTION_TIMER, TIMER_NAMES, type World } from '../../engine/cluster/ty
 import { isSameMessage, listStepChoices } from '../../engine/simulation/choice.ts';
 import { type Address, isClient, type StepChoice } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { getMessageAppearance } from '../../picture/figure/message-appearance.ts';
+import { getMessageAppearance, withoutLabel } from '../../picture/figure/message-appearance.ts';
 import { drawMessageGlyph } from '../../picture/figure/message-glyph.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { previewActionEvents } from '../../run/timeline/edit.ts';
@@ -186,7 +186,7 @@ function ChoiceItem({ choice, index, world, preview, onTake }: Props) {
           {envelope === undefined ? (
             <LocalEventIcon choice={choice} />
           ) : (
-            <SvgMarks marks={drawMessageGlyph(getMessageAppearance(envelope.message))} />
+            <SvgMarks marks={drawMessageGlyph(withoutLabel(getMessageAppearance(envelope.message)))} />
           )}
         </svg>
         <span className="choice-what">{what}</span>{' '}

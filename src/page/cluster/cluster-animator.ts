@@ -1,5 +1,5 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
-import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
+import type { ClusterEnvelope, WireMessage } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
 import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../../picture/figure/hosts.ts';
@@ -15,12 +15,20 @@ import {
 import { getAreasOccupiedByHosts, type OccupiedAreas } from '../../picture/layout/cluster-layout.ts';
 import { angleTo, boxAround, expandBox, ORIGIN } from '../../picture/layout/point.ts';
 import { createSvgElement, patchMarksIntoElement } from '../../picture/marks/drawing.tsx';
+import type { StopFocus } from '../state/focus.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { appStore } from '../state/store.ts';
 import type { AnimationFrameState, Selection } from '../state/types.ts';
 
 function messageId({ from, to, ordinal, copy }: MessageRef): string {
   return `${from} ${to} ${ordinal} ${copy}`;
+}
+
+/** A stop is about the messages that it names or, if it names only servers, about those from and to them. */
+function isMessageInFocus(message: MessageRef, focus: StopFocus | null): boolean {
+  if (focus === null) return true;
+  if (focus.messages.length > 0) return focus.messages.some((one) => messageId(one) === messageId(message));
+  return focus.servers.length === 0 || focus.servers.includes(message.from) || focus.servers.includes(message.to);
 }
 
 /** Maximum number of messages named in the accessible label of a shared glyph. Its menu lists them all. */
@@ -37,11 +45,22 @@ class MessageNode {
   private appearanceKey = '';
 
   show(mark: PlacedMessage, setting: ClusterDrawContext): void {
-    const { at, target, look, pointer, envelopes } = mark;
-    // Quantize the arrow's angle to a few degrees, so that most frames only need a translation.
-    const angle = Math.round(8 * angleTo(at, target));
+    const { at, target, look, pointer, envelopes, nameLabel } = mark;
+    // Quantize the pointer's angle to a few degrees, so that most frames only need a translation.
+    const angle = pointer && Math.round(8 * angleTo(at, target));
+    const name = nameLabel && [Math.round(nameLabel.x), Math.round(nameLabel.y)];
     const count = getCountLabelOffset(mark);
-    const appearanceKey = [look.label, look.kind, pointer, angle, count.x, count.y, setting.text.cluster.ring].join();
+    const appearanceKey = [
+      look.label,
+      look.kind,
+      look.answer,
+      pointer,
+      angle,
+      count.x,
+      count.y,
+      name,
+      setting.text.cluster.ring,
+    ].join();
     const isSame =
       envelopes.length === this.envelopes.length && envelopes.every((one, nth) => one === this.envelopes[nth]);
     if (appearanceKey !== this.appearanceKey || !isSame) this.redraw(mark, setting);
@@ -51,11 +70,13 @@ class MessageNode {
     this.root.setAttribute('transform', `translate(${roundToTenth(at.x)} ${roundToTenth(at.y)})`);
   }
 
-  private redraw(mark: PlacedMessage, { name, text }: ClusterDrawContext): void {
+  private redraw(mark: PlacedMessage, { name, text, hidesCommitment }: ClusterDrawContext): void {
     const { envelopes } = mark;
+    const describe = (message: WireMessage): string =>
+      hidesCommitment && message.type === 'ClientResponse' ? text.marks.names.reply : text.thingOf(message);
     const names = envelopes
       .slice(0, MAX_ANNOUNCED_MESSAGES)
-      .map(({ from, to, message, held }) => text.cluster.message(name(from), name(to), text.thingOf(message), held));
+      .map(({ from, to, message, held }) => text.cluster.message(name(from), name(to), describe(message), held));
     const receivers = [...new Set(envelopes.map(({ to }) => to))].join(' ');
     this.root.setAttribute('aria-label', names.join(text.common.signs.saying));
     Object.assign(this.root.dataset, { message: messageId(envelopes[0]), count: envelopes.length, receivers });
@@ -81,6 +102,7 @@ export class ClusterAnimator {
   private setting: ClusterDrawContext | null = null;
   private taken: OccupiedAreas | null = null;
   private moment: AnimationFrameState | null = null;
+  private focus: StopFocus | null = null;
   private marked: ReadonlySet<string> | undefined;
   /** True if all messages are drawn as static groups, which do not move until the next event. */
   private isStatic = false;
@@ -107,6 +129,12 @@ export class ClusterAnimator {
     this.isStatic = false;
     // During playback, the next frame positions the messages anyway.
     if (!this.isRenderDeferred && (taken === undefined || !appStore.getState().playing)) this.showMessages();
+  }
+
+  /** Dims the messages that a stop is not about. */
+  setFocus(focus: StopFocus | null): void {
+    this.focus = focus;
+    this.updateHighlights();
   }
 
   /** Renders a frame. `marked` holds the names of the messages to outline. */
@@ -145,8 +173,8 @@ export class ClusterAnimator {
     const { moment, setting, taken } = this;
     const layer = this.messages.current;
     if (moment === null || setting === null || taken === null || layer === null) return;
-    const marks = layOutMessages(moment.world, setting.scene, moment.displayUs, taken);
-    this.isStatic = marks.every(({ way }) => way === null);
+    const marks = layOutMessages(moment.world, setting, moment.displayUs, taken);
+    this.isStatic = marks.every(({ arrows }) => arrows.length === 0);
     const stale = new Map(this.nodes);
     for (const { envelopes } of marks) stale.delete(messageId(envelopes[0]));
     for (const mark of marks) {
@@ -189,6 +217,8 @@ export class ClusterAnimator {
       const isTargeted = (item: Selection | null): boolean =>
         item?.kind === 'message' && envelopes.some((one) => messageId(one) === messageId(item.ref));
       for (const element of [root, trail]) element.classList.toggle('selected', isTargeted(selection));
+      const isDimmed = !envelopes.some((one) => isMessageInFocus(one, this.focus));
+      for (const element of [root, trail]) element.classList.toggle('dimmed', isDimmed);
       root.classList.toggle('hovered', isTargeted(hover));
       root.classList.toggle(
         'marked',

@@ -6,6 +6,7 @@ import type { ClusterDrawContext } from '../../picture/figure/hosts.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSelectableProps } from '../gestures/pointing.ts';
 import type { RenderedStep } from '../shared/displayed-step.ts';
+import type { StopFocus } from '../state/focus.ts';
 import { useAppState } from '../state/hooks.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
@@ -17,16 +18,18 @@ interface Props {
   /** The layer above the servers and the message trails. */
   readonly above: SVGGElement;
   readonly isDragging: boolean;
+  readonly focus: StopFocus | null;
 }
 
 /** The lazily loaded layers of the cluster: links, cuts, annotations and lesson processes. */
-export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging }: Props) {
+export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging, focus }: Props) {
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   // Hide message traces during playback, when they would flicker.
   const events = useAppState((state) => state.playing) ? [] : timeline.eventsOf(step);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
+    timeline,
     atFault: listViolatingServers(drawn),
     events,
     selected,
@@ -45,7 +48,14 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
       {createPortal(
         <>
           {processes.map((host) => (
-            <HostNode key={host.address} host={host} setting={setting} draw={buildProcessFigure} parts={parts} />
+            <HostNode
+              key={host.address}
+              host={host}
+              setting={setting}
+              draw={buildProcessFigure}
+              parts={parts}
+              focus={focus}
+            />
           ))}
           <SvgMarks marks={notes.marks} />
         </>,

@@ -18,6 +18,8 @@ import { Button } from '../shared/button.tsx';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
 import { useElementSize } from '../shared/use-size.ts';
+import { getStopFocus } from '../state/focus.ts';
+import { useAppState } from '../state/hooks.ts';
 import { type MenuTarget, openMenu } from '../state/open-menu.ts';
 import { loadWithRetry } from '../state/resource-loading.ts';
 import { appStore } from '../state/store.ts';
@@ -39,6 +41,7 @@ export function ClusterView() {
   const zoom = Math.max(1, Math.min(size.width / MAX_UNSCALED_SIZE.width, size.height / MAX_UNSCALED_SIZE.height));
   const drawn = useDisplayedStep('picture');
   const baseScene = useClusterLayout(drawn, { width: size.width / zoom, height: size.height / zoom });
+  const focus = useAppState(getStopFocus);
   const svg = useRef<SVGSVGElement>(null);
   const drawing = useRef<SVGGElement>(null);
   const [drag, setDrag] = useState<ServerDrag | null>(null);
@@ -56,6 +59,7 @@ export function ClusterView() {
       <SvgCanvas
         ref={svg}
         className="cluster-drawing"
+        data-drag={drag !== null ? 'active' : scene.servers.length > 1 ? 'possible' : undefined}
         {...size}
         viewBox={`0 0 ${scene.ring.width} ${scene.ring.height}`}
         {...ariaRoleProps('group', text.cluster.ring)}
@@ -68,7 +72,7 @@ export function ClusterView() {
         {size.width > 0 && (
           <g ref={drawing}>
             <ServerDragLayer svg={svg} drawing={drawing} scene={baseScene} moved={scene} drag={drag} onDrag={setDrag} />
-            <ClusterRing drawn={drawn} scene={scene} parts={parts} isDragging={drag !== null} />
+            <ClusterRing drawn={drawn} scene={scene} parts={parts} isDragging={drag !== null} focus={focus} />
           </g>
         )}
       </SvgCanvas>

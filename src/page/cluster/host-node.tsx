@@ -1,4 +1,4 @@
-import { memo, useState } from 'react';
+import { memo } from 'react';
 import { useStore } from 'zustand';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import type { ClusterDrawContext, HostFigure, TimeGauge } from '../../picture/figure/hosts.ts';
@@ -8,8 +8,10 @@ import { clientBox, OUTER_RADIUS, SERVER_RADIUS } from '../../picture/layout/rin
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSelectableProps } from '../gestures/pointing.ts';
 import { useCausalConeClassName } from '../shared/cones.ts';
+import type { StopFocus } from '../state/focus.ts';
 import { useAppState } from '../state/hooks.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
+import { useRoleChangeMotion } from './role-motion.ts';
 import { getPredictedLeader, isLeaderBetOpen, leaderBetStore } from './tutorial-actions.ts';
 
 /** Most events do not visibly change a server, and a deep comparison is cheaper than rendering. */
@@ -20,17 +22,17 @@ interface Props {
   readonly setting: ClusterDrawContext;
   readonly draw: (host: ClusterHost, setting: ClusterDrawContext) => HostFigure;
   readonly parts: ClusterAnimator;
+  readonly focus: StopFocus | null;
 }
 
 /** Renders a server, process or client as a button, with selection, hover and focus highlights. */
-export const HostNode = memo(function HostNode({ host, setting, draw, parts }: Props) {
+export const HostNode = memo(function HostNode({ host, setting, draw, parts, focus }: Props) {
   const { address } = host;
   const { ring, order } = setting.scene;
   const { label, disc, marks, timer } = draw(host, setting);
   const kind = disc === null ? 'client' : 'server';
-  // Track whether the role has changed since mounting, so that only changes are animated and the initial role is not.
-  const [firstDisc, setFirstDisc] = useState<typeof disc | 'changed'>(disc);
-  if (firstDisc !== disc && firstDisc !== 'changed') setFirstDisc('changed');
+  const node = useRoleChangeMotion(disc);
+  const isDimmed = kind === 'server' && focus !== null && focus.servers.length > 0 && !focus.servers.includes(address);
   const currentBet = useStore(leaderBetStore);
   const isInviting = useAppState((state) => disc === 'follower' && isLeaderBetOpen(state, currentBet));
   const isFavourite = useAppState((state) => getPredictedLeader(state, currentBet) === address);
@@ -43,19 +45,18 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts }: P
     useCausalConeClassName(address),
     isInviting && 'inviting',
     isFavourite && 'marked',
-    firstDisc === 'changed' && 'role-changed',
+    isDimmed && 'dimmed',
   ];
   const selectableProps = useSelectableProps({ item: { kind, id: address }, label, classes, isTabStop });
   const { x, y } = getHostPosition(setting.scene, address);
   return (
-    <g {...selectableProps} {...{ [`data-${kind}`]: address }} transform={`translate(${x} ${y})`}>
+    <g ref={node} {...selectableProps} {...{ [`data-${kind}`]: address }} transform={`translate(${x} ${y})`}>
       {disc === null ? (
         <rect className="halo" {...expandBox(clientBox(ORIGIN, ring), 5)} rx={10} />
       ) : (
-        <circle className="halo" r={((timer ? OUTER_RADIUS : SERVER_RADIUS) + 4) * ring.scale} />
+        <circle className="halo" r={((host.state.kind === 'server' ? OUTER_RADIUS : SERVER_RADIUS) + 4) * ring.scale} />
       )}
-      {timer && <SvgMarks marks={[timer.track]} />}
-      {timer && <GaugeNode gauge={timer.gauge} parts={parts} />}
+      {timer && <GaugeNode gauge={timer} parts={parts} />}
       <MemoizedMarks marks={marks} />
     </g>
   );

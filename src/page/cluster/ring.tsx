@@ -6,6 +6,8 @@ import type { Size } from '../../picture/layout/point.ts';
 import { findSelectionForElement } from '../gestures/pointing.ts';
 import type { RenderedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
+import { isCommitmentHidden, type StopFocus } from '../state/focus.ts';
+import { useAppState } from '../state/hooks.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
@@ -28,28 +30,42 @@ interface Props {
   readonly parts: ClusterAnimator;
   /** While a server is dragged, the partition preview replaces the current partition. */
   readonly isDragging?: boolean;
+  /** What the current stop is about. Everything else is dimmed. */
+  readonly focus?: StopFocus | null;
 }
 
 /** Renders the cluster's layers, bottom to top. The first render needs only servers, clients and messages. */
-export function ClusterRing({ drawn, scene, parts, isDragging = false }: Props) {
+export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = null }: Props) {
   const text = useText();
   const name = useHostNamer();
   const { spec } = drawn.timeline;
-  const setting = useMemo((): ClusterDrawContext => ({ scene, spec, name, text }), [scene, spec, name, text]);
+  const hidesCommitment = useAppState(isCommitmentHidden);
+  const setting = useMemo(
+    (): ClusterDrawContext => ({ scene, spec, name, text, hidesCommitment }),
+    [scene, spec, name, text, hidesCommitment],
+  );
   const [above, setAbove] = useState<SVGGElement | null>(null);
   useLayoutEffect(() => parts.setLayout(setting), [parts, setting]);
-  const hosts = [...scene.clients, ...scene.order].flatMap(
+  useLayoutEffect(() => parts.setFocus(focus), [parts, focus]);
+  const hosts = [...scene.order, ...scene.clients].flatMap(
     (address) => findHostByAddress(drawn.world, scene, address) ?? [],
   );
   const { setHover } = appStore.getState();
   return (
     <g>
-      {above && <ClusterAnnotations {...{ drawn, setting, parts, above, isDragging }} />}
+      {above && <ClusterAnnotations {...{ drawn, setting, parts, above, isDragging, focus }} />}
       <g ref={parts.roads} />
       {hosts
         .filter(({ state }) => state.kind !== 'process')
         .map((host) => (
-          <HostNode key={host.address} host={host} setting={setting} draw={buildHostFigure} parts={parts} />
+          <HostNode
+            key={host.address}
+            host={host}
+            setting={setting}
+            draw={buildHostFigure}
+            parts={parts}
+            focus={focus}
+          />
         ))}
       <g ref={setAbove} />
       <g

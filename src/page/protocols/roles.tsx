@@ -1,6 +1,5 @@
-import { drawRoleBadge } from '../../picture/figure/hosts.ts';
-import { circleMark, type FigureMark, groupAt, labelAt, strokedPathMark } from '../../picture/figure/mark.ts';
-import { angleTo } from '../../picture/layout/point.ts';
+import { type FigureMark, groupAt, labelAt, strokedPathMark } from '../../picture/figure/mark.ts';
+import { angleTo, boxAround } from '../../picture/layout/point.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import type { RoleTransition } from '../../raft/notes.ts';
 import type { Role } from '../../raft/server.ts';
@@ -10,19 +9,19 @@ import { useHostNamer, useText } from '../state/text.ts';
 
 /** The five transitions between the three roles (T-Fig 3.3). */
 const ARROWS = {
-  timesOut: 'M32 40L61 40',
-  timesOutAgain: 'M70 27C62 3 90 3 82 27',
-  wins: 'M92 40L121 40',
-  returns: 'M68 51C58 64 40 63 29 51',
-  stepsDown: 'M130 53C116 84 36 84 21 55',
+  timesOut: 'M82 70L122 70',
+  timesOutAgain: 'M174 56C164 25 202 25 192 56',
+  wins: 'M208 70L252 70',
+  returns: 'M150 84C130 102 82 102 64 84',
+  stepsDown: 'M282 84C250 126 70 126 40 84',
 } as const;
 
 /** The additional transitions through the pre-candidate role, with PreVote. */
 const PRE_VOTE_ARROWS = {
-  asks: 'M23 29L35 20',
-  winsPreVotes: 'M55 18L66 28',
-  preReturns: 'M34 10C24 12 19 18 17 26',
-  asksAgain: 'M71 26C67 12 62 8 56 9',
+  asks: 'M50 56L70 29',
+  winsPreVotes: 'M122 28L140 56',
+  preReturns: 'M47 14C30 18 27 36 29 56',
+  asksAgain: 'M160 56C166 30 166 16 153 14',
 } as const;
 
 type Arrow = keyof typeof ARROWS | keyof typeof PRE_VOTE_ARROWS;
@@ -41,12 +40,13 @@ function getCaptionKey(arrow: Arrow, edge: RoleTransition): RoleTransition | 'as
   return arrow === 'stepsDown' ? arrow : edge;
 }
 
-const ROLE_POSITIONS: readonly { readonly role: Role; readonly x: number; readonly y: number }[] = [
-  { role: 'follower', x: 17, y: 40 },
-  { role: 'candidate', x: 76, y: 40 },
-  { role: 'leader', x: 135, y: 40 },
-  { role: 'pre-candidate', x: 45, y: 13 },
-];
+/** The centre of each role's box, and half its width. */
+const ROLE_BOXES = [
+  { role: 'follower', x: 45, y: 70, width: 34 },
+  { role: 'candidate', x: 165, y: 70, width: 40 },
+  { role: 'leader', x: 285, y: 70, width: 30 },
+  { role: 'pre-candidate', x: 100, y: 14, width: 50 },
+] as const;
 
 /** Draws an arrow. The last two points of its path give the direction of the arrowhead. */
 function arrowMarks(path: string, isHighlighted: boolean): FigureMark[] {
@@ -80,19 +80,24 @@ export default function RoleTransitionDiagram() {
         taken.some((other) => other.arrow === arrow),
       ),
     ),
-    ...ROLE_POSITIONS.slice(0, hasPreVote ? 4 : 3).flatMap(({ role, ...position }) => [
-      drawRoleBadge(role, position, 0.9),
-      ...(last?.to === role ? [groupAt(position, [circleMark(12, { stroke: 'accent', thickness: 2 })])] : []),
+    ...ROLE_BOXES.slice(0, hasPreVote ? 4 : 3).flatMap(({ role, width, ...position }): FigureMark[] => [
+      {
+        kind: 'rect',
+        ...boxAround(position, { width, height: 11 }),
+        radius: 11,
+        ...(last?.to === role ? { fill: 'lit', stroke: 'accent', thickness: 2 } : { stroke: 'line-strong' }),
+      },
+      labelAt(position, common.roles[role], 13),
     ]),
-    labelAt({ x: 76, y: 90 }, sentence, 12, { ink: 'accent-text', isStrong: false }),
+    labelAt({ x: 163, y: 130 }, sentence, 13, { ink: 'accent-text', isStrong: false }),
   ];
   const label = pictures.names.roles + common.signs.colon + (sentence || text.rest);
   return (
     <SvgCanvas
       width="100%"
       height="100%"
-      style={{ maxWidth: 480, margin: 'auto' }}
-      viewBox="-24 0 200 100"
+      style={{ maxWidth: 520, margin: 'auto' }}
+      viewBox="8 0 310 140"
       {...ariaRoleProps('img', label)}
     >
       <SvgMarks marks={marks} />

@@ -76,7 +76,7 @@ function drawThumbnail(subject: FigureInput): FigureMark[] {
 /** Removes marks that would be too small to read. */
 function omitMarks(marks: readonly FigureMark[], isSmall: (mark: FigureMark) => boolean): FigureMark[] {
   return marks
-    .filter((mark) => !isSmall(mark) && !/ring-note|role-badge/.test(mark.className ?? ''))
+    .filter((mark) => !isSmall(mark) && !/ring-note|callout/.test(mark.className ?? ''))
     .map((mark) => (mark.kind === 'group' ? { ...mark, marks: omitMarks(mark.marks, isSmall) } : mark));
 }
 

@@ -4,7 +4,6 @@ import { readClockAt } from '../../engine/simulation/clock.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import { mayBeReplacedByOrder } from '../../raft/extensions/transfer.ts';
 import type { Server } from '../../raft/server.ts';
-import type { Messages } from '../../texts/index.ts';
 import { type ClusterLayout, getHostPosition, isAreaFree, type OccupiedAreas } from '../layout/cluster-layout.ts';
 import {
   type Box,
@@ -17,11 +16,25 @@ import {
   polarToPoint,
   type Size,
 } from '../layout/point.ts';
-import { badgeRadius, clientBox, getBadgeOffset, getOutwardAngle } from '../layout/ring.ts';
+import { clientBox, getOutwardAngle } from '../layout/ring.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
-import { type ClusterDrawContext, createArcGauge, describePendingOperations, type TimeGauge } from './hosts.ts';
-import { circleMark, type FigureMark, groupAt, labelAt, roundToTenth, strokedPathMark, type TextMark } from './mark.ts';
-import { getMessageAppearance } from './message-appearance.ts';
+import {
+  type ClusterDrawContext,
+  createArcGauge,
+  describePendingOperations,
+  TIMER_ARC_RADIUS,
+  type TimeGauge,
+} from './hosts.ts';
+import {
+  type FigureMark,
+  groupAt,
+  labelAt,
+  roundToTenth,
+  type SvgAttributes,
+  strokedPathMark,
+  type TextMark,
+} from './mark.ts';
+import { getMessageAppearance, withoutLabel } from './message-appearance.ts';
 import { drawMessageGlyph, getGlyphHalfSize, OUTLINE_STYLE } from './message-glyph.ts';
 
 /** A label or badge beside a server, a client or a cut, centred on (0, 0). */
@@ -55,18 +68,30 @@ export class AnnotationLayout {
       for (const form of forms) {
         const box = this.findFreeBox(owner, form, cuts);
         if (box === null) continue;
-        const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
         const attributes = {
           'data-of': typeof owner === 'number' ? owner : undefined,
           role: label && 'img',
           'aria-label': label,
         };
-        this.taken.boxes.push(expandBox(box, 2, 1));
-        this.marks.push(groupAt(middle, form.marks, { className: `ring-note ${className}`, attributes }));
-        return middle;
+        return this.place(box, className, form, attributes);
       }
     }
     return null;
+  }
+
+  /** Adds an annotation at exactly this centre. Returns false if it does not fit there. */
+  addAt(middle: Point, className: string, form: Annotation): boolean {
+    const box = boxAround(middle, { width: form.width / 2, height: form.height / 2 });
+    const fits = isAreaFree(box, this.taken) && this.taken.cuts.every((point) => distanceToBox(point, box) >= 5);
+    if (fits) this.place(box, className, form);
+    return fits;
+  }
+
+  private place(box: Box, className: string, { marks }: Annotation, attributes: SvgAttributes = {}): Point {
+    const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    this.taken.boxes.push(expandBox(box, 2, 1));
+    this.marks.push(groupAt(middle, marks, { className: `ring-note ${className}`, attributes }));
+    return middle;
   }
 
   private findFreeBox(owner: Address | Point, { width, height }: Size, cuts: readonly Point[]): Box | null {
@@ -104,14 +129,20 @@ export class AnnotationLayout {
   }
 }
 
+export const STRONG_TEXT = { ink: 'text', isStrong: true } as const;
+
 const FONT_SIZE = 13;
 const LINE_HEIGHT = 15;
 
 /** Returns variants of a text annotation in order of preference: wrapped ever narrower, and finally truncated. */
 export function buildTextAnnotationVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
   if (content === '') return [];
+  // A narrow form breaks at a comma if it can, so that "1 vote, needs 3" keeps its phrases whole.
+  const phrases = content.split(/(?<=, |，)/);
   const wrapped = [170, 110, 70, 44]
-    .map((maxWidth) => wrapText(content, maxWidth))
+    .map((maxWidth, nth) =>
+      nth === 0 ? wrapText(content, maxWidth) : phrases.flatMap((one) => wrapText(one, maxWidth)),
+    )
     .filter((lines) => lines.length <= 4);
   return [...wrapped, [truncateWithEllipsis(content, 14)], [truncateWithEllipsis(content, 7)]].map((lines) => ({
     width: Math.max(...lines.map((line) => estimateTextWidth(line.trim(), FONT_SIZE))),
@@ -134,10 +165,10 @@ function wrapText(content: string, maxWidth: number): string[] {
 }
 
 /** Describes what a client is waiting for, or else its most recent result. */
-export function describeClientStatus(client: ClientMember, text: Messages): string {
+export function describeClientStatus(client: ClientMember, { text, hidesCommitment }: ClusterDrawContext): string {
   const waits = describePendingOperations(client, text.cluster);
   const last = client.finished.get(client.finished.length - 1);
-  if (waits !== '' || last === undefined) return waits;
+  if (waits !== '' || last === undefined || hidesCommitment === true) return waits;
   const { operation, outcome, result } = last;
   const isSet = operation.kind === 'set';
   const command = isSet ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
@@ -157,31 +188,16 @@ export const VIOLATION_OCTAGON: Annotation = {
   ],
 };
 
-/** Draws two bars for a paused server, or a crossed-out clock for a frozen timer. */
-export function drawFrozenBadge(isServerPaused: boolean, position: Point, scale: number): FigureMark {
-  const [fill, stroke] = isServerPaused ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
-  const sign = strokedPathMark(isServerPaused ? 'M-2.5 -4v8m5 -8v8' : 'M0 -6v6h4.5M-6 6l12 -12', {
-    stroke,
-    thickness: 2,
-  });
-  return groupAt(position, [circleMark(badgeRadius(scale), { fill, stroke, thickness: 1.6 }), sign], {
-    className: 'state-badge',
-  });
-}
-
-/** Adds the paused or frozen badge at a fixed position on the server's rim, next to the role badge. */
-export function addFrozenBadge(
+/** Names a frozen server, or a frozen election timer. If space is short, only a pause symbol remains. */
+export function addFrozenAnnotation(
   notes: AnnotationLayout,
   { address, up, paused, frozen, state }: ClusterHost,
-  scene: ClusterLayout,
+  { text }: ClusterDrawContext,
 ): void {
   if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
-  const { ring } = scene;
-  const server = getHostPosition(scene, address);
-  const { x, y } = getBadgeOffset(getOutwardAngle(ring, server) + 0.8, ring.scale);
-  const position = { x: server.x + x, y: server.y + y };
-  notes.marks.push(drawFrozenBadge(paused, position, ring.scale));
-  notes.taken.circles.push({ ...position, radius: badgeRadius(ring.scale) + 2 });
+  const words = buildTextAnnotationVariants(paused ? text.common.paused : text.marks.timerFrozen, STRONG_TEXT);
+  const symbol = { width: 10, height: 12, marks: [strokedPathMark('M-2.5 -4v8m5 -8v8')] };
+  notes.add(address, 'frozen-word', [...words.slice(0, -2), symbol]);
 }
 
 /**
@@ -195,7 +211,9 @@ export function buildConfigurationBadge({ configuration, configurationIndex, com
   return { ...box, marks: [frame, labelAt(ORIGIN, label, 12)] };
 }
 
-/** Adds a leader's lease as a second arc, and an hourglass with the target of a leadership transfer. */
+export const LEASE_ARC_STYLE = { stroke: 'accent', className: 'lease-arc' } as const;
+
+/** Adds a leader's lease as an arc, and an hourglass with the target of a leadership transfer. */
 export function addLeaderAnnotations(
   notes: AnnotationLayout,
   raft: Server,
@@ -204,10 +222,12 @@ export function addLeaderAnnotations(
   if (raft.role !== 'leader') return;
   if (raft.rounds.leaseUntilUs > 0) {
     const index = scene.hostIndex.get(raft.id) ?? 0;
-    const style = { stroke: 'accent', thickness: 3 * scene.ring.scale, className: 'lease-arc' } as const;
+    const style = { ...LEASE_ARC_STYLE, thickness: 2.4 * scene.ring.scale };
     const fractionAt = (world: World, atUs: number) =>
       getLeaseRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
-    notes.gauges.push(createArcGauge(getHostPosition(scene, raft.id), 49 * scene.ring.scale, style, fractionAt));
+    notes.gauges.push(
+      createArcGauge(getHostPosition(scene, raft.id), TIMER_ARC_RADIUS * scene.ring.scale, style, fractionAt),
+    );
   }
   if (raft.transfer === null) return;
   const target = name(raft.transfer.to);
@@ -241,7 +261,7 @@ export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: 
   const forms: Annotation[] = [{ width: 32, height: 22, marks: disk }];
   const sends = writes.flatMap((one) => one.sends);
   if (sends[0] !== undefined) {
-    const appearance = getMessageAppearance(sends[0].message);
+    const appearance = withoutLabel(getMessageAppearance(sends[0].message));
     const half = getGlyphHalfSize(appearance).width;
     const count = sends.length > 1 ? [labelAt({ x: -half - 3, y: 0 }, `${sends.length}×`, 12, { anchor: 'end' })] : [];
     const extraWidth = 2 * half + 24 * count.length;

@@ -2,6 +2,7 @@ import { formatMs } from '../../base/time.ts';
 import type { ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
 import { isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import {
   getAreasOccupiedByHosts,
   getHostPosition,
@@ -13,11 +14,12 @@ import { SERVER_RADIUS } from '../layout/ring.ts';
 import {
   AnnotationLayout,
   addDiskAnnotation,
-  addFrozenBadge,
+  addFrozenAnnotation,
   addLeaderAnnotations,
   buildConfigurationBadge,
   buildTextAnnotationVariants,
   describeClientStatus,
+  STRONG_TEXT,
   VIOLATION_OCTAGON,
 } from './annotations.ts';
 import {
@@ -41,6 +43,7 @@ import {
 import { type Figure, type FigureMark, groupAt } from './mark.ts';
 import { drawMessageTrail, drawPlacedMessage, layOutMessages } from './message-layout.ts';
 import type { FigureInput } from './subject.ts';
+import { addTimeoutLabel } from './timeout-label.ts';
 import { addVoteAnnotations } from './votes.ts';
 
 const DEFAULT_SIZE = { width: 520, height: 476 };
@@ -49,26 +52,24 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
  * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
  */
 export function buildClusterFigure(
-  { timeline, step, atUs, name, text }: FigureInput,
+  { timeline, step, atUs, name, text, isAsking = false }: FigureInput,
   size: Size = DEFAULT_SIZE,
 ): Figure {
   const world = timeline.worldAt(step);
   const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
   const scene = layOutCluster(addresses, world.links, size);
-  const setting = { scene, spec, name, text };
+  const setting = { scene, spec, name, text, hidesCommitment: isAsking };
   const network = buildNetworkFigure(world.links, setting);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
+    timeline,
     atFault: listViolatingServers({ timeline, step }),
   });
-  const messages = layOutMessages(world, scene, atUs, notes.taken);
+  const messages = layOutMessages(world, setting, atUs, notes.taken);
   const filled = (gauge: TimeGauge): FigureMark => ({ ...gauge.mark, dash: getGaugeDashArray(gauge, world, atUs) });
   const hosts = world.hosts.map((host) => {
     const { timer, marks } = (host.state.kind === 'process' ? buildProcessFigure : buildHostFigure)(host, setting);
-    return groupAt(getHostPosition(scene, host.address), [
-      ...(timer ? [timer.track, filled(timer.gauge)] : []),
-      ...marks,
-    ]);
+    return groupAt(getHostPosition(scene, host.address), [...(timer ? [filled(timer)] : []), ...marks]);
   });
   const marks = [
     ...network.partition,
@@ -94,6 +95,7 @@ export function listViolatingServers({ timeline, step }: Pick<FigureInput, 'time
 
 /** What to emphasize in addition to the cluster's state. */
 interface Highlights {
+  readonly timeline: Timeline;
   readonly atFault: readonly Address[];
   /** Events whose messages are drawn as traces. */
   readonly events?: readonly TraceEvent[];
@@ -110,10 +112,9 @@ export function buildClusterAnnotations(
   const { scene, spec, name, text } = setting;
   const notes = new AnnotationLayout(scene, getOccupiedAreas(world, network, setting));
   const servers = world.hosts.flatMap(({ up, state }) => (state.kind === 'server' ? [{ up, raft: state.raft }] : []));
-  for (const host of world.hosts) addFrozenBadge(notes, host, scene);
   // Add permanent annotations first, so that they keep their position while others come and go.
   for (const server of scene.servers.filter((one) => getServerNameFontSize(name(one), scene.ring.scale) === null)) {
-    notes.add(server, 'long-name', buildTextAnnotationVariants(name(server), { ink: 'text', isStrong: true }));
+    notes.add(server, 'long-name', buildTextAnnotationVariants(name(server), STRONG_TEXT));
   }
   if (spec.raft.membership !== 'off') {
     for (const { raft } of servers) notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft)]);
@@ -125,10 +126,16 @@ export function buildClusterAnnotations(
     addLeaderAnnotations(notes, raft, setting);
   }
   for (const host of world.hosts) {
+    addFrozenAnnotation(notes, host, setting);
+    if (host.state.kind !== 'server') continue;
+    const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
+    notes.add(host.address, 'role-word', forms.slice(0, -2));
+  }
+  for (const host of world.hosts) {
     const { address, state } = host;
     addDiskAnnotation(notes, host);
     if (state.kind === 'client')
-      notes.add(address, 'client-words', buildTextAnnotationVariants(describeClientStatus(state, text)));
+      notes.add(address, 'client-words', buildTextAnnotationVariants(describeClientStatus(state, setting)));
     if (state.kind === 'process')
       notes.add(address, 'process-word', buildTextAnnotationVariants(buildProcessFigure(host, setting).beside));
   }
@@ -139,11 +146,12 @@ export function buildClusterAnnotations(
     ...(highlights.events ?? []).flatMap((event) => drawMessageTrace(event, notes, setting)),
   ];
   for (const { points, isCircle } of network.cuts) {
-    const ends = [points[0], points.at(isCircle ? points.length / 2 : -1)].filter((point) => point !== undefined);
+    const ends = points.filter((_, nth) => (isCircle ? nth % 6 === 0 : nth === 0 || nth === points.length - 1));
     const outer = (end: { readonly x: number }): number => Math.abs(end.x - scene.ring.center.x);
-    const forms = buildTextAnnotationVariants(isCircle ? text.notes.cutOff : text.cluster.linkCut).slice(0, 1);
+    const forms = buildTextAnnotationVariants(text.marks.partition).slice(0, 1);
     ends.sort((a, b) => outer(b) - outer(a)).some((end) => notes.add(end, 'cut-word', forms));
   }
+  addTimeoutLabel(notes, world, highlights.timeline, setting);
   return { lines, notes };
 }
 
@@ -154,7 +162,7 @@ function getOccupiedAreas(
 ): OccupiedAreas {
   const taken = { ...getAreasOccupiedByHosts(scene), boxes: [...boxes], cuts: cuts.flatMap(({ points }) => points) };
   if (spec.lesson === undefined) return taken;
-  // A process has no timer ring and no role badge, so it takes less space.
+  // A process has no timer arc, so it takes less space.
   const circles = world.hosts.map((host) => ({
     ...getHostPosition(scene, host.address),
     radius: SERVER_RADIUS * (isVacant(host) ? VACANT_SCALE : scene.ring.scale) + 3,
@@ -175,10 +183,7 @@ function getDiscStyle(host: ClusterHost, running: ServerDiscStyle): ServerDiscSt
 }
 
 /** Draws a lesson process. Its state summary goes inside the disc if it fits, and is otherwise returned in `beside`. */
-export function buildProcessFigure(
-  host: ClusterHost,
-  { scene, name, text }: ClusterDrawContext,
-): HostFigure & { readonly beside: string } {
+export function buildProcessFigure(host: ClusterHost, { scene, name, text }: ClusterDrawContext): HostFigure {
   const { address, up, paused, state } = host;
   const { common, lessons } = text;
   const { values, leads } = state.kind === 'process' ? state : { values: {}, leads: false };

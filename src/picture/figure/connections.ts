@@ -26,8 +26,7 @@ import { getOutwardAngle, LARGE_CLUSTER_SIZE, SERVER_RADIUS } from '../layout/ri
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { type ColourToken, circleMark, type FigureMark, groupAt, roundToTenth, strokedPathMark } from './mark.ts';
-import { getMessageAppearance } from './message-appearance.ts';
-import { getFractionBeforeCut, MESSAGE_TRAIL_DASHES } from './message-layout.ts';
+import { drawArrowhead, getFractionBeforeCut } from './message-layout.ts';
 
 /** The drawn link between two servers. It has marks only if it is cut and no partition line already shows that. */
 export interface LinkFigure {
@@ -49,7 +48,10 @@ export interface NetworkFigure {
 }
 
 const DOTTED = { stroke: 'text', dash: [1.5, 6], isRound: true } as const;
+export const PARTITION_LINE_STYLE = { stroke: 'text', thickness: 1.8, dash: [6, 6] } as const;
 const THIN = { stroke: 'line-strong', thickness: 1.5 } as const;
+/** Dotted, so that it is not mistaken for the arrow of a message. */
+const WAITING = { ...THIN, thickness: 1.3, dash: [0.1, 5] } as const;
 
 export function buildNetworkFigure(
   links: World['links'],
@@ -68,7 +70,7 @@ export function buildNetworkFigure(
       const isMarked =
         isCut(sender, receiver) && scene.groups.some((group) => group.includes(from) && group.includes(to));
       const marks = isMarked
-        ? [strokedPathMark(path, { ...DOTTED, thickness: 1.5 }), cutSign(route, isBothWays, taken)]
+        ? [strokedPathMark(path, { ...DOTTED, thickness: 1.5 }), placeCutSign(route, isBothWays, taken)]
         : [];
       return { from, to, label, path, marks };
     }),
@@ -80,7 +82,7 @@ export function buildNetworkFigure(
     scene.servers.length >= LARGE_CLUSTER_SIZE || cuts.every(({ isCircle }) => isCircle) ? [] : scene.groups;
   const partition = [
     ...sides.map((group) => drawPartitionRegion(scene, group, 'region')),
-    ...cuts.map(({ points }): FigureMark => ({ kind: 'line', points, ...DOTTED, thickness: 2, className: 'cut-line' })),
+    ...cuts.map(({ points }): FigureMark => ({ kind: 'line', points, ...PARTITION_LINE_STYLE, className: 'cut-line' })),
   ];
   return { connections, cuts, partition, boxes: taken.boxes };
 }
@@ -114,17 +116,20 @@ function reservePositionOnPath(
 }
 
 /** Draws two bars across a link, or an arrow that ends at a bar if only one direction is cut. */
-function cutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAreas): FigureMark {
+export function drawCutSign(isBothWays: boolean): FigureMark {
+  return strokedPathMark(isBothWays ? 'M-2.5 -8v16m5 -16v16' : 'M6 -7v14M-8 0h10m-4 -4l4 4l-4 4');
+}
+
+function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAreas): FigureMark {
   const fraction = reservePositionOnPath(route, 0.5, 10, taken) ?? 0.5;
-  const sign = strokedPathMark(isBothWays ? 'M-2.5 -8v16m5 -16v16' : 'M6 -7v14M-8 0h10m-4 -4l4 4l-4 4');
-  const turned = groupAt(ORIGIN, [sign], { turn: getDirectionOnPath(route, fraction) });
+  const turned = groupAt(ORIGIN, [drawCutSign(isBothWays)], { turn: getDirectionOnPath(route, fraction) });
   return groupAt(getPointOnPath(route, fraction), [circleMark(10, { fill: 'paper' }), turned], {
     className: 'cut-mark',
   });
 }
 
 /** Path options for the line that shows where a message travelled. It has the same sideways offset as the message. */
-const TRACE = { half: 9, ahead: 0, aside: MESSAGE_LANE_OFFSET };
+const TRACE = { half: 3, ahead: 0, aside: MESSAGE_LANE_OFFSET };
 
 /** Draws what an event did to a message: the path by which it arrived, or the path up to a cross where it was lost. */
 export function drawMessageTrace(
@@ -140,16 +145,8 @@ export function drawMessageTrace(
     const way = ((message.type === 'Telling' && message.values['way']) || []) as readonly Address[];
     const hops = way.slice(1).map((next, nth) => getPathBetweenHosts(scene, way[nth] ?? from, next, TRACE));
     const d = (way.at(-1) === to ? hops : [...hops, route]).map((hop) => formatTravelledPath(hop, 1)).join('');
-    return [
-      {
-        kind: 'path',
-        d,
-        stroke: 'accent',
-        thickness: 1.6,
-        ...MESSAGE_TRAIL_DASHES[getMessageAppearance(message).kind],
-        className: 'road-arrived',
-      },
-    ];
+    const head = drawArrowhead(route, { stroke: 'accent' });
+    return [{ kind: 'path', d, stroke: 'accent', thickness: 1.4, className: 'road-arrived' }, head];
   }
   const progress = fact.reason === 'down' ? 1 : messageProgressAt(fact.envelope, atUs);
   const isAtCut = fact.reason === 'cut' && fact.envelope.doomed;
@@ -199,7 +196,7 @@ export function drawHostPointers(
   const pathTo = (other: Address): string => formatTravelledPath(getPathBetweenHosts(scene, address, other), 1);
   if (state.kind === 'client') {
     const asked = getAwaitedServer(state);
-    return asked === undefined ? [] : [strokedPathMark(pathTo(asked), THIN)];
+    return asked === undefined ? [] : [strokedPathMark(pathTo(asked), WAITING)];
   }
   if (!up || state.kind !== 'process') return [];
   const { ring } = scene;

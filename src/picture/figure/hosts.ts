@@ -3,7 +3,6 @@ import {
   type ClientMember,
   type ClusterHost,
   ELECTION_TIMER,
-  HEARTBEAT_TIMER,
   type PendingOperation,
   TIMER_NAMES,
   type World,
@@ -13,10 +12,10 @@ import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { type ClusterLayout, getHostPosition } from '../layout/cluster-layout.ts';
+import type { ClusterLayout } from '../layout/cluster-layout.ts';
 import { boxAround, ORIGIN, type Point } from '../layout/point.ts';
-import { badgeRadius, clientBox, getBadgeOffset, getOutwardAngle, SERVER_RADIUS } from '../layout/ring.ts';
-import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { clientBox, SERVER_RADIUS } from '../layout/ring.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import {
   type ColourToken,
   circleMark,
@@ -27,7 +26,7 @@ import {
   roundToTenth,
   type ShapeStyle,
 } from './mark.ts';
-import { type DisplayRole, getTermPatternStyle, ROLE_LETTERS } from './term-pattern.ts';
+import { type DisplayRole, getTermPatternStyle, isPaleTerm } from './term-pattern.ts';
 
 /** The inputs for drawing a cluster that stay the same from one event to the next. */
 export interface ClusterDrawContext {
@@ -35,6 +34,8 @@ export interface ClusterDrawContext {
   readonly spec: Timeline['spec'];
   readonly name: HostNamer;
   readonly text: Messages;
+  /** True while a question is open that a reply to a client would give away. */
+  readonly hidesCommitment?: boolean;
 }
 
 /** A path that is drawn partially to show progress over time: a timer, a lease or a disk write. */
@@ -75,11 +76,17 @@ export interface HostFigure {
   readonly label: string;
   readonly disc: ServerDiscStyle | null;
   readonly marks: readonly FigureMark[];
-  /** The timer ring, drawn below the marks. */
-  readonly timer?: { readonly track: FigureMark; readonly gauge: TimeGauge };
+  /** The timer arc, drawn below the marks. */
+  readonly timer?: TimeGauge;
+  /** Words that do not fit into the disc, and go beside it. Empty if there are none. */
+  readonly beside: string;
 }
 
-const TIMER_TRACK_RADIUS = 45.5;
+export const TIMER_ARC_RADIUS = 45;
+
+export function getTimerArcStyle(scale: number): ShapeStyle {
+  return { stroke: 'line-strong', thickness: Math.max(1.5, 2.4 * scale), className: 'timer-arc' };
+}
 
 /** Draws a Raft server or a client. */
 export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext): HostFigure {
@@ -88,41 +95,50 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
   const { scale } = scene.ring;
   const name = context.name(address);
   if (state.kind !== 'server') {
-    const box = { ...clientBox(ORIGIN, scene.ring), radius: 6, className: 'client-box' };
-    const marks: FigureMark[] = [
-      { kind: 'rect', ...box, fill: 'paper', stroke: 'text', thickness: 1.6 },
-      labelAt(ORIGIN, name, Math.max(13, 15 * scale), { className: 'client-name' }),
-    ];
     const waits = state.kind === 'client' ? describePendingOperations(state, text.cluster) : '';
-    return { label: text.cluster.client(name, waits), disc: null, marks };
+    return { label: text.cluster.client(name, waits), disc: null, marks: drawClientBox(name, text, scale), beside: '' };
   }
-  const { role, currentTerm: term } = state.raft;
+  const { currentTerm: term } = state.raft;
   const disc = up ? getDiscStyle(state.raft) : 'down';
-  const below = up ? [text.cluster.term(term), String(term)] : [text.common.down];
-  const letter = getBadgeOffset(getOutwardAngle(scene.ring, getHostPosition(scene, address)), scale);
-  const marks = [
-    ...drawServerDisc({ disc, term, name, below }, scale),
-    drawRoleBadge(up ? role : 'down', letter, scale),
-  ];
-  const figure = { label: serverLabel(host, state.raft, context), disc, marks };
-  if (!up) return figure;
-  const thickness = (role === 'leader' ? 1.6 : 3) * scale;
+  const role = getRoleWord(disc, text);
+  const below = up ? [text.cluster.term(term), String(term)] : [];
+  const appearance = { disc, term, name, role, below };
+  // A plain ring means follower, so a small cluster is not crowded with that word.
+  const beside = disc === 'follower' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;
+  const figure = {
+    label: serverLabel(host, state.raft, context),
+    disc,
+    marks: drawServerDisc(appearance, scale),
+    beside,
+  };
+  // A leader's election timer does not run.
+  if (!up || disc === 'leader') return figure;
   const index = scene.hostIndex.get(address) ?? 0;
   // All timers share one scale, on which a full circle is the maximum election timeout.
   const fractionAt = (world: World, atUs: number) =>
-    getActiveTimerRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
-  const gauge = createArcGauge(
-    ORIGIN,
-    TIMER_TRACK_RADIUS * scale,
-    { stroke: host.paused ? 'line-strong' : 'text-2', thickness },
-    fractionAt,
-  );
-  const track = circleMark(TIMER_TRACK_RADIUS * scale, {
-    stroke: 'line',
-    thickness: 3 * scale,
-    className: 'timer-track',
-  });
-  return { ...figure, timer: { track, gauge } };
+    getElectionTimerRemainingUs(world, index, atUs) / spec.electionTimeout.highUs;
+  const style = getTimerArcStyle(scale);
+  return { ...figure, timer: createArcGauge(ORIGIN, TIMER_ARC_RADIUS * scale, style, fractionAt) };
+}
+
+/** Draws a client's box, centred on (0, 0). */
+export function drawClientBox(name: string, text: Messages, scale: number): FigureMark[] {
+  const box = clientBox(ORIGIN, { scale });
+  const size = Math.max(13, 13 * scale);
+  const shown =
+    estimateTextWidth(name, size) <= box.width ? name : truncateWithEllipsis(name, box.width / (0.6 * size));
+  return [
+    { kind: 'rect', ...box, radius: 6, fill: 'paper', stroke: 'text', thickness: 1.3, className: 'client-box' },
+    labelAt({ x: 0, y: -0.58 * size }, text.marks.client, 12, { ink: 'text-2', isStrong: false }),
+    labelAt({ x: 0, y: 0.5 * size }, shown, size, { className: 'client-name' }),
+  ];
+}
+
+/** Returns the word for a disc's role. Empty for a process, which has none. */
+export function getRoleWord(disc: ServerDiscStyle, { common, marks }: Pick<Messages, 'common' | 'marks'>): string {
+  if (disc === 'plain') return '';
+  if (disc === 'down') return common.down;
+  return disc === 'learner' || disc === 'outside' ? marks[disc] : common.roles[disc];
 }
 
 function serverLabel(
@@ -144,7 +160,7 @@ function serverLabel(
 /** 'outside' is a server that is not in its own configuration; 'plain' is a process without terms. */
 export type ServerDiscStyle = DisplayRole | 'learner' | 'outside' | 'plain';
 
-function getDiscStyle({ role, configuration, id }: Server): ServerDiscStyle {
+export function getDiscStyle({ role, configuration, id }: Server): ServerDiscStyle {
   if (role !== 'follower' || isVoter(configuration, id)) return role;
   return configuration.learners.includes(id) ? 'learner' : 'outside';
 }
@@ -153,43 +169,72 @@ interface ServerAppearance {
   readonly disc: ServerDiscStyle;
   readonly term: number;
   readonly name: string;
-  /** Candidate texts for the line below the name. The first that fits is used. */
+  readonly role?: string;
+  /** Candidate texts for the last line. The first that fits is used. */
   readonly below: readonly string[];
 }
 
-const INNER_RADIUS = 34;
+const RING_THICKNESS = 3.6;
+const INNER_RADIUS = SERVER_RADIUS - RING_THICKNESS;
+/** From this scale on, a disc has space for three lines: name, role and term. */
+const THREE_LINE_SCALE = 0.76;
 
 /** Returns the font size at which a name fits inside its disc, or null if the name must go beside it. */
 export function getServerNameFontSize(name: string, scale: number): number | null {
-  const size = Math.min(Math.max(14, 20 * scale), (1.75 * INNER_RADIUS * scale) / estimateTextWidth(name, 1));
+  const size = Math.min(Math.max(14, 17 * scale), (1.6 * INNER_RADIUS * scale) / estimateTextWidth(name, 1));
   return size < 12 ? null : size;
 }
 
-/** Returns whether a label fits below the name, where the disc is narrower than at its centre. */
-export function fitsBelowServerName(caption: string, scale: number, radius = INNER_RADIUS): boolean {
-  return (
-    Math.hypot(estimateTextWidth(caption, Math.max(12, 13 * scale)) / 2, Math.max(10, 15 * scale)) <= radius * scale
-  );
+function getCaptionFontSize(scale: number): number {
+  return Math.max(12, 11.5 * scale);
 }
 
-/** Draws a server's disc and labels, centred on (0, 0). */
-export function drawServerDisc({ disc, term, name, below }: ServerAppearance, scale: number): FigureMark[] {
+/** Returns whether a line fits into the disc if its far edge is `depth` px from the centre. */
+function fitsInDisc(caption: string, scale: number, depth: number): boolean {
+  return Math.hypot(estimateTextWidth(caption, getCaptionFontSize(scale)) / 2, depth) <= INNER_RADIUS * scale + 1;
+}
+
+/** Returns whether a label fits below the name, where the disc is narrower than at its centre. */
+export function fitsBelowServerName(caption: string, scale: number): boolean {
+  return fitsInDisc(caption, scale, Math.max(11, 14 * scale));
+}
+
+/** Chooses the lines below the name. With space for only one, a follower shows its term and the others their role. */
+function chooseDiscLines(
+  { disc, role = '', below }: ServerAppearance,
+  scale: number,
+): { readonly role?: string | undefined; readonly last?: string | undefined } {
+  if (role !== '' && scale >= THREE_LINE_SCALE && fitsInDisc(role, scale, 6))
+    return { role, last: below.find((caption) => fitsInDisc(caption, scale, 1.65 * getCaptionFontSize(scale))) };
+  if (role !== '' && disc !== 'follower' && fitsBelowServerName(role, scale)) return { role };
+  return { last: below.find((caption) => fitsBelowServerName(caption, scale)) };
+}
+
+/** Draws a server's disc with its name, role and term, centred on (0, 0). */
+export function drawServerDisc(appearance: ServerAppearance, scale: number): FigureMark[] {
+  const { disc, term, name } = appearance;
+  const { role, last } = chooseDiscLines(appearance, scale);
   const hasHalo = disc === 'down';
   const ink: ColourToken = disc === 'leader' ? `on-term-${term}` : 'text';
-  const second = below.find((caption) => fitsBelowServerName(caption, scale, hasHalo ? SERVER_RADIUS : INNER_RADIUS));
-  const size = getServerNameFontSize(name, scale);
-  const marks: FigureMark[] = [groupAt(ORIGIN, discMarks(disc, term, scale), { key: disc, className: 'server-disc' })];
-  if (size !== null) {
-    const y = second === undefined ? 0 : -0.45 * size;
-    marks.push(labelAt({ x: 0, y }, name, size, { ink, hasHalo, className: 'server-name' }));
-  }
-  if (second !== undefined) {
-    const style = { ink, hasHalo, isStrong: false, className: 'server-term' };
-    marks.push(
-      labelAt({ x: 0, y: size === null ? 0 : Math.max(7, 10.5 * scale) }, second, Math.max(12, 13 * scale), style),
-    );
-  }
-  return marks;
+  const nameSize = name === '' ? null : getServerNameFontSize(name, scale);
+  const size = getCaptionFontSize(scale);
+  const termStyle = { isStrong: false, ink: disc === 'leader' ? ink : 'text-2', className: 'server-term' } as const;
+  const lines = [
+    nameSize === null ? [] : { text: name, size: nameSize, style: { className: 'server-name' } },
+    role === undefined ? [] : { text: role, size, style: { isStrong: disc !== 'follower', className: 'server-role' } },
+    last === undefined ? [] : { text: last, size, style: termStyle },
+  ].flat();
+  const leading = 1.12;
+  let top = (-leading * lines.reduce((sum, line) => sum + line.size, 0)) / 2;
+  const labels = lines.map((line) => {
+    const middle = top + (leading * line.size) / 2;
+    top += leading * line.size;
+    return labelAt({ x: 0, y: middle - 0.5 }, line.text, line.size, { ink, hasHalo, ...line.style });
+  });
+  return [
+    groupAt(ORIGIN, discMarks(disc, term, scale), { key: disc, className: `server-disc ${disc}-disc` }),
+    ...labels,
+  ];
 }
 
 /**
@@ -198,76 +243,57 @@ export function drawServerDisc({ disc, term, name, below }: ServerAppearance, sc
  */
 function discMarks(disc: ServerDiscStyle, term: number, scale: number): FigureMark[] {
   const hue: ColourToken = `term-${term}`;
-  const circle = (radius: number, thickness: number, style: ShapeStyle): FigureMark =>
-    circleMark(radius * scale, { thickness: thickness * scale, ...style });
-  const filled = { fill: hue, ...getTermPatternStyle(term), stroke: 'casing' } as const;
-  const hollow = { fill: 'paper', stroke: 'casing' } as const;
+  const circle = (radius: number, style: ShapeStyle): FigureMark => circleMark(radius * scale, style);
+  const casing = isPaleTerm(term) && ({ stroke: 'casing', thickness: 0.8 } as const);
+  const pattern = getTermPatternStyle(term);
+  const filled = { fill: hue, ...pattern, ...casing } as const;
+  const hollow = { fill: 'paper', ...casing } as const;
+  const thickness = Math.max(2.6, RING_THICKNESS * scale);
+  const inner = SERVER_RADIUS - thickness / scale;
+  const middle = (SERVER_RADIUS + inner) / 2;
   // Sized so that a whole number of dashes fits around the circle.
-  const dashUnit = (2 * Math.PI * 37 * scale) / 24;
+  const dashUnit = (2 * Math.PI * middle * scale) / 16;
+  const brokenRing = (style: ShapeStyle): FigureMark[] => [
+    circle(SERVER_RADIUS, { fill: 'paper' }),
+    ...(casing ? [circle(middle, { ...style, stroke: 'casing', thickness: thickness + 1.6 })] : []),
+    circle(middle, { ...style, stroke: hue, thickness }),
+  ];
   switch (disc) {
     case 'plain':
-      return [circle(SERVER_RADIUS, 2.4, { fill: 'paper', stroke: 'text' })];
+      return [circle(SERVER_RADIUS, { fill: 'paper', stroke: 'text', thickness: 1.6 })];
     case 'outside':
-      return [circle(SERVER_RADIUS, 1.5, { fill: 'paper', stroke: 'line-strong', dash: [3, 4] })];
+      return [circle(SERVER_RADIUS, { fill: 'paper', stroke: 'line-strong', thickness: 1.5, dash: [3, 4] })];
     case 'down':
-      return [circle(SERVER_RADIUS, 2, { fill: 'paper', pattern: 'hatch', stroke: 'line-strong' })];
+      return [circle(SERVER_RADIUS, { fill: 'paper', pattern: 'hatch', stroke: 'line-strong', thickness: 1.5 })];
     case 'leader':
-      return [
-        circle(SERVER_RADIUS, 2.6, { ...filled, stroke: 'text' }),
-        circle(INNER_RADIUS + 0.5, 1.6, { fill: hue, stroke: `on-term-${term}` }),
-      ];
+      // Text needs a plain background, so a pattern shows only at the edge.
+      return [circle(SERVER_RADIUS, filled), ...('pattern' in pattern ? [circle(inner - 2, { fill: hue })] : [])];
     case 'follower':
-      return [circle(SERVER_RADIUS, 1.3, filled), circle(INNER_RADIUS, 1.3, hollow)];
+      return [circle(SERVER_RADIUS, filled), circle(inner, hollow)];
     case 'learner':
       return [filled, hollow].map((style, nth) => {
-        const half = (35 - 5 * nth) * scale;
-        return {
-          kind: 'rect',
-          ...boxAround(ORIGIN, { width: half, height: half }),
-          radius: half - 20 * scale,
-          ...style,
-        };
+        const half = 36 * scale - nth * thickness;
+        const box = boxAround(ORIGIN, { width: half, height: half });
+        return { kind: 'rect', ...box, radius: half - 18 * scale, ...style };
       });
     case 'candidate':
-      return [
-        circle(SERVER_RADIUS, 0, { fill: `tint-${term}` }),
-        circle(37, 7, { stroke: 'casing', dash: [1.25 * dashUnit, 0.75 * dashUnit] }),
-        circle(37, 4.8, { stroke: hue, dash: [0, 0.1 * dashUnit, 1.05 * dashUnit, 0.85 * dashUnit] }),
-      ];
+      return brokenRing({ dash: [0.66 * dashUnit, 0.34 * dashUnit] });
     case 'pre-candidate':
-      return [
-        circle(37, 7, { ...hollow, dash: [0, dashUnit], isRound: true }),
-        circle(37, 4.8, { stroke: hue, dash: [0, dashUnit], isRound: true }),
-      ];
+      return brokenRing({ dash: [0, dashUnit / 2], isRound: true });
   }
 }
 
-/** Draws the role's letter: filled for a leader or candidate, outlined otherwise. */
-export function drawRoleBadge(role: DisplayRole, position: Point, scale: number): FigureMark {
-  const [fill, ink] =
-    role === 'leader' || role === 'candidate' ? (['text', 'paper'] as const) : (['paper', 'text-2'] as const);
-  const marks = [
-    circleMark(badgeRadius(scale), { fill, stroke: ink, thickness: 1.6 }),
-    labelAt(ORIGIN, ROLE_LETTERS[role], Math.max(12, 13 * scale), { ink }),
-  ];
-  return groupAt(position, marks, { className: 'role-badge' });
-}
-
-/**
- * Returns the virtual microseconds left on a leader's heartbeat timer or another server's election timer, or 0 if none
- * runs.
- */
-export function getActiveTimerRemainingUs(world: World, hostIndex: number, atUs: number): number {
+/** Returns the virtual microseconds left on a server's election timer, or 0 if it does not run. */
+export function getElectionTimerRemainingUs(world: World, hostIndex: number, atUs: number): number {
   const host = world.hosts[hostIndex];
   if (host === undefined || !host.up || host.state.kind !== 'server') return 0;
-  const timer = host.state.raft.role === 'leader' ? HEARTBEAT_TIMER : ELECTION_TIMER;
-  const index = hostIndex * TIMER_NAMES.length + timer;
+  const index = hostIndex * TIMER_NAMES.length + ELECTION_TIMER;
   const due = world.timerDueUs[index] ?? Infinity;
   if (due !== Infinity) return Math.max(0, due - atUs);
   const parked = world.timerParkedUs[index] ?? -1;
   if (parked < 0) return 0;
   // A frozen timer stores its remaining time. A paused host stores the due time, since its timers keep running.
-  return host.frozen[timer] === true ? parked : Math.max(0, parked - atUs);
+  return host.frozen[ELECTION_TIMER] === true ? parked : Math.max(0, parked - atUs);
 }
 
 const MAX_LISTED_OPERATIONS = 2;

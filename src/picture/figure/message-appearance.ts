@@ -1,30 +1,28 @@
 import { assertNever } from '../../base/assert.ts';
+import { weakMemoize } from '../../base/memoize.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { ClientResponse, WireMessage } from '../../engine/cluster/types.ts';
 import type { DirectRead } from '../../raft/command.ts';
-import type { EntryRange } from '../../raft/log.ts';
+import type { Messages } from '../../texts/index.ts';
+import { truncateWithEllipsis } from '../layout/text-metrics.ts';
 
 type MessageKind = 'vote' | 'prevote' | 'append' | 'heartbeat' | 'snapshot' | 'timeoutNow' | 'client';
 
-/** How a message is drawn. The kind determines the glyph and dash pattern, and the term determines the hue. */
+/** How a message is drawn. The kind determines the glyph, and the term determines the hue. */
 export interface MessageAppearance {
   readonly kind: MessageKind;
   readonly reply: boolean;
-  /** The answer that a response carries; null for requests, and for the plain acknowledgement of a heartbeat. */
+  /** The answer that a response carries; null for requests, and for responses that carry none. */
   readonly answer: 'yes' | 'no' | 'elsewhere' | 'unknown' | null;
-  /** 0 for messages without a term, such as those of clients. */
+  /** The term of the last entry that it carries, or else its own. 0 if it has none, like a client's message. */
   readonly term: number;
-  /** The terms of the entries that the message carries, at most `MAX_CELLS`. */
-  readonly entries: readonly number[];
-  /** Total number of entries that the message carries. */
-  readonly entryCount: number;
   /** For a snapshot chunk: the fraction of the snapshot transferred once it arrives, from 0 to 1. */
   readonly progress: number;
-  /** A client's command or, in the response to a direct read, the read mode that served it. */
+  /** The command of an entry or a client or, in the response to a direct read, the read mode that served it. */
   readonly label: string;
 }
 
-const MAX_CELLS = 4;
+const MAX_PAYLOAD_LETTERS = 12;
 const PAXOS_PROPOSAL_PATTERN = /^(?:PREPARE|PROMISE|ACCEPT|ACCEPTED|REFUSED) (\d+)$/;
 
 export const DEFAULT_MESSAGE_APPEARANCE: MessageAppearance = {
@@ -32,13 +30,52 @@ export const DEFAULT_MESSAGE_APPEARANCE: MessageAppearance = {
   reply: false,
   answer: null,
   term: 0,
-  entries: [],
-  entryCount: 0,
   progress: 0,
   label: '',
 };
 
-export function getMessageAppearance(message: WireMessage): MessageAppearance {
+/** Memoized, because the page asks for each message in every frame. */
+export const getMessageAppearance = weakMemoize(computeAppearance);
+
+/** Returns the smallest form of a glyph, for places where its words do not fit. */
+export function withoutLabel(appearance: MessageAppearance): MessageAppearance {
+  return { ...appearance, label: '' };
+}
+
+/** Returns the appearance in the cluster, where several entries are counted and a reply to a client may be hidden. */
+export function getPayloadAppearance(message: WireMessage, text: Messages, hidesCommitment = false): MessageAppearance {
+  const appearance = getMessageAppearance(message);
+  if (message.type === 'ClientResponse' && hidesCommitment) return { ...appearance, answer: null, label: '' };
+  const count = message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
+  return count > 1 ? { ...appearance, label: text.marks.entries(count) } : appearance;
+}
+
+/** Returns the name that labels a message in the cluster. Messages with the same name count as one kind. */
+export function getMessageName(message: WireMessage, { marks: { names } }: Messages, hidesCommitment = false): string {
+  switch (message.type) {
+    case 'RequestVoteResponse':
+      return message.voteGranted ? names.voteGranted : names.voteRefused;
+    case 'PreVoteResponse':
+      return message.voteGranted ? names.preVoteGranted : names.preVoteRefused;
+    case 'AppendEntriesRequest':
+      return message.entries.count === 0 ? names.heartbeat : 'AppendEntries';
+    case 'AppendEntriesResponse':
+      return message.success ? names.success : names.rejected;
+    case 'ClientRequest':
+      return names.request;
+    case 'ClientResponse':
+      return message.status === 'redirect' && !hidesCommitment ? names.redirect : names.reply;
+    case 'InstallSnapshotResponse':
+    case 'ReadIndexResponse':
+      return names.reply;
+    case 'Telling':
+      return message.name;
+    default:
+      return message.type.replace(/Request$/, '');
+  }
+}
+
+function computeAppearance(message: WireMessage): MessageAppearance {
   switch (message.type) {
     case 'RequestVoteRequest':
       return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'vote', term: message.term };
@@ -63,18 +100,15 @@ export function getMessageAppearance(message: WireMessage): MessageAppearance {
     case 'AppendEntriesRequest': {
       const { entries, term } = message;
       if (entries.count === 0) return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'heartbeat', term };
-      return {
-        ...DEFAULT_MESSAGE_APPEARANCE,
-        kind: 'append',
-        term,
-        entries: listEntryTerms(entries),
-        entryCount: entries.count,
-      };
+      const last = entries.log.entryAt(entries.first + entries.count - 1);
+      const command = entries.count === 1 && last !== undefined ? formatCommandLabel(last.command) : '';
+      const label = truncateWithEllipsis(command, MAX_PAYLOAD_LETTERS);
+      return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'append', term: last?.term ?? term, label };
     }
     case 'AppendEntriesResponse': {
       const { success, term } = message;
       if (success && message.matchIndex === message.prevLogIndex) {
-        return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'heartbeat', term, reply: true };
+        return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'heartbeat', term, reply: true, answer: 'yes' };
       }
       return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'append', term, reply: true, answer: success ? 'yes' : 'no' };
     }
@@ -143,10 +177,3 @@ function getReadBadge(message: ClientResponse): string {
 }
 
 const READ_BADGES: { readonly [M in DirectRead]: string } = { readIndex: 'ReadIndex', lease: 'lease', local: 'local' };
-
-function listEntryTerms(range: EntryRange): number[] {
-  const terms: number[] = [];
-  const shown = Math.min(range.count, MAX_CELLS);
-  for (let offset = 0; offset < shown; offset++) terms.push(range.log.termAt(range.first + offset) ?? 0);
-  return terms;
-}

@@ -1,21 +1,19 @@
 import { boxAround, ORIGIN, type Size } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
+import { drawEntryCell } from './entry-cell.ts';
 import { circleMark, type FigureMark, groupAt, labelAt, type ShapeStyle, strokedPathMark } from './mark.ts';
 import type { MessageAppearance } from './message-appearance.ts';
+import { isPaleTerm } from './term-pattern.ts';
 
-const CELL_WIDTH = 17;
 const LETTER_WIDTH = 7.3;
 
 /** Returns half the width and height of a glyph, excluding its arrow. */
-export function getGlyphHalfSize({ kind, reply, label, entries, entryCount }: MessageAppearance): Size {
-  if (kind === 'heartbeat') return { width: 6, height: 6 };
-  if (kind === 'client') {
-    if (label === '') return reply ? { width: 12, height: 10 } : { width: 7, height: 7 };
-    return { width: (countDisplayColumns(label) * LETTER_WIDTH) / 2 + (reply ? 15 : 6), height: 10 };
-  }
-  if (kind !== 'append' || reply) return { width: 12, height: 12 };
-  const hidden = entryCount - entries.length;
-  return { width: (entries.length * CELL_WIDTH + 3 + (hidden > 0 ? 8 * `+${hidden}`.length + 4 : 0)) / 2, height: 11 };
+export function getGlyphHalfSize({ kind, reply, answer, label }: MessageAppearance): Size {
+  const square = (half: number): Size => ({ width: half, height: half });
+  if (kind === 'heartbeat' && answer === null) return square(6);
+  if (label !== '') return { width: (countDisplayColumns(label) * LETTER_WIDTH) / 2 + (reply ? 16 : 8), height: 11 };
+  if (reply) return square(kind === 'heartbeat' ? 9 : 11);
+  return square(kind === 'client' || kind === 'append' ? 7 : 11);
 }
 
 /** Returns the distance from a glyph's centre to its edge, in the direction `angle` (radians). */
@@ -35,19 +33,19 @@ const ANSWER_SYMBOLS = {
   unknown: labelAt(ORIGIN, '?', 12),
 };
 
-export const OUTLINE_STYLE = { fill: 'paper', stroke: 'text', thickness: 1.6 } as const;
+export const OUTLINE_STYLE = { fill: 'paper', stroke: 'text', thickness: 1.3 } as const;
 
 /** Draws the shape that identifies the kind of a message. */
 export function drawGlyphShape(appearance: MessageAppearance, style: ShapeStyle): FigureMark {
-  const { kind, reply } = appearance;
-  if (kind === 'heartbeat') return circleMark(reply ? 4.5 : 5.5, style);
-  if (kind === 'vote' || kind === 'prevote') return { kind: 'path', d: 'M0 -11L11 0L0 11L-11 0Z', ...style };
+  const { kind, reply, label } = appearance;
+  const half = getGlyphHalfSize(appearance);
+  if (kind === 'heartbeat' || (reply && label === '')) return circleMark(half.width - 1, style);
+  if (kind === 'vote' || kind === 'prevote') return { kind: 'path', d: 'M0 -10L10 0L0 10L-10 0Z', ...style };
   if (kind === 'timeoutNow') return { kind: 'path', d: 'M-8 -10.5H8L1.8 0L8 10.5H-8L-1.8 0Z', ...style };
-  const half = reply && kind !== 'client' ? { width: 9.5, height: 9.5 } : getGlyphHalfSize(appearance);
   return { kind: 'rect', ...boxAround(ORIGIN, half), radius: kind === 'client' ? half.height : 3, ...style };
 }
 
-/** Draws a message centred on (0, 0). A request is filled; a response is outlined, with its answer inside. */
+/** Draws a message centred on (0, 0). A request shows its payload; a reply is a circle with its answer inside. */
 export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
   const { kind, reply, term, label } = appearance;
   const hue = `term-${term}` as const;
@@ -63,15 +61,20 @@ export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
     ];
   }
   if (reply || kind === 'prevote') {
-    const dots = kind === 'prevote' && { dash: [0, 4.4], isRound: true };
+    const dots = !reply && { dash: [0, 4], isRound: true };
     return [
-      drawGlyphShape(appearance, { stroke: 'casing', thickness: 4.4 }),
-      drawGlyphShape(appearance, { fill: 'paper', stroke: hue, thickness: 2.6, ...dots }),
+      ...(isPaleTerm(term) ? [drawGlyphShape(appearance, { stroke: 'casing', thickness: 3.4, ...dots })] : []),
+      drawGlyphShape(appearance, { fill: 'paper', stroke: hue, thickness: 2, ...dots }),
       ...(reply ? answer : [circleMark(3.5, { fill: hue })]),
     ];
   }
-  if (kind === 'append') return [drawGlyphShape(appearance, OUTLINE_STYLE), ...drawEntryCells(appearance)];
-  if (kind !== 'snapshot') return [drawGlyphShape(appearance, { fill: hue, stroke: 'casing', thickness: 1.6 })];
+  if (kind === 'append' && label !== '') {
+    // A message does not know whether its entry is committed, so the cell is always neutral.
+    const box = boxAround(ORIGIN, getGlyphHalfSize(appearance));
+    return [groupAt(box, drawEntryCell({ ...box, term, command: label, look: 'neutral', isCommandOnly: true }))];
+  }
+  const casing = isPaleTerm(term) && ({ stroke: 'casing' } as const);
+  if (kind !== 'snapshot') return [drawGlyphShape(appearance, { fill: hue, ...casing })];
   // The bar shows how much of the snapshot has arrived with this chunk.
   const bar = { kind: 'rect', x: -11, y: 6, height: 5 } as const;
   return [
@@ -82,21 +85,9 @@ export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
   ];
 }
 
-function drawEntryCells(appearance: MessageAppearance): FigureMark[] {
-  const { width } = getGlyphHalfSize(appearance);
-  const hidden = appearance.entryCount - appearance.entries.length;
-  const cells = appearance.entries.flatMap((term, nth): FigureMark[] => {
-    const x = 2 - width + nth * CELL_WIDTH;
-    return [
-      { kind: 'rect', x, y: -9, width: 16, height: 18, radius: 1.5, fill: `term-${term}` },
-      labelAt({ x: x + 8, y: 0 }, String(term), 12, { ink: `on-term-${term}` }),
-    ];
-  });
-  return hidden === 0 ? cells : [...cells, labelAt({ x: width - 3, y: 0 }, `+${hidden}`, 12, { anchor: 'end' })];
-}
-
 /**
- * The symbol in front of a message: an arrow, two bars while it is held, or an arrow at a bar if a cut will stop it.
+ * The symbol in front of a message: two bars while it is held, an arrowhead at a bar if a cut will stop it, or an
+ * arrowhead in a crowd, where messages have no arrows.
  */
 const POINTERS = { moves: 'l5 4.5l-5 4.5', held: 'v9m5 -9v9', stopped: 'l4 4.5l-4 4.5m6.5 -10v11' };
 export type MessagePointerKind = keyof typeof POINTERS;

@@ -13,6 +13,7 @@ import {
 import {
   formatRemainingPath,
   formatTravelledPath,
+  getDirectionOnPath,
   getPointOnPath,
   MESSAGE_LANE_OFFSET,
   type MessagePath,
@@ -28,8 +29,15 @@ import {
   type Point,
   polarToPoint,
 } from '../layout/point.ts';
-import { type FigureMark, groupAt, labelAt, type PathMark, strokedPathMark } from './mark.ts';
-import { DEFAULT_MESSAGE_APPEARANCE, getMessageAppearance, type MessageAppearance } from './message-appearance.ts';
+import type { ClusterDrawContext } from './hosts.ts';
+import { type FigureMark, groupAt, labelAt, type ShapeStyle, strokedPathMark } from './mark.ts';
+import {
+  DEFAULT_MESSAGE_APPEARANCE,
+  getMessageName,
+  getPayloadAppearance,
+  type MessageAppearance,
+  withoutLabel,
+} from './message-appearance.ts';
 import {
   drawGlyphShape,
   drawMessageGlyph,
@@ -39,29 +47,42 @@ import {
   type MessagePointerKind,
   OUTLINE_STYLE,
 } from './message-glyph.ts';
+import { drawMessageName, type MessageNameLabel, placeMessageNames } from './message-names.ts';
 
 /** With at least this many messages in flight, each is drawn statically beside its sender. */
 const CROWD_THRESHOLD = 12;
-/** Length of the arrow in front of a message, in px from the glyph's edge. */
+/** Length of an arrowhead or a pointer in front of a message, in px from the glyph's edge. */
 const ARROW_LENGTH = 10;
+/** An arrow reaches from rim to rim. */
+const ARROW_CLEARANCE = { half: 3, ahead: 0, aside: MESSAGE_LANE_OFFSET };
+
+/** The arrow from a message's sender to its receiver, and how far along it the message is. */
+interface MessageArrow {
+  readonly path: MessagePath;
+  readonly progress: number;
+}
 
 /** A positioned glyph for one message, or for several that would overlap. */
 export interface PlacedMessage {
   readonly envelopes: readonly [ClusterEnvelope, ...ClusterEnvelope[]];
   readonly look: MessageAppearance;
-  /** Null if the messages share neither a sender nor a receiver, or if there is no space for the arrow. */
+  /** The name of their kind. Empty if they are of different kinds. */
+  readonly name: string;
+  /** Where the name is shown. Only one glyph of each kind shows it. */
+  readonly nameLabel?: MessageNameLabel;
+  /** Null if the arrows show the direction, if the messages have no common direction, or if there is no space. */
   readonly pointer: MessagePointerKind | null;
-  /** The path and the progress along it. Null if there are so many messages that they are drawn statically. */
-  readonly way: { readonly road: MessagePath; readonly progress: number } | null;
+  /** One for each message. Empty if there are so many messages that they are drawn statically. */
+  readonly arrows: readonly MessageArrow[];
   readonly at: Point;
   readonly source: Point;
-  /** Where the arrow points: at the receiver, or at the centroid of several receivers. */
+  /** Where the pointer points: at the receiver, or at the centroid of several receivers. */
   readonly target: Point;
 }
 
-/** Draws a message's glyph centred on (0, 0), with its arrow and its count. */
+/** Draws a message's glyph centred on (0, 0), with its pointer, its count and its name. */
 export function drawPlacedMessage(mark: PlacedMessage): FigureMark[] {
-  const { envelopes, look, pointer, at, target } = mark;
+  const { envelopes, look, pointer, at, target, nameLabel } = mark;
   // A duplicate has an outline of its glyph behind it.
   const shadow = envelopes[0].copy > 0 ? [groupAt({ x: 3, y: -3 }, [drawGlyphShape(look, OUTLINE_STYLE)])] : [];
   const count = labelAt(getCountLabelOffset(mark), `${envelopes.length}×`, 12, {
@@ -72,40 +93,31 @@ export function drawPlacedMessage(mark: PlacedMessage): FigureMark[] {
     groupAt(ORIGIN, [...shadow, ...drawMessageGlyph(look)], { className: 'message-body' }),
     ...(pointer === null ? [] : [drawMessagePointer(look, angleTo(at, target), pointer)]),
     ...(envelopes.length > 1 ? [count] : []),
+    ...(nameLabel === undefined ? [] : [drawMessageName(mark.name, nameLabel)]),
   ];
 }
 
-export const MESSAGE_TRAIL_DASHES: {
-  readonly [kind in MessageAppearance['kind']]?: { readonly dash: readonly number[] };
-} = {
-  vote: { dash: [7, 4] },
-  prevote: { dash: [7, 3, 1.5, 3] },
-  heartbeat: { dash: [1.5, 4] },
-  snapshot: { dash: [12, 3] },
-};
+/** Draws the arrowhead at the end of a path. */
+export function drawArrowhead(path: MessagePath, style: ShapeStyle = {}): FigureMark {
+  const head = strokedPathMark('M-6 -3.5L0 0L-6 3.5', { stroke: 'line-strong', thickness: 1.4, ...style });
+  return groupAt(path.end, [head], { turn: getDirectionOnPath(path, 1), className: 'arrowhead' });
+}
 
-/** Draws the path behind a message, dashed according to its kind, and the path ahead unless a cut will stop it. */
-export function drawMessageTrail({ way, at, look, pointer, envelopes }: PlacedMessage): PathMark[] {
-  if (way === null || envelopes.length > 1) return [];
-  const { road, progress } = way;
-  const behind = strokedPathMark(formatTravelledPath(road, progress, at), {
-    stroke: 'text-2',
-    thickness: 1.6,
-    isRound: false,
-    ...MESSAGE_TRAIL_DASHES[look.kind],
+/** Draws each message's arrow through the glyph: strong behind it, and thin ahead unless a cut will stop it. */
+export function drawMessageTrail({ arrows, at, pointer }: PlacedMessage): FigureMark[] {
+  return arrows.flatMap(({ path, progress }) => {
+    const behind = strokedPathMark(formatTravelledPath(path, progress, at), { stroke: 'line-strong', thickness: 1.6 });
+    if (pointer === 'stopped') return [behind];
+    const ahead = strokedPathMark(formatRemainingPath(path, progress, at), { stroke: 'line-strong', thickness: 0.5 });
+    return [behind, ahead, drawArrowhead(path)];
   });
-  if (pointer === 'stopped') return [behind];
-  return [
-    behind,
-    strokedPathMark(formatRemainingPath(road, progress, at), { stroke: 'line-strong', thickness: 1.3, dash: [0.1, 5] }),
-  ];
 }
 
 function getCountHalfWidth({ envelopes }: PlacedMessage): number {
   return 4 * String(envelopes.length).length + 5;
 }
 
-/** Positions the count clear of the arrow: above or below a glyph that moves horizontally, and otherwise beside it. */
+/** Positions the count clear of the path: above or below a glyph that moves horizontally, and otherwise beside it. */
 export function getCountLabelOffset(mark: PlacedMessage): Point {
   const { width, height } = getGlyphHalfSize(mark.look);
   const dx = mark.target.x - mark.at.x;
@@ -114,7 +126,7 @@ export function getCountLabelOffset(mark: PlacedMessage): Point {
   return { x: (dx > 0 ? -1 : 1) * (width + getCountHalfWidth(mark) + 2), y: 0 };
 }
 
-/** Returns the boxes covered by a message's glyph, arrow and count. */
+/** Returns the boxes covered by a message's glyph, pointer and count. */
 function getCoveredBoxes(mark: PlacedMessage): Box[] {
   const { look, envelopes, at, target, pointer } = mark;
   const angle = angleTo(at, target);
@@ -149,24 +161,26 @@ export function getFractionBeforeCut(road: MessagePath, { cuts }: OccupiedAreas,
 function placeAtIdealPosition(
   envelope: ClusterEnvelope,
   world: World,
-  scene: ClusterLayout,
+  { scene, text, hidesCommitment }: ClusterDrawContext,
   taken: OccupiedAreas,
   atUs: number | null,
 ): PlacedMessage {
   const { from, to, held } = envelope;
-  const look = getMessageAppearance(envelope.message);
+  const look = getPayloadAppearance(envelope.message, text, hidesCommitment);
+  const name = getMessageName(envelope.message, text, hidesCommitment);
   const isStopped = getLinkBetween(world, scene, from, to)?.cut === true;
-  const pointer = held ? 'held' : isStopped ? 'stopped' : 'moves';
+  const pointer = held ? 'held' : isStopped ? 'stopped' : atUs === null ? 'moves' : null;
   const at = getHostPosition(scene, from);
   const target = getHostPosition(scene, to);
-  const mark: PlacedMessage = { envelopes: [envelope], look, pointer, way: null, at, source: at, target };
+  const mark: PlacedMessage = { envelopes: [envelope], look, name, pointer, arrows: [], at, source: at, target };
   if (atUs === null) return mark;
   const half = getGlyphEdgeDistance(look, angleTo(at, target)) + 3;
   const road = getPathBetweenHosts(scene, from, to, { half, ahead: ARROW_LENGTH, aside: MESSAGE_LANE_OFFSET });
   // The engine drops a message on a cut link after half its latency, so scale its pace to reach the cut by then.
   const pace = isStopped ? 2 * getFractionBeforeCut(road, taken, half + ARROW_LENGTH + 4) : 1;
   const progress = Math.min(1, pace * messageProgressAt(envelope, atUs));
-  return { ...mark, way: { road, progress }, at: getPointOnPath(road, progress) };
+  const path = getPathBetweenHosts(scene, from, to, ARROW_CLEARANCE);
+  return { ...mark, arrows: [{ path, progress }], at: getPointOnPath(road, progress) };
 }
 
 function getKindKey({ look: { kind, reply, answer, term } }: PlacedMessage): string {
@@ -181,11 +195,13 @@ function mergeMessages(first: PlacedMessage, others: readonly PlacedMessage[], s
   const middle = (axis: 'x' | 'y') => receivers.reduce((sum, position) => sum + position[axis], 0) / receivers.length;
   const hasDirection = receivers.length === 1 || envelopes.every(({ from }) => from === envelopes[0].from);
   const label = agree(({ look }) => look.label) ? first.look.label : '';
-  const pointer = agree((mark) => mark.pointer) ? first.pointer : 'moves';
+  const pointer = agree((mark) => mark.pointer) ? first.pointer : first.arrows.length === 0 ? 'moves' : null;
   return {
     ...first,
     envelopes,
     look: agree(getKindKey) ? { ...first.look, label } : DEFAULT_MESSAGE_APPEARANCE,
+    name: agree(({ name }) => name) ? first.name : '',
+    arrows: [first, ...others].flatMap(({ arrows }) => arrows),
     pointer: hasDirection ? pointer : null,
     target: { x: middle('x'), y: middle('y') },
   };
@@ -200,7 +216,7 @@ function bundleMessages(marks: readonly PlacedMessage[], scene: ClusterLayout): 
       from,
       mark.pointer,
       getKindKey(mark),
-      mark.way === null && isClient(from) ? '' : mark.look.label,
+      mark.arrows.length === 0 && isClient(from) ? '' : mark.look.label,
     ].join();
     const body = ({ at, look }: PlacedMessage): Box => boxAround(at, getGlyphHalfSize(look));
     const bundle = bundles.find((other) => other.key === key && boxesOverlap(body(other.first), body(mark)));
@@ -209,7 +225,7 @@ function bundleMessages(marks: readonly PlacedMessage[], scene: ClusterLayout): 
   }
   return bundles.flatMap(({ first, others }) => {
     const mark = others.length === 0 ? first : mergeMessages(first, others, scene);
-    if (mark.way !== null) return [mark];
+    if (mark.arrows.length > 0) return [mark];
     const reach = getHostClearance(first.envelopes[0].from, scene.ring);
     // A merged arrow points at the centroid of its receivers. If they surround the sender, that is the sender itself,
     // so give each receiver its own glyph.
@@ -244,6 +260,7 @@ function shiftToFreeSpot(
   stride: number,
   taken: OccupiedAreas,
   others: readonly Box[],
+  keepsDirection = true,
 ): PlacedMessage | null {
   const angle = angleTo(mark.at, mark.target);
   for (const { ahead, right } of SHIFTS) {
@@ -252,8 +269,7 @@ function shiftToFreeSpot(
       at: polarToPoint(polarToPoint(mark.at, stride * ahead, angle), stride * right, angle + Math.PI / 2),
     };
     // Skip positions beside or behind the receiver, where it would seem to come from elsewhere.
-    if (mark.pointer !== null && Math.cos(angleTo(moved.at, mark.target) - angleTo(mark.source, mark.target)) < 0.2)
-      continue;
+    if (keepsDirection && Math.cos(angleTo(moved.at, mark.target) - angleTo(mark.source, mark.target)) < 0.2) continue;
     const boxes = getCoveredBoxes(moved);
     if (!touches(boxes, others) && boxes.every((box) => isAreaFree(box, taken))) return moved;
   }
@@ -266,13 +282,14 @@ const MAX_MERGE_DISTANCE = 60;
 /** Positions all in-flight messages so that none overlaps another one or an occupied area. */
 export function layOutMessages(
   world: World,
-  scene: ClusterLayout,
+  context: ClusterDrawContext,
   atUs: number,
   taken: OccupiedAreas,
 ): PlacedMessage[] {
+  const { scene } = context;
   const messages = messagesInFlight(world).filter(({ from, to }) => scene.places.has(from) && scene.places.has(to));
   const ideal = messages.map((envelope) =>
-    placeAtIdealPosition(envelope, world, scene, taken, messages.length >= CROWD_THRESHOLD ? null : atUs),
+    placeAtIdealPosition(envelope, world, context, taken, messages.length >= CROWD_THRESHOLD ? null : atUs),
   );
   const placed = new Map<PlacedMessage, Box[]>();
   const waiting = bundleMessages(ideal, scene);
@@ -280,21 +297,26 @@ export function layOutMessages(
     const { at, look } = mark;
     const others = [...placed.values()].flat();
     const neighbour = minBy([...placed.keys()], (other) => distance(other.at, at));
-    const unlabelled = { ...mark, look: { ...look, label: '' } };
+    const unlabelled = { ...mark, look: withoutLabel(look) };
     let found = shiftToFreeSpot(mark, 1, taken, others);
     if (look.label !== '')
       found ??= shiftToFreeSpot(mark, 1.6, taken, others) ?? shiftToFreeSpot(unlabelled, 1, taken, others);
     if (neighbour === undefined || distance(neighbour.at, at) > MAX_MERGE_DISTANCE)
       found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
-    // With no neighbour to merge into, search further and drop the arrow, which makes the glyph smaller and lets it go
-    // in any direction.
+    // With no neighbour to merge into, search further and drop the pointer, which makes the glyph smaller and lets it
+    // go in any direction.
     for (const stride of neighbour === undefined ? [2, 4, 7] : []) {
-      found ??= shiftToFreeSpot({ ...unlabelled, pointer: null }, stride, taken, others);
+      found ??= shiftToFreeSpot({ ...unlabelled, pointer: null }, stride, taken, others, false);
     }
     if (found === null && neighbour !== undefined) {
       placed.delete(neighbour);
       waiting.unshift(mergeMessages(neighbour, [mark], scene));
     } else placed.set(found ?? unlabelled, getCoveredBoxes(found ?? unlabelled));
   }
-  return [...placed.keys()];
+  const marks = [...placed.keys()];
+  const labels = placeMessageNames(marks, { ...taken, boxes: [...taken.boxes, ...[...placed.values()].flat()] }, scene);
+  return marks.map((mark) => {
+    const nameLabel = labels.get(mark);
+    return nameLabel === undefined ? mark : { ...mark, nameLabel };
+  });
 }

@@ -17,13 +17,13 @@ export function getTermPatternStyle(term: number): { readonly pattern?: Exclude<
 /** A server's role for display purposes, with `down` for a crashed server. */
 export type DisplayRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'down';
 
-export const ROLE_LETTERS: { readonly [role in DisplayRole]: string } = {
-  follower: 'F',
-  'pre-candidate': 'P',
-  candidate: 'C',
-  leader: 'L',
-  down: '✕',
-};
+/** Yellow and sky blue. */
+const PALE_HUES: readonly number[] = [3, 5];
+
+/** Returns whether a term's colour needs a dark casing to stand out from a light page. */
+export function isPaleTerm(term: number): boolean {
+  return PALE_HUES.includes(term % TERM_HUE_COUNT);
+}
 
 /** Returns the CSS custom properties for a term's hue and for text that is legible on it. */
 export function getTermCssVariables(term: number): object {

@@ -11,16 +11,7 @@ import {
   type Point,
   type Size,
 } from './point.ts';
-import {
-  badgeRadius,
-  clientBox,
-  getBadgeOffset,
-  getOutwardAngle,
-  layOutRing,
-  OUTER_RADIUS,
-  positionClients,
-  type RingLayout,
-} from './ring.ts';
+import { clientBox, layOutRing, OUTER_RADIUS, positionClients, type RingLayout } from './ring.ts';
 
 /** The positions of all hosts at a given size. Valid until a host joins or leaves, or a link changes. */
 export interface ClusterLayout {
@@ -57,7 +48,7 @@ export function findHostByAddress(world: World, layout: ClusterLayout, address: 
 
 /** Returns the radius around a server or client that passing paths must avoid. */
 export function getHostClearance(address: Address, { scale }: RingLayout): number {
-  return (isClient(address) ? 26 * Math.max(0.75, scale) : OUTER_RADIUS * scale) + 2;
+  return (isClient(address) ? 29 * Math.max(0.9, scale) : OUTER_RADIUS * scale) + 2;
 }
 
 /** The space that a message needs on its path: half its length, the arrow ahead of it, and its sideways lane offset. */
@@ -113,17 +104,11 @@ export interface OccupiedAreas {
   readonly cuts: readonly Point[];
 }
 
-/** Returns the areas occupied by the servers, their role badges and the clients. */
+/** Returns the areas occupied by the servers and the clients. */
 export function getAreasOccupiedByHosts(layout: ClusterLayout): OccupiedAreas {
   const { ring } = layout;
-  const circles = layout.servers.flatMap((server) => {
-    const position = getHostPosition(layout, server);
-    const { x, y } = getBadgeOffset(getOutwardAngle(ring, position), ring.scale);
-    return [
-      { ...position, radius: OUTER_RADIUS * ring.scale + 1 },
-      { x: position.x + x, y: position.y + y, radius: badgeRadius(ring.scale) + 2 },
-    ];
-  });
+  const radius = OUTER_RADIUS * ring.scale + 1;
+  const circles = layout.servers.map((server) => ({ ...getHostPosition(layout, server), radius }));
   const boxes = layout.clients.map((client) => expandBox(clientBox(getHostPosition(layout, client), ring), 4));
   return { paper: { x: 0, y: 0, width: ring.width, height: ring.height }, circles, boxes, cuts: [] };
 }

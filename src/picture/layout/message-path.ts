@@ -10,7 +10,7 @@ export interface MessagePath {
 }
 
 /** Each direction of a link is offset this far to the right of its centre line, so that messages pass each other. */
-export const MESSAGE_LANE_OFFSET = 13;
+export const MESSAGE_LANE_OFFSET = 9;
 
 /** How much to trim from each end of a path, its offset to the right, and an optional control point to curve around. */
 export interface MessagePathOptions {
@@ -84,7 +84,7 @@ export function formatTravelledPath(
     : `M${formatPoint(start)}Q${formatPoint(interpolatePoint(start, via, progress))} ${here}`;
 }
 
-/** Returns SVG path data for the remaining part. It starts at the far end, so that its dots do not move. */
+/** Returns SVG path data for the remaining part. It runs from the far end back to `position`. */
 export function formatRemainingPath(
   path: MessagePath,
   progress: number,

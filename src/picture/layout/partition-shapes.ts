@@ -10,10 +10,10 @@ import {
   type Point,
   polarToPoint,
 } from './point.ts';
-import { getOutwardAngle, getRadiusWithBadge, OUTER_RADIUS } from './ring.ts';
+import { getOutwardAngle, OUTER_RADIUS } from './ring.ts';
 
 /** How far the background region of a partition group extends around its servers, at scale 1. */
-export const PARTITION_REGION_RADIUS = 55;
+export const PARTITION_REGION_RADIUS = 52;
 
 /**
  * Returns the path of a group's region, to be filled and stroked with round joins at twice `PARTITION_REGION_RADIUS`.
@@ -46,9 +46,10 @@ function circleAround(scene: ClusterLayout, server: number): Point[] {
   const { ring } = scene;
   const position = getHostPosition(scene, server);
   const others = [...scene.places.values()].filter((other) => other !== position);
-  const gap = Math.min(...others.map((other) => distance(other, position))) - 2 * getRadiusWithBadge(ring.scale);
+  const reach = OUTER_RADIUS * ring.scale + 4;
+  const gap = Math.min(...others.map((other) => distance(other, position))) - 2 * reach;
   const extra = Math.max(0, Math.min(24, gap / 4));
-  const radius = getRadiusWithBadge(ring.scale) + 2 + extra;
+  const radius = reach + 2 + extra;
   const middle = clampInsideBounds(
     polarToPoint(position, -extra, getOutwardAngle(ring, position)),
     { width: radius + 1, height: radius + 1 },

@@ -51,6 +51,16 @@ export function boxesOverlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
+/** Returns whether the segment from `a` to `b` passes through a box. */
+export function segmentCrossesBox(a: Point, b: Point, box: Box): boolean {
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
+  const bounds = { x: Math.min(a.x, b.x), y: Math.min(a.y, b.y), width: Math.abs(dx), height: Math.abs(dy) };
+  // The only other axis that can separate the two is the segment's normal.
+  const offset = dx * (box.y + box.height / 2 - a.y) - dy * (box.x + box.width / 2 - a.x);
+  return boxesOverlap(bounds, box) && 2 * Math.abs(offset) < bounds.width * box.height + bounds.height * box.width;
+}
+
 export function isBoxInside(inner: Box, outer: Box): boolean {
   return (
     inner.x >= outer.x &&

@@ -13,25 +13,9 @@ import {
   type Size,
 } from './point.ts';
 
-/** Radius of a server's disc at scale 1; its timer track reaches to `OUTER_RADIUS`. */
+/** Radius of a server's disc at scale 1; its timer and lease arcs reach to `OUTER_RADIUS`. */
 export const SERVER_RADIUS = 40;
-export const OUTER_RADIUS = 48;
-
-/**
- * Returns a badge's offset from its server's centre: on the timer track, or further out to clear a small server's name.
- */
-export function getBadgeOffset(angle: number, scale: number): Point {
-  return polarToPoint(ORIGIN, Math.max(45.5 * scale, 35 * scale + 10), angle);
-}
-
-export function badgeRadius(scale: number): number {
-  return Math.max(9, 11 * scale);
-}
-
-/** Returns a server's radius including its role badge. */
-export function getRadiusWithBadge(scale: number): number {
-  return getBadgeOffset(0, scale).x + badgeRadius(scale) + 1;
-}
+export const OUTER_RADIUS = 47;
 
 /**
  * The server positions for a given size and server count. `scale` applies to servers and clients, but not to text and
@@ -78,17 +62,18 @@ function getEquidistantAngles(radius: Point, count: number): number[] {
   return angles;
 }
 
-const MARGIN = 3;
-const MAX_SCALE = 1.2;
+/** Leaves space for the highlight around a selected server. */
+const MARGIN = 7;
+const MAX_SCALE = 1.25;
 const MIN_SCALE = 0.5;
 /** From this many servers on, they are drawn smaller and closer together. */
 export const LARGE_CLUSTER_SIZE = 7;
 
 function layOutRingAtScale({ width, height }: Size, count: number, scale: number): RingLayout {
-  const reach = getRadiusWithBadge(scale) + MARGIN;
+  const reach = OUTER_RADIUS * scale + MARGIN;
   // A wide drawing reserves space at its sides for vote tallies and clients.
-  const aside = Math.max(0, Math.min(130 * scale, width - 1.3 * height));
-  const across = Math.max(1, Math.min(width - 2 * reach - aside, height * Math.min(2, 0.6 + 0.2 * count)));
+  const aside = Math.max(0, Math.min(90 * scale, width - 1.3 * height));
+  const across = Math.max(1, Math.min(width - 2 * reach - aside, height * Math.min(2, 0.45 + 0.18 * count)));
   const down = Math.max(1, Math.min(height - 2 * reach, 1.3 * across));
   const units = getEquidistantAngles({ x: across, y: down }, count).map((angle) => polarToPoint(ORIGIN, 1, angle));
   // Choose the radii so that the servers, rather than the whole ellipse, fill the space. With an odd number of servers,
@@ -104,8 +89,8 @@ function layOutRingAtScale({ width, height }: Size, count: number, scale: number
 
 /** Returns the ring with the largest servers that still leaves space for messages between them. */
 export function layOutRing(size: Size, count: number): RingLayout {
-  const apart = count >= LARGE_CLUSTER_SIZE ? 1.45 : 1.75;
-  const fitting = Math.min(size.height / 310, size.width / (count <= 3 ? 370 : 440));
+  const apart = count >= LARGE_CLUSTER_SIZE ? 1.4 : 1.6;
+  const fitting = Math.min(size.height / 310, size.width / (count <= 3 ? 360 : 410));
   const largest = Math.min(count >= LARGE_CLUSTER_SIZE ? 1 : MAX_SCALE, fitting);
   for (let scale = largest; scale > MIN_SCALE; scale *= 0.97) {
     const ring = layOutRingAtScale(size, count, scale);
@@ -115,8 +100,8 @@ export function layOutRing(size: Size, count: number): RingLayout {
   return layOutRingAtScale(size, count, MIN_SCALE);
 }
 
-export function clientBox(position: Point, { scale }: RingLayout): Box {
-  return boxAround(position, { width: Math.max(18, 24 * scale), height: Math.max(12, 15 * scale) });
+export function clientBox(position: Point, { scale }: Pick<RingLayout, 'scale'>): Box {
+  return boxAround(position, { width: Math.max(22, 25 * scale), height: Math.max(17, 17 * scale) });
 }
 
 /** Preferred directions of the clients, in radians. The corners come first, because they have the most space. */
@@ -142,12 +127,12 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
     const preferred = { x: center.x + x * (radius.x + 70 * scale), y: center.y + y * (radius.y + 70 * scale) };
     const getCost = (position: Point): number => {
       const box = clientBox(position, ring);
-      const gap = Math.min(...ring.places.map((server) => distanceToBox(server, box))) - getRadiusWithBadge(scale);
+      const gap = Math.min(...ring.places.map((server) => distanceToBox(server, box))) - (OUTER_RADIUS * scale + 4);
       const isNear = (within: number) =>
         places.some((other) => boxesOverlap(expandBox(box, within), clientBox(other, ring)));
       const isInRing = Math.hypot((position.x - center.x) / radius.x, (position.y - center.y) / radius.y) < 0.9;
       const penalty = (gap < 0 || isNear(3) ? 10 : 0) + Number(isNear(36)) + Number(isInRing);
-      return distance(position, preferred) + 4 * Math.max(0, 50 * scale - gap) + 300 * penalty;
+      return distance(position, preferred) + 4 * Math.max(0, 56 * scale - gap) + 300 * penalty;
     };
     places.push(minBy(grid, getCost) ?? preferred);
   }

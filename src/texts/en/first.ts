@@ -5,6 +5,8 @@ import { describeWireMessage } from '../describe/message.ts';
 import { fillTemplate } from '../text.ts';
 import { words } from './words.ts';
 
+export { marks } from './marks.ts';
+
 /** Texts that are used throughout the app. */
 export const common = {
   none: 'none',
@@ -47,13 +49,7 @@ export const cluster = {
   message: (from: string, to: string, thing: string, held: boolean) =>
     `${from} to ${to}: ${thing}${held ? ', held' : ''}`,
   lost: 'lost',
-  votesOf: {
-    all: (got: number, needed: number) => `${got} of ${needed} votes`,
-    old: (got: number, needed: number) => `old: ${got} of ${needed} votes`,
-    new: (got: number, needed: number) => `new: ${got} of ${needed} votes`,
-  },
-  preVotes: (got: number, needed: number) => `${got} of ${needed} pre-votes`,
-  pips: { granted: 'granted', coming: 'on its way', refused: 'refused', silent: 'nothing yet' },
+  voteStates: { granted: 'granted', coming: 'on its way', refused: 'refused', silent: 'nothing yet' },
   voter: (name: string, state: string) => `${name}: ${state}`,
   dropToCutOff: (name: string) => `Drop to cut ${name} off`,
   dropToJoin: (name: string, others: string) => `Drop to put ${name} with ${others}`,

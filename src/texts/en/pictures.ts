@@ -188,7 +188,6 @@ export const roles = {
 
 /** Annotations beside servers, clients and cuts. */
 export const notes = {
-  cutOff: 'cut off',
   attempt: (number: number) => `attempt ${number}`,
   /** The outcome of a client's last command. */
   told: { ok: 'done', empty: 'no value', failed: 'failed', unknown: 'result unknown' },

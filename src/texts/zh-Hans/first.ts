@@ -2,6 +2,8 @@ import { describeWireMessage, type MessageTexts } from '../describe/message.ts';
 import type { Messages } from '../table.ts';
 import { words } from './words.ts';
 
+export { marks } from './marks.ts';
+
 /** Words that are used everywhere. */
 export const common: Messages['common'] = {
   none: '无',
@@ -38,13 +40,7 @@ export const cluster: Messages['cluster'] = {
   linkCutOneWay: (from, to) => `${from} 到 ${to} 已切断`,
   message: (from, to, thing, held) => `${from} 到 ${to}：${thing}${held ? '，被扣住' : ''}`,
   lost: '丢失',
-  votesOf: {
-    all: (got, needed) => `${got} / ${needed} 票`,
-    old: (got, needed) => `旧：${got} / ${needed} 票`,
-    new: (got, needed) => `新：${got} / ${needed} 票`,
-  },
-  preVotes: (got, needed) => `${got} / ${needed} 张预投票`,
-  pips: { granted: '已投票', coming: '途中', refused: '已拒绝', silent: '尚无回音' },
+  voteStates: { granted: '已投票', coming: '途中', refused: '已拒绝', silent: '尚无回音' },
   voter: (name, state) => `${name}：${state}`,
   dropToCutOff: (name) => `松开即隔离 ${name}`,
   dropToJoin: (name, others) => `松开即让 ${name} 与 ${others} 同组`,

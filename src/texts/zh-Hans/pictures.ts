@@ -171,7 +171,6 @@ export const roles: Messages['roles'] = {
 };
 
 export const notes: Messages['notes'] = {
-  cutOff: '已隔离',
   attempt: (number) => `第 ${number} 轮`,
   told: { ok: '完成', empty: '没有值', failed: '失败', unknown: '结果未知' },
 };

@@ -28,9 +28,8 @@ it('labels every server with its role and term', () => {
 it('shows a candidate with its votes', async () => {
   render(<ClusterView />);
   seekToMs(175);
-  const tally = await screen.findByRole('img', { name: /^S1: 1 of 3 votes; S1: granted/ });
-  expect(tally.querySelectorAll('.pip')).toHaveLength(5);
-  expect(tally.querySelector('.majority-line')).not.toBeNull();
+  const tally = await screen.findByRole('img', { name: /^S1: 1 vote, needs 3; S1: granted/ });
+  expect(tally).toHaveTextContent('1 vote, needs 3');
 });
 
 it('moves a message with virtual time, reusing its DOM node', () => {
@@ -113,14 +112,6 @@ it('highlights the arrow for the role change of the current event', () => {
   expect(screen.getByRole('img', { name: 'Roles and how they change: S1 wins' })).toBeInTheDocument();
 });
 
-it('animates only the disc of a server whose role has changed', () => {
-  seekToMs(100);
-  render(<ClusterView />);
-  expect(document.querySelector('.role-changed')).toBeNull();
-  seekToMs(200);
-  expect([...document.querySelectorAll('.role-changed')]).toEqual([server('S1')]);
-});
-
 it('shows beside a client its pending request, and then the response', async () => {
   openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'get x' }] });
   render(<ClusterView />);
@@ -140,7 +131,7 @@ it('shows the target of a leadership transfer', async () => {
   await waitFor(() => expect(document.querySelector('.transfer-badge')).toHaveTextContent('S3'));
 });
 
-it('draws a lease around the leader’s timer, and updates it over time', async () => {
+it('draws a lease around the leader, and updates it over time', async () => {
   const raft = { reads: 'lease', stickiness: true } as const;
   render(<ClusterView />);
   seekToMs(300);

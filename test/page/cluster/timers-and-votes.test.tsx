@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { getLeaseRemainingUs } from '../../../src/picture/figure/annotations.ts';
-import { getActiveTimerRemainingUs } from '../../../src/picture/figure/hosts.ts';
+import { getElectionTimerRemainingUs } from '../../../src/picture/figure/hosts.ts';
 import { listVotes } from '../../../src/picture/figure/votes.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -15,21 +15,21 @@ function worldAt(atUs: number, actions: Parameters<Timeline['branch']>[1] = []) 
   return timeline.worldAt(timeline.steps);
 }
 
-it('shows the remaining election timeout, or the heartbeat timer for a leader', () => {
+it('shows the remaining election timeout, and none for a leader', () => {
   const world = worldAt(200_000);
-  const left = getActiveTimerRemainingUs(world, 1, 200_000);
+  const left = getElectionTimerRemainingUs(world, 1, 200_000);
   expect(left).toBeGreaterThan(0);
-  expect(getActiveTimerRemainingUs(world, 1, 205_000)).toBe(left - 5_000);
-  expect(getActiveTimerRemainingUs(world, 0, 200_000)).toBeLessThanOrEqual(50_000);
+  expect(getElectionTimerRemainingUs(world, 1, 205_000)).toBe(left - 5_000);
+  expect(getElectionTimerRemainingUs(world, 0, 200_000)).toBe(0);
 });
 
 it('is paused while frozen, and empty while the server is down', () => {
   const frozen = worldAt(100_000, [{ place: { atUs: 50_000 }, action: { do: 'freezeTimer', server: 3, timer: 0 } }]);
-  const left = getActiveTimerRemainingUs(frozen, 2, 100_000);
+  const left = getElectionTimerRemainingUs(frozen, 2, 100_000);
   expect(left).toBeGreaterThan(0);
-  expect(getActiveTimerRemainingUs(frozen, 2, 140_000)).toBe(left);
+  expect(getElectionTimerRemainingUs(frozen, 2, 140_000)).toBe(left);
   const down = worldAt(100_000, [{ place: { atUs: 50_000 }, action: { do: 'crash', server: 3 } }]);
-  expect(getActiveTimerRemainingUs(down, 2, 100_000)).toBe(0);
+  expect(getElectionTimerRemainingUs(down, 2, 100_000)).toBe(0);
 });
 
 it('distinguishes counted votes from votes in flight', () => {

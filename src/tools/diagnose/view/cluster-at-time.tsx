@@ -1,9 +1,8 @@
 import { ariaRoleProps } from '../../../page/gestures/pointing.ts';
 import { useElementSize } from '../../../page/shared/use-size.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
-import { drawFrozenBadge } from '../../../picture/figure/annotations.ts';
-import { drawRoleBadge, drawServerDisc } from '../../../picture/figure/hosts.ts';
-import { getBadgeOffset, SERVER_RADIUS } from '../../../picture/layout/ring.ts';
+import { drawServerDisc } from '../../../picture/figure/hosts.ts';
+import { SERVER_RADIUS } from '../../../picture/layout/ring.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import type { LaneChange } from '../../../run/timeline/changes.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
@@ -44,22 +43,19 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
         : !hasLog
           ? logsWindow.noLog
           : laneState
-            ? ''
+            ? laneState.state === 'paused'
+              ? common.paused
+              : ''
             : logsWindow.unknown;
-    const labelParts = [
-      label,
-      laneState && laneState.state !== 'down' && common.roles[laneState.role],
-      terms[0],
-      status,
-      isCut && row === 0 && logsWindow.cutOff,
-    ];
+    const role = laneState && laneState.state !== 'down' ? common.roles[laneState.role] : '';
+    const labelParts = [label, role, terms[0], status, isCut && row === 0 && logsWindow.cutOff];
     return (
       <g
         key={key}
         transform={`translate(${x} ${y + row * half.height})`}
         {...ariaRoleProps('img', labelParts.filter(Boolean).join(common.signs.name))}
       >
-        <SvgMarks marks={buildServerMarks(laneState, isShort ? label : '', terms, scale)} />
+        <SvgMarks marks={buildServerMarks(laneState, isShort ? label : '', role, terms, scale)} />
         <text className="diagnose-name" y={DISC_RADIUS * scale + LINE_HEIGHT}>
           {!isShort && truncateMiddle(label, maxLength)}
           <tspan x="0" dy={isShort ? 0 : LINE_HEIGHT}>
@@ -86,15 +82,17 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
   );
 }
 
-function buildServerMarks(laneState: LaneChange | undefined, name: string, terms: readonly string[], size: number) {
+function buildServerMarks(
+  laneState: LaneChange | undefined,
+  name: string,
+  role: string,
+  terms: readonly string[],
+  size: number,
+) {
   const scale = (size * DISC_RADIUS) / SERVER_RADIUS;
   if (laneState === undefined) return drawServerDisc({ disc: 'outside', term: 0, name, below: [] }, scale);
   const disc = laneState.state === 'down' ? 'down' : laneState.role;
-  return [
-    ...drawServerDisc({ disc, term: laneState.term, name, below: disc === 'down' ? [] : terms }, scale),
-    drawRoleBadge(disc, getBadgeOffset(-0.75 * Math.PI, scale), scale),
-    ...(laneState.state === 'paused' ? [drawFrozenBadge(true, getBadgeOffset(-0.25 * Math.PI, scale), scale)] : []),
-  ];
+  return drawServerDisc({ disc, term: laneState.term, name, role, below: disc === 'down' ? [] : terms }, scale);
 }
 
 /** The number of letters of a name that fit into a disc at scale 1. */

@@ -1,0 +1,27 @@
+/** The words in the drawing of the cluster. */
+export const marks = {
+  client: 'client',
+  learner: 'learner',
+  outside: 'no member',
+  timerFrozen: 'timer frozen',
+  electionTimeout: 'election timeout',
+  partition: 'partition',
+  votes: (got: number, needed: number) => `${got} ${got === 1 ? 'vote' : 'votes'}, needs ${needed}`,
+  preVotes: (got: number, needed: number) => `${got} ${got === 1 ? 'pre-vote' : 'pre-votes'}, needs ${needed}`,
+  /** Stands before the votes, to tell the two halves of a joint configuration apart. */
+  voters: { all: '', old: 'old: ', new: 'new: ' },
+  entries: (count: number) => `${count} entries`,
+  /** The names of messages. RPCs keep their names from the paper in all languages. */
+  names: {
+    heartbeat: 'heartbeat',
+    voteGranted: 'vote granted',
+    voteRefused: 'vote refused',
+    preVoteGranted: 'pre-vote granted',
+    preVoteRefused: 'pre-vote refused',
+    success: 'success',
+    rejected: 'rejected',
+    request: 'request',
+    reply: 'reply',
+    redirect: 'redirect',
+  },
+};

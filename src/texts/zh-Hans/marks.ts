@@ -1,0 +1,27 @@
+import type { Messages } from '../table.ts';
+
+/** The words in the drawing of the cluster. */
+export const marks: Messages['marks'] = {
+  client: '客户端',
+  learner: '学习者',
+  outside: '非成员',
+  timerFrozen: '定时器已冻结',
+  electionTimeout: '选举超时',
+  partition: '网络分区',
+  votes: (got, needed) => `${got} 票，需要 ${needed} 票`,
+  preVotes: (got, needed) => `${got} 张预投票，需要 ${needed} 张`,
+  voters: { all: '', old: '旧：', new: '新：' },
+  entries: (count) => `${count} 个条目`,
+  names: {
+    heartbeat: '心跳',
+    voteGranted: '同意投票',
+    voteRefused: '拒绝投票',
+    preVoteGranted: '同意预投票',
+    preVoteRefused: '拒绝预投票',
+    success: '成功',
+    rejected: '拒绝',
+    request: '请求',
+    reply: '应答',
+    redirect: '重定向',
+  },
+};
