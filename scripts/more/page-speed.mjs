@@ -7,7 +7,7 @@
 // `page-speed --profile` also breaks the time down by kind of work.
 //
 // `page-speed diagram` measures panning and zooming in the space-time diagram with 100,000 events, and its longest
-// task.
+// task. `page-speed pins` measures how often the picture is updated while a crash is dragged through a run of 3 s.
 import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { startChromium } from '../lib/chromium.mjs';
@@ -217,6 +217,40 @@ async function benchDiagram(browser) {
   }
 }
 
+/** Drags the crash of a five-server run back and forth, with one pointer move in each frame. */
+async function benchPins(browser) {
+  for (const isDebugger of [false, true]) {
+    const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
+    const commands = [250, 900, 1600, 2400].map((at, nth) => ({ ...actions[nth], at }));
+    await openFile(page, { ...scenario, actions: [...commands, { at: 500, do: 'crash', server: 'S1' }] });
+    if (!isDebugger) await page.keyboard.press('p');
+    await goTo(page, '3000 ms');
+    await page.getByRole('slider', { name: 'crash S1' }).hover();
+    await page.mouse.down();
+    const { updates, seconds } = await page.evaluate(dragFocusedPin, SECONDS * 1000);
+    console.log(`${isDebugger ? 'debugger' : 'desk'}: ${(updates / seconds).toFixed(1)} new runs drawn a second`);
+    await page.close();
+  }
+}
+
+/** Runs in the page. Counts the frames that show another run than the frame before. */
+async function dragFocusedPin(durationMs) {
+  const pin = document.activeElement;
+  const { left } = pin.getBoundingClientRect();
+  const start = performance.now();
+  let updates = 0;
+  let shown = '';
+  for (let nth = 0; performance.now() - start < durationMs; nth++) {
+    const clientX = left + 40 + 5 * Math.abs((nth % 200) - 100);
+    pin.dispatchEvent(new PointerEvent('pointermove', { clientX, bubbles: true }));
+    await new Promise((resolve) => requestAnimationFrame(resolve));
+    const branchName = document.querySelector('.transport-position b').textContent;
+    if (branchName !== shown) updates++;
+    shown = branchName;
+  }
+  return { updates, seconds: (performance.now() - start) / 1000 };
+}
+
 /** Runs in the page: simulates the tab becoming hidden or visible. */
 function hide(isHidden) {
   Object.defineProperty(document, 'hidden', { configurable: true, get: () => isHidden });
@@ -252,7 +286,8 @@ const vite = ['node_modules/vite/bin/vite.js', 'preview', '--outDir', dist, '--p
 const server = spawn(process.execPath, [...vite, '--logLevel', 'error'], { stdio: 'inherit' });
 const browser = await startChromium();
 try {
-  await (process.argv.includes('diagram') ? benchDiagram(browser) : bench(browser));
+  if (process.argv.includes('pins')) await benchPins(browser);
+  else await (process.argv.includes('diagram') ? benchDiagram(browser) : bench(browser));
 } finally {
   await browser.close();
   server.kill();

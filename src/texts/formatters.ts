@@ -9,11 +9,12 @@ import type { ClaimVerdict } from '../run/query/scan.ts';
 import type { QueryProblem } from '../run/query/syntax.ts';
 import type { SceneProblem } from '../run/questions/check.ts';
 import type { LinkParamWarning } from '../run/scenario/handwritten-link.ts';
+import type { LapsedAction } from '../run/timeline/lapsed-actions.ts';
 import type { ConditionClaim } from '../run/why-not/condition.ts';
 import type { RaftGuaranteeCaveats } from '../run/why-not/deviations.ts';
 import type { LeadershipStatus } from '../run/why-not/stall.ts';
 import type { WhyNotQuestion } from '../run/why-not/why-not.ts';
-import { describeUserAction } from './describe/actions.ts';
+import { describeLapsedAction, describeUserAction, getShortActionLabel } from './describe/actions.ts';
 import { describeStepPreview } from './describe/choices.ts';
 import { describeEditProblem } from './describe/edits.ts';
 import { formatHostList } from './describe/event-context.ts';
@@ -51,6 +52,8 @@ export function createTextFormatters(texts: TextTemplates) {
     clockRate: (ratePpm: number) => describeClockRate(ratePpm, texts),
     actionText: (action: ClusterAction, name: HostNamer, wire?: WireMessage) =>
       describeUserAction(action, name, texts, wire),
+    actionLabel: (action: ClusterAction, name: HostNamer) => getShortActionLabel(action, name, texts),
+    lapsedText: (lapsed: LapsedAction, name: HostNamer) => describeLapsedAction(lapsed, name, texts),
     outcomeText: (events: readonly TraceEvent[], name: HostNamer) => describeStepPreview(events, name, texts),
     findingOf: (violation: Violation, name: HostNamer) => describeViolationDetails(violation, name, texts),
     questionText: (question: WhyNotQuestion, hasHappened: boolean, name: HostNamer) =>

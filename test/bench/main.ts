@@ -19,7 +19,7 @@ import { parseScenario } from '../../src/run/scenario/parse.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
-import { findDivergenceStep, replaceActionInRun } from '../../src/run/timeline/edit.ts';
+import { findDivergenceStep, replaceActionsInRun } from '../../src/run/timeline/edit.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 const SECOND = 1_000_000;
@@ -276,7 +276,7 @@ function benchBranches(): void {
     if (first === undefined) throw new Error('nothing was done');
     editing.push(
       timed(() => {
-        const { timeline } = replaceActionInRun(long, first, []);
+        const { timeline } = replaceActionsInRun(long, new Map([[first, []]]));
         timeline.extendTo({ atUs: long.endUs });
         return timeline.worldAt(timeline.steps);
       }).ms,

@@ -46,7 +46,10 @@ testWithEachInputMethod('play and pause', async (input, page) => {
   await pressOr('Space', transport.pause, input, page);
   await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);
   const stopped = await getCursorPosition(page);
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(stopped.step));
+  await expect(page.getByRole('slider', { name: transport.scrubber })).toHaveAttribute(
+    'aria-valuenow',
+    String(stopped.step),
+  );
   expect(await getCursorPosition(page)).toEqual(stopped);
 });
 

@@ -141,7 +141,9 @@ it('draws hundreds of terms on the timeline and in the diagram with few shapes',
   seekStep(15_000);
   render(<PlaybackBar />);
   expect(timeline().termChanges.length).toBeGreaterThan(400);
-  expect(screen.getByRole('slider').querySelectorAll('.scrub-past .scrub-term').length).toBeLessThanOrEqual(75);
+  expect(
+    screen.getByRole('slider', { name: 'Position in time' }).querySelectorAll('.scrub-past .scrub-term').length,
+  ).toBeLessThanOrEqual(75);
   const { laneChanges, cutChanges, endUs } = timeline();
   const frame = createSpaceTimeFrame({ width: 900, height: 300 }, [1, 2, 3], { fromUs: 0, spanUs: endUs });
   const [lanes] = drawLanes(frame, { laneChanges, cutChanges, endUs }, en.spacetime);

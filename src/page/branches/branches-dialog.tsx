@@ -9,12 +9,14 @@ import { scheduledActionsFromJson, scheduledActionToJson } from '../../run/scena
 import { parseScenario } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import type { ScheduledActionJson } from '../../run/scenario/types.ts';
-import { listActionsInRunOrder, type PlannedAction, replaceActionInRun } from '../../run/timeline/edit.ts';
+import { listActionsInRunOrder, type PlannedAction } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { ModalDialog, ValidationErrorList } from '../dialogs/modal-dialog.tsx';
 import { ariaRoleProps } from '../gestures/pointing.ts';
+import { useLapsedActions } from '../shared/use-lapsed-actions.ts';
 import { useElementSize } from '../shared/use-size.ts';
+import { editActions, isEditable } from '../state/action-edit.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { toScenarioWithActions } from '../state/session.ts';
@@ -175,15 +177,15 @@ function ActionList({ branch, onEdited }: ActionListProps) {
   const name = useHostNamer();
   const { timeline } = branch;
   const planned = listActionsInRunOrder(timeline);
+  const lapses = new Map(useLapsedActions(branch).map((one) => [one.action, text.lapsedText(one, name)]));
   const section = useRef<HTMLElement>(null);
   // Restores the focus if the activated control was removed together with its row.
   useEffect(() => {
     if (document.activeElement === document.body) section.current?.focus();
   });
   const run = (target: ClusterPlacedAction, replacement: readonly ClusterPlacedAction[], title: string): void => {
-    const { timeline: next, sharedStep } = replaceActionInRun(timeline, target, replacement);
-    appStore.getState().openBranch(next, sharedStep, title);
-    onEdited(labels.opened(currentBranch(appStore.getState()).name, sharedStep, branch.name));
+    editActions(new Map([[target, replacement]]), title);
+    onEdited(labels.opened(title, currentBranch(appStore.getState()).forkStep, branch.name));
   };
   return (
     <section ref={section} tabIndex={-1} aria-label={labels.deeds(branch.name)}>
@@ -196,6 +198,7 @@ function ActionList({ branch, onEdited }: ActionListProps) {
             key={index}
             item={item}
             description={describeAction(item.placed, text, name)}
+            lapse={lapses.get(item.placed.action)}
             branch={branch}
             onRun={(replacement, title) => run(item.placed, replacement, title)}
           />
@@ -216,11 +219,13 @@ function describeAction({ place, action }: ClusterPlacedAction, text: Messages, 
 interface RowProps {
   readonly item: PlannedAction;
   readonly description: string;
+  /** What the action does here, if that is not what it did in the parent branch. */
+  readonly lapse: string | undefined;
   readonly branch: Branch;
   readonly onRun: (replacement: readonly ClusterPlacedAction[], title: string) => void;
 }
 
-function ActionRow({ item, description, branch, onRun }: RowProps) {
+function ActionRow({ item, description, lapse, branch, onRun }: RowProps) {
   const labels = useText().branches;
   const [isEditing, setEditing] = useState(false);
   const { placed, step } = item;
@@ -251,12 +256,13 @@ function ActionRow({ item, description, branch, onRun }: RowProps) {
         >
           {labels.edit}
         </Button>
-        {placed.action.do !== 'join' && (
+        {isEditable(placed) && (
           <Button aria-label={labels.leaveOutThis(description)} onClick={() => onRun([], labels.without(description))}>
             {labels.leaveOut}
           </Button>
         )}
       </span>
+      {lapse !== undefined && <p className="window-note deed-lapse">{lapse}</p>}
       {isEditing && (
         <ActionEditor
           placed={placed}

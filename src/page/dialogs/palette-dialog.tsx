@@ -12,13 +12,13 @@ import { createCommandContext } from '../state/command.ts';
 import { useWorldAtCursor } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
+import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../state/playback-speed.ts';
 import { openSceneByRef } from '../state/playlist.ts';
 import { closeRoute } from '../state/route.ts';
 import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../timeline-bar/timeline-bar.tsx';
 import { ModalDialog } from './modal-dialog.tsx';
 
 const MAX_RESULTS = 60;

@@ -27,6 +27,7 @@ import { getSceneDiagram, getTimestampMode, setSceneDiagram, setTimestampMode } 
 import { openDialog, type ParameterlessDialogKind } from '../state/open-dialog.ts';
 import { isSelection, type MenuTarget } from '../state/open-menu.ts';
 import { DEBUGGER_PANELS, openEventSearch, openPanel } from '../state/panels.ts';
+import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../state/playback-speed.ts';
 import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../state/playlist.ts';
 import { startPresenting } from '../state/presenting.ts';
 import { withLoadError } from '../state/resource-loading.ts';
@@ -34,7 +35,6 @@ import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from '
 import { currentTimeline, isPresentationMode } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../timeline-bar/timeline-bar.tsx';
 import { askWhyNot, closeWhyNotPanel, listWhyNotQuestions } from '../why-not/questions.ts';
 import { buildLinkActions, listAddServerCommands, listServerCommands } from './server-commands.ts';
 import { isLinkCut } from './topology.ts';

@@ -5,6 +5,7 @@ import { toggleCurrentEventSelection } from '../menus/commands.ts';
 import { isAudienceWindow } from '../state/audience.ts';
 import { openDialog, openDialogStore } from '../state/open-dialog.ts';
 import { DEBUGGER_PANELS, openEventSearch, searchFocusRequestStore } from '../state/panels.ts';
+import { PLAYBACK_SPEEDS } from '../state/playback-speed.ts';
 import { overlayStore, toggleAnnotationTool } from '../state/presentation-overlay.ts';
 import {
   exitPresentationMode,
@@ -17,7 +18,6 @@ import { getAnswerKeyHandler } from '../state/quiz.ts';
 import { closeRoute, routeStore } from '../state/route.ts';
 import { runToBreakpointHit, stepOut, stepOver } from '../state/stepping.ts';
 import { appStore, isPresentationMode } from '../state/store.ts';
-import { PLAYBACK_SPEEDS } from '../timeline-bar/timeline-bar.tsx';
 import { askWhyNotAboutSelection, closeWhyNotPanel, whyNotStore } from '../why-not/questions.ts';
 import { togglePanels } from './panels.tsx';
 

@@ -104,6 +104,11 @@ function useOpenPanels(): readonly PanelId[] {
   return useAppStateShallow((state) => getOpenPanels(state, persisted));
 }
 
+export function useIsDebuggerOpen(): boolean {
+  const open = useOpenPanels();
+  return DEBUGGER_PANELS.every((panel) => open.includes(panel));
+}
+
 /** Opens the given panels, or closes them if all are open. Closing the debugger keeps the run's primary view open. */
 export function togglePanels(panels: readonly PanelId[]): void {
   const state = appStore.getState();

@@ -53,19 +53,25 @@ export function applyActionsAtCursor(
   const last = step + actions.length;
   next.extendTo({ steps: last });
   const cursor: RunCursor = { step: last, atUs: Math.max(atUs, next.index.atUs(last)) };
-  const isScene =
-    (snapshot.source.kind === 'scene' || snapshot.source.kind === 'link') && snapshot.scenario.beats !== undefined;
   const isRecordedRun = timeline.spec.recorded !== undefined && branch.parent === null;
-  const planned = isScene || isRecordedRun || timeline.spec.actions.length > timeline.actionsUntil(step).length;
+  const planned =
+    isScene(snapshot) || isRecordedRun || timeline.spec.actions.length > timeline.actionsUntil(step).length;
   if (timeline.steps === step && !planned) {
     const branches = snapshot.branches.map((other) => (other === branch ? { ...branch, timeline: next } : other));
     return { ...snapshot, branches, cursor };
   }
   const name = getBranchName(snapshot.branches.length + 1);
-  // Drop the stops that are placed after a later step, because step numbers from here on mean different events on the
-  // new branch.
-  const beats = isScene ? [] : snapshot.scenario.beats?.filter(({ afterStep = 0 }) => afterStep <= step);
-  return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, beats);
+  return withNewBranch(snapshot, { timeline: next, forkStep: step, name, cursor }, listStopsKept(snapshot, step));
+}
+
+/** A scene that the user is writing does not count: its stops stay while its run is recorded. */
+function isScene({ source, scenario }: UndoSnapshot): boolean {
+  return (source.kind === 'scene' || source.kind === 'link') && scenario.beats !== undefined;
+}
+
+/** Returns the stops that still hold in a run that changes after a step. Later step numbers mean other events there. */
+export function listStopsKept(snapshot: UndoSnapshot, step: number): readonly StopJson[] | undefined {
+  return isScene(snapshot) ? [] : snapshot.scenario.beats?.filter(({ afterStep = 0 }) => afterStep <= step);
 }
 
 /** Returns the branch with the original scene from which the current branch diverged. Null if no scene was modified. */

@@ -37,7 +37,7 @@ const EVENT_SEARCH_LIMIT = { maxUs: 10 * US_PER_SECOND, syncSteps: 200 };
 export const STOP_SEARCH_LIMIT = { maxUs: 60 * US_PER_SECOND, syncSteps: 1_500 };
 const MAX_UNDO_DEPTH = 200;
 /** Seeks up to this many steps run synchronously; longer ones are time-sliced and show progress. */
-const MAX_SYNC_SEEK_STEPS = 2_000;
+export const MAX_SYNC_SEEK_STEPS = 2_000;
 /** Maximum number of steps that a search simulates, however little virtual time they cover. */
 const MAX_SEARCH_STEPS = 50_000;
 
@@ -307,6 +307,21 @@ function redo(): void {
   });
 }
 
+/** Shows another run at the cursor's time, and simulates it as far as the current one. */
+function showEditedRun(
+  timeline: Timeline,
+  apply: typeof restore,
+  toSnapshot: (now: UndoSnapshot, cursor: RunCursor) => UndoSnapshot,
+): void {
+  const now = snapshot();
+  const { atUs } = now.cursor;
+  const endUs = Math.max(atUs, getSnapshotBranch(now).timeline.endUs);
+  timeline.extendTo({ atUs: endUs, maxSteps: MAX_SYNC_SEEK_STEPS });
+  const cursor = clampCursorToRun(timeline, { step: timeline.index.stepAt(atUs), atUs });
+  apply(toSnapshot(now, cursor), { playing: false, selection: null });
+  if (timeline.nextAtUs <= atUs && !timeline.isFull) appStore.playhead.playTo({ step: Infinity, atUs }, 0, atUs);
+}
+
 function editActions() {
   return {
     openScenario: (scenario, source, timeline) => {
@@ -340,15 +355,14 @@ function editActions() {
     repeat: (action, times) => {
       commit(applyActionsAtCursor(snapshot(), [action], texts().branchName, times));
     },
-    openBranch: (timeline, forkStep, name, beats) => {
-      const now = snapshot();
-      const { endUs, steps } = getSnapshotBranch(now).timeline;
-      timeline.extendTo({ atUs: endUs, maxSteps: MAX_SYNC_SEEK_STEPS });
-      const { atUs } = now.cursor;
-      const cursor = clampCursorToRun(timeline, { step: timeline.index.stepAt(atUs), atUs });
-      commit(withNewBranch(now, { timeline, forkStep, name, cursor }, beats), { playing: false, selection: null });
-      if (timeline.nextAtUs <= endUs) appStore.playhead.playTo({ step: steps, atUs });
-    },
+    openBranch: (timeline, forkStep, name, beats) =>
+      showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, beats)),
+    reviseBranch: (timeline, forkStep, name) =>
+      showEditedRun(timeline, restore, (now, cursor) => ({
+        ...now,
+        cursor,
+        branches: now.branches.map((one) => (one.id === now.branchId ? { ...one, timeline, forkStep, name } : one)),
+      })),
     undo,
     redo,
     switchBranch: (id) => {

@@ -184,6 +184,8 @@ export interface AppActions {
    * as the current run. The branch has the same stops unless `beats` is given.
    */
   readonly openBranch: (timeline: Timeline, forkStep: number, name: string, beats?: readonly StopJson[]) => void;
+  /** Replaces the run of the branch that `openBranch` has just opened, within the same undo step. */
+  readonly reviseBranch: (timeline: Timeline, forkStep: number, name: string) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   readonly switchBranch: (id: number) => void;

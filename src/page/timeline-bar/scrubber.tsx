@@ -2,6 +2,7 @@ import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRe
 import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
 import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
+import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
@@ -16,6 +17,8 @@ import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../state/step-buttons.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../state/store.ts';
 import { useText } from '../state/text.ts';
+import { usePins } from './pin-list.ts';
+import { Pins } from './pins.tsx';
 
 /** Vertical layout in px: the total height, the centre of the stop markers and the centre of the term band. */
 const HEIGHT = 44;
@@ -78,13 +81,13 @@ function* locateStops(timeline: Timeline, beats: readonly StopJson[]): Work<Pick
 /**
  * Returns the scrubber's time range in microseconds. It doubles when the run outgrows it, so that marks rarely move.
  */
-function useSpan(timeline: Timeline, plan: SceneProgress | null): number {
+function useSpan(timeline: Timeline, plan: SceneProgress | null, lastPinUs: number): number {
   const run = plan?.run ?? timeline;
   const [widest, setWidest] = useState({ run, span: 0 });
   const last = plan?.stops.at(-1);
   let span = last === undefined ? US_PER_SECOND : Math.round(last.atUs * 1.06) + 10 * US_PER_MS;
   // In a scene, ignore how far the run is simulated, because the search for the next stop runs ahead of the user.
-  const endUs = Math.max(plan?.isLeft === false ? 0 : timeline.endUs, appStore.getState().cursor.atUs);
+  const endUs = Math.max(plan?.isLeft === false ? 0 : timeline.endUs, appStore.getState().cursor.atUs, lastPinUs);
   while (span < endUs) span *= 2;
   if (plan?.isLeft !== false) return span;
   if (widest.run === run && widest.span >= span) return widest.span;
@@ -100,7 +103,8 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   const { timeline, step } = useDisplayedStep();
   // The timeline grows in place, so subscribe to its revision.
   useAppState((state) => (state.playing ? -1 : state.revision));
-  const span = useSpan(timeline, plan);
+  const pins = usePins(plan?.shownUs ?? Infinity);
+  const span = useSpan(timeline, plan, pins.at(-1)?.atUs ?? 0);
   const xOf = (us: number): number => Math.round(Math.min(1, us / span) * width * 10) / 10;
   const move = ({ clientX, currentTarget }: PointerEvent): void => {
     const box = currentTarget.getBoundingClientRect();
@@ -109,9 +113,8 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
   const shownUs = Math.min(span, plan?.shownUs ?? span);
   const broken = timeline.violations.filter(({ atUs }) => atUs <= shownUs);
   const run = plan?.isLeft === false && plan.run.endUs > timeline.endUs ? plan.run : timeline;
-  return (
+  const slider = (
     <div
-      ref={frame}
       className="scrubber"
       role="slider"
       tabIndex={0}
@@ -153,6 +156,12 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
       </svg>
     </div>
   );
+  return (
+    <div ref={frame} className="track">
+      {slider}
+      {pins.length > 0 && <Pins pins={pins} span={span} width={width} />}
+    </div>
+  );
 }
 
 function onKey(event: KeyboardEvent): void {
@@ -188,6 +197,7 @@ const MIN_TERM_WIDTH = 8;
 /** Draws the terms twice: pale for the future, and solid up to the thumb. The thumb is moved through a ref. */
 function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
   const { run, endUs, span, width, xOf } = props;
+  const { cluster } = useText();
   const clip = useId();
   const past = useRef<SVGRectElement>(null);
   const thumb = useRef<SVGGElement>(null);
@@ -226,7 +236,7 @@ function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; 
         {pattern !== null && <rect {...band} fill={pattern} />}
         {band.width > 14 + 8 * String(term).length && (
           <text x={x + 6} y={TERMS_Y + 4.3}>
-            {term}
+            {band.width > 12 + estimateTextWidth(cluster.term(term), 12) ? cluster.term(term) : term}
           </text>
         )}
       </g>

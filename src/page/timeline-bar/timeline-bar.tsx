@@ -7,6 +7,7 @@ import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
+import { formatPlaybackSpeed } from '../state/playback-speed.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../state/step-buttons.ts';
 import { appStore, currentBranch, isEmbedded } from '../state/store.ts';
 import { useText } from '../state/text.ts';
@@ -92,11 +93,3 @@ function Position({ plan }: { readonly plan: SceneProgress | null }) {
     </div>
   );
 }
-
-/** Formats a speed such as `1×` or `1/100×`. */
-export function formatPlaybackSpeed(speed: number): string {
-  return speed >= 1 ? `${speed}×` : `1/${Math.round(1 / speed)}×`;
-}
-
-/** Virtual seconds per real second, slow to fast. */
-export const PLAYBACK_SPEEDS: readonly number[] = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1];

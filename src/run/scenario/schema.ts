@@ -564,6 +564,8 @@ export const scenarioSchema = objectSchema({
       /** The picture shown in place of the logs. The default, none, shows the logs. */
       picture: optionalSchema(enumSchema('none', 'elections', 'vote', 'clocks', 'roles')),
       ...tableFields,
+      /** Whether a scene's scripted actions are pins on the timeline outside the debugger, too. */
+      pins: optionalSchema(booleanSchema),
       /** How much virtual time the space-time diagram shows at first, in ms. */
       spanMs: optionalSchema(millisecondsSchema(1)),
       /** The playback speed, in virtual seconds per real second. */

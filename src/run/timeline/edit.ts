@@ -29,7 +29,7 @@ export function listActionsInRunOrder(timeline: Timeline): PlannedAction[] {
 }
 
 /** Maps each action to the step in which it was applied, or first applied if it repeats. */
-function getFirstStepByAction({ appliedActions }: Timeline): ReadonlyMap<ClusterAction, number> {
+export function getFirstStepByAction({ appliedActions }: Timeline): ReadonlyMap<ClusterAction, number> {
   return new Map(appliedActions.map(({ action, step }) => [action, step] as const).reverse());
 }
 
@@ -39,27 +39,41 @@ export interface EditedRun {
   readonly sharedStep: number;
 }
 
+/** Maps actions of a run to the actions that take their place. An empty list removes the action. */
+export type ActionReplacements = ReadonlyMap<ClusterPlacedAction, readonly ClusterPlacedAction[]>;
+
 /**
- * Returns a copy of the run in which `target` is replaced, or removed if `replacement` is empty. Later actions placed
- * by step number are re-anchored to their original time, because that number means another moment in the new run.
+ * Returns a copy of the run in which some actions are replaced or removed. Later actions placed by step number are
+ * re-anchored to their original time, because that number means another moment in the new run.
  */
-export function replaceActionInRun(
-  timeline: Timeline,
-  target: ClusterPlacedAction,
-  replacement: readonly ClusterPlacedAction[],
-): EditedRun {
-  assert(timeline.spec.actions.includes(target), 'the action must belong to this run');
+export function replaceActionsInRun(timeline: Timeline, replacements: ActionReplacements): EditedRun {
   const stepOf = getFirstStepByAction(timeline);
-  const taken = stepOf.get(target.action);
-  const candidates = replacement.filter(({ off }) => off !== true).map((placed) => getLastSharedStep(timeline, placed));
-  if (target.off !== true) candidates.push(taken === undefined ? getLastSharedStep(timeline, target) : taken - 1);
-  const sharedStep = Math.min(timeline.steps, ...candidates);
+  let sharedStep = timeline.steps;
+  for (const [target, replacement] of replacements) {
+    assert(timeline.spec.actions.includes(target), 'the action must belong to this run');
+    for (const placed of [target, ...replacement].filter(({ off }) => off !== true)) {
+      const taken = placed === target ? stepOf.get(target.action) : undefined;
+      sharedStep = Math.min(sharedStep, taken === undefined ? getLastSharedStep(timeline, placed) : taken - 1);
+    }
+  }
   const actions = timeline.spec.actions.flatMap((placed) => {
-    if (placed === target) return replacement;
     const isShared = (stepOf.get(placed.action) ?? Infinity) <= sharedStep;
-    return [isShared ? placed : anchorToTime(timeline, placed, sharedStep)];
+    return replacements.get(placed) ?? [isShared ? placed : anchorToTime(timeline, placed, sharedStep)];
   });
   return { timeline: timeline.branchWithActionList(sharedStep, actions), sharedStep };
+}
+
+/** Returns the time of an action, or null if it waits for a step or an event that the run has not reached. */
+export function getActionTimeUs({ index }: Timeline, { placed: { place }, step }: PlannedAction): number | null {
+  if ('atUs' in place) return place.atUs;
+  return step === null ? null : index.atUs(step);
+}
+
+/** Returns the action scheduled at another time. A repeating action keeps its duration. */
+export function moveActionTo(placed: ClusterPlacedAction, atUs: number): ClusterPlacedAction {
+  const { place } = placed;
+  if (!('atUs' in place) || place.repeat === undefined) return { ...placed, place: { atUs } };
+  return { ...placed, place: { atUs, repeat: { ...place.repeat, untilUs: place.repeat.untilUs + atUs - place.atUs } } };
 }
 
 /** Returns the last step that is unaffected by an action that has not been applied yet. */

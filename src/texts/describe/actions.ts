@@ -1,13 +1,21 @@
-import { formatOperation } from '../../engine/cluster/command-text.ts';
+import { formatCommandLabel, formatOperation } from '../../engine/cluster/command-text.ts';
 import { type ClusterAction, isClientOrder, isEditOrder, type WireMessage } from '../../engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '../../engine/simulation/types.ts';
+import type { LapsedAction } from '../../run/timeline/lapsed-actions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import type { HostNamer } from '../types.ts';
 import { describeManualEdit } from './edits.ts';
 import { formatPartitionGroups } from './event-context.ts';
-import { describeClockRate, describeServerOrder, formatSwitches, getMessageNoun, getTimerLabel } from './phrases.ts';
+import {
+  describeClockRate,
+  describeServerOrder,
+  formatSwitches,
+  getMessageNoun,
+  getTimerLabel,
+  translateIgnoredReason,
+} from './phrases.ts';
 import { formatDurationMs, formatDurationRange, toTemplateValues } from './template-values.ts';
 
 /**
@@ -37,6 +45,26 @@ export function describeUserAction(
     ...(action.do === 'setClock' && { rate: describeClockRate(action.ratePpm ?? NOMINAL_CLOCK_RATE_PPM, texts) }),
   };
   return fillTemplateUnchecked(texts.actionTexts[action.do], values);
+}
+
+/** Returns a label of a word or two, such as `crash S1` or `x=7`. */
+export function getShortActionLabel(action: ClusterAction, name: HostNamer, { pins }: TextTemplates): string {
+  if (action.do === 'tell' && isClientOrder(action.order))
+    return formatCommandLabel({ kind: 'client', operation: action.order.operation });
+  const host = 'server' in action ? action.server : 'address' in action ? action.address : LEADER_PLACEHOLDER;
+  return host === LEADER_PLACEHOLDER ? pins.labels[action.do] : `${pins.labels[action.do]} ${name(host)}`;
+}
+
+/** Says what an action does in an edited run instead of what it did before. */
+export function describeLapsedAction(
+  { action, message, instead }: LapsedAction,
+  name: HostNamer,
+  texts: TextTemplates,
+): string {
+  const original = describeUserAction(action, name, texts, message ?? undefined);
+  return 'ignored' in instead
+    ? texts.pins.ignored(original, translateIgnoredReason(instead.ignored, texts))
+    : texts.pins.otherMessage(original, describeUserAction(action, name, texts, instead.message));
 }
 
 /** Describes an action that changes a server's disk speed, switches or clock time. Null for all other actions. */

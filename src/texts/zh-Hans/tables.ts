@@ -11,6 +11,7 @@ export * from './inspector.ts';
 export * from './lessons.ts';
 export * from './menus.ts';
 export * from './pictures.ts';
+export * from './pins.ts';
 export * from './questions.ts';
 export * from './rules.ts';
 export * from './scenes.ts';

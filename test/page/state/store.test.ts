@@ -10,7 +10,7 @@ import { appStore, currentBranch, currentTimeline } from '../../../src/page/stat
 import type { Breakpoint } from '../../../src/page/state/types.ts';
 import { parseCondition } from '../../../src/run/query/compile.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { replaceActionInRun } from '../../../src/run/timeline/edit.ts';
+import { replaceActionsInRun } from '../../../src/run/timeline/edit.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { hashInternalState } from '../../engine/cluster/internal-hash.ts';
@@ -52,7 +52,7 @@ describe('branches', () => {
     const before = currentTimeline(state());
     const { atUs } = state().cursor;
     const [crash] = before.spec.actions;
-    const { timeline, sharedStep } = replaceActionInRun(before, crash as ClusterPlacedAction, []);
+    const { timeline, sharedStep } = replaceActionsInRun(before, new Map([[crash as ClusterPlacedAction, []]]));
     state().openBranch(timeline, sharedStep, 'without');
     expect(currentBranch(state())).toMatchObject({ name: 'without', forkStep: 60, parent: 1, timeline });
     expect(state().cursor.atUs).toBe(atUs);

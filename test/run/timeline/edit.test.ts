@@ -3,7 +3,7 @@ import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
-import { listActionsInRunOrder, replaceActionInRun } from '../../../src/run/timeline/edit.ts';
+import { listActionsInRunOrder, replaceActionsInRun } from '../../../src/run/timeline/edit.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { caseCount } from '../../full-suite.ts';
@@ -38,7 +38,10 @@ describe('a run with one action edited', () => {
       expect(taken.length).toBeGreaterThan(5);
       const tried = taken.filter((_, nth) => nth % Math.ceil(taken.length / caseCount(6, 15)) === 0);
       tried.forEach(({ placed, step }, nth) => {
-        const { timeline: next, sharedStep } = replaceActionInRun(timeline, placed, variantsOfAction(placed, nth));
+        const { timeline: next, sharedStep } = replaceActionsInRun(
+          timeline,
+          new Map([[placed, variantsOfAction(placed, nth)]]),
+        );
         expect(sharedStep).toBeLessThan(step ?? 0);
         next.extendTo({ steps: STEPS });
         expectMatchesFreshRun(next);
@@ -50,12 +53,12 @@ describe('a run with one action edited', () => {
     const timeline = runTimeline(SPECS[1] as ClusterSpec, { steps: 700 });
     const [, second] = listActionsInRunOrder(timeline);
     const target = second?.placed as ClusterPlacedAction;
-    const without = replaceActionInRun(timeline, target, [{ ...target, off: true }]).timeline;
+    const without = replaceActionsInRun(timeline, new Map([[target, [{ ...target, off: true }]]])).timeline;
     without.extendTo({ steps: 700 });
     const off = without.spec.actions.find((placed) => placed.off === true) as ClusterPlacedAction;
     expect(listActionsInRunOrder(without).find(({ placed }) => placed === off)?.step).toBeNull();
     const { off: _, ...on } = off;
-    const again = replaceActionInRun(without, off, [on]).timeline;
+    const again = replaceActionsInRun(without, new Map([[off, [on]]])).timeline;
     again.extendTo({ steps: 700 });
     expectMatchesFreshRun(again);
     expect(again.appliedActions.map(({ action }) => action.do)).toContain(target.action.do);
@@ -71,7 +74,7 @@ describe('a run with one action edited', () => {
       { steps: 40 },
     );
     const [crash, restart] = timeline.spec.actions as readonly [ClusterPlacedAction, ClusterPlacedAction];
-    const next = replaceActionInRun(timeline, crash, [{ ...crash, place: { atUs: 15_000 } }]).timeline;
+    const next = replaceActionsInRun(timeline, new Map([[crash, [{ ...crash, place: { atUs: 15_000 } }]]])).timeline;
     expect(scheduledActionToJson(next.spec.actions[1] as ClusterPlacedAction).at).toBe(
       (timeline.index.atUs(12) + 1) / 1000,
     );

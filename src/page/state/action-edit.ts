@@ -1,0 +1,67 @@
+import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
+import { type ActionReplacements, replaceActionsInRun } from '../../run/timeline/edit.ts';
+import { findLapsedActions } from '../../run/timeline/lapsed-actions.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { runWork } from '../../runner/run-work.ts';
+import { getMessages } from '../../texts/index.ts';
+import { listStopsKept } from './branching.ts';
+import { appStore, currentBranch, currentTimeline } from './store.ts';
+import { getHostNamer } from './text.ts';
+
+/** The notice names this many lapsed actions. The list of actions marks all of them. */
+const MAX_NAMED_LAPSES = 3;
+
+/**
+ * An edit of the current run's actions that may be revised many times, as while a pin is dragged. All revisions start
+ * from the same original run, and together they make one what-if and one undo step.
+ */
+export class ActionEdit {
+  readonly original: Timeline = currentTimeline(appStore.getState());
+  private shown: Timeline = this.original;
+
+  /** False once the page shows a run that this edit did not produce, for example after an undo. */
+  get isCurrent(): boolean {
+    return currentTimeline(appStore.getState()) === this.shown;
+  }
+
+  /** Replays the original run with these replacements, and shows the result at the same time as before. */
+  apply(replacements: ActionReplacements, name: string): void {
+    const state = appStore.getState();
+    const { timeline, sharedStep } = replaceActionsInRun(this.original, replacements);
+    if (this.shown === this.original) state.openBranch(timeline, sharedStep, name, listStopsKept(state, sharedStep));
+    else state.reviseBranch(timeline, sharedStep, name);
+    this.shown = timeline;
+  }
+
+  /** Returns to the original run, leaving neither a what-if nor anything to redo. */
+  cancel(): void {
+    if (this.shown === this.original || !this.isCurrent) return;
+    appStore.getState().undo();
+    appStore.setState(({ redoStack }) => ({ redoStack: redoStack.slice(0, -1) }));
+    this.shown = this.original;
+  }
+
+  /** Tells the user which of the other actions do not do what they did in the original run. */
+  async reportLapses(): Promise<void> {
+    const { original, shown } = this;
+    if (shown === original) return;
+    const lapsed = await runWork(findLapsedActions(original, shown, currentBranch(appStore.getState()).forkStep));
+    const state = appStore.getState();
+    if (lapsed === undefined || lapsed.length === 0 || currentTimeline(state) !== shown) return;
+    const text = getMessages(state.language);
+    const named = lapsed.slice(0, MAX_NAMED_LAPSES).map((one) => text.lapsedText(one, getHostNamer(state.scenario)));
+    state.setNotice({ kind: 'info', text: [text.pins.lapsed(lapsed.length), ...named].join(text.betweenSentences) });
+  }
+}
+
+/** Replaces or removes actions of the current run in a new what-if. */
+export function editActions(replacements: ActionReplacements, name: string): void {
+  const edit = new ActionEdit();
+  edit.apply(replacements, name);
+  void edit.reportLapses();
+}
+
+/** Later actions refer to a server that has joined, so its start can be neither moved nor removed. */
+export function isEditable({ action }: ClusterPlacedAction): boolean {
+  return action.do !== 'join';
+}

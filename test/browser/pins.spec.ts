@@ -1,0 +1,51 @@
+import type { Page } from '@playwright/test';
+import { expect, test } from './fixture.ts';
+import { createMomentLink, defaultScenarioWith } from './moments.ts';
+import { getCursorPosition, getStateHash, openMoment } from './raftlight.ts';
+
+const withCrashAt = (at: number) => defaultScenarioWith([{ at, do: 'crash', server: 'S1' }]);
+
+/** Presses the crash pin and moves it, without letting go. Returns the time that the pin then shows. */
+async function dragCrash(page: Page, byPx: number): Promise<number> {
+  const pin = page.getByRole('slider', { name: 'crash S1' });
+  await pin.hover();
+  const box = await pin.boundingBox();
+  if (box === null) throw new Error('the pin is not visible');
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width / 2 + byPx, box.y + box.height / 2, { steps: 8 });
+  return Number(await pin.getAttribute('aria-valuenow'));
+}
+
+test('dragging a pin replays the run under the pointer, as one undo step', async ({ page }) => {
+  const moment = await createMomentLink(withCrashAt(300), 900);
+  await openMoment(page, moment);
+  const atMs = await dragCrash(page, 200);
+  expect(atMs).toBeGreaterThan(400);
+  const moved = await createMomentLink(withCrashAt(atMs), 900);
+  await expect.poll(() => getStateHash(page)).toBe(moved.stateHash);
+  await page.mouse.up();
+  expect((await getCursorPosition(page)).branch).toBe(2);
+  await page.keyboard.press('Control+z');
+  await expect.poll(() => getStateHash(page)).toBe(moment.stateHash);
+});
+
+test('Escape cancels a drag', async ({ page }) => {
+  const moment = await createMomentLink(withCrashAt(300), 900);
+  await openMoment(page, moment);
+  await dragCrash(page, 200);
+  await page.keyboard.press('Escape');
+  await page.mouse.up();
+  await expect.poll(() => getStateHash(page)).toBe(moment.stateHash);
+  expect((await getCursorPosition(page)).branch).toBe(1);
+});
+
+test('a long run is replayed on release', async ({ page }) => {
+  const moment = await createMomentLink(withCrashAt(300), 60_000);
+  await openMoment(page, moment);
+  const atMs = await dragCrash(page, 100);
+  await expect(page.getByText(/replayed when you let go/)).toBeVisible();
+  expect(await getStateHash(page)).toBe(moment.stateHash);
+  await page.mouse.up();
+  const moved = await createMomentLink(withCrashAt(atMs), 60_000);
+  await expect.poll(() => getStateHash(page)).toBe(moved.stateHash);
+});
