@@ -5,7 +5,7 @@ import type { Violation } from '../../engine/safety/invariants.ts';
 import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { getChoiceText, isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
-import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
+import { detectStallAt, getLeadershipStatus, type LeadershipStatus } from '../../run/why-not/stall.ts';
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -23,6 +23,7 @@ import { currentTimeline, isPresentationMode } from '../state/store.ts';
 import { useHostNamer, useSceneTextLocalizer, useText } from '../state/text.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppState, AppStore } from '../state/types.ts';
+import { describeLeaderActivity } from './activity.ts';
 
 /** Everything needed to build UI text: the message table, a localizer for scene texts, and host names. */
 export interface TextContext {
@@ -178,11 +179,33 @@ function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): 
     return { ...whatIf, main: truth, below: playing || isUserAction ? '' : event() };
   }
   const waiting = describeStall({ timeline, step }, texts);
-  if (playing) return { kind: 'state', above: waiting, main: truth };
+  const isBetweenEvents = state.cursor.atUs > timeline.index.atUs(step);
+  if (playing || (state.firstVisit && isBetweenEvents))
+    return { kind: 'state', above: waiting, ...describeState(state, leadership, texts) };
   const ahead = timeline.spec.actions.length - timeline.actionsUntil(step).length;
   const isInTrouble = leadership.cause !== null || leadership.leaders.some(({ state }) => state !== 'followed');
   const above = `${waiting} ${isInTrouble && step > 0 ? truth : ''}`.trim();
   return { kind: 'event', above, main: event(), below: ahead > 0 ? text.narration.ahead(ahead) : '' };
+}
+
+/** Above this speed, a command is committed before a sentence about it can be read. */
+const MAX_NARRATED_SPEED = 0.02;
+
+/** Says what the leader is doing, with any stale leaders and candidates below, or else why no leader works. */
+function describeState(
+  state: AppState,
+  leadership: LeadershipStatus,
+  { text, name }: TextContext,
+): Pick<HeadlineContent, 'main' | 'below'> {
+  const activity =
+    state.playing && state.speed > MAX_NARRATED_SPEED
+      ? null
+      : describeLeaderActivity(getWorldAtCursor(state), leadership, text.narration, name);
+  if (activity === null) return { main: text.leadershipText(leadership, name) };
+  const leaders = leadership.leaders.slice(1);
+  if (leaders.length > 0) return { main: activity, below: text.leadershipText({ ...leadership, leaders }, name) };
+  const { candidates } = leadership;
+  return { main: activity, below: candidates.length === 0 ? '' : text.narration.candidates(candidates.map(name)) };
 }
 
 /** The headline names only this many of the user's most recent changes. */

@@ -1,5 +1,5 @@
 import './headline.css';
-import { useDeferredValue, useEffect } from 'react';
+import { useDeferredValue, useEffect, useState } from 'react';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
@@ -16,13 +16,13 @@ import { useTools } from '../state/tool.ts';
 import type { AppStore, Selection } from '../state/types.ts';
 import {
   buildHeadline,
-  describeStep,
   formatGuess,
   type HeadlineContent,
   type TextContext,
   toCorrectGuess,
   useTextContext,
 } from './headline-content.ts';
+import { Sentence } from './sentence.tsx';
 
 /** Number of characters that fill two lines in the large font. */
 const MAX_MAIN_TEXT_LENGTH = 118;
@@ -54,14 +54,18 @@ export function Headline() {
       <section ref={box} className="headline" data-kind={kind} aria-label={texts.text.narration.region}>
         {tag + above !== '' && (
           <p className="headline-above">
-            {tag !== '' && <b>{tag}</b>} {above}
+            {tag !== '' && <b>{tag}</b>} <Sentence>{above}</Sentence>
           </p>
         )}
         <h2 className={countDisplayColumns(large) > MAX_MAIN_TEXT_LENGTH ? 'headline-main long' : 'headline-main'}>
           {kind === 'broken' && <ViolationIcon size={24} />}
-          {large}
+          <Sentence>{large}</Sentence>
         </h2>
-        {small + below !== '' && <p className="headline-below">{`${small} ${below}`}</p>}
+        {small + below !== '' && (
+          <p className="headline-below">
+            <Sentence>{`${small} ${below}`}</Sentence>
+          </p>
+        )}
         {paced.timeline.violations.length > 0 && <ToolSlot at="sentence" {...paced} />}
       </section>
       <LiveRegion content={content} />
@@ -92,7 +96,7 @@ function toSelection(light: NonNullable<FocusJson['light']>): Selection {
 }
 
 /**
- * Announces the headline and its answer options to screen readers, or an occasional event during playback. Starts
+ * Announces the headline and its answer options to screen readers; during playback only every few seconds. Starts
  * empty, because screen readers announce only changes.
  */
 function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly content: HeadlineContent }) {
@@ -101,10 +105,12 @@ function LiveRegion({ content: { kind, tag, above, main, below } }: { readonly c
   const playing = useAppState((state) => state.playing);
   const answers = useAppState((state) => describeAnswers(state, texts));
   const parts = kind === 'answer' ? [tag, answers, main] : [tag, above, main, below, answers];
-  const spoken = playing ? describeStep(slow, texts.text, texts.name) : parts.filter(Boolean).join(' ');
+  const current = parts.filter(Boolean).join(' ');
+  const [announced, setAnnounced] = useState({ slow, text: current });
+  if (announced.slow !== slow || (!playing && announced.text !== current)) setAnnounced({ slow, text: current });
   return (
     <p className="visually-hidden" role={kind === 'broken' ? 'alert' : 'status'} aria-atomic="true">
-      {useDeferredValue(spoken, '')}
+      {useDeferredValue(announced.text, '')}
     </p>
   );
 }

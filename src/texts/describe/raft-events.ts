@@ -36,7 +36,7 @@ export const raftEventDescribers = {
   CommitDecided: ({ from, to, decision }, { texts }) => {
     if (from === to) return chooseEventText('notCommitted', { index: Number(decision.values['index']) });
     if (to < from) return chooseEventText('commitTakenBack', { from, to });
-    const values = { indexes: formatIndexRange(from + 1, to, texts), count: to - from };
+    const values = { indexes: formatIndexRange(from + 1, to, texts), count: to - from, to };
     return chooseEventText(decision.rule === 'commitRule' ? 'committed' : 'commitLearnt', values);
   },
   Applied: ({ index, command, result }, context) => {

@@ -95,7 +95,7 @@ export const eventSentences = {
   EntriesDurable: 'A write up to index {lastIndex} has ended. {who} keeps these entries even if it crashes.',
   EntriesAppended: '{who} appends {count} {count:entry|entries} to its log, at {indexes}.',
   notCommitted: 'A majority stores index {index}, but {who} may not commit it yet.',
-  committed: '{who} commits {indexes}, because a majority of the servers stores {count:it|them}.',
+  committed: '{who} commits {indexes}: index {to} is from {who}’s own term, and a majority stores it.',
   commitLearnt: '{who} learns from the leader that {indexes} {count:is|are} committed.',
   MatchAdvanced: '{who} now knows that {follower} stores the same log up to index {to}.',
   MatchKept: '{follower}’s answer says nothing new. {who} knew that it stores the same log up to index {to}.',

@@ -54,8 +54,16 @@ export const narration = {
     help: 'What helps?',
   },
   leads: (server: string, term: number) => `${server} leads term ${term}.`,
+  /** What a leader is doing while a majority follows it. */
+  activity: {
+    idle: (leader: string, term: number) => `${leader} leads term ${term}, and sends heartbeats to the others.`,
+    copies: (leader: string, what: string) => `${leader} leads, and copies ${what} to the others with AppendEntries.`,
+    entries: (count: number) => `${count} entries`,
+    commits: (leader: string, entry: string, stored: number, voters: number) =>
+      `${leader} commits ${entry}: it is from ${leader}’s term, and ${stored} of ${voters} servers store it.`,
+  },
   candidates: (servers: readonly string[]) =>
-    `${listed(servers)} ${fillTemplate('{count:asks|ask}', { count: servers.length })} for votes.`,
+    `${listed(servers)} ${fillTemplate('{count:asks|ask}', { count: servers.length })} for votes with RequestVote.`,
   event: (step: number) => `Event ${step}`,
   goThere: 'Show why',
 };

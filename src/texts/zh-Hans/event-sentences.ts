@@ -85,7 +85,7 @@ export const eventSentences = {
   EntriesDurable: '到索引 {lastIndex} 的写入已完成。即使 {who} 崩溃，这些条目仍在。',
   EntriesAppended: '{who} 在日志的{indexes}追加 {count} 个条目。',
   notCommitted: '多数派存有索引 {index}，但 {who} 还不能提交它。',
-  committed: '{who} 提交{indexes}，因为多数派存有它。',
+  committed: '{who} 提交{indexes}：索引 {to} 来自 {who} 自己的任期，而且多数派存有它。',
   commitLearnt: '{who} 从领导者得知{indexes}已提交。',
   MatchAdvanced: '{who} 现在知道 {follower} 存有相同的日志，到索引 {to} 为止。',
   MatchKept: '{follower} 的应答没有新内容。{who} 已知道它存有相同的日志，到索引 {to} 为止。',

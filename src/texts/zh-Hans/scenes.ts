@@ -49,7 +49,14 @@ export const narration: Messages['narration'] = {
     help: '怎样解决？',
   },
   leads: (server, term) => `${server} 是任期 ${term} 的领导者。`,
-  candidates: (servers) => `${servers.join('、')} 正在请求投票。`,
+  activity: {
+    idle: (leader, term) => `${leader} 是任期 ${term} 的领导者，正在向其他服务器发送心跳。`,
+    copies: (leader, what) => `${leader} 是领导者，正在用 AppendEntries 把 ${what} 复制给其他服务器。`,
+    entries: (count) => `${count} 个条目`,
+    commits: (leader, entry, stored, voters) =>
+      `${leader} 提交 ${entry}：它来自 ${leader} 的任期，而且 ${voters} 台服务器中有 ${stored} 台存有它。`,
+  },
+  candidates: (servers) => `${servers.join('、')} 正在用 RequestVote 请求投票。`,
   event: (step) => `事件 ${step}`,
   goThere: '查看原因',
 };

@@ -19,7 +19,9 @@ it('shows the leader during playback, when events pass too fast to read', () => 
   render(<LivePicture />);
   seekToMs(300);
   act(() => app().play());
-  expect(screen.getByRole('heading', { name: 'S1 leads term 1 and reaches a majority.' })).toBeInTheDocument();
+  expect(
+    screen.getByRole('heading', { name: 'S1 leads term 1, and sends heartbeats to the others.' }),
+  ).toBeInTheDocument();
 });
 
 it('does not call every server a follower where a run starts with a leader', () => {

@@ -1,0 +1,50 @@
+import './sentence.css';
+import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
+import { listMentions, type Mention, splitMentions } from '../../picture/layout/mentions.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
+import { isCommitmentHidden } from '../state/focus.ts';
+import { useAppState } from '../state/hooks.ts';
+import { appStore } from '../state/store.ts';
+import { useHostNamer } from '../state/text.ts';
+import type { Selection } from '../state/types.ts';
+
+/**
+ * A text in which servers and entries look as they do in the picture. They are plain spans, so screen readers and the
+ * clipboard get ordinary words.
+ */
+export function Sentence({ children }: { readonly children: string }) {
+  const { world } = useDisplayedStep('picture');
+  const mentions = listMentions(world, useHostNamer(), useAppState(isCommitmentHidden));
+  const { setHover } = appStore.getState();
+  return splitMentions(children, mentions).map((part, position) =>
+    typeof part === 'string' ? (
+      part
+    ) : (
+      <span
+        // biome-ignore lint/suspicious/noArrayIndexKey: a sentence can name the same thing twice.
+        key={position}
+        className={`mention mention-${part.kind}`}
+        data-look={part.look}
+        style={getTermCssVariables(part.term)}
+        ref={clearHoverOnRemoval}
+        onPointerEnter={() => setHover(toSelection(part))}
+        onPointerLeave={() => setHover(null)}
+      >
+        {part.text}
+      </span>
+    ),
+  );
+}
+
+function toSelection(mention: Mention): Selection {
+  return mention.kind === 'server'
+    ? { kind: 'server', id: mention.id }
+    : { kind: 'entry', index: mention.index, term: mention.term };
+}
+
+/** An element that disappears under the pointer gets no `pointerleave`. */
+function clearHoverOnRemoval(element: HTMLElement): () => void {
+  return () => {
+    if (element.matches(':hover')) appStore.getState().setHover(null);
+  };
+}

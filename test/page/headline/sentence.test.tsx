@@ -1,0 +1,47 @@
+import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { Headline } from '../../../src/page/headline/headline.tsx';
+import { Sentence } from '../../../src/page/headline/sentence.tsx';
+import { app, openDefaultRun, seekToMs } from '../page.tsx';
+
+const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' }] as const;
+const looks = () =>
+  [...document.querySelectorAll<HTMLElement>('.mention')].map((one) => `${one.textContent} ${one.dataset['look']}`);
+
+it('draws servers and entries as they are at the cursor, and leaves the words as they were', () => {
+  const text = 'S1 sends x=7 to S2, not x=77 or S12. S1’s entry is x=7.';
+  openDefaultRun({ actions }, 215);
+  const { container } = render(<Sentence>{text}</Sentence>);
+  expect(container.textContent).toBe(text);
+  expect(looks()).toEqual(['S1 leader', 'x=7 uncommitted', 'S2 follower', 'x=7 uncommitted']);
+  seekToMs(300);
+  expect(looks()).toContain('x=7 committed');
+});
+
+it('finds names in Chinese, which has no spaces around them', () => {
+  openDefaultRun({ actions }, 215);
+  render(<Sentence>服务器S1复制x=7。</Sentence>);
+  expect(looks()).toEqual(['S1 leader', 'x=7 uncommitted']);
+});
+
+it('highlights what the pointer is on', async () => {
+  openDefaultRun({ actions }, 215);
+  render(<Sentence>S2 waits for x=7.</Sentence>);
+  await userEvent.hover(screen.getByText('S2'));
+  expect(app().hover).toEqual({ kind: 'server', id: 2 });
+  await userEvent.hover(screen.getByText('x=7'));
+  expect(app().hover).toMatchObject({ kind: 'entry', term: 1 });
+});
+
+it.each([
+  [190, 'S1 leads term 1, and sends heartbeats to the others.'],
+  [215, 'S1 leads, and copies x=7 to the others with AppendEntries.'],
+  [246, 'S1 commits x=7: it is from S1’s term, and 5 of 5 servers store it.'],
+])('during playback at %i ms, says and announces what the leader does', (atMs, sentence) => {
+  openDefaultRun({ actions }, atMs);
+  act(() => app().play());
+  render(<Headline />);
+  expect(screen.getByRole('heading')).toHaveTextContent(sentence);
+  expect(screen.getByRole('status')).toHaveTextContent(sentence);
+});
