@@ -4,7 +4,7 @@ import { defineConfig } from 'vite';
 import manifest from './package.json' with { type: 'json' };
 import { scenes } from './scripts/lib/scenes.mjs';
 import { BUILD_TARGET } from './scripts/vite/browsers.ts';
-import { inlineFirstSentencePlugin, precomputedStatePlugin } from './scripts/vite/first-moment.ts';
+import { firstFramePlugin } from './scripts/vite/first-frame.ts';
 import { linkPreviewPlugin } from './scripts/vite/hosting.ts';
 import { notFoundPagePlugin, notLoadedNoticePlugin } from './scripts/vite/html-texts.ts';
 import { scenarioSchemaPlugin } from './scripts/vite/json-schema.ts';
@@ -48,29 +48,32 @@ function chunkFolder(moduleId: string): string {
 }
 
 /**
- * The chunks in load order. The first render does not wait for the engine, which loads meanwhile and handles the first
- * click. Next comes everything that links and keyboard shortcuts need, and then the panels.
+ * The chunks in load order: the engine and the picture, which a first visit needs; then everything that links, menus
+ * and keyboard shortcuts need; then the panels.
  */
 const served = {
   chunkFileNames: ({ facadeModuleId }: { readonly facadeModuleId?: string | null }): string =>
     `${chunkFolder(facadeModuleId ?? '')}/[name]-[hash].js`,
   codeSplitting: {
     groups: [
-      chunkGroup('first', 5, 'page/main.tsx'),
-      chunkGroup('engine', 4, 'page/state/whole-engine.ts', 'page/shell/first-steps.tsx'),
+      chunkGroup(
+        'first',
+        3,
+        'page/main.tsx',
+        'page/cluster/cluster-annotations.tsx',
+        'page/cluster/dragging.tsx',
+        'page/logs/logs-view.tsx',
+      ),
       chunkGroup(
         'desk',
-        3,
-        ...[
-          'start/deferred.ts',
-          'shell/live-picture.tsx',
-          'shell/not-raft.tsx',
-          'menus/context-menu.tsx',
-          'dialogs/dialogs.tsx',
-        ].map((file) => `page/${file}`),
-        ...['tools/list.ts', 'page/cluster/dragging.tsx', 'page/gestures/zoom.ts', 'page/logs/logs-view.tsx'],
+        2,
+        'page/start/deferred.ts',
+        'page/shell/not-raft.tsx',
+        'page/menus/context-menu.tsx',
+        'page/dialogs/dialogs.tsx',
+        'page/gestures/zoom.ts',
+        'tools/list.ts',
       ),
-      chunkGroup('words', 2, 'texts/en/index.ts'),
       chunkGroup(
         'panels',
         1,
@@ -89,14 +92,13 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     react(),
     scenes(),
-    precomputedStatePlugin(),
     notLoadedNoticePlugin(),
     linkPreviewPlugin(process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage),
     ...(mode === 'single'
       ? [singleFilePlugin()]
       : [
           contentSecurityPolicy(),
-          inlineFirstSentencePlugin(),
+          firstFramePlugin(() => [react(), scenes()]),
           notFoundPagePlugin(),
           scenarioSchemaPlugin(),
           offlinePlugin(),
@@ -104,9 +106,15 @@ export default defineConfig(({ mode }) => ({
   ],
   build: {
     target: BUILD_TARGET,
-    chunkSizeWarningLimit: 600, // the Chinese texts take three bytes per character, and load only when selected
+    chunkSizeWarningLimit: 1300, // the first chunk has React, the engine, the picture and the English texts
     manifest: true, // read by scripts/more/page-size.mjs
-    rolldownOptions: { output: mode === 'single' ? { codeSplitting: false } : served },
+    rolldownOptions: {
+      output: mode === 'single' ? { codeSplitting: false } : served,
+      // The import of a language's texts by its name also matches English, which is imported statically.
+      onLog: (level, log, report) => {
+        if (log.code !== 'INEFFECTIVE_DYNAMIC_IMPORT' || !log.message.includes('texts/en/index.ts')) report(level, log);
+      },
+    },
   },
   // In a frame with an opaque origin, every request of the page is cross-origin (docs/embedding.md).
   preview: { cors: { origin: '*' } },

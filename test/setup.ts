@@ -1,12 +1,10 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
-import { afterEach, beforeAll, beforeEach, vi } from 'vitest';
-import { appStore } from '../src/page/state/store.ts';
-import { loadMessages } from '../src/texts/index.ts';
-import '../src/page/state/whole-engine.ts';
+import { afterEach, beforeEach, vi } from 'vitest';
 import { closeDialog } from '../src/page/state/open-dialog.ts';
 import { closeMenu } from '../src/page/state/open-menu.ts';
 import { closeRoute } from '../src/page/state/route.ts';
+import { appStore } from '../src/page/state/store.ts';
 import { registerTools } from '../src/page/state/tool.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
@@ -14,9 +12,6 @@ registerTools(TOOLS);
 
 // A generous timeout, because a panel loads when it is first shown and the machine may be busy.
 configure({ asyncUtilTimeout: 60_000 });
-
-// Tests use lazily loaded panels, whose texts must be available.
-beforeAll(() => loadMessages('en'));
 
 // With reduced motion, a step completes immediately.
 beforeEach(() => {

@@ -67,19 +67,22 @@ function waitUntilRendered(selector) {
 }
 
 /**
- * Runs in the page: records when each element appears. Also logs the position of S3, because Playwright's locators
- * would add load to the throttled page.
+ * Runs in the page: records when the static frame shows, when the app has taken over, and when the crash is drawn. Also
+ * logs the position of the first bet, because Playwright's locators would add load to the throttled page.
  */
 function watchFirstVisit(whenShown) {
-  const moments = ['.first-hint', '[data-server="3"]', '.first-hint small'].map((selector) => whenShown(selector));
+  const bet = 'body:not(:has(#first-frame)) .first-steps button';
+  const moments = ['#first-frame svg', bet, '[data-server="1"][aria-label*="crashed"]'].map((selector) =>
+    whenShown(selector),
+  );
   void moments[1].then(() => {
-    const { x, y, width, height } = document.querySelector('[data-server="3"]').getBoundingClientRect();
+    const { x, y, width, height } = document.querySelector(bet).getBoundingClientRect();
     console.log(JSON.stringify([x + width / 2, y + height / 2]));
   });
   return Promise.all(moments);
 }
 
-/** Simulates a first visit in which the user clicks S3 as soon as it is visible. */
+/** Simulates a first visit in which the user places a bet as soon as its button works. */
 async function firstVisit() {
   const page = await newPage(1366, 768);
   await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
@@ -88,20 +91,20 @@ async function firstVisit() {
   const aim = page.waitForEvent('console');
   await page.goto(host.url, { waitUntil: 'commit' });
   await page.mouse.click(...JSON.parse((await aim).text()));
-  const [sentence, picture, answered] = await page.evaluate(() => window.times);
+  const [frame, picture, answered] = await page.evaluate(() => window.times);
   const bytes = host.sent.reduce((sum, file) => sum + file.bytes, 0);
   const files = host.sent.length;
   if (process.env.FILES) console.log(host.sent.map((file) => `${file.name} ${file.bytes}`).join('\n'));
   await page.close();
-  return { sentence, picture, answered, bytes, files };
+  return { frame, picture, answered, bytes, files };
 }
 
 async function start() {
   const visits = [];
   for (let nth = 0; nth < 5; nth++) visits.push(await firstVisit());
   const middle = (name) => Math.round(median(visits.map((visit) => visit[name])));
-  printRow('the first sentence shows after', `${middle('sentence')} ms`);
-  printRow('the cluster can be clicked after', `${middle('picture')} ms`);
+  printRow('the first frame shows after', `${middle('frame')} ms`);
+  printRow('the controls work after', `${middle('picture')} ms`);
   printRow('the first click is answered after', `${middle('answered')} ms`);
   printRow('until then arrive', `${Math.round(middle('bytes') / 1000)} kB in ${middle('files')} files`);
 }

@@ -9,12 +9,12 @@ export function readHtmlTexts(language: Language): typeof english {
   return JSON.parse(readFileSync(file, 'utf8')) as typeof english;
 }
 
-/** Returns an ES5 expression that does what `matchLanguageTag` does to the expression `tag`, and defaults to English. */
-export function buildLanguageMatcher(tag: string): string {
+/** Returns an ES5 expression that does what `matchLanguageTag` does to the expression `tag`, or else gives `fallback`. */
+export function buildLanguageMatcher(tag: string, fallback: Language | null = 'en'): string {
   const byPrimarySubtag = Object.fromEntries(
     listLanguages().map((language) => [language.replace(/-.*/, ''), language]),
   );
-  return `(${JSON.stringify(byPrimarySubtag)}[(${tag}).toLowerCase().split('-')[0]] || 'en')`;
+  return `(${JSON.stringify(byPrimarySubtag)}[(${tag}).toLowerCase().split('-')[0]] || ${JSON.stringify(fallback)})`;
 }
 
 /** Replaces the comment `<!-- name -->` with a paragraph in each language. */

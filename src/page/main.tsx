@@ -1,18 +1,19 @@
 import './styles/index.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { loadInitialMessages, loadMessages } from '../texts/index.ts';
+import { loadMessages } from '../texts/index.ts';
+import { openFirstVisitRun } from './first-visit/first-run.ts';
 import { ErrorBoundary } from './shared/error-boundary.tsx';
 import { preloadAll } from './shared/lazy-component.ts';
 import { AppShell } from './shell/shell.tsx';
-import { handOverToEngine, startFirstVisitRun, waitForFirstClickWindow } from './start/first-visit.ts';
+import { removeFirstFrame, waitForCompletePicture } from './start/first-frame.ts';
 import { startFrameLoop } from './start/frame-loop.ts';
 import { applyPreferencesToDocument, retryFailedStylesheets } from './start/theme.ts';
-import { deferLowPriorityLoads, loadWithRetry } from './state/resource-loading.ts';
+import { loadWithRetry } from './state/resource-loading.ts';
+import { parseRouteHash, routeStore } from './state/route.ts';
+import { isOpeningLinkStore } from './state/startup.ts';
 import { appStore, isEmbedded } from './state/store.ts';
 import { registerTools } from './state/tool.ts';
-
-const LINK_RENDER_TIMEOUT_MS = 500;
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
@@ -20,20 +21,22 @@ applyPreferencesToDocument();
 retryFailedStylesheets();
 startFrameLoop();
 
+function startFirstVisit(): void {
+  openFirstVisitRun();
+  appStore.getState().play();
+}
+
 /**
- * Loads what the first render does not need: the engine, tools, shortcuts, link and file handling, and the console API.
+ * Loads what the first render does not need: the tools, shortcuts, link and file handling, and the console API.
+ * `hash` is the URL's hash at the time of that render.
  */
-async function loadDeferredModules(isStarted: boolean): Promise<void> {
+async function loadDeferredModules(isHome: boolean, hash: string): Promise<void> {
   // Read from the URL, because a link that fails to open loses its view settings and the host page must still be told.
   const isFrame = location.hash.includes('m=embed');
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
-  const { hash } = location;
-  const hasEngine = handOverToEngine();
-  if (isStarted) deferLowPriorityLoads(waitForFirstClickWindow(hasEngine));
   const [deferred, { TOOLS }] = await Promise.all([
     loadWithRetry('rest', () => import('./start/deferred.ts')),
     loadWithRetry('rest', () => import('../tools/list.ts')),
-    hasEngine,
   ]);
   registerTools(TOOLS);
   deferred.installKeyboardShortcuts();
@@ -41,19 +44,11 @@ async function loadDeferredModules(isStarted: boolean): Promise<void> {
   deferred.installConsoleApi();
   deferred.reportFailedLoads();
   deferred.syncPreferencesAcrossTabs();
-  await deferred.startUrlSync(() => startFirstVisitRun(), isStarted && location.hash === hash);
+  // Nothing has listened to the history so far, so catch up on a navigation in the meantime.
+  if (location.hash !== hash) routeStore.setState(parseRouteHash(location.hash), true);
+  await deferred.startUrlSync(startFirstVisit, isHome && location.hash === hash);
   if (isFrame || isEmbedded(appStore.getState())) deferred.listenToEmbeddingPage();
   else void preloadAll().then(deferred.registerServiceWorker);
-}
-
-function render(container: HTMLElement): void {
-  createRoot(container).render(
-    <StrictMode>
-      <ErrorBoundary>
-        <AppShell />
-      </ErrorBoundary>
-    </StrictMode>,
-  );
 }
 
 /** Shows the page in English until the chosen language has loaded, so that a failed download does not block it. */
@@ -65,13 +60,22 @@ function fallBackToEnglish(): void {
 
 /** Must not be awaited at the top level: the language chunks import this module, which would deadlock. */
 async function start(container: HTMLElement): Promise<void> {
-  await loadInitialMessages(appStore.getState().language).catch(fallBackToEnglish);
-  const isHome = ['', '#', '#/'].includes(location.hash) && history.state === null;
-  if (isHome) startFirstVisitRun();
-  const rest = loadDeferredModules(isHome);
-  // For a deep link, wait briefly for its run to load, so that the default run does not flash first.
-  if (!isHome) await Promise.race([rest, new Promise((resolve) => setTimeout(resolve, LINK_RENDER_TIMEOUT_MS))]);
-  render(container);
+  await loadMessages(appStore.getState().language).catch(fallBackToEnglish);
+  const { hash } = location;
+  const isHome = ['', '#', '#/'].includes(hash) && history.state === null;
+  routeStore.setState(parseRouteHash(hash), true);
+  if (isHome) startFirstVisit();
+  else isOpeningLinkStore.setState(true);
+  createRoot(container).render(
+    <StrictMode>
+      <ErrorBoundary>
+        <AppShell />
+      </ErrorBoundary>
+    </StrictMode>,
+  );
+  if (isHome) await waitForCompletePicture(container);
+  removeFirstFrame();
+  await loadDeferredModules(isHome, hash);
 }
 
 void start(root);

@@ -324,14 +324,14 @@ test('a page that fails to load shows an error, and works after a reload', async
   await expect(page.locator(titled('Split vote'))).toBeVisible();
 });
 
-test('a click made before the engine has loaded is applied once it loads', async ({ page }) => {
+test('a first visit can be acted on while the rest of the page fails to load', async ({ page }) => {
   const release = await blockFiles(page, /assets\/(?!index|first|rolldown)/);
   await page.goto('./');
-  await expect(page.getByText(en.missing.things.simulator)).toBeVisible();
-  await page.locator('[data-server="1"]').click();
-  await release();
-  await page.getByRole('button', { name: en.missing.tryNow }).click();
+  await expect(page.getByText(en.missing.things.rest)).toBeVisible();
+  await page.getByRole('button', { name: en.actionBar.crash('S1') }).click();
   await expect(page.locator('.cluster-drawing [data-server="1"][aria-label*="crashed"]')).toBeVisible();
+  await release();
+  await page.getByRole('button', { name: en.missing.tryNow }).first().click();
   await expectFullyLoaded(page.mainFrame());
 });
 
@@ -340,8 +340,7 @@ test('a user action supersedes a link that fails to load, which stays one histor
   await page.goto('./#/scene/lease');
   const told = page.getByText(en.missing.things.link);
   await expect(told).toBeVisible();
-  await page.locator('[data-server="1"]').click();
-  await page.getByRole('button', { name: en.transport.pause }).click();
+  await page.getByRole('button', { name: en.actionBar.waitsForLeader }).click();
   await expect.poll(() => page.url()).toContain('#/run/');
   await expect(told).toBeHidden();
   await release();
@@ -383,10 +382,10 @@ for (const isFramed of [false, true]) {
       await expectSame();
     });
     if (isFramed) return;
-    await test.step('the engine fails to load too', async () => {
-      const release = await blockFiles(page, '**/engine-*.js');
+    await test.step('the code that restores a session fails to load too', async () => {
+      const release = await blockFiles(page, '**/desk-*.js');
       await page.reload();
-      await expect(page.getByText(en.missing.things.simulator)).toBeVisible();
+      await expect(page.getByText(en.missing.things.rest)).toBeVisible();
       await release();
       await reload.click();
       await expectSame();

@@ -1,6 +1,4 @@
 import type { Page } from '@playwright/test';
-import { en } from '../../src/texts/en/index.ts';
-import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorPosition, openScenePage } from './raftlight.ts';
 
@@ -19,27 +17,6 @@ async function holdBack(page: Page, files: string): Promise<() => void> {
   });
   await page.route(files, (route) => isLetGo.then(() => route.continue()));
   return letGo;
-}
-
-test('the first sentence is shown before the script has loaded, in the visitor’s language', async ({ page }) => {
-  const letGo = await holdBack(page, '**/assets/*.js');
-  const sentence = page.locator('.first-hint:visible');
-  await page.goto('./?l=zh-Hans', { waitUntil: 'commit' });
-  await expect(sentence).toHaveText(zhHans.shell.hint('S1').replace('S1', await leaderNamedIn(page)));
-  await page.goto('./#/scene/split-vote', { waitUntil: 'commit' });
-  await expect(page.locator('#early')).toHaveCSS('position', 'fixed');
-  await expect(sentence).toHaveCount(0);
-  await page.goto('about:blank');
-  await page.goto('./', { waitUntil: 'commit' });
-  const leader = await leaderNamedIn(page);
-  await expect(sentence).toHaveText(en.shell.hint(leader));
-  letGo();
-  await expect(page.locator('main .first-hint')).toContainText(en.shell.hint(leader));
-  await expect(page.locator('#early')).toHaveCount(0);
-});
-
-async function leaderNamedIn(page: Page): Promise<string> {
-  return /S\d/.exec((await page.locator('#early > :lang(en)').textContent()) ?? '')?.[0] ?? '';
 }
 
 /**

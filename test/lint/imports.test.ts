@@ -37,16 +37,3 @@ it('src has no import cycle', () => {
     .map((name) => join('src', name));
   expect(findCycles(new Map(files.map((file) => [file, listImports(file, readFileSync(file, 'utf8'))])))).toEqual([]);
 });
-
-it('the first render does not wait for the engine', () => {
-  const eager = new Set([join('src/page/main.tsx')]);
-  for (const file of eager) {
-    // The build replaces this module with its result.
-    if (file === join('src/page/state/first-moment.ts')) continue;
-    const staticImports = readFileSync(file, 'utf8').match(/^(?:import|export) (?!type )[^;(]*;$/gm) ?? [];
-    for (const imported of listImports(file, staticImports.join('\n'))) eager.add(imported);
-  }
-  expect(eager).toContain(join('src/page/cluster/cluster-view.tsx'));
-  expect(eager).not.toContain(join('src/engine/simulation/simulation.ts'));
-  expect(eager).not.toContain(join('src/raft/step.ts'));
-});

@@ -27,7 +27,6 @@ import { useText } from '../state/text.ts';
 import type { Selection } from '../state/types.ts';
 import { ClusterAnimator } from './cluster-animator.ts';
 import { ClusterRing, useClusterLayout } from './ring.tsx';
-import { handleTutorialClick } from './tutorial-actions.ts';
 
 const ServerDragLayer = lazyComponent(() => import('./dragging.tsx'), 'picture');
 
@@ -116,12 +115,9 @@ function findMenuTarget(target: EventTarget, parts: ClusterAnimator): MenuTarget
   return messages.length > 1 ? { kind: 'messages', refs: messages.map(toMessageRef) } : item;
 }
 
-/** Handles a click. During the first-visit tutorial, clicking a server or client triggers a tutorial action. */
 function handleClick(target: Element, parts: ClusterAnimator, point?: Point): void {
   const item = findMenuTarget(target, parts);
-  const isHost = item?.kind === 'server' || item?.kind === 'client';
-  if (isHost && appStore.getState().firstVisit) handleTutorialClick(item.id);
-  else selectAndOpenMenu(item, target, point);
+  selectAndOpenMenu(item, target, point);
 }
 
 /**

@@ -6,13 +6,13 @@ import { getHostPosition } from '../../picture/layout/cluster-layout.ts';
 import { expandBox, ORIGIN } from '../../picture/layout/point.ts';
 import { clientBox, OUTER_RADIUS, SERVER_RADIUS } from '../../picture/layout/ring.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
+import { getPredictedLeader, leaderBetStore } from '../first-visit/bet.ts';
 import { useSelectableProps } from '../gestures/pointing.ts';
 import { useCausalConeClassName } from '../shared/cones.ts';
 import type { StopFocus } from '../state/focus.ts';
 import { useAppState } from '../state/hooks.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { useRoleChangeMotion } from './role-motion.ts';
-import { getPredictedLeader, isLeaderBetOpen, leaderBetStore } from './tutorial-actions.ts';
 
 /** Most events do not visibly change a server, and a deep comparison is cheaper than rendering. */
 const MemoizedMarks = memo(SvgMarks, (before, after) => JSON.stringify(before) === JSON.stringify(after));
@@ -34,19 +34,12 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts, foc
   const node = useRoleChangeMotion(disc);
   const isDimmed = kind === 'server' && focus !== null && focus.servers.length > 0 && !focus.servers.includes(address);
   const currentBet = useStore(leaderBetStore);
-  const isInviting = useAppState((state) => disc === 'follower' && isLeaderBetOpen(state, currentBet));
   const isFavourite = useAppState((state) => getPredictedLeader(state, currentBet) === address);
   const isTabStop = useAppState(
     ({ selection }) =>
       address === (selection?.kind === 'server' && order.includes(selection.id) ? selection.id : order[0]),
   );
-  const classes = [
-    `${kind}-node`,
-    useCausalConeClassName(address),
-    isInviting && 'inviting',
-    isFavourite && 'marked',
-    isDimmed && 'dimmed',
-  ];
+  const classes = [`${kind}-node`, useCausalConeClassName(address), isFavourite && 'marked', isDimmed && 'dimmed'];
   const selectableProps = useSelectableProps({ item: { kind, id: address }, label, classes, isTabStop });
   const { x, y } = getHostPosition(setting.scene, address);
   return (

@@ -9,6 +9,7 @@ import { detectStallAt, getLeadershipStatus, type LeadershipStatus } from '../..
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { describeFirstVisit } from '../first-visit/first-headline.ts';
 import type { TimelineStep } from '../shared/displayed-step.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getWorldAtCursor } from '../state/hooks.ts';
@@ -162,6 +163,8 @@ function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): 
   const timeline = currentTimeline(state);
   const { step } = state.cursor;
   if (timeline.isFull && step === timeline.steps) return { kind: 'stop', main: text.narration.full };
+  const firstVisit = describeFirstVisit(state, text, name);
+  if (firstVisit !== null) return { kind: 'state', main: firstVisit };
   const whatIf = describeUserChanges(state, texts);
   const event = (): string => describeStep(playing ? paced : { timeline, step }, text, name);
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };

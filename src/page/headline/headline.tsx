@@ -5,6 +5,7 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
 import { ViolationIcon } from '../../picture/marks/icons.tsx';
 import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
+import { FirstSteps } from '../first-visit/first-steps.tsx';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { growFromClickedCard, useEnterAnimation } from '../shell/motion.ts';
@@ -48,6 +49,7 @@ export function Headline() {
     ['event', 'state', 'whatIf', 'broken'].includes(kind) ? null : main,
     growFromClickedCard,
   );
+  const isFirstVisit = useAppState((state) => state.firstVisit);
   useStopEffects();
   return (
     <>
@@ -67,6 +69,7 @@ export function Headline() {
           </p>
         )}
         {paced.timeline.violations.length > 0 && <ToolSlot at="sentence" {...paced} />}
+        {isFirstVisit && <FirstSteps />}
       </section>
       <LiveRegion content={content} />
     </>

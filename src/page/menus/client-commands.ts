@@ -36,7 +36,11 @@ export function suggestOperation(world: World, offset = 0): Operation {
 }
 
 /** Returns the actions with which a free client sends the operations. Empty if the cluster has no client. */
-function buildSendActions(world: World, server: Address | null, operations: readonly Operation[]): ClusterAction[] {
+export function buildSendActions(
+  world: World,
+  server: Address | null,
+  operations: readonly Operation[],
+): ClusterAction[] {
   const address = pickClient(world);
   return address === null ? [] : operations.map((operation) => ({ do: 'tell', address, order: { operation, server } }));
 }

@@ -1,12 +1,9 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
-import { loadMessages } from '../../texts/index.ts';
-import { loadEngine } from '../state/load-engine.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../state/resource-loading.ts';
-import { appStore } from '../state/store.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, SvgLoadingPlaceholder } from './error-boundary.tsx';
 
 /**
- * Creates a component that loads its code and texts on first render. If loading fails, a 'part' shows the error inline;
+ * Creates a component that loads its code on first render. If loading fails, a 'part' shows the error inline;
  * for other resources, src/page/shell/shell.tsx reports it.
  *
  * React's `lazy` is not used because `Suspense` delays already loaded content by 300 ms.
@@ -19,10 +16,7 @@ export function lazyComponent<P extends object>(
   let Loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;
   const loadAll = async (): Promise<void> => {
-    // Components of the 'simulator' resource use only the texts in the initial bundle. Others need the full table.
-    const messages = resource === 'simulator' ? null : loadMessages(appStore.getState().language);
-    const [module] = await Promise.all([load(), messages, loadEngine()]);
-    Loaded = module.default;
+    Loaded = (await load()).default;
   };
   const isInline = resource === 'part';
   const Loading = ({ onLoaded }: { readonly onLoaded: () => void }) => {

@@ -93,7 +93,10 @@ function getOpenPanels(state: AppStore, persisted = persistedOpenPanels.get()): 
   const wanted = given.length > 0 ? given : [getPrimaryView(state)];
   return offeredPanels(state).filter((panel) => {
     if (isPresentationMode(state)) return wanted.includes(panel);
-    return chosen[panel] ?? (wanted.includes(panel) || (!isEmbedded(state) && persisted.includes(panel)));
+    return (
+      chosen[panel] ??
+      (wanted.includes(panel) || (!isEmbedded(state) && !state.firstVisit && persisted.includes(panel)))
+    );
   });
 }
 
@@ -112,7 +115,7 @@ export function useIsDebuggerOpen(): boolean {
 /** Opens the given panels, or closes them if all are open. Closing the debugger keeps the run's primary view open. */
 export function togglePanels(panels: readonly PanelId[]): void {
   const state = appStore.getState();
-  const open = state.firstVisit ? [] : getOpenPanels(state);
+  const open = getOpenPanels(state);
   appStore.setState({ firstVisit: false });
   setPanelsOpen(panels, !panels.every((panel) => open.includes(panel)));
   if (panels === DEBUGGER_PANELS && !isEmbedded(state)) panelOverridesStore.setState({ chosen: {} });

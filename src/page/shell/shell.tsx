@@ -1,22 +1,22 @@
 import './shell.css';
 import type { MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
-import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
-import { ErrorBoundary, LoadErrorNotice, NOTICE_AREA_ID } from '../shared/error-boundary.tsx';
+import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, NOTICE_AREA_ID } from '../shared/error-boundary.tsx';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
-import { useAppState, useWorldAtCursor } from '../state/hooks.ts';
+import { useAppState } from '../state/hooks.ts';
 import { closeDialog, openDialogStore } from '../state/open-dialog.ts';
 import { closeMenu, openMenuStore } from '../state/open-menu.ts';
 import { overlayStore, useOverlayState } from '../state/presentation-overlay.ts';
 import { type LoadableResource, useLoadFailures } from '../state/resource-loading.ts';
 import { useRoute } from '../state/route.ts';
+import { isOpeningLinkStore } from '../state/startup.ts';
 import { appStore } from '../state/store.ts';
-import { useHostNamer, useText } from '../state/text.ts';
+import { useText } from '../state/text.ts';
 import type { AppState } from '../state/types.ts';
 import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
+import LivePicture from './live-picture.tsx';
 import { TopBar } from './top-bar.tsx';
 
 const ContextMenu = lazyComponent(
@@ -24,35 +24,37 @@ const ContextMenu = lazyComponent(
   'menu',
 );
 const Dialogs = lazyComponent(async () => ({ default: (await import('../dialogs/dialogs.tsx')).DialogHost }), 'window');
-const LivePicture = preload(lazyComponent(() => import('./live-picture.tsx')));
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));
-const FirstVisitTutorial = lazyComponent(() => import('./first-steps.tsx'), 'simulator', FirstHint);
 
-function getShellKind({ view: { mode }, firstVisit }: AppState) {
+function getShellKind({ view: { mode } }: AppState) {
   if (mode === 'stage' || mode === 'speaker' || mode === 'embed') return mode;
-  return firstVisit ? 'first' : 'desk';
+  return 'desk';
 }
 
 /** Root component. Shows the picture in desktop, presentation or embedded mode, or one of the four route pages. */
 export function AppShell() {
   const pictureKind = useAppState(getShellKind);
-  const kind = useRoute() === null ? pictureKind : 'place';
+  const isOpening = useStore(isOpeningLinkStore);
+  const kind = useRoute() !== null ? 'place' : isOpening ? 'opening' : pictureKind;
   return (
     <div
       className={kind === 'place' ? 'shell-place' : `shell shell-${kind}`}
       onClickCapture={kind === 'place' ? rememberCard : undefined}
     >
       <ErrorBoundary>
-        {kind === 'embed' ? <EmbedBar /> : kind !== 'stage' && kind !== 'speaker' && <TopBar />}
+        {kind === 'embed' ? <EmbedBar /> : (kind === 'desk' || kind === 'place') && <TopBar />}
       </ErrorBoundary>
+      {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
       {kind === 'stage' && <PresentationView />}
       {kind === 'speaker' && <ToolSlot at="speaker" />}
-      {(kind === 'first' || kind === 'desk' || kind === 'embed') && (
+      {(kind === 'desk' || kind === 'embed') && (
         <>
-          <main className="work">{kind === 'first' ? <FirstVisit /> : <LivePicture />}</main>
+          <main className="work">
+            <LivePicture />
+          </main>
           <ErrorBoundary>
             <PlaybackBar />
           </ErrorBoundary>
@@ -73,37 +75,6 @@ export function AppShell() {
 function rememberCard({ target }: MouseEvent): void {
   const card = target instanceof Element ? target.closest('main :is(a, button)') : null;
   overlayStore.setState({ card: card?.getBoundingClientRect() ?? null });
-}
-
-/** The first-visit page: the cluster and the tutorial. */
-function FirstVisit() {
-  return (
-    <>
-      <section className="region region-cluster" aria-label={useText().shell.cluster}>
-        <div className="region-content">
-          <ErrorBoundary>
-            <ClusterView />
-          </ErrorBoundary>
-        </div>
-      </section>
-      <FirstVisitTutorial />
-    </>
-  );
-}
-
-/** Shows the tutorial's opening question while the tutorial itself is loading. */
-function FirstHint() {
-  const text = useText().shell;
-  const name = useHostNamer();
-  const leader = findCurrentLeader(useWorldAtCursor().world)?.host.address;
-  return (
-    <div className="first-words">
-      <p className="first-hint" role="status">
-        {leader === undefined ? text.hintNoLeader : text.hint(name(leader))}
-      </p>
-      <div className="ways">{leader !== undefined && <p>{text.howToBet}</p>}</div>
-    </div>
-  );
 }
 
 /** A black screen that directs the audience's attention to the speaker. */
@@ -141,7 +112,7 @@ function Notice() {
   );
 }
 
-/** Reports load failures that cannot be shown inline: a requested dialog or menu, the simulator, or a language. */
+/** Reports load failures that cannot be shown inline: a requested dialog or menu, a link, or a language. */
 function GlobalLoadError() {
   const text = useText().missing;
   const all = [...useLoadFailures((state) => state.resources).values()];

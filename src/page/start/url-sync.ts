@@ -1,5 +1,6 @@
 import { isLinkTooLong } from '../../run/scenario/link.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
+import { isFirstRunUnchanged } from '../first-visit/first-run.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../state/debug-queries.ts';
 import { getStorageKey } from '../state/persisted.ts';
 import { getPlaylistLinkView } from '../state/playlist.ts';
@@ -7,6 +8,7 @@ import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../state/resour
 import { closeRoute, formatRouteHash, parseRouteHash, type RouteLocation, routeStore } from '../state/route.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../state/session.ts';
 import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash } from '../state/share.ts';
+import { isOpeningLinkStore } from '../state/startup.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppState } from '../state/types.ts';
@@ -70,6 +72,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       pending.fallbackBranches = null;
       await openEntry(hash, state, startFresh).catch((error: unknown) => {
         pending.fallbackBranches = appStore.getState().branches;
+        isOpeningLinkStore.setState(false);
         follow();
         throw error;
       });
@@ -77,6 +80,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     if (entry.opening !== pending) return;
     entry.shown = currentTimeline(appStore.getState());
     entry.opening = null;
+    isOpeningLinkStore.setState(false);
     clearUnloadState();
     if (routeStore.getState() !== null) appStore.getState().pause();
   };
@@ -93,6 +97,12 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getUnloadState(), event);
   });
   onBeforeReload(() => entry.opening === null && writeHistoryEntry(false, getUnloadState(), location.href));
+  // Show the linked run as soon as it is there, since seeking to its moment can take long.
+  const stopWaiting = appStore.subscribe(({ branches }, before) => {
+    if (branches === before.branches) return;
+    isOpeningLinkStore.setState(false);
+    stopWaiting();
+  });
   const saved = loadUnloadState();
   const state = saved ?? parseEntryState(history.state);
   if (isStarted && !hasUserProgress(saved)) entry.shown = currentTimeline(appStore.getState());
@@ -131,7 +141,9 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const urlRoute = parseRouteHash(before);
   // During playback the moment changes constantly, so only user actions update the link.
   const isWritten =
-    playing && timeline === entry.shown && (timeline.spec.actions.length === 0 || history.state !== null);
+    playing &&
+    timeline === entry.shown &&
+    (timeline.spec.actions.length === 0 || isFirstRunUnchanged(timeline) || history.state !== null);
   const needsLink = urlRoute === null ? !isWritten : routeStore.getState() === null;
   if (needsLink && progress === null && entry.opening === null) {
     const hash = await buildCursorHash();
@@ -147,7 +159,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
 
 async function buildCursorHash(): Promise<string> {
   const state = appStore.getState();
-  if (state.firstVisit && currentTimeline(state).spec.actions.length === 0) return '#/';
+  if (state.firstVisit && isFirstRunUnchanged(currentTimeline(state))) return '#/';
   const hash = await buildLinkHash(isEmbedded(state) ? state.view : getPlaylistLinkView(state));
   // Fall back to `#/` if the link is too long, or if it names a route that is not displayed, as the link of a recorded
   // run does.
@@ -239,8 +251,10 @@ function loadUnloadState(): EntryState | null {
  * for a run that is too long for a link.
  */
 function hasUserProgress(saved: EntryState | null): boolean {
-  const { firstVisit, branches = [] } = (saved?.raftlight ?? {}) as Partial<SerializedSession>;
-  return firstVisit === false || branches.some(({ actions }) => actions?.length !== 0);
+  const { firstVisit } = (saved?.raftlight ?? {}) as Partial<SerializedSession>;
+  if (firstVisit !== true) return firstVisit === false;
+  const { branches = [] } = restoreSession(saved?.raftlight) ?? {};
+  return !branches.every(({ timeline }) => isFirstRunUnchanged(timeline));
 }
 
 function getHistoryPosition(): string {

@@ -3,8 +3,9 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import type { AsyncWork, Work } from '../../base/work.ts';
 import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
 import { runSlice, runWork } from '../../runner/run-work.ts';
-import { getStopFinderFromEngine, precomputeStepData } from './engine.ts';
 import { notifyFrameListeners } from './frame.ts';
+import { getStopFinder } from './scene-stops.ts';
+import { precomputeStepData } from './step-data.ts';
 import type { AppStore, RunCursor } from './types.ts';
 
 /** Duration of the animation for a single manual step, in wall-clock milliseconds. */
@@ -272,7 +273,7 @@ export class Playhead {
   /** Returns the next scene stop up to `goalUs`, or null. */
   private findNextStop(goalUs: number): RunCursor | null {
     const state = this.api.getState();
-    const stop = getStopFinderFromEngine(state).nearest({ step: state.cursor.step, atUs: this.atUs }, 1);
+    const stop = getStopFinder(state).nearest({ step: state.cursor.step, atUs: this.atUs }, 1);
     return stop !== null && stop.atUs <= goalUs ? { step: stop.step, atUs: stop.atUs } : null;
   }
 

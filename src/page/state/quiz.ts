@@ -1,11 +1,12 @@
 import { runToCompletion } from '../../base/work.ts';
 import { type CorrectAnswer, evaluateQuestion, isGuessCorrect } from '../../run/questions/answer.ts';
 import { type ParsedQuestion, parseQuestionOfStop } from '../../run/questions/question.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
 import { saveAnswerResult } from './answers.ts';
 import { findOriginalSceneBranch } from './branching.ts';
-import { createTimeline } from './engine.ts';
 import { findStopByIndex, getRevealFinder, getStopFinder } from './scene-stops.ts';
 import { toScenarioWithActions } from './session.ts';
 import {
@@ -130,7 +131,11 @@ export function withUnmodifiedScene(state: AppState): AppState {
 
 /** Returns a copy of the state that has only the given scenario, on a single branch. */
 export function withReplacedScenario(state: AppState, scenario: Scenario): AppState {
-  return { ...state, scenario, branches: [{ ...currentBranch(state), timeline: createTimeline(scenario) }] };
+  return {
+    ...state,
+    scenario,
+    branches: [{ ...currentBranch(state), timeline: Timeline.of(scenarioToSpec(scenario)) }],
+  };
 }
 
 /** Records the user's guess and plays the run to the reveal. */

@@ -30,21 +30,11 @@ const MAX_BACKOFF_MS = 60_000;
  */
 const SLOW_LOAD_MS = 8000;
 
-/** The resources that the first click of a visit needs. */
-const PRIORITY_RESOURCES: readonly LoadableResource[] = ['simulator', 'language'];
-let lowPriorityGate: Promise<unknown> = Promise.resolve();
-
-/** Delays all other loads until `until` resolves, leaving network and CPU to what the first click needs. */
-export function deferLowPriorityLoads(until: Promise<unknown>): void {
-  lowPriorityGate = until;
-}
-
 /**
  * Retries a load until it succeeds: with exponential backoff, when the network returns, and on the user's request. The
  * resource is listed in `loadFailures` in the meantime.
  */
 export async function loadWithRetry<T>(resource: LoadableResource, load: () => Promise<T>): Promise<T> {
-  if (!PRIORITY_RESOURCES.includes(resource)) await lowPriorityGate;
   const reportFailure = (): void => {
     loadFailures.setState(({ resources }) => ({ resources: new Map(resources).set(load, resource) }));
     void isPageReachable().then((needsReload) => loadFailures.setState({ needsReload }));

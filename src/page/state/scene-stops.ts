@@ -2,7 +2,7 @@ import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import type { StopJson, TriggerJson } from '../../run/scenario/types.ts';
 import { type SceneStop, StopFinder } from '../../run/timeline/stop-finder.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { currentTimeline } from './store.ts';
+import { getSnapshotBranch } from './branching.ts';
 import type { AppState } from './types.ts';
 
 const NO_STOPS: readonly StopJson[] = [];
@@ -15,7 +15,7 @@ function createFinderGetter(
   // Cached per run and per stop list, because the scene editor changes the list while the run stays the same.
   const finders = new WeakMap<Timeline, { readonly beats: readonly StopJson[]; readonly finder: StopFinder }>();
   return (state) => {
-    const timeline = currentTimeline(state);
+    const { timeline } = getSnapshotBranch(state);
     const beats = state.scenario.beats ?? NO_STOPS;
     const cached = finders.get(timeline);
     if (cached?.beats === beats) return cached.finder;

@@ -1,12 +1,13 @@
+import { navigateByArrowKey } from './presenting.ts';
 import { appStore } from './store.ts';
 
-/** Goes to the next stop or, in a run without stops, to the next event. Scene navigation is not in the first chunk. */
+/** Goes to the next stop or, in a run without stops, to the next event. */
 export function goToNextStopOrEvent(): void {
   if (appStore.getState().scenario.beats === undefined) appStore.getState().stepForward();
-  else void import('./presenting.ts').then(({ navigateByArrowKey }) => navigateByArrowKey(1));
+  else navigateByArrowKey(1);
 }
 
 export function goToPreviousStopOrEvent(): void {
   if (appStore.getState().scenario.beats === undefined) appStore.getState().stepBack();
-  else void import('./presenting.ts').then(({ navigateByArrowKey }) => navigateByArrowKey(-1));
+  else navigateByArrowKey(-1);
 }

@@ -4,10 +4,13 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
+import { setLessonTextsLoader } from '../../run/scenario/lessons.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
+import { loadLessonTexts } from '../../texts/lessons.ts';
 import {
   applyActionsAtCursor,
   getSnapshotBranch,
@@ -15,9 +18,10 @@ import {
   withNewBranch,
   withoutBranch,
 } from './branching.ts';
-import { createTimeline, getStopFinderFromEngine, precomputeStepData } from './engine.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playhead.ts';
 import { getInitialLanguage, persistedPreferences } from './preferences.ts';
+import { getStopFinder } from './scene-stops.ts';
+import { precomputeStepData } from './step-data.ts';
 import type {
   AppActions,
   AppState,
@@ -52,6 +56,9 @@ const store = createStore<AppStore>()(() => ({
 export const appStore: StoreApi<AppStore> & { readonly playhead: Playhead } = Object.assign(store, {
   playhead: new Playhead(store),
 });
+
+// Load the lesson texts together with the lesson protocols, so that no lesson is shown without them.
+setLessonTextsLoader(() => loadLessonTexts(appStore.getState().language));
 
 function texts(): Messages['shell'] {
   return getMessages(appStore.getState().language).shell;
@@ -118,7 +125,7 @@ function createInitialSnapshot(
   scenario: Scenario,
   source: ScenarioOrigin,
   { mainBranch }: Messages['shell'],
-  timeline = createTimeline(scenario),
+  timeline = Timeline.of(scenarioToSpec(scenario)),
 ): UndoSnapshot {
   const cursor: RunCursor = { step: 0, atUs: 0 };
   const branch: Branch = {
@@ -228,7 +235,7 @@ export function searchRunAhead<T>(
 /** Seeks to the next or previous stop of a scene, if there is one. Extends the run when searching forward. */
 function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => void): void {
   const from = appStore.playhead.settle();
-  const beats = getStopFinderFromEngine(appStore.getState());
+  const beats = getStopFinder(appStore.getState());
   const find = (): SceneStop | null => beats.nearest(from, direction);
   const onDone = (stop: SceneStop | null): void => {
     if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });

@@ -107,7 +107,7 @@ export interface AppState {
   /** The reference event for comparisons, with its branch. */
   readonly compared: ComparedEvent | null;
   readonly notice: Notice | null;
-  /** True during the first-visit tutorial, which shows only the cluster and one suggestion at a time. */
+  /** True during the first visit: free play, with a bet and one suggestion at a time below the headline. */
   readonly firstVisit: boolean;
   readonly preferences: Preferences;
   /** The current UI language. */

@@ -11,9 +11,9 @@ import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useElementSize } from '../shared/use-size.ts';
 import { useWork } from '../shared/use-work.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
-import { getStopFinderFromEngine } from '../state/engine.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { getStopFinder } from '../state/scene-stops.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../state/step-buttons.ts';
 import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../state/store.ts';
 import { useText } from '../state/text.ts';
@@ -73,7 +73,7 @@ function* locateStops(timeline: Timeline, beats: readonly StopJson[]): Work<Pick
   const state = appStore.getState();
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const branches = [{ ...currentBranch(state), timeline: run }];
-  const finder = getStopFinderFromEngine({ ...state, scenario: { ...state.scenario, beats }, branches });
+  const finder = getStopFinder({ ...state, scenario: { ...state.scenario, beats }, branches });
   yield* simulateUntilFound(run, () => finder.all()[beats.length - 1] ?? null);
   return { run, stops: finder.all() };
 }

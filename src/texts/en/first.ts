@@ -56,7 +56,7 @@ export const cluster = {
   resetZoom: 'Show all',
 };
 
-/** Panel names and first-visit texts. */
+/** Panel names and notices. */
 export const shell = {
   cluster: 'Cluster',
   logs: 'Logs',
@@ -66,9 +66,6 @@ export const shell = {
   time: 'Time',
   details: 'Details',
   views: 'Views',
-  hint: (leader: string) => `${leader} leads. If it crashes, which server takes over?`,
-  howToBet: 'Click the one that you bet on.',
-  hintNoLeader: 'No server leads yet. The one whose timer runs out first starts an election.',
   nothingLeft: 'Nothing more happens by itself. Deliver a held message, fire a timer, or send a command.',
   noSuchEventAhead: 'No such event in the next 10 virtual seconds.',
   noSuchEventBefore: 'There was no such event before.',
@@ -77,7 +74,6 @@ export const shell = {
   progress: (percent: number) => `Playing the run: ${percent} %`,
   stop: 'Stop here',
   panels: 'Beside the picture:',
-  kept: 'One moment: this happens as soon as the simulator has loaded.',
   dismiss: 'Close',
   blank: 'The picture is off. Click, or press B or the full stop, to bring it back.',
 };
@@ -128,7 +124,6 @@ export const missing = {
     part: 'This part could not be loaded.',
     window: 'This window could not be loaded.',
     menu: 'This menu could not be loaded.',
-    simulator: 'The simulator could not be loaded, so the run cannot go on yet.',
     link: 'What this link shows could not be loaded.',
     language: 'The texts in your language could not be loaded.',
     story: 'The text of this scene could not be loaded.',
@@ -154,7 +149,7 @@ export const thingOf = (message: WireMessage): string => describeWireMessage(mes
 
 /** Texts for the first-visit tutorial: what each action showed, and what to try next. */
 export const firstSteps = {
-  leads: '{leader} leads term {term}.',
+  region: 'First steps',
   noMajority: 'Only {count} of {servers} servers reach each other. No server can win without the votes of a majority.',
   noHeartbeats: 'Nobody hears from a leader. The rings show how long they wait.',
   candidate: '{other} has waited long enough and asks the others for their votes.',
@@ -167,13 +162,15 @@ export const firstSteps = {
     '{other} follows {leader}, the leader of term {term}. Each election starts a new term, and a term has at most one leader.',
   sent: '{other} sends a command to {leader}. The leader adds it to its log, the list of all commands, and sends it to the others.',
   committed:
-    '{count} of {servers} servers have the command in their logs. That is a majority, so it is committed: it survives the crash of any two servers.',
+    '{count} of {servers} servers store the command in the leader’s own term {term}, so it is committed. It survives the crash of any two servers.',
   cutLeader:
     '{leader} won with {count} of {servers} votes. {other} is cut off: without a majority it can commit nothing.',
   reconnected: 'All servers reach each other again. {leader} tells them that it leads.',
   followsAgain: 'All servers follow {leader}, because its term {term} is the newest.',
 
   bet: {
+    question: 'If {leader} crashes, who takes over? Bet on',
+    on: 'Bet on {who}',
     placed: 'You bet on {who}.',
     won: 'You won your bet on {who}. It was luck: each server waits for a random time.',
     lost: 'You bet on {who}. Nobody can know the winner: each server waits for a random time.',
@@ -187,9 +184,6 @@ export const firstSteps = {
     cutOff: 'Cut {who} off from the others',
     reconnect: 'Connect {who} again',
   },
-  whatFor: 'What is Raft for?',
-  purpose:
-    'A service runs on several servers, so that it goes on and loses nothing when some of them fail. For that, all of them must do the same commands in the same order. Raft is how they agree on that order: they elect a leader, and the leader copies its log to the others.',
-  more: 'Look closer',
+  purpose: 'Raft keeps the same log on five servers, even when some fail.',
   seeVote: 'See the vote step by step',
 };

@@ -56,9 +56,6 @@ export const shell: Messages['shell'] = {
   time: '时空',
   details: '详情',
   views: '视图',
-  hint: (leader) => `${leader} 是领导者 (leader)。如果它崩溃，哪台服务器会接替？`,
-  howToBet: '点击你看好的那一台。',
-  hintNoLeader: '还没有领导者 (leader)。谁的定时器先到期，谁就参选。',
   nothingLeft: '不会再自行发生任何事。可以投递被扣住的消息、触发定时器，或发送命令。',
   noSuchEventAhead: '接下来 10 秒虚拟时间内没有这类事件。',
   noSuchEventBefore: '此前没有这类事件。',
@@ -67,7 +64,6 @@ export const shell: Messages['shell'] = {
   progress: (percent) => `前往途中：${percent} %`,
   stop: '停在这里',
   panels: '图旁显示：',
-  kept: '请稍候：模拟器加载完成后就会执行。',
   dismiss: '关闭',
   blank: '画面已关闭。点击，或按 B 或句点键恢复。',
 };
@@ -117,7 +113,6 @@ export const missing: Messages['missing'] = {
     part: '这一部分未能加载。',
     window: '这个窗口未能加载。',
     menu: '这个菜单未能加载。',
-    simulator: '模拟器未能加载，运行暂时无法继续。',
     link: '这个链接的内容未能加载。',
     language: '所选语言的文字未能加载。',
     story: '这个场景的文字未能加载。',
@@ -142,7 +137,7 @@ export const thingOf: Messages['thingOf'] = (message) => describeWireMessage(mes
 
 /** 第一次来访的人通过尝试学到的东西：每一步说明了什么，接下来试什么。 */
 export const firstSteps: Messages['firstSteps'] = {
-  leads: '{leader} 是任期 {term} 的领导者。',
+  region: '第一步',
   noMajority: '{servers} 台服务器中只有 {count} 台能互相通信。没有多数派的投票，谁也不能当选。',
   noHeartbeats: '谁也收不到领导者的消息。圆环显示它们还会等多久。',
   candidate: '{other} 等得够久了，于是请求其他服务器投票。',
@@ -153,12 +148,14 @@ export const firstSteps: Messages['firstSteps'] = {
   follows: '{other} 跟随任期 {term} 的领导者 {leader}。每次选举都开始一个新任期，每个任期最多有一个领导者。',
   sent: '{other} 向 {leader} 发送一条命令。领导者把它写入自己的日志，即所有命令的列表，再发给其他服务器。',
   committed:
-    '{servers} 台服务器中有 {count} 台的日志里有这条命令。这是多数派，所以它已提交：任意两台服务器崩溃，它也不会丢失。',
+    '{servers} 台服务器中有 {count} 台在领导者自己的任期 {term} 内存下了这条命令，所以它已提交。任意两台服务器崩溃，它也不会丢失。',
   cutLeader: '{leader} 以 {servers} 票中的 {count} 票当选。{other} 被隔离：没有多数派，它什么也提交不了。',
   reconnected: '所有服务器又能互相通信了。{leader} 告诉它们自己是领导者。',
   followsAgain: '所有服务器都跟随 {leader}，因为它的任期 {term} 最新。',
 
   bet: {
+    question: '如果 {leader} 崩溃，谁会接替？猜一猜：',
+    on: '看好 {who}',
     placed: '你看好 {who}。',
     won: '你看好 {who}，猜对了。这是运气：每台服务器等待的时间是随机的。',
     lost: '你看好 {who}。每台服务器等待的时间是随机的，所以谁也无法事先知道胜者。',
@@ -172,9 +169,6 @@ export const firstSteps: Messages['firstSteps'] = {
     cutOff: '把 {who} 与其他服务器隔离',
     reconnect: '重新连接 {who}',
   },
-  whatFor: 'Raft 有什么用？',
-  purpose:
-    '一个服务运行在多台服务器上，这样其中几台出故障时，服务能继续运行，也不会丢失数据。为此，所有服务器必须以相同的顺序执行相同的命令。Raft 让它们就这个顺序达成一致：它们选出一个领导者，领导者把自己的日志复制给其他服务器。',
-  more: '仔细看看',
+  purpose: 'Raft 让五台服务器保持相同的日志，即使其中几台出故障。',
   seeVote: '逐步查看投票',
 };

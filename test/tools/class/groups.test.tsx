@@ -1,6 +1,5 @@
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { findOriginalSceneBranch } from '../../../src/page/state/branching.ts';
-import { loadEngine } from '../../../src/page/state/load-engine.ts';
 import { openSceneByRef } from '../../../src/page/state/playlist.ts';
 import { appStore, currentTimeline, seekToCursor } from '../../../src/page/state/store.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
@@ -15,7 +14,7 @@ import {
   getUpcomingDecisions,
 } from '../../../src/tools/class/state/group-decisions.ts';
 
-beforeAll(() => Promise.all([loadEngine(), loadMessages('en')]));
+beforeAll(() => loadMessages('en'));
 afterEach(() => classroomStore.setState(INITIAL_CLASSROOM_STATE));
 
 const headline = () => getGroupDecisionHeadline(appStore.getState(), classroomStore.getState());

@@ -1,11 +1,13 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { handleTutorialClick, leaderBetStore } from '../../../src/page/cluster/tutorial-actions.ts';
-import FirstSteps from '../../../src/page/shell/first-steps.tsx';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { leaderBetStore } from '../../../src/page/first-visit/bet.ts';
+import { openFirstVisitRun } from '../../../src/page/first-visit/first-run.ts';
+import { Headline } from '../../../src/page/headline/headline.tsx';
 import { persistedOpenPanels } from '../../../src/page/state/panels.ts';
-import { appStore } from '../../../src/page/state/store.ts';
-import { app, currentLeaderId, factTypesAtCursor, openDefaultRun } from '../page.tsx';
+import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
+import { app, currentLeaderId, factTypesAtCursor, getRaftState, timeline, world } from '../page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
@@ -13,56 +15,77 @@ beforeEach(() => {
 });
 
 function openFirst(): void {
-  openDefaultRun({}, 200);
-  appStore.setState({ firstVisit: true });
-  render(<FirstSteps />);
+  openFirstVisitRun();
+  app().play();
+  render(<Headline />);
 }
 
-const statusText = () => screen.getByRole('status', { name: '' }).textContent;
+const statusText = () =>
+  [...document.querySelectorAll('.headline-main, .headline-below')].map((line) => line.textContent.trim()).join(' ');
+const rowText = () => screen.getByRole('group', { name: 'First steps' }).textContent;
 
 /** Advances the run until the status text matches, for at most one virtual second. */
 function playUntilText(pattern: RegExp): void {
   for (let waited = 0; waited < 1000 && !pattern.test(statusText()); waited += 5) {
     act(() => app().seekTime(app().cursor.atUs + 5000));
+    act(() => app().play());
   }
   expect(statusText()).toMatch(pattern);
 }
 
-const press = (name: RegExp) => userEvent.click(screen.getByRole('button', { name }));
+const press = async (name: RegExp) => userEvent.click(await screen.findByRole('button', { name }, { timeout: 5000 }));
+
+it('starts with two committed entries and a third on its way, none of which the scenario passes on', () => {
+  openFirst();
+  expect([getRaftState(1).commitIndex, getRaftState(1).log.lastIndex]).toEqual([2, 3]);
+  expect(messagesInFlight(world()).map(({ message }) => message.type)).toContain('AppendEntriesRequest');
+  expect(app().scenario).toBe(defaultScenario);
+});
+
+it('keeps the keyboard focus in the row from the bet to the next step', async () => {
+  openFirst();
+  screen.getByRole('button', { name: 'Bet on S3' }).focus();
+  await userEvent.keyboard('{Enter}');
+  expect(screen.getByRole('group', { name: 'First steps' })).toHaveFocus();
+  playUntilText(/takes over/);
+  expect(await screen.findByRole('button', { name: 'Restart S1' })).toHaveFocus();
+});
 
 it('guides through a crash, a restart, a command and a cut, and explains each result', async () => {
   openFirst();
-  expect(statusText()).toBe('S1 leads. If it crashes, which server takes over?');
+  expect(rowText()).toContain('If S1 crashes, who takes over?');
   act(() => app().act({ do: 'crash', server: 1 }));
   expect(statusText()).toContain('Nobody hears from a leader.');
   playUntilText(/^S\d takes over\. It was the first to miss S1, and S\d and S\d voted for it\.$/);
   await press(/^Restart S1$/);
   playUntilText(/^S1 follows S\d, the leader of term 2\./);
   await press(/^Send a command from C1$/);
-  playUntilText(/servers have the command in their logs\. That is a majority, so it is committed/);
+  playUntilText(/servers store the command in the leader’s own term 2, so it is committed/);
   await press(/^Cut S\d off from the others$/);
   playUntilText(/won with 3 of 5 votes\. S\d is cut off: without a majority it can commit nothing\.$/);
   await press(/^Connect S\d again$/);
   playUntilText(/^All servers follow S\d, because its term 3 is the newest\.$/);
-  expect(app().firstVisit).toBe(true);
+  timeline().extendTo({ atUs: 5_000_000 });
+  expect([app().firstVisit, timeline().violations]).toEqual([true, []]);
   await press(/in ten scenes$/);
   await expect.poll(() => app().view.list).toBe('path');
   expect([app().firstVisit, app().source]).toMatchObject([false, { id: 'same-log' }]);
 });
 
-it('treats a click on a follower as a bet, crashes the leader, and reports whether the bet was won', async () => {
+it('crashes the leader after a bet, and reports whether the bet was won', async () => {
   openFirst();
   const outcomes = new Set<boolean>();
   for (let round = 0; round < 8; round++) {
     const before = currentLeaderId();
     const favourite = (before % 5) + 1;
-    expect(statusText()).toBe(`S${before} leads. If it crashes, which server takes over?`);
-    for (const _ of ['a click', 'the second half of a double click']) act(() => handleTutorialClick(favourite));
+    expect(rowText()).toContain(`If S${before} crashes, who takes over?`);
+    await press(new RegExp(`^Bet on S${favourite}$`));
     expect(factTypesAtCursor()).toContain('Crashed');
-    expect(statusText()).toMatch(new RegExp(`You bet on S${favourite}\\.$`));
+    expect(rowText()).toContain(`You bet on S${favourite}.`);
     playUntilText(/takes over/);
     expect(statusText()).toMatch(new RegExp(`^S${currentLeaderId()} takes over.*miss S${before}`));
-    expect(statusText().includes('You won')).toBe(currentLeaderId() === favourite);
+    await screen.findByRole('button', { name: 'Bet again' });
+    expect(rowText().includes('You won')).toBe(currentLeaderId() === favourite);
     outcomes.add(currentLeaderId() === favourite);
     await press(/^Bet again$/);
   }
@@ -76,7 +99,9 @@ it('reports that no server can win when a majority is down, and offers to restar
   act(() => app().act({ do: 'crash', server: 3 }, { do: 'crash', server: 1 }));
   expect(statusText()).toBe('Only 2 of 5 servers reach each other. No server can win without the votes of a majority.');
   await press(/^Restart S1$/);
-  playUntilText(/^S1 follows S\d, the leader of term 3/);
+  expect(statusText()).toContain('Nobody hears from a leader.');
+  // The restarted server has the longest log and wins, so it follows nobody.
+  playUntilText(/^S1 leads/);
 });
 
 it('leads from an election back to its first event, with the details beside it', async () => {

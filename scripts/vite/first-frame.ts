@@ -1,0 +1,202 @@
+import { fileURLToPath } from 'node:url';
+import { build, type Plugin, type PluginOption, type Rolldown } from 'vite';
+import { BROWSER_CHECK } from './browsers.ts';
+import { buildLanguageMatcher } from './html-texts.ts';
+
+type Size = readonly [width: number, height: number];
+
+interface Screen {
+  /** The viewports that get this frame. The same limits as in src/page/shell/live-picture.tsx. */
+  readonly media: string;
+  readonly viewport: Size;
+  /**
+   * The sizes of the drawings at that viewport, since jsdom computes no layout. At other viewports the drawings are
+   * scaled. test/browser/first-visit.spec.ts compares the frame with the running page.
+   */
+  readonly cluster: Size;
+  readonly table: Size;
+  readonly timeline: Size;
+}
+
+const SCREENS: readonly Screen[] = [
+  {
+    media: '(max-width: 699.9px) and (min-height: 440px), (max-width: 559.9px)',
+    viewport: [390, 844],
+    cluster: [374, 310],
+    table: [358, 220],
+    timeline: [200, 48],
+  },
+  {
+    media: '(min-width: 700px) and (max-width: 1199.9px) and (min-height: 440px)',
+    viewport: [1024, 768],
+    cluster: [570, 500],
+    table: [360, 500],
+    timeline: [600, 48],
+  },
+  {
+    media: '(min-width: 1200px) and (max-width: 1599.9px) and (min-height: 440px)',
+    viewport: [1366, 768],
+    cluster: [770, 500],
+    table: [490, 500],
+    timeline: [900, 48],
+  },
+  {
+    media: '(min-width: 1600px) and (min-height: 440px)',
+    viewport: [1920, 1080],
+    cluster: [1100, 760],
+    table: [710, 760],
+    timeline: [1400, 48],
+  },
+];
+
+/**
+ * Decides before the first paint whether this is a first visit in English, and picks the theme, by the same rules as
+ * the app. ES5, as it ships with the browser check.
+ */
+const EARLY_SCRIPT = `(function () {
+  var data = document.documentElement.dataset, stored = {};
+  try { stored = JSON.parse(localStorage.getItem('raftlight.preferences')) || {}; } catch (blocked) {}
+  var tags = [(/[?&]l=([\\w-]+)/.exec(location.href) || [])[1], stored.language].concat(navigator.languages);
+  var language = tags.reduce(function (found, tag) {
+    return found || (typeof tag === 'string' && ${buildLanguageMatcher('tag', null)});
+  }, null);
+  var isDark = stored.theme === 'dark' || (stored.theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches);
+  data.theme = isDark ? 'dark' : 'light';
+  function decide() {
+    if (location.hash.length <= 2 && history.state === null && (language || 'en') === 'en') data.firstFrame = '';
+    else delete data.firstFrame;
+  }
+  decide();
+  addEventListener('hashchange', decide);
+})();`;
+
+/** The frame covers the app until that has drawn the same picture. Its controls look disabled. */
+const STYLE = [
+  '#first-frame, #first-frame > div { display: none }',
+  '[data-first-frame] #first-frame { display: block; position: fixed; inset: 0; z-index: 5; background: var(--surface-page) }',
+  '#first-frame :is(button, input, a) { opacity: 0.45 }',
+  '#first-frame svg[data-fit] { width: 100%; height: 100% }',
+  '[data-first-frame] #late { position: fixed; bottom: 25%; z-index: 6; padding: 1em; background: var(--surface-raised); box-shadow: var(--shadow-pop); animation-delay: 8s }',
+  ...SCREENS.map(
+    ({ media }, index) => `@media ${media} { #first-frame > :nth-child(${index + 1}) { display: block } }`,
+  ),
+].join('\n');
+
+/** Bundles the entry and the page's components into one classic script. */
+async function bundleRenderer(plugins: PluginOption[]): Promise<string> {
+  const entry = fileURLToPath(new URL('first-frame-entry.tsx', import.meta.url));
+  const result = await build({
+    configFile: false,
+    logLevel: 'error',
+    publicDir: false,
+    plugins,
+    define: { 'process.env.NODE_ENV': '"production"' },
+    build: { write: false, minify: false, lib: { entry, name: 'renderer', formats: ['iife'] } },
+  });
+  const [{ output }] = result as [Rolldown.RolldownOutput];
+  return output[0].code;
+}
+
+/** Evaluates the kinds of media query that the page uses for its layout. All others do not match. */
+function matchesQuery(query: string, [width, height]: Size): boolean {
+  const [, limit, side, px] = /^\((min|max)-(width|height): (\d+)px\)$/.exec(query) ?? [];
+  const size = side === 'width' ? width : height;
+  return limit === 'min' ? size >= Number(px) : limit === 'max' && size <= Number(px);
+}
+
+function measure(element: Element, screen: Screen): Size {
+  if (element.closest('.region-cluster') !== null) return screen.cluster;
+  if (element.closest('.region') !== null) return screen.table;
+  return element.closest('.transport') === null ? screen.viewport : screen.timeline;
+}
+
+/** Removes what would make the copy pass for the running page, and lets its drawings scale with their containers. */
+function toStaticHtml(page: HTMLElement): string {
+  for (const hidden of page.querySelectorAll('[popover], .visually-hidden, [data-coming], title')) hidden.remove();
+  for (const element of page.querySelectorAll('*')) {
+    for (const name of element.getAttributeNames())
+      if (
+        /^(role|tabindex|title|href|aria-(?!disabled|selected).*|data-(server|client|link|message|entry))$/.test(name)
+      )
+        element.removeAttribute(name);
+  }
+  for (const svg of page.querySelectorAll('.region svg')) {
+    if (!svg.hasAttribute('viewBox'))
+      svg.setAttribute('viewBox', `0 0 ${svg.getAttribute('width')} ${svg.getAttribute('height')}`);
+    svg.setAttribute('data-fit', '');
+  }
+  return `<div>${page.innerHTML}</div>`;
+}
+
+/** Renders the first visit once for each screen. */
+async function renderFrames(plugins: PluginOption[]): Promise<string> {
+  const [{ JSDOM }, script] = await Promise.all([import('jsdom'), bundleRenderer(plugins)]);
+  const { window } = new JSDOM('<!doctype html>', {
+    url: 'http://localhost/',
+    runScripts: 'outside-only',
+    pretendToBeVisual: true,
+  });
+  let screen = SCREENS[0] as Screen;
+  const ignore = (): void => undefined;
+  Object.assign(window, {
+    TextEncoder,
+    TextDecoder,
+    matchMedia: (query: string) => ({
+      matches: matchesQuery(query, screen.viewport),
+      addEventListener: ignore,
+      removeEventListener: ignore,
+    }),
+    ResizeObserver: class {
+      observe = ignore;
+      disconnect = ignore;
+    },
+  });
+  Object.assign(window.Element.prototype, { scrollTo: ignore, scrollIntoView: ignore });
+  for (const [index, name] of ['clientWidth', 'clientHeight'].entries()) {
+    Object.defineProperty(window.Element.prototype, name, {
+      get(this: Element) {
+        return measure(this, screen)[index];
+      },
+    });
+  }
+  try {
+    const renderer = window.eval(`${script}; renderer`) as { renderFirstVisit: () => Promise<HTMLElement> };
+    let html = '';
+    for (screen of SCREENS) {
+      Object.assign(window, { innerWidth: screen.viewport[0], innerHeight: screen.viewport[1] });
+      const page = await renderer.renderFirstVisit();
+      const trouble = page.querySelector('.trouble');
+      if (trouble !== null) throw new Error(`The first frame could not be rendered: ${trouble.textContent}`);
+      html += toStaticHtml(page);
+    }
+    return html;
+  } finally {
+    window.close();
+  }
+}
+
+/**
+ * Writes a static picture of the first visit into index.html, so that it shows before the app has loaded.
+ * `createPlugins` returns the plugins that are needed to bundle the page.
+ */
+export function firstFramePlugin(createPlugins: () => PluginOption[]): Plugin {
+  return {
+    name: 'first-frame',
+    apply: 'build',
+    buildStart() {
+      // The content security policy forbids inline scripts. This file loads in parallel with the styles, so it adds no
+      // delay.
+      this.emitFile({ type: 'asset', fileName: 'early.js', source: `${BROWSER_CHECK}\n${EARLY_SCRIPT}` });
+    },
+    async transformIndexHtml(html) {
+      const frame = `<div id="first-frame" inert aria-hidden="true" data-coming>${await renderFrames(createPlugins())}</div>`;
+      return {
+        html: html.replace('<noscript>', (tag) => frame + tag),
+        tags: [
+          { tag: 'style', children: STYLE, injectTo: 'head' },
+          { tag: 'script', attrs: { src: './early.js' }, injectTo: 'head' },
+        ],
+      };
+    },
+  };
+}

@@ -1,0 +1,23 @@
+/** The longest time for which the static frame covers an app whose parts are still loading. */
+const MAX_WAIT_MS = 1000;
+
+/** Resolves once the app's picture is complete. */
+export function waitForCompletePicture(root: HTMLElement): Promise<void> {
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      observer.disconnect();
+      clearTimeout(timer);
+      resolve();
+    };
+    const observer = new MutationObserver(() => {
+      if (root.querySelector('main .region') !== null && root.querySelector('main [data-coming]') === null) finish();
+    });
+    const timer = setTimeout(finish, MAX_WAIT_MS);
+    observer.observe(root, { childList: true, subtree: true });
+  });
+}
+
+/** Removes the static picture that the build has put into index.html (scripts/vite/first-frame.ts). */
+export function removeFirstFrame(): void {
+  document.getElementById('first-frame')?.remove();
+}
