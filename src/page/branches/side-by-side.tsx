@@ -242,7 +242,7 @@ function SideLogs({ drawn, twin, differing }: LogsProps) {
   const [box, { width }] = useElementSize<HTMLDivElement>();
   const height =
     HEADER_AND_FOOTER_HEIGHT + drawn.world.hosts.filter(({ address }) => !isClient(address)).length * ROW_HEIGHT;
-  const picture = drawLogs({ ...drawn, twins: [twin], name: names, text, hasState: true }, { width, height });
+  const picture = drawLogs({ ...drawn, twins: [twin], name: names, text }, { width, height });
   const { rows } = picture;
   const descriptions = rows.map(({ address, member: { raft } }) => {
     const first = Math.max(raft.log.baseIndex, raft.log.lastIndex - MAX_ANNOUNCED_ENTRIES) + 1;

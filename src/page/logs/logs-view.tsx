@@ -1,5 +1,4 @@
 import './logs.css';
-import { animate } from 'framer-motion/dom/mini';
 import {
   type KeyboardEvent,
   type MouseEvent,
@@ -11,21 +10,21 @@ import {
   useSyncExternalStore,
 } from 'react';
 import { useStore } from 'zustand';
-import { weakMemoize } from '../../base/memoize.ts';
+import { formatRole } from '../../picture/figure/log-columns.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import {
   drawLogCell,
   drawLogs,
-  drawPositionedLogCell,
   type LogCell,
   type LogsDrawing,
   type LogViewOptions,
+  requestColumns,
 } from '../../picture/figure/logs.ts';
-import { CAPTION_LINE_HEIGHT, getLogCellBox, type LogGrid } from '../../picture/layout/log-grid.ts';
+import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
+import { getLogCellBox, type LogGrid } from '../../picture/layout/log-grid.ts';
 import { expandBox, type Size } from '../../picture/layout/point.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
-import type { StopJson } from '../../run/scenario/types.ts';
 import {
   ariaRoleProps,
   findSelectionForElement,
@@ -39,22 +38,32 @@ import {
 import { watchLongPress } from '../gestures/zoom.ts';
 import { Button } from '../shared/button.tsx';
 import { useCausalConeClassName } from '../shared/cones.ts';
-import { type RenderedStep, useDisplayedStep } from '../shared/displayed-step.ts';
+import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
-import { useAppState } from '../state/hooks.ts';
+import {
+  areCellsNeutral,
+  getStopFocus,
+  getTablePlacement,
+  isCommitmentHidden,
+  listSceneColumns,
+} from '../state/focus.ts';
+import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
 import { panelOverridesStore, persistedOpenPanels } from '../state/panels.ts';
 import { isAwaitingAnswer } from '../state/quiz.ts';
-import { getLastReachedStop } from '../state/scene-stops.ts';
 import { runToFirstLogDivergence } from '../state/stepping.ts';
 import { appStore, isEmbedded, isPresentationMode } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
-import type { AppState } from '../state/types.ts';
+import { ColumnsMenu, columnChoicesStore } from './columns-menu.tsx';
+import type { TableMotion } from './table-motion.tsx';
 
 /** Height of the toolbar below the logs, in px. */
 const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
 
-/** Shows all logs aligned by index. The layout adapts to the container's size. */
+/** Logs with more entries than this get a slider for the visible range. */
+const LONG_LOG_ENTRIES = 16;
+
+/** Shows the server table. The layout adapts to the container's size. */
 export function LogsView() {
   const [box, size] = useElementSize<HTMLDivElement>();
   const isDebugging = useIsDebugging();
@@ -67,60 +76,45 @@ export function LogsView() {
   );
 }
 
-/** Detects which log details a stop's text mentions. Searches the English text, which every scene has. */
-const getMentionedDetails = weakMemoize(({ text, question, because }: StopJson) => {
-  const allText = [text.en, question?.en, because?.en].join();
-  return {
-    hasState: /\bappl(y|ie)|commitIndex|state machine/.test(allText),
-    hasProgress: /nextIndex|matchIndex/.test(allText),
-  };
-});
-
-/**
- * Returns whether a scene's narration calls for this detail in the log view: at a stop that mentions it, or throughout
- * if at least a third of the stops do.
- */
-function sceneMentions(state: AppState, marks: 'hasState' | 'hasProgress'): boolean {
-  const { beats = [] } = state.scenario;
-  const mentioning = beats.filter((beat) => getMentionedDetails(beat)[marks]);
-  return mentioning.some((beat) => 3 * mentioning.length >= beats.length || beat === getLastReachedStop(state));
-}
-
-/**
- * Returns whether the user is exploring the run rather than following a narration: no scene is open, or the Details or
- * Events panel is. Always false in the tutorial and in presentation mode.
- */
+/** Returns whether the Details or Events panel is open. Always false on the first visit and in presentation mode. */
 function useIsDebugging(): boolean {
   const { chosen, latest } = useStore(panelOverridesStore);
   const persisted = useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
   const open = useAppState(isEmbedded) ? latest : [...latest, ...persisted];
   const hasPanel = (['details', 'events'] as const).some((panel) => chosen[panel] ?? open.includes(panel));
-  return useAppState(
-    (state) => !isPresentationMode(state) && !state.firstVisit && (hasPanel || state.scenario.beats === undefined),
-  );
+  return useAppState((state) => hasPanel && !isPresentationMode(state) && !state.firstVisit);
 }
 
-function useLogViewOptions(isDebugging: boolean, height: number): LogViewOptions {
+function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const drawn = useDisplayedStep('picture');
+  const { timeline, step } = drawn;
+  const text = useText();
   const scenario = useAppState((state) => state.scenario);
   const playing = useAppState((state) => state.playing);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
-  // In a short container, the nextIndex and matchIndex markers would crowd out the entries, so show them only once a
-  // server is selected.
-  const wantsProgress = isDebugging && (selected !== null || height >= listLogRows(drawn.world).length * 42 + 80);
+  const isAlone = useAppState((state) => getTablePlacement(state) === 'alone');
+  const progress = scenario.raft?.pipelining === true || (isDebugging && selected !== null);
   return {
     ...drawn,
-    hasState: useAppState((state) => isDebugging || sceneMentions(state, 'hasState')),
-    hasProgress: useAppState(
-      (state) => wantsProgress || scenario.raft?.pipelining === true || sceneMentions(state, 'hasProgress'),
-    ),
+    columns: {
+      ...((isAlone || isDebugging) && { role: true }),
+      ...(isDebugging && { term: true }),
+      progress,
+      ...requestColumns(useAppStateShallow(listSceneColumns)),
+      ...useStore(columnChoicesStore),
+    },
     name: useHostNamer(),
-    text: useText(),
-    events: useMemo(() => (playing ? [] : drawn.timeline.eventsOf(drawn.step)), [playing, drawn]),
-    broken: drawn.timeline.violations.filter(({ step }) => step === drawn.step),
+    text,
+    events: useMemo(() => (playing ? [] : timeline.eventsOf(step)), [playing, timeline, step]),
+    broken: timeline.violations.filter((violation) => violation.step === step),
     selected,
     isWhole: scenario.beats !== undefined,
     isAsking: useAppState(isAwaitingAnswer),
+    isCommitmentHidden: useAppState(isCommitmentHidden),
+    isNeutral: useAppState(areCellsNeutral) && !isDebugging,
+    locksOnlyKnownCommits: useAppState((state) => state.firstVisit),
+    isCommitFinal: listNotRaftReasons(scenario, timeline, step, text).length === 0,
+    focus: useAppState(getStopFocus),
   };
 }
 
@@ -140,34 +134,37 @@ function useFirstVisibleIndex() {
 }
 
 function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boolean }) {
-  const options = useLogViewOptions(isDebugging, height);
+  const options = useLogViewOptions(isDebugging);
   const [from, setFrom] = useFirstVisibleIndex();
-  const hasTools = !useAppState(isPresentationMode);
+  const isPresenting = useAppState(isPresentationMode);
   const isFrame = useAppState(isEmbedded);
-  // On a large screen, a scene's logs scale up like the servers. When debugging, the space is used for more entries.
-  const zoom = isDebugging || isFrame ? 1 : Math.max(1, Math.min(1.5, width / 500, height / 360));
-  const hasRoles = (isDebugging || isFrame) && width >= 640 && height >= options.world.hosts.length * 44 + 60;
+  const isLong = listLogRows(options.world).some(({ member }) => member.raft.log.lastIndex > LONG_LOG_ENTRIES);
+  const hasTools = !isPresenting && (isDebugging || isLong);
+  // On a large screen, the table scales up like the servers. When debugging, the space is used for more entries.
+  const zoom = isDebugging || isFrame ? 1 : Math.max(1, Math.min(1.5, width / 620, height / 300));
   const size = { width: width / zoom, height: (height - (hasTools ? TOOLBAR_HEIGHT : 0)) / zoom };
-  const picture = drawLogs({ ...options, from, hasRoles }, size);
+  const picture = drawLogs({ ...options, from, omitsKey: isPresenting }, size);
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
+  const Motion = useTableMotion();
   const text = options.text.logs;
   const lastFrom = lastIndex - (grid.last - grid.first);
   const slide = (by: number): void => setFrom(Math.max(1, Math.min(lastFrom, (from ?? grid.first) + by)));
   return (
-    <>
+    <div className="log-frame">
       <SvgCanvas
         ref={svg}
         className="log-table"
         width={width}
-        height={(grid.bottom + grid.notes * CAPTION_LINE_HEIGHT) * zoom}
-        viewBox={`0 0 ${size.width} ${grid.bottom + grid.notes * CAPTION_LINE_HEIGHT}`}
+        height={grid.height * zoom}
+        viewBox={`0 0 ${size.width} ${grid.height}`}
         {...ariaRoleProps('group', text.grid)}
         onClick={(event) => onClick(event, grid, slide)}
         onContextMenu={(event) => openMenuAtPointer(event, findSelectionForElement(event.target))}
         onKeyDown={onKeyDown}
         onWheel={({ deltaX, deltaY }) => lastFrom > 1 && slide(Math.sign(deltaX || deltaY))}
       >
+        <SvgMarks marks={picture.backdrop} />
         {rows.map((rowData, row) => (
           <RowHeader key={rowData.address} rowData={rowData} grid={grid} row={row} />
         ))}
@@ -177,10 +174,16 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
           ))}
         </g>
         <g pointerEvents="none">
+          <SvgMarks marks={rows.flatMap(({ head }) => head.filter(({ x }) => x >= grid.left))} />
           <SvgMarks marks={picture.marks} />
-          <OverwrittenEntries picture={picture} timeline={options.timeline} step={options.step} />
+          {Motion === null ? (
+            <SvgMarks marks={picture.pointers} />
+          ) : (
+            <Motion picture={picture} timeline={options.timeline} step={options.step} />
+          )}
         </g>
       </SvgCanvas>
+      {!isPresenting && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
       {hasTools && (
         <div className="log-tools">
           {isDebugging && <Button onClick={() => runToFirstLogDivergence()}>{text.toDifference}</Button>}
@@ -196,7 +199,7 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
           )}
         </div>
       )}
-    </>
+    </div>
   );
 }
 
@@ -206,13 +209,11 @@ function Row({
   focus,
   options,
 }: RowProps & { readonly focus: LogCell | undefined; readonly options: LogViewOptions }) {
-  const { address, isUp, member, cells } = rowData;
-  const { role, currentTerm, log, commitIndex, lastApplied } = member.raft;
+  const { address, member, cells } = rowData;
+  const { currentTerm, log, commitIndex, lastApplied } = member.raft;
   const { logs: text, common } = options.text;
-  const labelParts = [
-    text.row(options.name(address), isUp ? common.roles[role] : common.down, currentTerm, log.lastIndex),
-  ];
-  if (!options.isAsking) labelParts.push(text.short(commitIndex, lastApplied));
+  const labelParts = [text.row(options.name(address), formatRole(rowData, options.text), currentTerm, log.lastIndex)];
+  if (!options.isCommitmentHidden) labelParts.push(text.short(commitIndex, lastApplied));
   return (
     <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
       {cells.map(({ x, y, ...cell }, nth) => (
@@ -242,9 +243,10 @@ function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: nu
 }
 
 function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
-  const { address, member, isUp, head } = props.rowData;
-  const { common, cluster } = useText();
-  const role = isUp ? common.roles[member.raft.role] : common.down;
+  const { address, member, head } = props.rowData;
+  const text = useText();
+  const { common, cluster } = text;
+  const role = formatRole(props.rowData, text);
   const selectableProps = useSelectableProps({
     item: { kind: 'server', id: address },
     label: [useHostNamer()(address), role, cluster.term(member.raft.currentTerm)].join(common.signs.part),
@@ -255,7 +257,7 @@ function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
   return (
     <g {...selectableProps} data-server={address}>
       <rect className="log-light" x={1} y={top + props.row * rowHeight} width={left - 3} height={rowHeight} rx={5} />
-      <SvgMarks marks={head} />
+      <SvgMarks marks={head.filter(({ x }) => x < left)} />
     </g>
   );
 }
@@ -267,10 +269,15 @@ function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
 const Cell = memo(function Cell(
   cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean },
 ) {
-  const { index, term, command, state, width, height } = cell;
+  const { index, term, command, look, isDimmed, width, height } = cell;
   const text = useText().logs;
-  const { isSelected, lights } = useSelectionHighlight({ kind: 'entry', index, term }, 'log-cell', state);
-  const label = term === 0 ? text.empty(index) : text.entry(index, term, command, text.states[state]);
+  const { isSelected, lights } = useSelectionHighlight(
+    { kind: 'entry', index, term },
+    'log-cell',
+    look,
+    isDimmed && 'dimmed',
+  );
+  const label = term === 0 ? text.empty(index) : text.entry(index, term, command, text.states[look]);
   return (
     <g
       {...(term > 0 && { ...lights, 'data-entry': `${index} ${term}` })}
@@ -284,33 +291,13 @@ const Cell = memo(function Cell(
   );
 });
 
-/** Animates overwritten entries falling out of their cells when the run moves forward. */
-function OverwrittenEntries(props: Omit<RenderedStep, 'world'> & { readonly picture: LogsDrawing }) {
-  const group = useRef<SVGGElement>(null);
-  const last = useRef(props);
-  const [fallen, setFallen] = useState<readonly LogCell[]>([]);
+/** Loads the animations after the table is on screen. The table is complete without them, so a failure is ignored. */
+function useTableMotion(): typeof TableMotion | null {
+  const [module, setModule] = useState<{ readonly TableMotion: typeof TableMotion } | null>(null);
   useEffect(() => {
-    const before = last.current;
-    last.current = props;
-    if (props.timeline !== before.timeline || props.step <= before.step || appStore.playhead.reducedMotion()) return;
-    const lost = before.picture.rows.flatMap(({ cells }, row) => {
-      const log = props.picture.rows[row]?.member.raft.log;
-      const live = cells.filter(({ index, state }) => state !== 'removed' && index > (log?.baseIndex ?? index));
-      return live.filter(({ index, term }) => log?.termAt(index) !== term);
-    });
-    if (lost.length > 0) setFallen(lost);
-  }, [props]);
-  useEffect(() => {
-    if (group.current === null || fallen.length === 0) return;
-    const fall = { transform: ['none', 'translateY(20px)'], opacity: [1, 0] };
-    void animate(group.current, fall, { duration: 0.45, ease: 'easeIn' }).then(() => setFallen([]));
-  }, [fallen]);
-  if (fallen.length === 0) return null;
-  return (
-    <g ref={group} className="overwritten" aria-hidden>
-      <SvgMarks marks={fallen.map(drawPositionedLogCell)} />
-    </g>
-  );
+    import('./table-motion.tsx').then(setModule, () => undefined);
+  }, []);
+  return module?.TableMotion ?? null;
 }
 
 /** The row and index offsets by which each key moves the focus. */

@@ -2,7 +2,7 @@ import { formatMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { listPaxosChosenValues } from '../../engine/protocols/process-state.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { drawLogEntry } from '../../picture/figure/log-row.ts';
+import { drawEntryCell } from '../../picture/figure/entry-cell.ts';
 import { buildProcessTable } from '../../picture/figure/processes.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { ariaRoleProps } from '../gestures/pointing.ts';
@@ -89,10 +89,10 @@ function Accepted(props: {
   const term = Number(own[0]);
   const command = String(own[1]);
   const size = { width: 48 + command.length * 9, height };
-  const state = asking ? 'plain' : 2 * copies > hosts.length ? 'committed' : 'open';
+  const look = asking ? 'neutral' : 2 * copies > hosts.length ? 'committed' : 'uncommitted';
   return (
     <SvgCanvas {...size} {...ariaRoleProps('img', `${command} (${term})`)}>
-      <SvgMarks marks={drawLogEntry({ ...size, term, command, letters: command.length, state })} />
+      <SvgMarks marks={drawEntryCell({ ...size, term, command, look })} />
     </SvgCanvas>
   );
 }

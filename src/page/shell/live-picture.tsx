@@ -1,5 +1,6 @@
 import './live-picture.css';
-import { Fragment, type TouchEvent, useRef, useSyncExternalStore } from 'react';
+import { type CSSProperties, Fragment, type TouchEvent, useRef, useSyncExternalStore } from 'react';
+import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { ActionBar } from '../action-bar/action-bar.tsx';
 import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
@@ -12,7 +13,7 @@ import { navigateByArrowKey } from '../state/presenting.ts';
 import { isEmbedded, isPresentationMode } from '../state/store.ts';
 import { useTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { DebuggerButton, PanelSlot, type ScreenLayout, usePanelSlots, ViewTabs } from './panels.tsx';
+import { DebuggerButton, PanelSlot, type ScreenLayout, UnfoldTableButton, usePanelSlots, ViewTabs } from './panels.tsx';
 
 const matchesMedia = (query: string): boolean => matchMedia(query).matches;
 
@@ -22,7 +23,7 @@ function getViewportLayout(): ScreenLayout {
   return matchesMedia('(min-width: 1600px)') ? 'wide' : matchesMedia('(min-width: 1200px)') ? 'laptop' : 'tablet';
 }
 
-/** Logs with more entries than this need the full width of a 4:3 projector. */
+/** Logs with more entries than this take space from the cluster, and the full width of a 4:3 projector. */
 const LONG_LOG_ENTRIES = 8;
 
 function hasLongLogs(state: AppStore): boolean {
@@ -50,13 +51,21 @@ interface Props {
 export default function LivePicture({ layout: given }: Props) {
   const viewportLayout = useSyncExternalStore(onResize, getViewportLayout);
   const layout = given ?? viewportLayout;
+  const isTall = useSyncExternalStore(onResize, () => matchesMedia('(min-height: 600px)'));
   const isPresenting = useAppState(isPresentationMode);
   const areViewsGiven = useAppState((state) => isEmbedded(state) && state.view.panels !== undefined);
-  const [main = [], ...slots] = usePanelSlots(layout);
+  const [main = [], ...slots] = usePanelSlots(layout, isTall);
+  const rows = useAppState((state) => listLogRows(getWorldAtCursor(state)).length);
   const areLogsLong = useAppState(hasLongLogs);
   const isSmall = layout === 'phone' || layout === 'sideways';
   return (
-    <div className={`live live-${layout}`} data-slots={slots.length} data-long-logs={areLogsLong} {...useSwipe()}>
+    <div
+      className={`live live-${layout}`}
+      data-slots={slots.length}
+      data-long-logs={areLogsLong}
+      style={{ '--rows': rows } as CSSProperties}
+      {...useSwipe()}
+    >
       <div className="live-head">
         <ErrorBoundary>
           <Headline />
@@ -65,6 +74,7 @@ export default function LivePicture({ layout: given }: Props) {
         </ErrorBoundary>
       </div>
       <PanelSlot views={main} isMain />
+      {main.length === 1 && <UnfoldTableButton />}
       <div className="live-asks">
         <ErrorBoundary>
           <AnswersOrTool />

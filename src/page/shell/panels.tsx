@@ -5,9 +5,9 @@ import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';
-import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getSceneDiagram, useSceneDiagram } from '../state/diagram-options.ts';
-import { getWorldAtCursor, useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { getTablePlacement } from '../state/focus.ts';
+import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import {
   bringPanelToFront,
   DEBUGGER_PANELS,
@@ -16,15 +16,16 @@ import {
   panelOverridesStore,
   persistedOpenPanels,
   setPanelsOpen,
+  setTableFolded,
 } from '../state/panels.ts';
 import { getDisplayedQuestion } from '../state/quiz.ts';
 import { getLastReachedStop } from '../state/scene-stops.ts';
-import { appStore, currentTimeline, isEmbedded, isPresentationMode, isRunLong } from '../state/store.ts';
+import { appStore, isEmbedded, isPresentationMode, isRunLong } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
 import { slideInFromRight, useEnterAnimation } from './motion.ts';
 
-/** The layout for the available screen space. 'phone' and 'sideways' (phone in landscape) show one view at a time. */
+/** The layout for the available screen space. 'sideways' is a phone in landscape. */
 export type ScreenLayout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' | 'room';
 
 type View = PanelId | 'cluster';
@@ -65,20 +66,14 @@ function getEmbedViews(state: AppStore): View[] {
     : [];
 }
 
-/**
- * Returns the view most relevant to the run. Picks the logs even before commands fill them, to avoid a layout shift.
- */
+/** Returns the view that the scene shows beside the cluster, or 'cluster' if it shows none. */
 function getPrimaryView(state: AppStore): View {
   const { scenario } = state;
   const focus = VIEWS_BY_LINK_NAME.get(getLastReachedStop(state)?.focus?.view);
   if (focus !== undefined) return focus;
   if (getSceneDiagram(scenario) !== 'none') return 'picture';
   if (isLesson(state)) return (scenario.view?.stamps ?? 'none') === 'none' ? 'logs' : 'spaceTime';
-  const { actions } = (findOriginalSceneBranch(state)?.timeline ?? currentTimeline(state)).spec;
-  const hasEntries = getWorldAtCursor(state).hosts.some(
-    ({ state }) => state.kind === 'server' && state.raft.log.lastIndex > 0,
-  );
-  return hasEntries || actions.some(({ action }) => action.do === 'tell') ? 'logs' : 'cluster';
+  return getTablePlacement(state) === 'folded' ? 'cluster' : 'logs';
 }
 
 function offeredPanels(state: AppStore): readonly PanelId[] {
@@ -86,13 +81,14 @@ function offeredPanels(state: AppStore): readonly PanelId[] {
   return getSceneDiagram(state.scenario) === 'none' ? PANELS : ['picture', ...PANELS];
 }
 
-/** Presentation mode shows only the primary view. The user's own panels are restored afterwards. */
+/** Presentation mode shows only the primary view or the unfolded table. The user's panels return afterwards. */
 function getOpenPanels(state: AppStore, persisted = persistedOpenPanels.get()): PanelId[] {
   const { chosen } = panelOverridesStore.getState();
   const given = getEmbedViews(state);
   const wanted = given.length > 0 ? given : [getPrimaryView(state)];
   return offeredPanels(state).filter((panel) => {
-    if (isPresentationMode(state)) return wanted.includes(panel);
+    const isUnfolded = panel === 'logs' && chosen.logs === true && wanted.includes('cluster');
+    if (isPresentationMode(state)) return wanted.includes(panel) || isUnfolded;
     return (
       chosen[panel] ??
       (wanted.includes(panel) || (!isEmbedded(state) && !state.firstVisit && persisted.includes(panel)))
@@ -131,14 +127,26 @@ const TAB_GROUPS: { readonly [L in ScreenLayout]?: readonly (readonly PanelId[])
   ],
 };
 
-/** Returns the views in each slot of the layout. The first slot is the main one. */
-export function usePanelSlots(layout: ScreenLayout): readonly (readonly View[])[] {
+/**
+ * Returns the views in each slot of the layout. The first slot is the main one. With `canStack`, a phone
+ * has the height for the table below the cluster.
+ */
+export function usePanelSlots(layout: ScreenLayout, canStack: boolean): readonly (readonly View[])[] {
   const open = useOpenPanels();
   const offered = useAppStateShallow(offeredPanels);
   const given = useAppStateShallow(getEmbedViews);
   const isPage = useAppState((state) => !isEmbedded(state) && !isPresentationMode(state));
+  const isClusterInFront = useActiveView(['cluster', ...offered.filter((panel) => panel !== 'logs')]) === 'cluster';
+  const isRaft = !useAppState(isLesson);
+  const isTableAlone = useAppState((state) => getTablePlacement(state) === 'alone');
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((panel) => panel !== main);
+  const isDefault = isRaft && given.length === 0 && beside.every((panel) => panel === 'logs');
+  if (isDefault && beside.length > 0 && isTableAlone && (layout === 'phone' || layout === 'room')) return [['logs']];
+  if (isDefault && layout === 'phone' && canStack) return [[main], ...beside.map((panel) => [panel])];
+  if (isPage && layout === 'phone' && canStack && beside.includes('logs') && !beside.includes('picture') && isRaft) {
+    return [[main, ...offered.filter((panel) => panel !== 'logs')], ...(isClusterInFront ? [['logs'] as const] : [])];
+  }
   if (layout === 'phone' || layout === 'sideways') return [[main, ...(isPage ? offered : beside)]];
   // The rules summary needs the full height, so it shares one tabbed slot with the other panel instead of being
   // stacked.
@@ -176,6 +184,24 @@ interface SlotProps {
   readonly views: readonly View[];
   /** The main slot has no title, and its tabs are at the bottom. */
   readonly isMain?: boolean;
+}
+
+/** Brings back a server table that the scene or the viewer has folded away. */
+export function UnfoldTableButton() {
+  const { table } = useText();
+  const isOpen = useOpenPanels().includes('logs');
+  const isOffered = useAppState(
+    (state) =>
+      !isLesson(state) &&
+      getEmbedViews(state).length === 0 &&
+      (!isPresentationMode(state) || getPrimaryView(state) === 'cluster'),
+  );
+  if (isOpen || !isOffered) return null;
+  return (
+    <Button className="quiet unfold-table" onClick={() => setTableFolded(false)}>
+      {table.unfold}
+    </Button>
+  );
 }
 
 /** A region that shows one of its views at a time. */

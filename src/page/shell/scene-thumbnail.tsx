@@ -68,7 +68,7 @@ function drawThumbnail(subject: FigureInput): FigureMark[] {
     return omitMarks(buildSpaceTimeFigure({ ...subject, room: 380 }).marks, isText);
   const hasLogs = world.hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex >= 3);
   if (!hasLogs) return omitMarks(buildClusterFigure(subject, { width: 520, height: 290 }).marks, isText);
-  const logs = drawLogs({ ...subject, world, isWhole: true, isAsking: true }, { width: 380, height: 220 });
+  const logs = drawLogs({ ...subject, world, isWhole: true, isCommitmentHidden: true }, { width: 460, height: 260 });
   const cells = flattenLogsDrawing({ ...logs, marks: [], rows: logs.rows.map((row) => ({ ...row, head: [] })) });
   return omitMarks(cells, (mark) => mark.kind === 'text' && !/^\d+$/.test(mark.text));
 }

@@ -1,9 +1,9 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import type { FocusJson } from '../../run/scenario/types.ts';
+import type { FocusJson, TableColumn } from '../../run/scenario/types.ts';
 import { getActiveQuestion } from './quiz.ts';
-import { getStopAtCursor } from './scene-stops.ts';
+import { getLastReachedStop, getStopAtCursor } from './scene-stops.ts';
 import type { AppState } from './types.ts';
 
 /** What a stop is about. An empty list dims nothing of its kind. */
@@ -34,4 +34,17 @@ export function getStopFocus(state: AppState): StopFocus {
 export function isCommitmentHidden(state: AppState): boolean {
   const question = getActiveQuestion(state);
   return question?.stage === 'asked' && state.scenario.beats?.[question.beat]?.focus?.hides !== 'nothing';
+}
+
+/** Returns where the scene wants the server table. Like columns and cells, a stop's choice lasts until the next stop. */
+export function getTablePlacement(state: AppState): NonNullable<FocusJson['table']> {
+  return getLastReachedStop(state)?.focus?.table ?? state.scenario.view?.table ?? 'beside';
+}
+
+export function listSceneColumns(state: AppState): readonly TableColumn[] {
+  return [...(state.scenario.view?.columns ?? []), ...(getLastReachedStop(state)?.focus?.columns ?? [])];
+}
+
+export function areCellsNeutral(state: AppState): boolean {
+  return (getLastReachedStop(state)?.focus?.cells ?? state.scenario.view?.cells) === 'neutral';
 }

@@ -78,3 +78,8 @@ export function openEventSearch(): void {
   openPanel('events');
   searchFocusRequestStore.setState(true, true);
 }
+
+/** Folds or unfolds the server table for the current scene, without ending the first visit. */
+export function setTableFolded(isFolded: boolean): void {
+  panelOverridesStore.setState(({ chosen }) => ({ chosen: { ...chosen, logs: !isFolded } }));
+}

@@ -3,7 +3,10 @@ import { expandBox, type Size } from '../layout/point.ts';
 import { countDisplayColumns, truncateWithEllipsis } from '../layout/text-metrics.ts';
 import type { FigureMark, TextMark } from './mark.ts';
 import { captionAt } from './subject.ts';
-import { getTermPatternStyle } from './term-pattern.ts';
+import { getTermPatternStyle, TERM_HUE_COUNT } from './term-pattern.ts';
+
+/** The one hue whose outline is too pale to see without a casing. */
+const YELLOW_HUE = 3;
 
 /**
  * `committed` (solid) and `uncommitted` (dashed) show what one server knows. `neutral` makes no claim about commitment.
@@ -39,10 +42,8 @@ export function drawEntryCell(cell: EntryCell): FigureMark[] {
   if (look === 'committed') return [...body, ...drawEntryLabels(cell, { ink: `on-term-${term}` })];
   const thickness = height < 20 ? 1.2 : 1.7;
   const border = look === 'uncommitted' ? { ...outline, dash: [5, 3] } : outline;
-  body.push(
-    { ...border, stroke: 'casing', thickness: thickness + 0.6 },
-    { ...border, stroke: `term-${term}`, thickness },
-  );
+  if (term % TERM_HUE_COUNT === YELLOW_HUE) body.push({ ...border, stroke: 'casing', thickness: thickness + 0.8 });
+  body.push({ ...border, stroke: `term-${term}`, thickness });
   return [...body, ...drawEntryLabels(cell, { ink: 'text' })];
 }
 

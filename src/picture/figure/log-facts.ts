@@ -14,7 +14,9 @@ export interface LogRowData {
   readonly address: Address;
   readonly member: ServerMember;
   readonly isUp: boolean;
+  readonly isPaused: boolean;
   readonly disk: Log;
+  readonly diskTerm: number;
 }
 
 /** Formats the contents of a state machine in key order, such as `x=3 y=9`. */
@@ -25,9 +27,12 @@ export function formatStateMachine(machine: StateMachine): string {
 }
 
 export function listLogRows(world: World): LogRowData[] {
-  return world.hosts.flatMap(({ address, state, up, disk }) =>
-    state.kind === 'server' ? [{ address, member: state, isUp: up, disk: disk?.log ?? state.raft.log }] : [],
-  );
+  return world.hosts.flatMap(({ address, state, up, paused, disk }) => {
+    if (state.kind !== 'server') return [];
+    // A recorded run has no disks.
+    const { log, currentTerm } = disk ?? state.raft;
+    return { address, member: state, isUp: up, isPaused: paused, disk: log, diskTerm: currentTerm };
+  });
 }
 
 /** The entries that are actually committed: those of `log` up to `index`. */
@@ -36,20 +41,12 @@ export interface CommittedPrefix {
   readonly index: number;
   /** An earlier committed prefix, whose log still has the entries that a snapshot has replaced in `log`. */
   readonly before: CommittedPrefix | null;
-  /** True if no server knows yet that `index` is committed. */
-  readonly isUnknown?: true;
 }
 
-/** Returns whether the entry with this index and term is committed. */
-export function isEntryCommitted(fact: CommittedPrefix | null, index: number, term: number): boolean {
-  if (fact === null || index > fact.index) return false;
-  return index > fact.log.baseIndex ? fact.log.termAt(index) === term : isEntryCommitted(fact.before, index, term);
-}
-
-/** Counts the servers that have the last committed entry on disk. */
-export function countDisksWithLastCommit(fact: CommittedPrefix, rows: readonly LogRowData[]): number {
-  const term = fact.log.termAt(fact.index);
-  return rows.filter(({ disk }) => disk.termAt(fact.index) === term).length;
+/** Returns the term of the committed entry at an index. Null if there is none, or if only snapshots ever had it. */
+export function findCommittedTerm(fact: CommittedPrefix | null, index: number): number | null {
+  if (fact === null || index > fact.index) return null;
+  return index >= fact.log.baseIndex ? (fact.log.termAt(index) ?? null) : findCommittedTerm(fact.before, index);
 }
 
 /**
@@ -70,15 +67,26 @@ function isUpToDate(log: Log, voter: Log): boolean {
   });
 }
 
+function findMostUpToDateRow(rows: readonly LogRowData[]): LogRowData | null {
+  let best: LogRowData | null = null;
+  for (const row of rows) if (best === null || !isUpToDate(best.member.raft.log, row.member.raft.log)) best = row;
+  return best;
+}
+
 /** Returns the log that the others are compared with: the leader's, or else the most up-to-date one. */
 export function pickReferenceLog(rows: readonly LogRowData[], leader: Leader | null): Log | null {
-  if (leader !== null) return leader.log;
-  let best: Log | null = null;
-  for (const { member } of rows) {
-    const { log } = member.raft;
-    if (best === null || !isUpToDate(best, log)) best = log;
-  }
-  return best;
+  return leader?.log ?? findMostUpToDateRow(rows)?.member.raft.log ?? null;
+}
+
+/**
+ * Returns the row of the newest leader. If that leader has crashed or stepped down, the most up-to-date log stands in
+ * for it, even if a leader of an older term is still running.
+ */
+export function findNewestLeaderRow(rows: readonly LogRowData[]): LogRowData | null {
+  const leader = pickDisplayedLeader(rows, null);
+  const best = findMostUpToDateRow(rows);
+  if (leader === null || leader.currentTerm < (best?.member.raft.log.lastTerm ?? 0)) return best;
+  return rows.find(({ address }) => address === leader.id) ?? best;
 }
 
 /**

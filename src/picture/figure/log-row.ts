@@ -1,96 +1,16 @@
 import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Messages } from '../../texts/index.ts';
-import {
-  getColumnEndX,
-  getLogCellBox,
-  type LogGrid,
-  MIN_TWO_LINE_CELL_HEIGHT,
-  MONO_LETTER_WIDTH,
-} from '../layout/log-grid.ts';
-import { type Box, expandBox, type Size } from '../layout/point.ts';
-import { countDisplayColumns, estimateMaxTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { getColumnEndX, getLogCellBox, getRowMiddleY, type LogGrid } from '../layout/log-grid.ts';
+import type { Box, Size } from '../layout/point.ts';
+import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { formatStateMachine } from './log-facts.ts';
-import type { FigureMark, TextMark } from './mark.ts';
-import { captionAt, horizontalLine, verticalLine } from './subject.ts';
-import { getTermPatternStyle } from './term-pattern.ts';
+import { type FigureMark, type GroupMark, groupAt } from './mark.ts';
+import { captionAt } from './subject.ts';
 
-export interface LogEntryAppearance extends Size {
-  readonly term: number;
-  readonly command: string;
-  /** Length of the longest command in the picture, so that all entries use the same layout. */
-  readonly letters: number;
-  /** An `open` entry may still be overwritten. `plain` hides the commit status while a question is open. */
-  readonly state: keyof Messages['logs']['states'];
-}
-
-/** Draws an entry with its top left corner at (0, 0): solid if committed, dashed if it may still be overwritten. */
-export function drawLogEntry(look: LogEntryAppearance): FigureMark[] {
-  const { width, height, term, state } = look;
-  const box = { kind: 'rect', x: 0, y: 0, width, height, radius: Math.min(4, height / 5) } as const;
-  const outline = { ...box, ...expandBox(box, -0.8), dash: [5, 3] };
-  if (state === 'removed') {
-    const ghost = { ...outline, stroke: 'line-strong', thickness: 1.5, dash: [2, 4] } as const;
-    return [ghost, ...drawEntryLabels(look, { ink: 'text-3', isStruck: true })];
-  }
-  const fill = state === 'open' ? (`tint-${term}` as const) : (`term-${term}` as const);
-  const pattern = getTermPatternStyle(term);
-  const body: FigureMark[] = [{ ...box, fill, ...pattern }];
-  // Text needs a plain background, so the pattern shows only at the edge.
-  if ('pattern' in pattern) body.push({ ...box, ...expandBox(box, -4, -height / 9), fill });
-  if (state !== 'open') return [...body, ...drawEntryLabels(look, { ink: `on-term-${term}` })];
-  const thickness = height < 20 ? 1 : 1.8;
-  body.push(
-    { ...outline, stroke: 'casing', thickness: thickness + 0.8 },
-    { ...outline, stroke: `term-${term}`, thickness },
-  );
-  return [...body, ...drawEntryLabels(look, { ink: 'text' })];
-}
-
-/** Puts the command beside the term or below it, or omits it if a truncated version would be misleading. */
-function drawEntryLabels(
-  { width, height, term, command, letters }: LogEntryAppearance,
-  look: Partial<TextMark>,
-): FigureMark[] {
-  const number = { ...look, isStrong: true, className: 'entry-term' };
-  const code = { ...look, isCode: true, className: 'entry-command' };
-  const digits = String(term).length;
-  const isTall = height >= MIN_TWO_LINE_CELL_HEIGHT;
-  const isBelow = isTall && (digits + letters) * MONO_LETTER_WIDTH + 18 > width;
-  const maxLetters = (isBelow ? width - 2 : width - 8 - digits * MONO_LETTER_WIDTH) / MONO_LETTER_WIDTH;
-  const shown = abbreviateCommand(command, maxLetters);
-  if (shown === '') {
-    const size = Math.max(12, Math.min(18, height * 0.6, width / digits));
-    return [captionAt(width / 2, height / 2, String(term), { ...number, size, anchor: 'middle' })];
-  }
-  if (isBelow) {
-    return [
-      captionAt(width / 2, height * 0.29, String(term), {
-        ...number,
-        size: Math.max(12, height * 0.44),
-        anchor: 'middle',
-      }),
-      captionAt(width / 2, height * 0.73, shown, { ...code, anchor: 'middle' }),
-    ];
-  }
-  const longest = Math.max(letters, countDisplayColumns(shown));
-  const size = Math.max(12, Math.min(17, height * 0.5, width / (digits * 0.72 + longest * 0.6 + 1.9)));
-  const termSize = size > 12 ? size * 1.2 : size;
-  const gap = Math.max(3, Math.min(size * 0.65, (width - (digits * termSize + longest * size) * 0.6) / 3));
-  const left = captionAt(gap, height / 2, String(term), { ...number, size: termSize });
-  return [left, captionAt(2 * gap + digits * termSize * 0.6, 0, shown, { ...code, size, y: left.y })];
-}
-
-/** A truncated configuration would name the wrong servers, so configurations have their own abbreviations. */
-function abbreviateCommand(command: string, maxLetters: number): string {
-  if (countDisplayColumns(command) <= maxLetters) return command;
-  if (!command.startsWith('C ')) return maxLetters >= 5 ? truncateWithEllipsis(command, maxLetters) : '';
-  return [command.slice(2), command.includes('|') ? 'joint' : 'C'].find(({ length }) => length <= maxLetters) ?? '';
-}
-
-/** Draws the dot for an index at which a log has no entry. */
+/** Draws the slot for an index at which a log has no entry. */
 export function drawEmptyLogCell({ width, height }: Size): FigureMark[] {
-  return [{ kind: 'circle', x: width / 2, y: height / 2, radius: 2.2, fill: 'line' }];
+  return [{ kind: 'rect', x: 0, y: 0, width, height, radius: Math.min(4, height / 5), fill: 'region' }];
 }
 
 /**
@@ -135,54 +55,49 @@ function drawCard(box: Box, titles: readonly string[], isHatched: boolean): Figu
   return isHatched ? [{ ...frame, pattern: 'hatch' }, background, titleMark] : [frame, titleMark];
 }
 
-/** Draws a line below the row that is thick up to `lastApplied` and thin up to `commitIndex`. */
-export function drawCommitRail(grid: LogGrid, row: number, { commitIndex, lastApplied }: Server): FigureMark[] {
-  if (commitIndex === 0 || grid.rowHeight - grid.cellHeight < 5) return [];
-  const { x, y, height } = getLogCellBox(grid, row, 1);
-  const below = y + height + 3;
-  const end = getColumnEndX(grid, commitIndex) - 3;
-  return [
-    horizontalLine(x, end, below, { className: 'rail' }),
-    horizontalLine(x, Math.max(x, getColumnEndX(grid, lastApplied) - 3), below, { thickness: 3 }),
-    verticalLine(end, below - 2.5, below + 2.5, { thickness: 1.5 }),
-  ];
+/** Draws the bar after the last entry that a server knows to be committed, unless that is inside a collapsed range. */
+export function drawCommitBar(grid: LogGrid, row: number, { id, commitIndex }: Server): GroupMark[] {
+  if (commitIndex > grid.last || (commitIndex > 0 && commitIndex < grid.first - 1)) return [];
+  const height = Math.min(grid.rowHeight - 1, grid.cellHeight + 6);
+  const bar: FigureMark = { kind: 'rect', x: -1.5, y: -height / 2, width: 3, height, fill: 'text' };
+  const position = { x: getColumnEndX(grid, commitIndex), y: getRowMiddleY(grid, row) };
+  return [groupAt(position, [bar], { key: `commit ${id}`, className: 'commit-bar' })];
 }
 
-/**
- * Draws a dot above `matchIndex` and a triangle above `nextIndex`. The line between them is the leader's uncertainty.
- */
-export function drawFollowerProgress(
+/** Draws a leader's matchIndex and nextIndex for a follower, on the top edge of that follower's cells. */
+export function drawProgressPointers(
   grid: LogGrid,
   row: number,
   match: number,
   next: number,
   label: string,
-): FigureMark {
-  const over = (index: number): number => {
+): GroupMark[] {
+  const cell = getLogCellBox(grid, row, grid.first);
+  // Between tight rows a pointer could belong to either, so it moves into a corner of its cell.
+  const isInside = grid.rowHeight - grid.cellHeight < 9;
+  const y = cell.y + (isInside ? 3.5 : -2);
+  const getX = (index: number, side: number): number => {
     const { x, width } = getLogCellBox(grid, row, index);
-    return Math.max(grid.left, Math.min(grid.right + 6, x + width / 2));
+    return Math.min(grid.right + 7, x + width / 2 + (isInside ? side * (width / 2 - 4) : 0));
   };
-  const dot = Math.min(-8, over(match) - over(next));
-  const marks: FigureMark[] = [
-    horizontalLine(dot, 0, 0, { stroke: 'text-2' }),
-    { ...MATCH_INDEX_SYMBOL, x: dot },
-    NEXT_INDEX_SYMBOL,
-  ];
   const attributes = { role: 'img', 'aria-label': label };
-  return { kind: 'group', x: over(next), y: getLogCellBox(grid, row, 1).y - 4, marks, attributes };
+  const nextPointer = groupAt({ x: getX(next, -1), y }, [NEXT_INDEX_SYMBOL], { key: `next ${row}`, attributes });
+  if (match === 0) return [nextPointer];
+  const x = Math.min(getX(match, 1), nextPointer.x - 13);
+  return [groupAt({ x, y }, [MATCH_INDEX_SYMBOL], { key: `match ${row}` }), nextPointer];
 }
 
-export const MATCH_INDEX_SYMBOL = { kind: 'circle', x: 0, y: 0, radius: 3, fill: 'text-2' } as const;
+export const MATCH_INDEX_SYMBOL: FigureMark = {
+  kind: 'circle',
+  x: 0,
+  y: 0,
+  radius: 4.5,
+  fill: 'text',
+  stroke: 'paper',
+};
 export const NEXT_INDEX_SYMBOL: FigureMark = {
   kind: 'path',
-  d: 'M-4 -3h8l-4 6z',
-  fill: 'paper',
-  stroke: 'text-2',
-  thickness: 1.3,
+  d: 'M-7.5 -5.5h15l-7.5 12z',
+  fill: 'accent',
+  stroke: 'paper',
 };
-
-/** Draws a jagged edge before the first entry that differs from the leader's. */
-export function drawConflictEdge({ x, y, height }: Box, label: string): FigureMark {
-  const points = Array.from({ length: 7 }, (_, nth) => ({ x: x - (nth % 2) * 4, y: y + (nth * height) / 6 }));
-  return { kind: 'line', points, stroke: 'text', thickness: 1.8, attributes: { role: 'img', 'aria-label': label } };
-}

@@ -5,29 +5,42 @@ import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import type { Log } from '../../raft/log.ts';
 import type { Leader } from '../../raft/server.ts';
+import type { FocusJson, TableColumn } from '../../run/scenario/types.ts';
 import {
   CAPTION_LINE_HEIGHT,
+  COUNT_LINE_HEIGHT,
   getColumnEndX,
   getLogCellBox,
+  getRowMiddleY,
   type LogGrid,
   type LogGridRequirements,
   layOutLogGrid,
-  MIN_TWO_LINE_CELL_HEIGHT,
-  MONO_LETTER_WIDTH,
-  NUMBER_COLUMN_WIDTH,
   pickLabelledIndexes,
+  type SideColumn,
 } from '../layout/log-grid.ts';
 import { type Box, expandBox, type Size } from '../layout/point.ts';
-import { countDisplayColumns, estimateMaxTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { countDisplayColumns, estimateTextWidth } from '../layout/text-metrics.ts';
 import { VIOLATION_OCTAGON } from './annotations.ts';
+import { drawEntryCell, type EntryCell, type EntryLook } from './entry-cell.ts';
+import {
+  type ColumnContext,
+  drawSideCells,
+  drawSideHeadings,
+  measureSideColumns,
+  NARROW_TABLE_WIDTH,
+} from './log-columns.ts';
+import {
+  countExtraCountLines,
+  countStoredEntries,
+  drawLock,
+  drawStoredCounts,
+  type StoredCount,
+} from './log-counts.ts';
 import {
   type CommittedPrefix,
-  countDisksWithLastCommit,
   findFirstConflictIndex,
   findLogComparison,
-  formatStateMachine,
   getReplicationFlow,
-  isEntryCommitted,
   type LogRowData,
   listLogRows,
   listTruncatedEntries,
@@ -35,21 +48,22 @@ import {
   pickReferenceLog,
 } from './log-facts.ts';
 import {
-  drawCommitRail,
-  drawConflictEdge,
+  drawCommitBar,
   drawEmptyLogCell,
-  drawFollowerProgress,
-  drawLogEntry,
   drawLogSummaryCards,
-  type LogEntryAppearance,
+  drawProgressPointers,
   MATCH_INDEX_SYMBOL,
   NEXT_INDEX_SYMBOL,
 } from './log-row.ts';
-import { type Figure, type FigureMark, groupAt, type ShapeStyle } from './mark.ts';
-import { captionAt, type FigureInput, horizontalLine, verticalLine } from './subject.ts';
+import { type Figure, type FigureMark, type GroupMark, groupAt, type ShapeStyle, type TextMark } from './mark.ts';
+import { captionAt, type FigureInput } from './subject.ts';
 
-/** The moment whose logs to draw, and what to show besides the entries. */
-export interface LogViewOptions extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording'> {
+/** Columns that are asked for (true) or switched off (false). The others appear if they are standard and fit. */
+export type ColumnChoices = { readonly [C in TableColumn]?: boolean };
+
+/** The moment that the server table shows, and what to show besides the entries. */
+export interface LogViewOptions
+  extends Pick<FigureInput, 'timeline' | 'step' | 'name' | 'text' | 'recording' | 'isCommitmentHidden'> {
   readonly world: World;
   /** Other worlds that must be drawn at the same scale. */
   readonly twins?: readonly World[];
@@ -60,78 +74,137 @@ export interface LogViewOptions extends Pick<FigureInput, 'timeline' | 'step' | 
   readonly selected?: number | null;
   readonly from?: number | null;
   readonly isWhole?: boolean;
-  /** Hides everything that reveals which entries are committed. */
+  /** Hides the outcome of comparisons, because a question is open. */
   readonly isAsking?: boolean;
-  /** Shows each server's commit index, last applied index and state machine. */
-  readonly hasState?: boolean;
-  /**
-   * Shows `nextIndex` and `matchIndex`. With this or `hasState`, a jagged edge marks where a log differs from the
-   * leader's.
-   */
-  readonly hasProgress?: boolean;
-  readonly hasRoles?: boolean;
+  /** Draws neutral cells and no counts, for scenes that only compare terms. */
+  readonly isNeutral?: boolean;
+  /** Locks an entry only once some server knows that it is committed. */
+  readonly locksOnlyKnownCommits?: boolean;
+  /** Lets the key say that a committed entry is never lost. Only for runs of correct Raft. */
+  readonly isCommitFinal?: boolean;
+  /** Leaves out the key for solid cells and locks, where a speaker explains them. */
+  readonly omitsKey?: boolean;
+  readonly columns?: ColumnChoices;
+  /** The servers and entries that a stop is about. */
+  readonly focus?: { readonly servers: readonly number[]; readonly entries: NonNullable<FocusJson['entries']> };
 }
 
 /** A cell of the log grid. Its term is 0 if the log has no entry there. */
-export interface LogCell extends Box, LogEntryAppearance {
+export interface LogCell extends Box, EntryCell {
   readonly index: number;
+  readonly isDimmed: boolean;
 }
 
-/** The drawn logs. Row headers and cells are separate from the other marks, because the page makes them buttons. */
+/** The drawn table, in layers from the bottom up. Rows are separate, because the page makes their parts buttons. */
 export interface LogsDrawing {
   readonly grid: LogGrid;
   readonly lastIndex: number;
-  readonly rows: readonly (LogRowData & { readonly head: readonly FigureMark[]; readonly cells: readonly LogCell[] })[];
+  readonly counts: readonly StoredCount[];
+  readonly backdrop: readonly FigureMark[];
+  readonly rows: readonly (LogRowData & { readonly head: readonly TextMark[]; readonly cells: readonly LogCell[] })[];
   readonly marks: readonly FigureMark[];
+  /** Commit bars and progress pointers. Each has a stable key, so that the page can slide it. */
+  readonly pointers: readonly GroupMark[];
 }
 
-interface Table extends LogViewOptions, Size {
+interface Table extends LogViewOptions {
   readonly grid: LogGrid;
   readonly rows: readonly LogRowData[];
-  readonly committed: CommittedPrefix | null;
+  readonly counts: readonly StoredCount[];
+  /** The leader whose progress is shown. Null if there is none or it is not asked for. */
   readonly leader: Leader | null;
+  readonly width: number;
 }
 
-/** Draws each server's log as a row, aligned by index. Reads only the indexes that fit into the given size. */
+const ORIGIN = { x: 0, y: 0 };
+
+/** Draws the server table: a row for each server, with the logs aligned by index. Reads only the indexes that fit. */
 export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
-  const { timeline, world, isAsking, events = [] } = options;
+  const { timeline, world, name, text, isCommitmentHidden = false, selected = null } = options;
   const rows = listLogRows(world);
-  const committed = isAsking ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
-  const needs = computeGridRequirements(options, rows, committed, size);
+  const committed = findLockedPrefix(options);
+  const hasLongLogs = rows.some(({ member }) => member.raft.log.lastIndex > 6);
+  const hasPreVote = timeline.spec.raft.preVote;
+  const context = { name, text, width: size.width, isCommitmentHidden, hasPreVote, hasLongLogs };
+  const needs = computeGridRequirements(options, rows, committed, context);
   const grid = layOutLogGrid(size, needs);
-  const table = {
-    ...options,
-    ...size,
-    grid,
-    rows,
-    committed,
-    leader: pickDisplayedLeader(rows, options.selected ?? null),
-  };
   const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, nth) => grid.first + nth);
-  const drawn = rows.map((rowData, row) => {
-    const { log } = rowData.member.raft;
-    const removed = listTruncatedEntries(events).find(({ address }) => address === rowData.address);
-    const cellAt = (index: number): LogCell => {
-      const entry = log.entryAt(index) ?? removed?.entries[index - removed.fromIndex];
-      const [term, command] = entry === undefined ? [0, ''] : [entry.term, formatCommandLabel(entry.command)];
-      const commitState = isAsking ? 'plain' : isEntryCommitted(committed, index, term) ? 'committed' : 'open';
-      const state = index > log.lastIndex ? 'removed' : commitState;
-      return { ...getLogCellBox(grid, row, index), index, term, command, letters: needs.letters, state };
-    };
-    const cells = indexes.filter((index) => index > log.baseIndex).map(cellAt);
-    return { ...rowData, head: headMarks(table, rowData, row), cells };
-  });
-  const hasOpen = drawn.some(({ cells }) => cells.some(({ state }) => state === 'open'));
+  const counts = isCommitmentHidden || options.isNeutral ? [] : countStoredEntries(rows, committed, indexes);
+  const leader = needs.hasPointers ? pickDisplayedLeader(rows, selected) : null;
+  const table = { ...options, grid, rows, counts, leader, width: size.width };
+  const drawn = rows.map((rowData, row) => ({
+    ...rowData,
+    head: drawSideCells(grid, rowData, row, isRowDimmed(options, rowData), context),
+    cells: listCells(table, rowData, row, indexes, needs.letters),
+  }));
   const layers = [
-    numberMarks(table, indexes),
-    committedMarks(table, hasOpen),
-    ...rows.map((rowData, row) => rowMarks(table, rowData, row)),
-    tailMarks(table),
-    comparisonMarks(table) ?? legendMarks(table),
+    drawHeadings(table, indexes, context),
+    drawStoredCounts(grid, counts, pickCountFocus(table), text),
+    ...rows.map(({ member }, row) => drawLogSummaryCards(grid, row, member.raft, text)),
+    drawFlowStates(table),
+
+    drawComparison(table) ?? drawKey(table),
     drawViolations(table),
   ];
-  const marks = layers.map((layer): FigureMark => ({ kind: 'group', x: 0, y: 0, marks: layer }));
-  return { grid, lastIndex: needs.lastIndex, rows: drawn, marks };
+  return {
+    grid,
+    lastIndex: needs.lastIndex,
+    counts,
+    backdrop: [...drawSelectionBand(table), ...drawFocusBands(table)],
+    rows: drawn,
+    marks: layers.map((layer) => groupAt(ORIGIN, layer)),
+    pointers: rows.flatMap((rowData, row) => drawPointers(table, rowData, row)),
+  };
+}
+
+function findLockedPrefix(options: LogViewOptions): CommittedPrefix | null {
+  const { commitments, spec } = options.timeline;
+  if (options.isCommitmentHidden) return null;
+  return options.locksOnlyKnownCommits
+    ? commitments.at(options.step)
+    : commitments.getActualCommitPoint(spec, options.world);
+}
+
+function isRowDimmed({ focus }: LogViewOptions, { address }: LogRowData): boolean {
+  return focus !== undefined && focus.servers.length > 0 && !focus.servers.includes(address);
+}
+
+function listCells(
+  table: Table,
+  rowData: LogRowData,
+  row: number,
+  indexes: readonly number[],
+  letters: number,
+): LogCell[] {
+  const { grid, events = [], isCommitmentHidden, isNeutral } = table;
+  const { log, commitIndex } = rowData.member.raft;
+  const removed = listTruncatedEntries(events).find(({ address }) => address === rowData.address);
+  // A stop that names only entries dims all other cells. One that names servers dims the other rows.
+  const entries = table.focus?.servers.length === 0 ? table.focus.entries : [];
+  const isDimmed = (index: number, term: number): boolean =>
+    isRowDimmed(table, rowData) ||
+    (entries.length > 0 && !entries.some((one) => one.index === index && (one.term ?? term) === term));
+  const getLook = (index: number): EntryLook => {
+    if (index > log.lastIndex) return 'removed';
+    if (isCommitmentHidden || isNeutral) return 'neutral';
+    return index <= commitIndex ? 'committed' : 'uncommitted';
+  };
+  return indexes
+    .filter((index) => index > log.baseIndex)
+    .map((index) => {
+      const entry = log.entryAt(index) ?? removed?.entries[index - removed.fromIndex];
+      const term = entry?.term ?? 0;
+      const command = entry === undefined ? '' : formatCommandLabel(entry.command);
+      return {
+        ...getLogCellBox(grid, row, index),
+        index,
+        term,
+        command,
+        letters,
+        look: getLook(index),
+        isDimmed: isDimmed(index, term),
+      };
+    });
 }
 
 /** Returns the label lengths of a log's most recent commands. */
@@ -141,184 +214,115 @@ const getRecentCommandLengths = weakMemoize((log: Log): number[] =>
   ),
 );
 
+const STANDARD_COLUMNS: ColumnChoices = { role: true, term: true, votedFor: true, state: true };
+
 function computeGridRequirements(
   options: LogViewOptions,
   rows: readonly LogRowData[],
   committed: CommittedPrefix | null,
-  size: Size,
+  context: ColumnContext,
 ): LogGridRequirements {
-  const { name, text, twins = [], hasState, hasProgress, hasRoles } = options;
-  const members = [...rows, ...twins.flatMap(listLogRows)].map(({ member }) => member);
-  const logs = members.map(({ raft }) => raft.log);
+  const { twins = [], columns = {} } = options;
+  const allRows = [...rows, ...twins.flatMap(listLogRows)];
+  const logs = allRows.map(({ member }) => member.raft.log);
   const lengths = logs.map(({ lastIndex }) => lastIndex);
   // Runs shown side by side display the same index range, around where their logs diverge.
   const isCompared = twins.length > 0 && options.recording === undefined;
   const reference = pickReferenceLog(rows, null);
-  const equal = Math.min(...logs.map((log) => (findFirstConflictIndex(log, reference) ?? log.lastIndex + 1) - 1));
-  const digits = String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length;
-  const names = Math.max(...rows.map(({ address }) => estimateMaxTextWidth(name(address), size.width < 300 ? 15 : 18)));
-  // Reserve space for the longest role label, so that the logs do not shift when a role changes.
-  const role = roleText(options.timeline.spec.raft.preVote ? 'pre-candidate' : 'candidate', 10, text);
-  // The width reserved after the last column: for the flow-control state or, without pipelining, only for the
-  // `nextIndex` triangle.
-  const flowWidth = !options.timeline.spec.raft.pipelining ? 8 : size.width < NARROW_WIDTH ? 48 : 92;
-  const contents = hasState
-    ? Math.max(7, ...members.map(({ machine }) => countDisplayColumns(formatStateMachine(machine))))
-    : 0;
+  const conflicts = logs.flatMap((log) => findFirstConflictIndex(log, reference) ?? []);
+  const equal = Math.min(...lengths, ...conflicts.map((index) => index - 1));
+  const hasFlow = columns.progress === true && options.timeline.spec.raft.pipelining;
+  const chosen: { readonly [C in SideColumn]?: boolean } = { ...columns, flow: hasFlow };
+  const shown = { ...STANDARD_COLUMNS, ...chosen, name: true, commitIndex: true };
+  const ids = Object.keys(shown) as SideColumn[];
   return {
     rows: rows.length,
     lastIndex: Math.max(0, ...lengths),
     endIndex: Math.max(0, ...(isCompared ? lengths : lengths.slice(0, rows.length))),
     anchor: getAnchorIndex(options, equal, isCompared ? null : committed),
+    // The frames of a recording must share one layout, which a passing conflict would change.
+    conflictIndex: conflicts.length === 0 || options.recording !== undefined ? null : Math.min(...conflicts),
     from: options.from ?? null,
     isWhole: options.isWhole === true,
-    digits,
+    digits: String(Math.max(1, ...logs.map(({ lastTerm }) => lastTerm))).length,
     letters: Math.min(11, Math.max(3, ...logs.flatMap(getRecentCommandLengths))),
-    headWidth: Math.max(names + 12, hasRoles ? estimateMaxTextWidth(role, 11) : 0),
-    between: (hasState ? 4 : 0) + (hasProgress ? 7 : 0),
-    stateWidth: hasState ? Math.min(Math.ceil(contents / 4) * 4 * MONO_LETTER_WIDTH + 8, size.width / 4) : 0,
-    flowWidth: hasProgress ? flowWidth : 0,
+    hasPointers: columns.progress === true,
+    needsCountLine: !context.isCommitmentHidden,
+    maxCaptionLines: options.omitsKey ? 2 : 3,
+    measureColumns: (fontSize) => {
+      const widths = measureSideColumns(allRows, fontSize, context);
+      return Object.fromEntries(ids.filter((id) => shown[id]).map((id) => [id, widths[id]]));
+    },
+    requested: ids.filter((id) => chosen[id]),
   };
 }
 
 /**
- * Returns the index to keep in view: a violating or truncated entry, or else the end of the committed or common prefix.
+ * Returns the index to keep in view: a violating, truncated or focused entry, or else the end of the committed or
+ * common prefix.
  */
 function getAnchorIndex(
-  { broken = [], events = [] }: LogViewOptions,
+  { broken = [], events = [], focus }: LogViewOptions,
   equal: number,
   committed: CommittedPrefix | null,
 ): number {
-  return broken[0]?.index ?? listTruncatedEntries(events)[0]?.fromIndex ?? Math.max(equal, committed?.index ?? 0);
+  const subject = broken[0]?.index ?? listTruncatedEntries(events)[0]?.fromIndex ?? focus?.entries[0]?.index;
+  return subject ?? Math.max(equal, committed?.index ?? 0);
 }
 
-const NARROW_WIDTH = 440;
-
-function roleText(
-  role: LogRowData['member']['raft']['role'] | 'down',
-  term: number,
-  { common, cluster }: FigureInput['text'],
-): string {
-  return [role === 'down' ? common.down : common.roles[role], cluster.term(term)].join(common.signs.part);
+/** Returns the index whose count matters most: the stop's, or else where the committed entries end. */
+function pickCountFocus({ focus, counts }: Table): number {
+  const count =
+    counts.find(({ index }) => index === focus?.entries[0]?.index) ??
+    counts.findLast(({ isOlderTerm }) => isOlderTerm) ??
+    counts.find(({ isLocked }) => !isLocked) ??
+    counts.at(-1);
+  return count?.index ?? 0;
 }
 
-function headMarks({ grid, name, text, hasRoles, width }: Table, rowData: LogRowData, row: number): FigureMark[] {
-  const { address, isUp, member } = rowData;
-  const { y, height } = getLogCellBox(grid, row, 1);
-  const size = Math.max(12, Math.min(width < 300 ? 14 : 17, height * 0.6));
-  const look = { size, isStrong: isUp, ink: isUp ? 'text' : 'text-3', className: 'row-name' } as const;
-  if (!hasRoles || height < MIN_TWO_LINE_CELL_HEIGHT) return [captionAt(3, y + height / 2, name(address), look)];
-  const role = roleText(isUp ? member.raft.role : 'down', member.raft.currentTerm, text);
-  return [captionAt(3, y + height / 2 - 8, name(address), look), captionAt(3, y + height / 2 + 9, role)];
-}
-
-function numberMarks({ grid, committed }: Table, indexes: readonly number[]): FigureMark[] {
-  const { columnWidth, top, last } = grid;
-  const size = top > 20 && columnWidth > String(last).length * 9 + 30 ? 15 : 12;
-  return pickLabelledIndexes(indexes, columnWidth, committed?.index ?? 0).map((index) => {
-    const look = { size, anchor: 'middle', className: 'column-head' } as const;
-    const strong = index === committed?.index && ({ isStrong: true, ink: 'text' } as const);
-    return captionAt(getColumnEndX(grid, index) - columnWidth / 2, top / 2, String(index), { ...look, ...strong });
+function drawHeadings({ grid, focus, text }: Table, indexes: readonly number[], context: ColumnContext): FigureMark[] {
+  const { columnWidth, top, left } = grid;
+  const y = top > 30 ? 26 : 8;
+  const focused = focus?.entries.map(({ index }) => index) ?? [];
+  const numbers = pickLabelledIndexes(indexes, columnWidth, focused[0] ?? 0).map((index) => {
+    const style = { anchor: 'middle', className: 'column-head' } as const;
+    const strong = focused.includes(index) && ({ isStrong: true, ink: 'accent-text' } as const);
+    return captionAt(getColumnEndX(grid, index) - columnWidth / 2, y, String(index), { ...style, ...strong });
   });
+  const title = top > 30 ? [captionAt(left + 3, 9, text.table.log)] : [];
+  return [...title, ...numbers, ...drawSideHeadings(grid, y, context)];
 }
 
-/** Returns the long form of the label for the commit line. */
-function committedText(committed: CommittedPrefix, { rows, text: { logs }, hasState }: Table): string {
-  const { index, isUnknown } = committed;
-  if (isUnknown === true) return logs.committedUnknown(index);
-  return hasState
-    ? logs.committedTo(index, countDisksWithLastCommit(committed, rows), rows.length)
-    : logs.committedShort(index);
+function drawSelectionBand({ grid, rows, selected }: Table): FigureMark[] {
+  const row = rows.findIndex(({ address }) => address === selected);
+  if (row < 0) return [];
+  const { top, rowHeight: height, width } = grid;
+  return [{ kind: 'rect', x: 0, y: top + row * height, width, height, radius: 5, fill: 'lit' }];
 }
 
-/** Draws the line after the last committed entry, with a label for each side. */
-function committedMarks(table: Table, hasOpen: boolean): FigureMark[] {
-  const { grid, committed, text, width } = table;
-  const index = committed?.index ?? 0;
-  const size = width < NARROW_WIDTH ? 12 : 14;
-  // Scale the width estimate down, because these labels consist mostly of narrow letters.
-  const measure = (value: string): number => estimateMaxTextWidth(value, size) * 0.9;
-  const x = getColumnEndX(grid, index);
-  const y = grid.bottom + CAPTION_LINE_HEIGHT / 2;
-  const open = hasOpen ? text.logs.mayBeOverwritten : '';
-  if (committed === null || index === 0) return hasOpen ? [captionAt(x + 3, y, open, { size })] : [];
-  const long = committedText(committed, table);
-  const caption = measure(long + open) + 14 < width ? long : text.logs.committedShort(index);
-  const hasBoth = hasOpen && measure(caption + open) + 14 < width;
-  // The caption ends just left of the commit line, but far enough right that even the widest font is not clipped.
-  const wanted = Math.max(x - 6, estimateMaxTextWidth(caption, size));
-  const end = Math.max(measure(caption), Math.min(wanted, hasBoth ? width - measure(open) - 12 : width));
-  const isVisible = index >= grid.first - 1 && index <= grid.last;
-  return [
-    captionAt(end, y, caption, { size, anchor: 'end', ink: 'text', isStrong: true }),
-    ...(isVisible ? [verticalLine(x, 4, grid.bottom + 1, { thickness: 1.6, className: 'committed-line' })] : []),
-    ...(hasBoth ? [captionAt(end + 12, y, open, { size })] : []),
-  ];
-}
-
-function rowMarks(table: Table, { address, member: { raft } }: LogRowData, row: number): FigureMark[] {
-  const { grid, rows, leader, text, isAsking } = table;
-  const marks = drawLogSummaryCards(grid, row, raft, text);
-  if (table.hasState && !isAsking) marks.push(...drawCommitRail(grid, row, raft));
-  if (!table.hasProgress && !table.hasState) return marks;
-  const conflict = isAsking ? null : findFirstConflictIndex(raft.log, pickReferenceLog(rows, leader));
-  if (conflict !== null)
-    marks.push(drawConflictEdge(getLogCellBox(grid, row, conflict), text.logs.conflictsFrom(conflict)));
-  if (!table.hasProgress || leader === null || address === leader.id) return marks;
-  return [...marks, ...followerMarks(table, leader, address, row)];
-}
-
-/** Draws the leader's view of a follower's progress and its flow-control state. */
-function followerMarks(table: Table, leader: Leader, address: number, row: number): FigureMark[] {
-  const { grid, name, text, width } = table;
+function drawPointers(table: Table, { address, member }: LogRowData, row: number): GroupMark[] {
+  const { grid, leader, name, text } = table;
+  const bar = table.isCommitmentHidden ? [] : drawCommitBar(grid, row, member.raft);
+  const next = leader?.nextIndex[address] ?? 0;
+  if (leader === null || leader.id === address || next === 0) return bar;
   const match = leader.matchIndex[address] ?? 0;
-  const next = leader.nextIndex[address] ?? 0;
-  if (next === 0) return [];
-  const marks: FigureMark[] = [];
-  if (hasRoomForProgress(grid)) {
-    marks.push(drawFollowerProgress(grid, row, match, next, text.logs.progress(name(leader.id), match, next)));
-  }
-  const flow = getReplicationFlow(leader, address, table.timeline.spec.raft);
-  if (flow === null) return marks;
-  const { state, underWay, window } = flow;
-  const long = text.common.flow(state, underWay, window);
-  const attributes = { role: 'img', 'aria-label': text.logs.sendsTo(name(leader.id), name(address), long) };
-  const look = { anchor: 'end', isStrong: state === 'replicate' && underWay >= window, attributes } as const;
-  const caption = width < NARROW_WIDTH ? text.common.flowShort(state, underWay, window) : long;
-  return [...marks, captionAt(width - 1, grid.top + (row + 0.5) * grid.rowHeight, caption, look)];
+  return [...bar, ...drawProgressPointers(grid, row, match, next, text.logs.progress(name(leader.id), match, next))];
 }
 
-function hasRoomForProgress({ rowHeight, cellHeight }: LogGrid): boolean {
-  return rowHeight - cellHeight >= 6;
-}
-
-/** Draws the right-hand columns: each server's commit index, last applied index and state machine. */
-function tailMarks({ grid, rows, text, isAsking }: Table): FigureMark[] {
-  const { right, top, rowHeight, hasNumbers, stateWidth } = grid;
-  if (stateWidth === 0 || isAsking) return [];
-  const column = (
-    x: number,
-    head: string,
-    anchor: 'start' | 'middle',
-    of: (member: LogRowData['member']) => string,
-  ) => [
-    captionAt(x, top / 2, head, { anchor }),
-    ...rows.map(({ member }, row) =>
-      captionAt(x, top + (row + 0.5) * rowHeight, of(member), { anchor, ink: 'text', isCode: true }),
-    ),
-  ];
-  const state = column(
-    right + 8 + (hasNumbers ? 2 * NUMBER_COLUMN_WIDTH : 0),
-    text.logs.state,
-    'start',
-    ({ machine }) => truncateWithEllipsis(formatStateMachine(machine), (stateWidth - 7) / MONO_LETTER_WIDTH),
-  );
-  if (!hasNumbers) return state;
-  return [
-    ...column(right + NUMBER_COLUMN_WIDTH * 0.55, text.logs.commit, 'middle', ({ raft }) => String(raft.commitIndex)),
-    ...column(right + NUMBER_COLUMN_WIDTH * 1.55, text.logs.applied, 'middle', ({ raft }) => String(raft.lastApplied)),
-    ...state,
-  ];
+/** Draws the leader's flow-control state for each follower. */
+function drawFlowStates({ grid, rows, leader, timeline, name, text, width }: Table): FigureMark[] {
+  const column = grid.sideColumns.find(({ id }) => id === 'flow');
+  if (column === undefined || leader === null) return [];
+  return rows.flatMap(({ address }, row) => {
+    const flow = getReplicationFlow(leader, address, timeline.spec.raft);
+    if (flow === null) return [];
+    const { state, underWay, window } = flow;
+    const long = text.common.flow(state, underWay, window);
+    const attributes = { role: 'img', 'aria-label': text.logs.sendsTo(name(leader.id), name(address), long) };
+    const style = { anchor: 'end', isStrong: state === 'replicate' && underWay >= window, attributes } as const;
+    const caption = width < NARROW_TABLE_WIDTH ? text.common.flowShort(state, underWay, window) : long;
+    return captionAt(column.x + column.width, getRowMiddleY(grid, row), caption, style);
+  });
 }
 
 function drawCellFrame({ grid, rows }: Table, address: number, index: number, look: ShapeStyle): FigureMark[] {
@@ -327,9 +331,31 @@ function drawCellFrame({ grid, rows }: Table, address: number, index: number, lo
   return [{ kind: 'rect', ...expandBox(getLogCellBox(grid, row, index), 1.5), radius: 5, thickness: 2.5, ...look }];
 }
 
+/** Draws a band behind each index that the stop is about. A frame would obscure whether a cell is dashed. */
+function drawFocusBands({ grid, focus }: Table): FigureMark[] {
+  const { first, last, columnWidth: width, top, bottom } = grid;
+  const y = top > 30 ? 17 : 0;
+  return (focus?.entries ?? [])
+    .filter(({ index }) => index >= first && index <= last)
+    .map(({ index }) => {
+      const box = { x: getColumnEndX(grid, index) - width, y, width, height: bottom - y };
+      return { kind: 'rect', ...box, radius: 5, fill: 'lit', className: 'focused-index' };
+    });
+}
+
+/** Returns the middle of each caption line that the counts leave free. With enough lines, the first is always theirs. */
+function listFreeCaptionLines({ grid, counts }: Table): number[] {
+  const lines = Array.from(
+    { length: grid.notes },
+    (_, nth) => grid.bottom + COUNT_LINE_HEIGHT + (nth + 0.5) * CAPTION_LINE_HEIGHT,
+  );
+  if (counts.length === 0) return grid.hasCountLine ? [grid.bottom + COUNT_LINE_HEIGHT / 2 + 3, ...lines] : [];
+  return lines.slice(grid.notes > 2 ? 1 : countExtraCountLines(counts, grid));
+}
+
 /** Outlines the two cells that the event compared, and shows the outcome below the logs. */
-function comparisonMarks(table: Table): FigureMark[] | null {
-  const { grid, events = [], world, name, text } = table;
+function drawComparison(table: Table): FigureMark[] | null {
+  const { events = [], world, name, text } = table;
   const comparison = table.isAsking ? null : findLogComparison(events, world, text.logs.verdicts);
   if (comparison === null) return null;
   const { theirs, own, label } = comparison;
@@ -338,26 +364,48 @@ function comparisonMarks(table: Table): FigureMark[] | null {
   );
   if (frames.length === 0) return null;
   const caption = text.logs.compares(name(own.address), label);
-  const captionMark = captionAt(3, grid.bottom + CAPTION_LINE_HEIGHT * 1.5, caption, {
-    ink: 'accent-text',
-    isStrong: true,
-  });
-  const attributes = { role: 'img', 'aria-label': caption };
-  return [{ kind: 'group', x: 0, y: 0, marks: grid.notes > 1 ? [...frames, captionMark] : frames, attributes }];
+  const captions = listFreeCaptionLines(table)
+    .slice(0, 1)
+    .map((y) => captionAt(5, y, caption, { ink: 'accent-text', isStrong: true }));
+  return [groupAt(ORIGIN, [...frames, ...captions], { attributes: { role: 'img', 'aria-label': caption } })];
 }
 
-/** Draws the legend for the symbols between the rows. */
-function legendMarks({ grid, leader, committed, text, hasState, hasProgress }: Table): FigureMark[] {
-  const signs: [FigureMark, string][] = [];
-  if (hasState && (committed?.index ?? 0) > 0)
-    signs.push([horizontalLine(-5, 5, 0, { thickness: 3 }), text.logs.applied]);
-  if (hasProgress && leader !== null && hasRoomForProgress(grid))
-    signs.push([MATCH_INDEX_SYMBOL, 'matchIndex'], [NEXT_INDEX_SYMBOL, 'nextIndex']);
-  let next = 8;
-  return (grid.notes > 1 ? signs : []).map(([sign, label]) => {
-    const x = next;
-    next += estimateMaxTextWidth(label, 12) + 22;
-    return { kind: 'group', x, y: grid.bottom + CAPTION_LINE_HEIGHT * 1.5, marks: [sign, captionAt(9, 0, label)] };
+const SOLID_CELL_SYMBOL: FigureMark = { kind: 'rect', x: -8, y: -6, width: 16, height: 12, radius: 3, fill: 'term-0' };
+
+/** Draws the key below the table. The items of a pair appear together or not at all. */
+function drawKey(table: Table): FigureMark[] {
+  const { counts, leader, text, isCommitFinal, width } = table;
+  const { key } = text.table;
+  const pairs: (readonly { readonly symbol: FigureMark; readonly label: string }[])[] = [];
+  if (leader !== null) {
+    pairs.push([
+      { symbol: MATCH_INDEX_SYMBOL, label: 'matchIndex' },
+      { symbol: NEXT_INDEX_SYMBOL, label: 'nextIndex' },
+    ]);
+  }
+  if (counts.length > 0 && !table.omitsKey) {
+    pairs.push([
+      { symbol: SOLID_CELL_SYMBOL, label: key.solid },
+      { symbol: drawLock(0, 0), label: isCommitFinal ? key.lock : key.lockWithoutGuarantee },
+    ]);
+  }
+  const lines = listFreeCaptionLines(table);
+  let x = 0;
+  let line = 0;
+  return pairs.flatMap((pair) => {
+    const items = pair.flatMap(({ symbol, label }) => {
+      const itemWidth = estimateTextWidth(label, 12) + 27;
+      if (x + itemWidth > width) {
+        x = 0;
+        line += itemWidth > width ? lines.length : 1;
+      }
+      const position = { x: x + 13, y: lines[line] ?? 0 };
+      x += itemWidth + 12;
+      return line < lines.length
+        ? groupAt(position, [symbol, captionAt(14, 0, label)], { className: 'table-key' })
+        : [];
+    });
+    return items.length === pair.length ? items : [];
   });
 }
 
@@ -373,35 +421,43 @@ function drawViolations(table: Table): FigureMark[] {
   );
 }
 
-export function drawLogCell(cell: LogEntryAppearance): FigureMark[] {
-  return cell.term === 0 ? drawEmptyLogCell(cell) : drawLogEntry(cell);
+export function drawLogCell(cell: EntryCell): FigureMark[] {
+  return cell.term === 0 ? drawEmptyLogCell(cell) : drawEntryCell(cell);
 }
 
 export function drawPositionedLogCell(cell: LogCell): FigureMark {
   return groupAt(cell, drawLogCell(cell));
 }
 
-/** Returns all marks of the logs as one flat list, for non-interactive rendering. */
-export function flattenLogsDrawing({ rows, marks }: LogsDrawing): FigureMark[] {
-  return [...rows.flatMap(({ head, cells }) => [...head, ...cells.map(drawPositionedLogCell)]), ...marks];
+/** Returns all marks of the table as one flat list, for non-interactive rendering. */
+export function flattenLogsDrawing({ backdrop, rows, marks, pointers }: LogsDrawing): FigureMark[] {
+  const rowMarks = rows.flatMap(({ head, cells }) => [...head, ...cells.map(drawPositionedLogCell)]);
+  return [...backdrop, ...rowMarks, ...marks, ...pointers];
 }
 
 const MARGIN = 14;
-/** Approximate width of the names, roles and state columns. */
+/** Approximate width of the columns beside the logs. */
 const SIDE_COLUMNS_WIDTH = 310;
 
-/** Builds a standalone figure of the logs. Includes the roles, since no cluster is shown beside it. */
+/** Builds a standalone figure of the server table. Keeps role and term, since no cluster is shown beside it. */
 export function buildLogsFigure(subject: FigureInput): Figure {
-  const { timeline, step, atUs, text, room = 660 } = subject;
+  const { timeline, step, atUs, text, room = 660, table = {} } = subject;
   const twins = Object.values(subject.recording ?? {}).map((moment) => timeline.worldAt(moment.step));
   const world = timeline.worldAt(step);
-  const longest = Math.max(3, ...[world, ...twins].flatMap(listLogRows).map(({ member }) => member.raft.log.lastIndex));
+  const longest = Math.max(4, ...[world, ...twins].flatMap(listLogRows).map(({ member }) => member.raft.log.lastIndex));
   const size = { width: SIDE_COLUMNS_WIDTH + Math.min(room, longest * 66), height: Infinity };
-  const picture = drawLogs({ ...subject, world, twins, isWhole: true, hasState: true, hasRoles: true }, size);
+  const columns = { role: true, term: true, ...requestColumns(table.columns) };
+  const isNeutral = table.cells === 'neutral';
+  const isCommitFinal = subject.notRaft.length === 0;
+  const picture = drawLogs({ ...subject, world, twins, isWhole: true, columns, isNeutral, isCommitFinal }, size);
   return {
     title: `${text.logs.grid}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`,
     width: size.width + 2 * MARGIN,
-    height: picture.grid.bottom + 2 * CAPTION_LINE_HEIGHT + MARGIN,
+    height: picture.grid.height + MARGIN,
     marks: [{ kind: 'group', x: MARGIN, y: MARGIN / 2, marks: flattenLogsDrawing(picture) }],
   };
+}
+
+export function requestColumns(columns: readonly TableColumn[] = []): ColumnChoices {
+  return Object.fromEntries(columns.map((column) => [column, true]));
 }

@@ -1,5 +1,5 @@
 import { isClient } from '../../engine/simulation/types.ts';
-import { getHostLabel, type LogicalClockKind, type Scenario } from '../../run/scenario/types.ts';
+import { type FocusJson, getHostLabel, type LogicalClockKind, type Scenario } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -25,7 +25,9 @@ export interface FigureInput {
    */
   readonly room?: number;
   /** True while a question is open, in which case the logs do not reveal which entries are committed. */
-  readonly isAsking?: boolean;
+  readonly isCommitmentHidden?: boolean;
+  /** The columns and the look of cells that the scene asks for. */
+  readonly table?: Pick<FocusJson, 'columns' | 'cells'>;
   readonly name: HostNamer;
   /** Which logical timestamps to show on a diagram's events. */
   readonly stamps: LogicalClockKind;
@@ -52,7 +54,17 @@ export function createFigureInput(
   const name = Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });
   const notRaft = listNotRaftReasons(scenario, timeline, moment.step, text);
   const stamps = scenario.view?.stamps ?? 'none';
-  return { timeline, step: moment.step, atUs: moment.atUs, fromUs, name, stamps, notRaft, text };
+  return {
+    timeline,
+    step: moment.step,
+    atUs: moment.atUs,
+    fromUs,
+    name,
+    stamps,
+    notRaft,
+    text,
+    table: scenario.view ?? {},
+  };
 }
 
 /** Returns the hosts in lane order: clients first, then servers. */

@@ -2,19 +2,39 @@ import type { Box, Size } from './point.ts';
 
 /** The width of a digit or command letter at the smallest font size. */
 export const MONO_LETTER_WIDTH = 7.2;
-/** The height of a caption line below the logs. */
+/** The height of a caption line below the table. */
 export const CAPTION_LINE_HEIGHT = 18;
+/** The height of the line of counts below the logs. */
+export const COUNT_LINE_HEIGHT = 24;
 /** A cell of at least this height fits the command below the term. */
 export const MIN_TWO_LINE_CELL_HEIGHT = 26;
-/** The width of each of the `commitIndex` and `lastApplied` columns. */
-export const NUMBER_COLUMN_WIDTH = 50;
-const MAX_COLUMN_WIDTH = 134;
+/** A column of at least this width fits a lock and a count such as "3 of 5". */
+const COUNT_WIDTH = 56;
+const MAX_ROW_HEIGHT = 50;
+
 /** The column count grows in these steps, so that cells do not move with every new entry. */
 const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
-/** The right-hand columns are dropped if they would leave space for fewer entries than this. */
-const MIN_VISIBLE_ENTRIES = 5;
+/** Optional columns are dropped if they would leave space for fewer entries than this. */
+const MIN_VISIBLE_ENTRIES = 4;
 
-/** What the log grid must have space for. */
+/** The columns beside the logs, from left to right. `flow` is the leader's flow control for each follower. */
+const SIDE_COLUMNS = [
+  'name',
+  'role',
+  'term',
+  'votedFor',
+  'commitIndex',
+  'lastApplied',
+  'state',
+  'disk',
+  'flow',
+] as const;
+export type SideColumn = (typeof SIDE_COLUMNS)[number];
+
+/** The order in which columns go when space is short. The name, the log and commitIndex always stay. */
+const DROP_ORDER: readonly SideColumn[] = ['disk', 'lastApplied', 'votedFor', 'state', 'term', 'role', 'flow'];
+
+/** What the table must have space for. */
 export interface LogGridRequirements {
   readonly rows: number;
   readonly lastIndex: number;
@@ -25,6 +45,8 @@ export interface LogGridRequirements {
   readonly endIndex: number;
   /** The index to keep visible when not all of them fit. */
   readonly anchor: number;
+  /** The first index at which two logs have different entries. The entries from there on are folded last. */
+  readonly conflictIndex: number | null;
   /** The first visible index, if the user has scrolled there. */
   readonly from: number | null;
   /**
@@ -34,76 +56,157 @@ export interface LogGridRequirements {
   readonly isWhole: boolean;
   readonly digits: number;
   readonly letters: number;
-  readonly headWidth: number;
-  /** The height needed for what is drawn between two rows. */
-  readonly between: number;
-  /** The width that the state machines need. 0 omits them, along with `commitIndex` and `lastApplied`. */
-  readonly stateWidth: number;
-  readonly flowWidth: number;
+  /** Whether pointers are drawn between the rows. */
+  readonly hasPointers: boolean;
+  /** If false, the line of counts is given up when the rows need its height. */
+  readonly needsCountLine: boolean;
+  readonly maxCaptionLines: number;
+  /** Returns the width of each candidate column at a font size. */
+  readonly measureColumns: (fontSize: number) => { readonly [C in SideColumn]?: number };
+  /** Columns that a scene or the viewer has asked for. They stay as long as any entries fit beside them. */
+  readonly requested: readonly SideColumn[];
 }
 
 /**
- * The geometry of the log view. Rows are servers. Indexes `first` to `last` have a column each; the rest are collapsed.
+ * The geometry of the server table. Rows are servers. Indexes `first` to `last` have a column each, between `left` and
+ * `right`; the rest are collapsed.
  */
 export interface LogGrid {
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
+  /** The size of the whole table, including the lines below the rows. */
+  readonly width: number;
+  readonly height: number;
   readonly first: number;
   readonly last: number;
   readonly columnWidth: number;
   readonly foldWidth: number;
   readonly rowHeight: number;
   readonly cellHeight: number;
-  /** The number of caption lines that fit below the rows. */
+  readonly fontSize: number;
+  readonly hasCountLine: boolean;
+  /** The number of caption lines that fit below the counts. */
   readonly notes: number;
-  readonly hasNumbers: boolean;
-  /** 0 if there is no space for the state machines. */
-  readonly stateWidth: number;
+  readonly sideColumns: readonly { readonly id: SideColumn; readonly x: number; readonly width: number }[];
 }
 
 export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirements): LogGrid {
-  const { rows, lastIndex, digits, letters, headWidth, between } = needs;
-  const top = height >= rows * 22 + 40 ? 22 : 15;
-  const notes = height >= top + rows * (24 + between) + 2 * CAPTION_LINE_HEIGHT ? 2 : 1;
-  const rowHeight = Math.min(
-    (width > 600 ? 52 : 42) + between,
-    Math.max(12, (height - top - notes * CAPTION_LINE_HEIGHT) / rows),
-  );
-  const gap = Math.min(between === 0 ? rowHeight * 0.19 : between + 4, Math.max(1, rowHeight - 14));
-  const cellHeight = Math.floor(rowHeight - gap);
-  const needed =
-    cellHeight >= MIN_TWO_LINE_CELL_HEIGHT
-      ? Math.max(digits, letters) * MONO_LETTER_WIDTH + 9
-      : (digits + letters) * MONO_LETTER_WIDTH + 15;
-  const free = width - headWidth - needs.flowWidth - 3;
-  const spare = free - needed * (needs.isWhole && lastIndex <= 16 ? Math.max(3, lastIndex) : MIN_VISIBLE_ENTRIES + 1);
-  const stateWidth = spare >= needs.stateWidth ? needs.stateWidth : 0;
-  const hasNumbers = stateWidth > 0 && width >= 400 && spare >= stateWidth + 2 * NUMBER_COLUMN_WIDTH;
-  const available = Math.max(60, free - stateWidth - (hasNumbers ? 2 * NUMBER_COLUMN_WIDTH : 0));
-  const vertical = { top, bottom: top + rows * rowHeight, rowHeight, cellHeight, notes };
-  const columns = layOutColumns(available, needed, needs);
-  return { ...vertical, ...columns, left: headWidth, right: headWidth + available, hasNumbers, stateWidth };
+  const vertical = layOutRows(width, height, needs);
+  const widths = needs.measureColumns(vertical.fontSize);
+  const cells = getCellWidths(vertical.cellHeight, needs);
+  const getSpaceBeside = (columns: readonly SideColumn[]): number =>
+    columns.reduce((space, id) => space - (widths[id] ?? 0), width - 2);
+  const candidates = SIDE_COLUMNS.filter((id) => widths[id] !== undefined);
+  const shown = pickSideColumns(candidates, getSpaceBeside, cells, needs);
+  const { used, ...columns } = layOutIndexColumns(Math.max(60, getSpaceBeside(shown)), cells, needs);
+  let x = 0;
+  let left = 0;
+  const sideColumns = shown.map((id) => {
+    if (id === 'commitIndex') {
+      left = x;
+      x += used;
+    }
+    const column = { id, x, width: widths[id] ?? 0 };
+    x += column.width;
+    return column;
+  });
+  return { ...vertical, ...columns, left, right: left + used, width: x, sideColumns };
 }
 
-/** Chooses the column width and the indexes that get a column. `needed` is the width that shows a cell's command. */
-function layOutColumns(
-  available: number,
-  needed: number,
-  { lastIndex, endIndex, anchor, from, isWhole, digits }: LogGridRequirements,
+function layOutRows(
+  width: number,
+  height: number,
+  { rows, hasPointers, needsCountLine, maxCaptionLines }: LogGridRequirements,
 ) {
+  const top = (height >= rows * 30 + 100 ? 36 : 18) + (hasPointers ? 3 : 0);
+  const hasCountLine = needsCountLine || height >= top + rows * 29 + COUNT_LINE_HEIGHT;
+  const footerHeight = hasCountLine ? COUNT_LINE_HEIGHT : 3;
+  const space = height - top - footerHeight;
+  const notes = Math.max(0, Math.min(maxCaptionLines, Math.floor((space - rows * 29) / CAPTION_LINE_HEIGHT)));
+  const maxRowHeight = width < 440 ? MAX_ROW_HEIGHT - 10 : MAX_ROW_HEIGHT;
+  const rowHeight = Math.min(maxRowHeight, Math.max(12, (space - notes * CAPTION_LINE_HEIGHT) / rows));
+  const gap = Math.min(
+    Math.max(rowHeight * 0.18, hasPointers && rowHeight >= 29 ? 10 : 0),
+    Math.max(1, (rowHeight - 14) * 0.6),
+  );
+  const bottom = top + rows * rowHeight;
+  return {
+    top,
+    bottom,
+    hasCountLine,
+    height: bottom + footerHeight + notes * CAPTION_LINE_HEIGHT,
+    rowHeight,
+    cellHeight: Math.floor(rowHeight - gap),
+    fontSize: Math.floor(Math.max(12, Math.min(width < 560 ? 13 : 15, rowHeight * 0.55))),
+    notes,
+  };
+}
+
+/** The column widths that show a cell's whole command, at least a short command, or only its term. */
+interface CellWidths {
+  readonly full: number;
+  readonly compact: number;
+  readonly termOnly: number;
+}
+
+function getCellWidths(cellHeight: number, { digits, letters }: LogGridRequirements): CellWidths {
+  const inOneLine = (count: number): number => (digits + count) * MONO_LETTER_WIDTH + 18;
+  const getWidth = (count: number): number =>
+    Math.max(COUNT_WIDTH, cellHeight >= MIN_TWO_LINE_CELL_HEIGHT ? count * MONO_LETTER_WIDTH + 9 : inOneLine(count));
+  return {
+    full: getWidth(letters),
+    compact: getWidth(Math.min(5, letters)),
+    termOnly: digits * MONO_LETTER_WIDTH + 11,
+  };
+}
+
+/** Drops columns until the logs fit: first those that nobody asked for, then, if it cannot be helped, the others. */
+function pickSideColumns(
+  candidates: readonly SideColumn[],
+  getSpaceBeside: (columns: readonly SideColumn[]) => number,
+  { full, compact, termOnly }: CellWidths,
+  { lastIndex, isWhole, requested }: LogGridRequirements,
+): readonly SideColumn[] {
+  const isAllShown = isWhole && lastIndex <= 16;
+  const entries = Math.max(MIN_VISIBLE_ENTRIES, isAllShown ? lastIndex : Math.min(lastIndex, 6));
+  const optional = DROP_ORDER.filter((id) => !requested.includes(id));
+  const bestSpace = getSpaceBeside(candidates.filter((id) => !optional.includes(id)));
+  // If the commands do not fit in any case, the role and the term need not give way to them.
+  const cellWidth = isAllShown && bestSpace < lastIndex * compact ? termOnly + 6 : compact;
+  const getWantedSpace = (id: SideColumn): number => {
+    if (requested.includes(id)) return Math.max(100, isAllShown ? lastIndex * termOnly : 0);
+    return entries * (id === 'role' || id === 'term' ? cellWidth : full);
+  };
+  return [...optional, ...DROP_ORDER.filter((id) => requested.includes(id))].reduce(
+    (shown, id) => (getSpaceBeside(shown) < getWantedSpace(id) ? shown.filter((other) => other !== id) : shown),
+    candidates,
+  );
+}
+
+/** Chooses the column width and the indexes that get a column. `used` is their total width, with the folds. */
+function layOutIndexColumns(available: number, { full, compact, termOnly }: CellWidths, needs: LogGridRequirements) {
+  const { lastIndex, endIndex, anchor, conflictIndex, from, isWhole } = needs;
   const foldWidth = (String(lastIndex).length + 2) * MONO_LETTER_WIDTH + 8;
-  const fitting = Math.floor(available / needed);
-  if (lastIndex <= fitting || (isWhole && lastIndex * (digits * MONO_LETTER_WIDTH + 10) <= available)) {
-    const round =
-      COLUMN_COUNT_STEPS.find((count) => count > lastIndex && count * MAX_COLUMN_WIDTH >= available * 0.8) ?? fitting;
-    const last = Math.max(1, lastIndex, Math.min(round, fitting));
-    return { first: 1, last, columnWidth: Math.min(MAX_COLUMN_WIDTH, available / last), foldWidth };
+  const maxWidth = Math.max(76, full + 24);
+  const differing = conflictIndex === null ? 0 : lastIndex - conflictIndex + 2;
+  const mustAllShow = isWhole || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
+  if (lastIndex * (mustAllShow ? termOnly : compact) <= available) {
+    const fitting = Math.floor(available / full);
+    const round = COLUMN_COUNT_STEPS.find((count) => count > lastIndex && count * maxWidth >= available * 0.8);
+    const last = Math.max(1, lastIndex, Math.min(round ?? fitting, fitting));
+    const columnWidth = Math.min(maxWidth, available / last);
+    return { first: 1, last, columnWidth, foldWidth, used: last * columnWidth };
   }
-  const count = Math.max(2, Math.floor((available - 2 * foldWidth) / needed));
-  const first = Math.max(1, Math.min(endIndex - count + 1, from ?? anchor - Math.floor((count - 1) / 3)));
-  return { first, last: first + count - 1, columnWidth: (available - 2 * foldWidth) / count, foldWidth };
+  const space = available - 2 * foldWidth;
+  const count = Math.max(2, Math.floor(space / full), Math.min(Math.max(3, differing), Math.floor(space / termOnly)));
+  const wanted = anchor - Math.floor((count - 1) / 3);
+  const start = conflictIndex !== null && differing <= count ? Math.min(wanted, conflictIndex - 1) : wanted;
+  const first = Math.max(1, Math.min(endIndex - count + 1, from ?? start));
+  const last = first + count - 1;
+  const folds = Number(first > 1) + Number(last < lastIndex);
+  return { first, last, columnWidth: (available - folds * foldWidth) / count, foldWidth, used: available };
 }
 
 /** Returns the right edge of an index's column, or of the collapsed range that contains it. */
@@ -117,7 +220,7 @@ export function getColumnEndX({ left, first, last, columnWidth, foldWidth }: Log
 export function getLogCellBox(grid: LogGrid, row: number, index: number): Box {
   const { top, first, last, rowHeight, cellHeight, columnWidth, foldWidth } = grid;
   const width = index < first || index > last ? foldWidth : columnWidth;
-  const gap = columnWidth >= 64 ? 6 : 3;
+  const gap = columnWidth >= 50 ? 6 : 3;
   const y = top + row * rowHeight + (rowHeight - cellHeight) / 2;
   return { x: getColumnEndX(grid, index) - width + gap / 2, y, width: width - gap, height: cellHeight };
 }
@@ -132,4 +235,8 @@ export function pickLabelledIndexes(
 ): readonly number[] {
   const every = Math.ceil((String(indexes.at(-1)).length * MONO_LETTER_WIDTH + 4) / columnWidth);
   return indexes.filter((index) => (index - pinned) % every === 0);
+}
+
+export function getRowMiddleY({ top, rowHeight }: LogGrid, row: number): number {
+  return top + (row + 0.5) * rowHeight;
 }

@@ -15,5 +15,6 @@ export * from './pins.ts';
 export * from './questions.ts';
 export * from './rules.ts';
 export * from './scenes.ts';
+export * from './server-table.ts';
 export * from './summary.ts';
 export * from './words.ts';

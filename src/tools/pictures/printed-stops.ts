@@ -59,7 +59,7 @@ export async function buildPrintedStops(
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
       stamps: getTimestampMode(state.scenario),
-      isAsking: !isStrip && json.question !== undefined,
+      isCommitmentHidden: !isStrip && json.question !== undefined && json.focus?.hides !== 'nothing',
       ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };
     const views = viewsAt(json, subject);

@@ -1,6 +1,7 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
+import { columnChoicesStore } from '../../../src/page/logs/columns-menu.tsx';
 import { LogsView } from '../../../src/page/logs/logs-view.tsx';
 import { openMenuStore } from '../../../src/page/state/open-menu.ts';
 import { openPanel } from '../../../src/page/state/panels.ts';
@@ -35,6 +36,7 @@ const scenario: Scenario = {
 const row = (name: string) => screen.getByRole('row', { name: new RegExp(`^${name}, `) });
 
 beforeEach(() => {
+  columnChoicesStore.setState({}, true);
   app().openScenario(scenario, { kind: 'custom' });
 });
 
@@ -42,15 +44,21 @@ it('has a row per server with its numbers, and a cell per entry with its state',
   render(<LogsView />);
   expect(row('S1')).toHaveAccessibleName('S1, leader, term 3: 2 entries, commit 2, applied 2');
   const cells = within(row('S3'));
-  expect(cells.getByRole('gridcell', { name: 'index 1, term 1, x=3, committed' })).toBeInTheDocument();
-  expect(cells.getByRole('gridcell', { name: 'index 2, term 2, z=2, not committed' })).toBeInTheDocument();
-  expect(screen.getByText('committed up to 2: stored by 2 of 3')).toBeInTheDocument();
-  expect(screen.getByRole('img', { name: en.logs.conflictsFrom(2) })).toBeInTheDocument();
+  expect(cells.getByRole('gridcell', { name: 'index 1, term 1, x=3, not known to be committed' })).toBeInTheDocument();
+  expect(cells.getByRole('gridcell', { name: 'index 2, term 2, z=2, not known to be committed' })).toBeInTheDocument();
+  expect(screen.getByRole('img', { name: 'Entry 2 of term 3 is stored by 2 of 3, committed' })).toBeInTheDocument();
   expect(screen.getByText('x=3 y=7', { selector: 'text' })).toBeInTheDocument();
 });
 
-it('shows the leader’s matchIndex and nextIndex', () => {
-  render(<LogsView />);
+it('shows the columns that the viewer asks for, and the leader’s matchIndex and nextIndex', () => {
+  const { container } = render(<LogsView />);
+  const listValues = (column: string) =>
+    [...container.querySelectorAll(`.column-${column}`)].map((one) => one.textContent);
+  expect([listValues('term'), listValues('lastApplied')]).toEqual([['3', '3', '3'], []]);
+  for (const label of ['term', 'lastApplied', 'on disk', en.table.columns.progress])
+    fireEvent.click(screen.getByLabelText(label));
+  expect([listValues('term'), listValues('lastApplied')]).toEqual([[], ['2', '0', '0']]);
+  expect(listValues('disk')).toEqual(['term 3, log 2', 'term 3, log 2', 'term 3, log 3']);
   expect(screen.getByRole('img', { name: 'S1 knows match 2 and tries next 3' })).toBeInTheDocument();
   expect(screen.getByRole('img', { name: 'S1 knows match 1 and tries next 2' })).toBeInTheDocument();
 });
@@ -78,8 +86,8 @@ it('navigates the grid by arrow keys and selects the same entry in every row', a
   expect(app().selection).toEqual({ kind: 'entry', index: 2, term: 3 });
   const selected = screen.getAllByRole('gridcell', { selected: true });
   expect(selected.map((cell) => cell.getAttribute('aria-label'))).toEqual([
-    'index 2, term 3, y=7, committed',
-    'index 2, term 3, y=7, committed',
+    'index 2, term 3, y=7, known to be committed',
+    'index 2, term 3, y=7, not known to be committed',
   ]);
   await userEvent.keyboard('{End}');
   expect(within(row('S2')).getByRole('gridcell', { name: en.logs.empty(4) })).toHaveFocus();
@@ -104,24 +112,48 @@ it('selects a server by its name, and opens its small menu', async () => {
 });
 
 it.each([
-  [false, '2z=22z=9'],
-  [true, undefined],
-])('animates overwritten entries falling, unless motion is reduced (%s)', (isReduced, fallen) => {
+  [false, ['2z=2', '2z=9']],
+  [true, []],
+])('animates overwritten entries falling, unless motion is reduced (%s)', async (isReduced, fallen) => {
   const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
   const { container } = render(<LogsView />);
+  await act(() => vi.dynamicImportSettled());
   seekToFirstEvent('LogTruncated');
-  expect(container.querySelector('.overwritten')?.textContent).toBe(fallen);
+  expect([...container.querySelectorAll('.cell-truncated')].map((cell) => cell.textContent)).toEqual(fallen);
   motion.mockRestore();
+});
+
+it('animates an append and a commit when the run moves forward, and nothing when it moves back', async () => {
+  await openSceneAt('lagging-commit');
+  const { container } = render(<LogsView />);
+  await act(() => vi.dynamicImportSettled());
+  const count = (kind: string): number => container.querySelectorAll(`.cell-${kind}`).length;
+  goToNextStop(2);
+  expect([count('appended') > 0, count('committed')]).toEqual([true, 0]);
+  goToNextStop(1);
+  expect(count('committed')).toBe(1);
+  seekStep(app().cursor.step - 1);
+  expect([count('appended'), count('committed')]).toEqual([0, 0]);
+});
+
+it('dims the rows and highlights the index that a stop is about', async () => {
+  await openSceneAt('two-leaders');
+  const { container } = render(<LogsView />);
+  goToNextStop(3);
+  expect(container.querySelectorAll('.focused-index')).toHaveLength(1);
+  expect(['S1', 'S2', 'S3'].map((name) => row(name).querySelectorAll('.dimmed').length)).toEqual([0, 0, 1]);
 });
 
 it('hides what is committed while a question is open', async () => {
   await openSceneAt('two-leaders');
   const { container } = render(<LogsView />);
   goToNextStop(3);
-  expect(container.innerHTML).toContain(en.logs.mayBeOverwritten);
+  expect(container.innerHTML).toMatch(/dasharray.*class="lock".*commit-bar/);
   goToNextStop(2);
-  expect(screen.getAllByRole('gridcell', { name: en.logs.entry(2, 1, 'x=8', en.logs.states.plain) })).toHaveLength(2);
-  expect(container.innerHTML).not.toMatch(/commit|dasharray|overwritten/);
+  expect(screen.getAllByRole('gridcell', { name: en.logs.entry(2, 1, 'x=8', en.logs.states.neutral) })).toHaveLength(2);
+  expect(container.innerHTML).not.toMatch(/commit(?!Index)|dasharray|"lock"|stored by/);
+  for (const cell of container.querySelectorAll('.column-commitIndex, .column-state'))
+    expect(cell).toHaveTextContent('?');
 });
 
 const badges = () => screen.queryAllByRole('img', { name: /^S1 sends to / });

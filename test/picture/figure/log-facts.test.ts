@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findFirstConflictIndex, isEntryCommitted } from '../../../src/picture/figure/log-facts.ts';
+import { findCommittedTerm, findFirstConflictIndex } from '../../../src/picture/figure/log-facts.ts';
 import { NO_OP } from '../../../src/raft/command.ts';
 import { Log } from '../../../src/raft/log.ts';
 
@@ -18,21 +18,14 @@ describe('a conflict', () => {
   });
 });
 
-it('counts an entry as committed by index and term, not by index alone', () => {
+it('finds the term of the committed entry at an index', () => {
   const fact = { log: log(1, 2, 2), index: 2, before: null };
-  expect(isEntryCommitted(fact, 2, 2)).toBe(true);
-  expect(isEntryCommitted(fact, 2, 1)).toBe(false);
-  expect(isEntryCommitted(fact, 3, 2)).toBe(false);
-  expect(isEntryCommitted(null, 1, 1)).toBe(false);
+  expect([1, 2, 3].map((index) => findCommittedTerm(fact, index))).toEqual([1, 2, null]);
+  expect(findCommittedTerm(null, 1)).toBeNull();
 });
 
 it('still knows what was committed after a snapshot has replaced the entries', () => {
   const before = { log: log(1, 2, 2), index: 2, before: null };
   const fact = { log: log(1, 2, 2).discardTo(2), index: 3, before };
-  expect([1, 2, 3].map((index) => isEntryCommitted(fact, index, log(1, 2, 2).termAt(index) ?? 0))).toEqual([
-    true,
-    true,
-    true,
-  ]);
-  expect(isEntryCommitted(fact, 1, 3)).toBe(false);
+  expect([1, 2, 3].map((index) => findCommittedTerm(fact, index))).toEqual([1, 2, 2]);
 });

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { drawLogs, flattenLogsDrawing, type LogViewOptions } from '../../../src/picture/figure/logs.ts';
+import { drawLogs, flattenLogsDrawing, type LogViewOptions, requestColumns } from '../../../src/picture/figure/logs.ts';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { createFigureInput } from '../../../src/picture/figure/subject.ts';
 import { type Box, boxesOverlap, isBoxInside, type Size } from '../../../src/picture/layout/point.ts';
@@ -12,7 +12,9 @@ import { createFigureInputAt } from './moments.ts';
 
 const SMALLEST = { width: 290, height: 150 };
 const BOXES = [SMALLEST, { width: 320, height: 246 }, { width: 480, height: 476 }, { width: 670, height: 290 }];
-const EVERYTHING = { hasState: true, hasProgress: true };
+const EVERYTHING = {
+  columns: requestColumns(['role', 'term', 'votedFor', 'state', 'lastApplied', 'disk', 'progress']),
+};
 
 function collectTexts(
   marks: readonly FigureMark[],

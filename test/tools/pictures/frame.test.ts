@@ -14,7 +14,7 @@ it('keeps the layout fixed during a recording, even when logs get shorter', asyn
   );
   const places = [0, 145, 320].map((ms) => {
     const marks = renderAnimationFrame(stretch, ms * 1000).marks.flatMap(ungrouped);
-    return marks.flatMap((mark) => (mark.kind === 'text' && mark.text === en.logs.commit ? [mark.x] : []));
+    return marks.flatMap((mark) => (mark.kind === 'text' && mark.text === 'commitIndex' ? [mark.x] : []));
   });
   expect(new Set(places.flat()).size).toBe(1);
 });

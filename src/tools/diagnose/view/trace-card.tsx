@@ -6,7 +6,7 @@ import { showRuleInSummary } from '../../../page/state/panels.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
-import { drawLogEntry } from '../../../picture/figure/log-row.ts';
+import { drawEntryCell } from '../../../picture/figure/entry-cell.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { fillTemplate } from '../../../texts/text.ts';
 import {
@@ -148,7 +148,7 @@ function Outcome({
       <SvgCanvas viewBox={`0 0 ${CELL_COUNT * (CELL.width + 3)} 42`} aria-hidden="true">
         {indexes.map((index, nth) => {
           const entry = log.entryAt(index);
-          const state = index > commitIndex ? 'open' : 'committed';
+          const look = index > commitIndex ? 'uncommitted' : 'committed';
           return (
             <g key={index} transform={`translate(${nth * (CELL.width + 3)} 15)`}>
               <text x={CELL.width / 2} y={-4}>
@@ -156,7 +156,7 @@ function Outcome({
               </text>
               {entry && (
                 <SvgMarks
-                  marks={drawLogEntry({ ...CELL, ...entry, command: formatCommandLabel(entry.command), state })}
+                  marks={drawEntryCell({ ...CELL, ...entry, command: formatCommandLabel(entry.command), look })}
                 />
               )}
             </g>

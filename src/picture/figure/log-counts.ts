@@ -1,0 +1,115 @@
+import { countVotersAmong, isQuorum, type ServerId } from '../../raft/configuration.ts';
+import type { Log } from '../../raft/log.ts';
+import type { Messages } from '../../texts/index.ts';
+import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from '../layout/log-grid.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+import { type CommittedPrefix, findCommittedTerm, findNewestLeaderRow, type LogRowData } from './log-facts.ts';
+import { type FigureMark, groupAt } from './mark.ts';
+import { captionAt } from './subject.ts';
+
+/** How many voters have the newest leader's entry at an index on disk, and whether that entry is committed. */
+export interface StoredCount {
+  readonly index: number;
+  readonly term: number;
+  /** One tally, or those of the old and the new voters while the configuration is joint. */
+  readonly tallies: readonly { readonly stored: number; readonly voters: number }[];
+  readonly isLocked: boolean;
+  /** True if a majority stores the entry, but it is of an older term and not committed (Figure 8 of the paper). */
+  readonly isOlderTerm: boolean;
+}
+
+/** Counts the copies at each of the indexes at which the newest leader has an entry. */
+export function countStoredEntries(
+  rows: readonly LogRowData[],
+  committed: CommittedPrefix | null,
+  indexes: readonly number[],
+): StoredCount[] {
+  const reference = findNewestLeaderRow(rows)?.member.raft;
+  if (reference === undefined) return [];
+  const { log, configuration } = reference;
+  const halves = configuration.old === null ? [configuration.voters] : [configuration.old, configuration.voters];
+  const newestTerm = Math.max(...rows.map(({ member }) => member.raft.currentTerm));
+  return indexes.flatMap((index) => {
+    const committedTerm = findCommittedTerm(committed, index);
+    const term = index < log.baseIndex ? committedTerm : (log.termAt(index) ?? null);
+    if (term === null) return [];
+    const isLocked = term === committedTerm;
+    // A snapshot holds only committed entries.
+    const isStoredOn = (disk: Log): boolean => (index < disk.baseIndex ? isLocked : disk.termAt(index) === term);
+    const holders: ServerId[] = rows.filter(({ disk }) => isStoredOn(disk)).map(({ address }) => address);
+    const tallies = halves.map((voters) => ({ stored: countVotersAmong(voters, holders), voters: voters.length }));
+    const isOlderTerm = !isLocked && term < newestTerm && isQuorum(configuration, holders);
+    return { index, term, tallies, isLocked, isOlderTerm };
+  });
+}
+
+const LOCK_WIDTH = 13;
+
+/** Draws the lock of a committed entry, centred on a point. */
+export function drawLock(x: number, y: number): FigureMark {
+  const marks: FigureMark[] = [
+    { kind: 'path', d: 'M-2.6 -1v-2a2.6 2.6 0 0 1 5.2 0v2', stroke: 'text', thickness: 1.5 },
+    { kind: 'rect', x: -4.6, y: -1.4, width: 9.2, height: 7, radius: 1.3, fill: 'text' },
+  ];
+  return groupAt({ x, y }, marks, { className: 'lock' });
+}
+
+/** Returns the parts of a count's label: "3 of 5", both halves of a joint configuration, and "older term". */
+function listLabelParts({ tallies, isOlderTerm }: StoredCount, { table }: Messages): string[] {
+  const halves = tallies.length > 1 ? [table.oldCount, table.newCount] : [table.count];
+  const parts = tallies.map(({ stored, voters }, nth) => (halves[nth] ?? table.count)(stored, voters));
+  return isOlderTerm ? [...parts, table.olderTerm] : parts;
+}
+
+/** Returns how many caption lines the counts use in addition to their own. */
+export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
+  return Math.min(notes, counts.some(({ tallies, isOlderTerm }) => isOlderTerm || tallies.length > 1) ? 1 : 0);
+}
+
+/**
+ * Draws the counts below the logs. Where they do not all fit, the one at `focusIndex` comes first and the others
+ * shrink to their lock. A count is never shown without its "older term".
+ */
+export function drawStoredCounts(
+  grid: LogGrid,
+  counts: readonly StoredCount[],
+  focusIndex: number,
+  text: Messages,
+): FigureMark[] {
+  const y = grid.bottom + COUNT_LINE_HEIGHT / 2 + 3;
+  const hasSecondLine = countExtraCountLines(counts, grid) > 0;
+  const taken: { readonly from: number; readonly to: number }[] = [];
+  const reserve = (from: number, width: number): boolean => {
+    const isFree = taken.every((span) => from >= span.to + 2 || from + width + 2 <= span.from);
+    if (isFree) taken.push({ from, to: from + width });
+    return isFree;
+  };
+  const byPriority = counts.toSorted((a, b) => Math.abs(a.index - focusIndex) - Math.abs(b.index - focusIndex));
+  const marks = byPriority.map((count): FigureMark => {
+    const { index, term, isLocked } = count;
+    const box = getLogCellBox(grid, 0, index);
+    const middle = box.x + box.width / 2;
+    const parts = listLabelParts(count, text);
+    const whole = parts.join(text.common.signs.part);
+    const [first = '', ...rest] = hasSecondLine ? parts : [whole];
+    const second = rest.join(text.common.signs.part);
+    const lockWidth = isLocked ? LOCK_WIDTH : 0;
+    const firstWidth = lockWidth + estimateTextWidth(first, 12);
+    const width = Math.max(firstWidth, estimateTextWidth(second, 12));
+    const centre = Math.max(width / 2, Math.min(middle, grid.right + 3 - width / 2));
+    const inside: FigureMark[] = [
+      { kind: 'rect', x: box.x, y: grid.bottom + 1, width: box.width, height: 3, radius: 1, fill: `term-${term}` },
+    ];
+    if ((index === focusIndex || width <= grid.columnWidth - 2) && reserve(centre - width / 2, width)) {
+      const start = centre - firstWidth / 2;
+      if (isLocked) inside.push(drawLock(start + 5, y));
+      inside.push(captionAt(start + lockWidth, y, first, isLocked ? { ink: 'text', isStrong: true } : {}));
+      if (second !== '') inside.push(captionAt(centre, y + CAPTION_LINE_HEIGHT - 3, second, { anchor: 'middle' }));
+    } else if (isLocked && reserve(middle - 5, 10)) inside.push(drawLock(middle, y));
+    const attributes = { role: 'img', 'aria-label': text.table.stored(index, term, whole, isLocked) };
+    return groupAt({ x: 0, y: 0 }, inside, { key: `count ${index}`, className: 'stored-count', attributes });
+  });
+  const headWidth = estimateTextWidth(text.table.storedBy, 12) + 8;
+  const hasHead = counts.length > 0 && grid.left >= headWidth && reserve(grid.left - headWidth, headWidth - 6);
+  return hasHead ? [captionAt(grid.left - 6, y, text.table.storedBy, { anchor: 'end' }), ...marks] : marks;
+}

@@ -1,0 +1,35 @@
+/** Texts for the server table. */
+export const table = {
+  log: 'log',
+  learner: 'learner',
+  columns: {
+    role: 'role',
+    term: 'term',
+    votedFor: 'votedFor',
+    state: 'state',
+    lastApplied: 'lastApplied',
+    disk: 'on disk',
+    progress: 'nextIndex and matchIndex',
+  },
+  commitShort: 'commit',
+  appliedShort: 'applied',
+  onDisk: (term: number, lastIndex: number) => `term ${term}, log ${lastIndex}`,
+  storedBy: 'stored by',
+  count: (stored: number, voters: number) => `${stored} of ${voters}`,
+  oldCount: (stored: number, voters: number) => `${stored} of ${voters} old`,
+  newCount: (stored: number, voters: number) => `${stored} of ${voters} new`,
+  olderTerm: 'older term',
+  /** The accessible name of a count. */
+  stored: (index: number, term: number, count: string, isCommitted: boolean) =>
+    `Entry ${index} of term ${term} is stored by ${count}${isCommitted ? ', committed' : ''}`,
+  key: {
+    solid: 'this server knows that the entry is committed',
+    lock: 'committed: it can never be lost',
+    /** Used when the run is not correct Raft, so that a committed entry can be lost. */
+    lockWithoutGuarantee: 'committed',
+  },
+  menu: 'Columns',
+  automatic: 'Choose automatically',
+  fold: 'Hide the table',
+  unfold: 'Show the server table',
+};

@@ -1,0 +1,34 @@
+import type { Messages } from '../table.ts';
+
+export const table: Messages['table'] = {
+  log: '日志',
+  learner: '学习者',
+  columns: {
+    role: '角色',
+    term: '任期',
+    votedFor: 'votedFor',
+    state: '状态',
+    lastApplied: 'lastApplied',
+    disk: '磁盘上',
+    progress: 'nextIndex 和 matchIndex',
+  },
+  commitShort: '已提交',
+  appliedShort: '已应用',
+  onDisk: (term, lastIndex) => `任期 ${term}，日志 ${lastIndex}`,
+  storedBy: '已存储',
+  count: (stored, voters) => `${stored}/${voters} 台`,
+  oldCount: (stored, voters) => `旧 ${stored}/${voters}`,
+  newCount: (stored, voters) => `新 ${stored}/${voters}`,
+  olderTerm: '较旧任期',
+  stored: (index, term, count, isCommitted) =>
+    `任期 ${term} 的条目 ${index} 已存储：${count}${isCommitted ? '，已提交' : ''}`,
+  key: {
+    solid: '这台服务器知道该条目已提交',
+    lock: '已提交：永远不会丢失',
+    lockWithoutGuarantee: '已提交',
+  },
+  menu: '列',
+  automatic: '自动选择',
+  fold: '隐藏表格',
+  unfold: '显示服务器表格',
+};
