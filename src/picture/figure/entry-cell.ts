@@ -64,7 +64,7 @@ function drawEntryLabels(
   const maxLetters = (isBelow ? width - 2 : width - 8 - digits * MONO_LETTER_WIDTH) / MONO_LETTER_WIDTH;
   const shown = abbreviateCommand(command, maxLetters);
   if (shown === '') {
-    const size = Math.max(12, Math.min(18, height * 0.6, width / digits));
+    const size = Math.max(12, Math.min(18, height * 0.6, width / (digits * 0.6 + 0.6)));
     return [captionAt(width / 2, height / 2, String(term), { ...number, size, anchor: 'middle' })];
   }
   if (isBelow) {

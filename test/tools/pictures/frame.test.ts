@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { computeAnimationLayout, renderAnimationFrame } from '../../../src/tools/pictures/recorder.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
 
