@@ -8,10 +8,10 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SCENES } from 'virtual:scenes';
 import { BROKEN_RULE_NAMES } from '../../src/engine/broken-rules/broken-rules.ts';
-import { deflateCompression } from '../../src/page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { parseLink } from '../../src/run/scenario/link.ts';
 import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
+import { deflateCompression } from '../../src/runner/compression.ts';
 import { type SupportedFeatures, sampleScenario } from './draw.ts';
 import { play } from './play.ts';
 

@@ -1,7 +1,7 @@
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { encodeRunLink } from '../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
-import { deflateCompression } from '../../src/page/state/compression.ts';
+import { deflateCompression } from '../../src/runner/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
 import { simulateToStep } from './world-at.ts';
 

@@ -4,10 +4,14 @@ import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { checkSubcommand } from './check-command.ts';
 import { type CliIo, ExitCode, type ServePageOptions } from './io.ts';
+import { isLink, loadLinkArgument } from './link-argument.ts';
 import { runSubcommand } from './run-command.ts';
 import { loadScenarioArgument } from './source.ts';
 import { type CliInvocation, getFileArgument, parsePortOption, type Subcommand, UsageError } from './subcommand.ts';
 import { whySubcommand } from './why-command.ts';
+
+const FILE_HELP = `FILE is the path of a scenario, a link in quotes (whole, or from # on), or a scene of the library: scene:first-election,
+or one of its variants, as in scene:figure-8/off. With --strict, warnings about it are errors.`;
 
 /** Returns the text that --help prints. */
 export function buildHelpText(toolSubcommands: readonly Subcommand[]): string {
@@ -21,14 +25,20 @@ ${listSubcommands(toolSubcommands)
   .map(({ help }) => help)
   .join('\n\n')}
 
-With --strict, warnings about a file are errors. --version tells the version.
+raftlight VERB --help prints the help of one verb. --version prints the version.
 
-FILE is the path of a scenario, or a scene of the library: scene:first-election, or one of its variants, as in
-scene:figure-8/off. Try this:
+${FILE_HELP}
+
+Try this:
 
     raftlight run scene:first-election --until 1s --state
 
 In a copy of the project, write "npm run --silent sim --" in place of "raftlight".`;
+}
+
+function buildVerbHelpText({ help }: Subcommand): string {
+  // "FILE..." stands for logs, not for a scenario.
+  return /FILE(?!\.{3})/.test(help.split('\n', 1).join('')) ? `${help}\n\n${FILE_HELP}` : help;
 }
 
 /** Returns the built-in subcommands followed by those of the tools. */
@@ -42,15 +52,16 @@ export async function runCommandLine(
   io: CliIo,
   toolSubcommands: readonly Subcommand[],
 ): Promise<ExitCode> {
+  const subcommands = listSubcommands(toolSubcommands);
   if (argv.includes('--help') || argv.includes('-h') || argv[0] === 'help') {
-    io.out(`${buildHelpText(toolSubcommands)}\n`);
+    const verb = subcommands.find(({ name }) => name === argv[argv[0] === 'help' ? 1 : 0]);
+    io.out(`${verb === undefined ? buildHelpText(toolSubcommands) : buildVerbHelpText(verb)}\n`);
     return ExitCode.ok;
   }
   if (argv.includes('--version')) {
     io.out(`${version}\n`);
     return ExitCode.ok;
   }
-  const subcommands = listSubcommands(toolSubcommands);
   const read = parseCommandLine(argv, subcommands, io);
   if (!read.ok) {
     io.err(`${read.error}\n--help tells what there is.\n`);
@@ -58,15 +69,30 @@ export async function runCommandLine(
   }
   const invocation = read.value;
   if (invocation.file === null) return invocation.execute(io);
+  if (isLink(invocation.file)) return executeWithLink(invocation, io);
   const scenario = await loadScenarioArgument(
     invocation.file,
     invocation.strict,
     io,
     Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios))),
   );
-  if (scenario.ok) return invocation.execute(io, scenario.value);
+  if (scenario.ok) return invocation.execute(io, scenario.value, null);
   io.err(`${scenario.error}\n`);
   return ExitCode.badInput;
+}
+
+async function executeWithLink(
+  { file, strict, execute }: Extract<CliInvocation, { readonly file: string }>,
+  io: CliIo,
+): Promise<ExitCode> {
+  const loaded = await loadLinkArgument(file);
+  if (!loaded.ok) {
+    io.err(`${loaded.error}\n`);
+    return ExitCode.badInput;
+  }
+  const { scenario, link, warning } = loaded.value;
+  if (warning !== '') io.err(`${strict ? '' : 'warning: '}${warning}\n`);
+  return strict && warning !== '' ? ExitCode.badInput : execute(io, scenario, link);
 }
 
 /** Parses the arguments after the program name. If the built page is available, omitting the subcommand serves it. */
@@ -106,5 +132,5 @@ function parsePageArguments(argv: string[], showPage: NonNullable<CliIo['showPag
   const args: ServePageOptions = { port: parsePortOption('--port', port), opens: !silent };
   return file === null
     ? { file, execute: () => showPage(args, null) }
-    : { file, strict, execute: (_, scenario) => showPage(args, scenario) };
+    : { file, strict, execute: (_, scenario, link) => showPage(args, link?.hash ?? scenario) };
 }

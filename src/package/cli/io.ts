@@ -30,9 +30,9 @@ export interface CliIo {
     onUpdate: (update: unknown) => void,
   ) => { readonly stop: () => void };
   /**
-   * Serves the page and opens it in a browser, with the scenario if given. Absent if the built page is not available.
+   * Serves the page and opens it in a browser, with a scenario or at a link's hash. Absent if the built page is not available.
    */
-  readonly showPage?: (args: ServePageOptions, scenario: Scenario | null) => Promise<ExitCode>;
+  readonly showPage?: (args: ServePageOptions, target: Scenario | string | null) => Promise<ExitCode>;
   /** The folder of the built page, if it is available. */
   readonly pageFolder?: string;
 }

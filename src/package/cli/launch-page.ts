@@ -11,6 +11,8 @@ const UPDATE_TIMEOUT_MS = 20_000;
  * service worker, or the HTTP cache, would answer `/` with the earlier page, so both are updated first.
  */
 export function launchPage(hash: string): string {
+  // The hash may come from a stranger's link, so it must not be able to end the script element.
+  const literal = JSON.stringify(hash).replaceAll('<', '\\u003c');
   return `<!doctype html>
 <title>Raftlight</title>
 <script>
@@ -25,7 +27,7 @@ export function launchPage(hash: string): string {
     for (const url of ['./', 'early.js']) await (await fetch(url, { cache: 'reload' })).blob();
   }
   Promise.race([updateCaches(), new Promise((resolve) => setTimeout(resolve, ${UPDATE_TIMEOUT_MS}))])
-    .finally(() => location.replace('./' + (location.hash || ${JSON.stringify(hash)})));
+    .finally(() => location.replace('./' + (location.hash || ${literal})));
 </script>
 `;
 }

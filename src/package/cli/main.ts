@@ -105,7 +105,7 @@ const io: CliIo = {
   spawnWorker,
   ...(existsSync(`${pageFolder}/index.html`) && {
     pageFolder,
-    showPage: (args, scenario) => servePage(pageFolder, args, scenario, io),
+    showPage: (args, target) => servePage(pageFolder, args, target, io),
   }),
 };
 

@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
-import { deflateRawSync } from 'node:zlib';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import { encodeRunLink } from '../../run/scenario/link.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import { deflateCompression } from '../../runner/compression.ts';
 import { listen, type RequestHandler, requestPath, sendFile, withErrorHandling } from './http.ts';
 import { type CliIo, ExitCode, type ServePageOptions } from './io.ts';
 import { launchPage } from './launch-page.ts';
@@ -18,10 +18,10 @@ export const DEFAULT_PORT = 4175;
 export async function servePage(
   folder: string,
   { port, opens }: ServePageOptions,
-  scenario: Scenario | null,
+  target: Scenario | string | null,
   io: CliIo,
 ): Promise<ExitCode> {
-  const hash = scenario === null ? '' : await buildScenarioHash(scenario);
+  const hash = typeof target === 'object' && target !== null ? await buildScenarioHash(target) : (target ?? '');
   const server = createServer(withErrorHandling(pageHandler(folder, hash)));
   const used = await listen(server, port ?? DEFAULT_PORT, port === null);
   if (used === null) {
@@ -52,13 +52,7 @@ export function pageHandler(folder: string, hash: string): RequestHandler {
 export async function buildScenarioHash(scenario: Scenario, view: LinkViewOptions = {}): Promise<string> {
   const world = openClusterRun(scenarioToSpec(scenario)).world();
   const position = { step: 0, offsetUs: 0 };
-  return encodeRunLink(
-    { scenario, position, fingerprint: stateHash(world), branch: null, view },
-    {
-      deflate: (bytes) => Promise.resolve(deflateRawSync(bytes)),
-      inflate: () => Promise.reject(new Error('a link is only written here')),
-    },
-  );
+  return encodeRunLink({ scenario, position, fingerprint: stateHash(world), branch: null, view }, deflateCompression);
 }
 
 /** Fails silently if no browser can be started, since the URL has been printed. */

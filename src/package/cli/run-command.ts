@@ -13,6 +13,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '../../run/scenario/state-json.ts';
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { isActionRefusal } from '../../run/timeline/changes.ts';
+import { isOverruledDecision } from '../../run/timeline/edit.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { describeViolationDetails } from '../../texts/describe/violations.ts';
@@ -80,7 +81,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
   const monitor = createInvariantMonitor(spec, run.world());
   const violations: Violation[] = [...monitor.atStart];
   for (const recorder of recorders) recorder.write(run);
-  const actions = new RefusedActionTracker(scenario, run);
+  const actions = new ActionTracker(scenario, run);
   while (run.step < args.steps) {
     actions.beforeStep(run);
     if (!run.advance(args.untilUs)) break;
@@ -92,7 +93,12 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
   for (const recorder of recorders) recorder.close();
   const world = run.world();
   const { broken } = spec;
-  const found: RunFindings = { violations, staleReads: monitor.staleReads, broken };
+  const found: RunFindings = {
+    violations,
+    staleReads: monitor.staleReads,
+    broken,
+    interventions: actions.interventions,
+  };
   const undone: UnfinishedItems = {
     undone: actions.found,
     unreachedStops: findUnreachedStops(scenario, { atUs: run.nowUs, steps: run.step }, io),
@@ -123,12 +129,13 @@ interface RunFindings {
   readonly violations: readonly Violation[];
   readonly staleReads: readonly Violation[];
   readonly broken: readonly string[];
+  readonly interventions: readonly string[];
 }
 
 function buildJsonReport(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, broken }: RunFindings,
+  { violations, staleReads, broken, interventions }: RunFindings,
 ): { readonly [member: string]: Json } {
   const withNames = (violation: Violation): Json => {
     return { ...violation, servers: violation.servers.map((id) => `S${id}`) };
@@ -139,6 +146,7 @@ function buildJsonReport(
     step: world.step,
     atUs: world.nowUs,
     broken,
+    interventions,
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),
     servers: serversToJson(world),
@@ -153,12 +161,13 @@ function buildJsonReport(
 function reportText(
   scenario: Scenario,
   world: World,
-  { violations, staleReads, broken }: RunFindings,
+  { violations, staleReads, broken, interventions }: RunFindings,
   state: boolean,
 ): string {
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
   return [
     ...(broken.length === 0 ? [] : [`NOT RAFT: broken on purpose: ${broken.join(', ')}`]),
+    ...interventions.map((sentence) => `NOT RAFT: ${sentence}`),
     ...(state ? [formatClusterState(scenario, world)] : []),
     ...violations.map((violation) => `VIOLATION ${describeViolation(violation)}`),
     ...formatStaleReads(staleReads),
@@ -177,10 +186,12 @@ function formatStaleReads([first, ...others]: readonly Violation[]): string[] {
 
 const speech = createTextFormatters(texts);
 
-/** Collects the actions of a run that could not be applied. Call `beforeStep` and `afterStep` around each step. */
-class RefusedActionTracker {
+/** Collects the actions that could not be applied, or that depart from Raft. Call `beforeStep` and `afterStep` around each step. */
+class ActionTracker {
   /** One message per refused action, with its step and time. */
   readonly found: string[] = [];
+  /** One message per decision that was forced against its rule, and per value that was set by hand. */
+  readonly interventions: string[] = [];
   private readonly name: (address: number) => string;
   /** True if every step is explained anyway. Otherwise only the steps with an action are. */
   private readonly explains: boolean;
@@ -197,9 +208,12 @@ class RefusedActionTracker {
   afterStep({ record, events }: ClusterRun): void {
     if (record.action === null) return;
     for (const event of events) {
-      if (!isActionRefusal(event)) continue;
+      const isIntervention = isOverruledDecision(event) || event.fact.type === 'EditedByHand';
+      if (!isIntervention && !isActionRefusal(event)) continue;
       const { sentence } = speech.describe(event, this.name);
-      this.found.push(`event ${record.step}, ${formatMs(record.atUs)} ms: ${sentence}`);
+      (isIntervention ? this.interventions : this.found).push(
+        `event ${record.step}, ${formatMs(record.atUs)} ms: ${sentence}`,
+      );
     }
   }
 }

@@ -1,4 +1,6 @@
 import { msToUs, parseDurationMs } from '../../base/time.ts';
+import type { LinkMoment } from '../../run/scenario/handwritten-link.ts';
+import type { LinkPosition } from '../../run/scenario/scene-link.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { CliIo, ExitCode } from './io.ts';
 
@@ -18,6 +20,13 @@ export interface Subcommand {
 /** An invalid command-line argument. The message says what was expected. */
 export class UsageError extends Error {}
 
+/** A link that was given as FILE. */
+export interface LinkArgument {
+  /** Its part from `#` on. */
+  readonly hash: string;
+  readonly moment: LinkMoment | LinkPosition | null;
+}
+
 /** A parsed command line, ready to execute. */
 export type CliInvocation =
   | { readonly file: null; readonly execute: (io: CliIo) => ExitCode | Promise<ExitCode> }
@@ -25,7 +34,7 @@ export type CliInvocation =
       /** The scenario to load first. With `strict`, warnings about it are errors. */
       readonly file: string;
       readonly strict: boolean;
-      readonly execute: (io: CliIo, scenario: Scenario) => ExitCode | Promise<ExitCode>;
+      readonly execute: (io: CliIo, scenario: Scenario, link: LinkArgument | null) => ExitCode | Promise<ExitCode>;
     };
 
 /** The length of a run if none of --until, --at and --steps is given. */
@@ -34,7 +43,8 @@ export const DEFAULT_UNTIL_US = 5_000_000;
 /** Returns the single FILE argument. Throws a `UsageError` if there is none or more than one. */
 export function getFileArgument(positionals: readonly string[]): string {
   const [file, ...extra] = positionals;
-  if (file === undefined) throw new UsageError('FILE is missing: expected the path of a scenario, or scene:<id>');
+  if (file === undefined)
+    throw new UsageError('FILE is missing: expected the path of a scenario, scene:<id>, or a link in quotes');
   if (extra.length > 0) throw new UsageError(`expected one FILE, found also "${extra.join('", "')}"`);
   return file;
 }

@@ -21,12 +21,13 @@ import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { createTextFormatters } from '../../texts/formatters.ts';
 import { type CliIo, ExitCode, showRunProgress } from './io.ts';
-import { DEFAULT_UNTIL_US, getFileArgument, parseTimeOption, type Subcommand } from './subcommand.ts';
+import { chooseMoment, type RunLimit } from './link-argument.ts';
+import { getFileArgument, parseTimeOption, type Subcommand } from './subcommand.ts';
 
 const speech = createTextFormatters(texts);
 
 interface WhyArguments {
-  readonly atUs: number;
+  readonly moment: RunLimit;
   /** A server, a client or a log index. Null asks why there is no leader. */
   readonly about: string | null;
   readonly json: boolean;
@@ -49,10 +50,14 @@ export const whySubcommand: Subcommand = {
       allowPositionals: true,
     });
     const file = getFileArgument(positionals);
-    const atUs = parseTimeOption('--at', values.at, DEFAULT_UNTIL_US);
+    const atUs = parseTimeOption('--at', values.at, null);
     const { about = null, json = false, strict = false } = values;
-    const args = { atUs, about, json };
-    return { file, strict, execute: (io, scenario) => executeWhy(scenario, args, io) };
+    return {
+      file,
+      strict,
+      execute: (io, scenario, link) =>
+        executeWhy(scenario, { moment: chooseMoment(atUs, scenario, link, io), about, json }, io),
+    };
   },
 };
 
@@ -64,9 +69,9 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
   const commitments = CommitHistory.of(run.world());
-  while (run.advance(args.atUs)) {
+  while (run.step < args.moment.steps && run.advance(args.moment.atUs)) {
     commitments.observe(run.record);
-    showRunProgress(io, run.step, run.nowUs, args.atUs);
+    showRunProgress(io, run.step, run.nowUs, args.moment.atUs);
   }
   const world = run.world();
   const name = (address: number): string => getHostLabel(scenario, address);

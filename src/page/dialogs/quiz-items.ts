@@ -3,9 +3,9 @@ import type { CorrectAnswer, QuizAnswerKey, QuizItem } from '../../run/questions
 import { encodeRunLink } from '../../run/scenario/link.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
+import { deflateCompression } from '../../runner/compression.ts';
 import { formatGuess, type TextContext, toCorrectGuess } from '../headline/headline-content.ts';
 import { getPageBaseUrl } from '../shared/page-url.ts';
-import { deflateCompression } from '../state/compression.ts';
 import { computeCorrectAnswer, withUnmodifiedScene } from '../state/quiz.ts';
 import { findStopByIndex, getRevealFinder, getStopFinder } from '../state/scene-stops.ts';
 import { currentTimeline } from '../state/store.ts';

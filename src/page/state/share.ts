@@ -3,6 +3,7 @@ import type { AsyncWork } from '../../base/work.ts';
 import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
 import { listQuestionParseErrors } from '../../run/questions/question.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
+import { resolveLinkVariant } from '../../run/scenario/former-run.ts';
 import type {
   HandwrittenLink,
   LinkMoment,
@@ -24,12 +25,11 @@ import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
+import { deflateCompression } from '../../runner/compression.ts';
 import { runWork } from '../../runner/run-work.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { findOriginalSceneBranch } from './branching.ts';
-import { deflateCompression } from './compression.ts';
-import { resolveLinkVariant } from './former-run.ts';
 import { getPlaylistLinkView } from './playlist.ts';
 import { seekToStop } from './presenting.ts';
 import { toScenarioWithActions } from './session.ts';

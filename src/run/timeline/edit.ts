@@ -105,14 +105,19 @@ export function findFirstManualEditStep(timeline: Timeline, step: number): numbe
   return first !== undefined && first.step <= step ? first.step : null;
 }
 
+/** Returns whether an action forced this event's decision to go against its rule. */
+export function isOverruledDecision({ fact }: TraceEvent): boolean {
+  return 'decision' in fact && fact.decision.brokenBy === BROKEN_BY_FORCED_ANSWER;
+}
+
 /** Returns the steps up to `step` in which an action forced a server to decide against a rule. */
 export function listOverruledSteps(timeline: Timeline, step: number): number[] {
-  const isOverruled = ({ fact }: TraceEvent): boolean =>
-    'decision' in fact && fact.decision.brokenBy === BROKEN_BY_FORCED_ANSWER;
   return timeline.tamperingActions
     .filter(
       (applied) =>
-        applied.action.do === 'decide' && applied.step <= step && timeline.eventsOf(applied.step).some(isOverruled),
+        applied.action.do === 'decide' &&
+        applied.step <= step &&
+        timeline.eventsOf(applied.step).some(isOverruledDecision),
     )
     .map((applied) => applied.step);
 }

@@ -1,13 +1,8 @@
 import { parseArgs } from 'node:util';
 import { formatMs } from '../../base/time.ts';
 import { type CliIo, ExitCode, extendWithProgress, writeOutputFile } from '../../package/cli/io.ts';
-import {
-  DEFAULT_UNTIL_US,
-  getFileArgument,
-  parseTimeOption,
-  type Subcommand,
-  UsageError,
-} from '../../package/cli/subcommand.ts';
+import { chooseMoment, type RunLimit } from '../../package/cli/link-argument.ts';
+import { getFileArgument, parseTimeOption, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   type ExportFormatName,
@@ -24,8 +19,8 @@ import { getMessages, type Language, listLanguages, loadMessages, matchLanguageT
 import { loadLessonTexts } from '../../texts/lessons.ts';
 
 interface PictureArguments extends PictureOutputOptions {
-  readonly atUs: number;
-  /** The start of the time range, or null for the default length before `atUs`. */
+  readonly moment: RunLimit;
+  /** The start of the time range, or null for the default length before the moment. */
   readonly fromUs: number | null;
 }
 
@@ -52,21 +47,30 @@ export const pictureCliCommand: Subcommand = {
       allowPositionals: true,
     });
     const file = getFileArgument(positionals);
-    const atUs = parseTimeOption('--at', values.at, DEFAULT_UNTIL_US);
+    const atUs = parseTimeOption('--at', values.at, null);
     const fromUs = parseTimeOption('--from', values.from, null);
-    if (fromUs !== null && fromUs >= atUs) throw new UsageError('--from: expected a time before that of --at');
-    const args = { atUs, fromUs, ...parseOutputOptions(values) };
-    return { file, strict: values.strict === true, execute: (io, scenario) => runPictureCommand(scenario, args, io) };
+    const args = { fromUs, ...parseOutputOptions(values) };
+    return {
+      file,
+      strict: values.strict === true,
+      execute: (io, scenario, link) =>
+        runPictureCommand(scenario, { ...args, moment: chooseMoment(atUs, scenario, link, io) }, io),
+    };
   },
 };
 
 /** Runs `raftlight picture`, which exports a moment of a run. The output is byte-identical to the page's export. */
 async function runPictureCommand(scenario: Scenario, args: PictureArguments, io: CliIo): Promise<ExitCode> {
-  const { atUs, theme, language, format, out } = args;
+  const { theme, language, format, out } = args;
+  const { atUs } = args.moment;
+  if (args.fromUs !== null && args.fromUs >= atUs) {
+    io.err('--from: expected a time before that of --at\n');
+    return ExitCode.badInput;
+  }
   const isLesson = scenario.lesson !== undefined;
   const view = args.view ?? (isLesson ? 'cluster' : 'logs');
   const timeline = Timeline.of(scenarioToSpec(scenario));
-  extendWithProgress(timeline, { atUs }, io);
+  extendWithProgress(timeline, args.moment, io);
   if (timeline.isFull) {
     io.err(`--at: the run has become too large at ${formatMs(timeline.endUs)} ms; expected an earlier time\n`);
     return ExitCode.badInput;

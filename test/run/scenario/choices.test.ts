@@ -7,7 +7,6 @@ import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import type { ClusterAction } from '../../../src/engine/cluster/types.ts';
 import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { encodeRunLink, fromBase64url, parseLink, type RunLink, toBase64url } from '../../../src/run/scenario/link.ts';
@@ -15,6 +14,7 @@ import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
 import { caseCount } from '../../full-suite.ts';
 
 const CHOICES = 200;

@@ -2,7 +2,6 @@ import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hash64 } from '../../../src/base/hash.ts';
-import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { canonicalScenario } from '../../../src/run/scenario/format.ts';
 import {
@@ -14,6 +13,7 @@ import {
   toBase64url,
 } from '../../../src/run/scenario/link.ts';
 import { formatSceneLink, type SceneLink } from '../../../src/run/scenario/scene-link.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
 import { caseCount } from '../../full-suite.ts';
 import { anyScenario } from './arbitrary.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { parseLink } from '../../../src/run/scenario/link.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
 
 /** Parses a URL hash, and returns the link or the reason why it is invalid. */
 async function read(hash: string): Promise<unknown> {

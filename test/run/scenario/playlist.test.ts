@@ -1,7 +1,6 @@
 import { LIBRARY } from 'virtual:library';
 import { SCENES } from 'virtual:scenes';
 import { describe, expect, it } from 'vitest';
-import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { parseLink } from '../../../src/run/scenario/link.ts';
 import {
   formatPlaylist,
@@ -11,6 +10,7 @@ import {
   parsePlaylist,
 } from '../../../src/run/scenario/playlist.ts';
 import { formatSceneLink } from '../../../src/run/scenario/scene-link.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
 
 describe('the lecture', () => {
   it('takes ninety minutes, and no scene takes longer in it than on its own', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseLink } from '../../../src/run/scenario/link.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
 import { listSettingCombinations } from '../../../src/tools/experiment/model/experiment.ts';
 import { EXPERIMENT_SETTING_NAMES, NETWORK_PRESETS } from '../../../src/tools/experiment/model/settings.ts';
 import {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
-import { deflateCompression } from '../../../src/page/state/compression.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../src/run/scenario/link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
 import { buildRandomQuestionTexts } from '../../../src/tools/practise/describe.ts';
 import { checkStateReachability } from '../../../src/tools/practise/model/possible/reachability.ts';
 import type { LogEntryTerms } from '../../../src/tools/practise/model/possible/tree.ts';

@@ -1,5 +1,4 @@
 import { stateHash } from '../../../engine/cluster/encode.ts';
-import { deflateCompression } from '../../../page/state/compression.ts';
 import { overlayStore } from '../../../page/state/presentation-overlay.ts';
 import { compareCursors } from '../../../page/state/quiz.ts';
 import { getStopFinder } from '../../../page/state/scene-stops.ts';
@@ -9,6 +8,7 @@ import { createSceneTextLocalizer } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
+import { deflateCompression } from '../../../runner/compression.ts';
 import type { Language } from '../../../texts/index.ts';
 import { sumCounts } from '../model/poll.ts';
 import type { AnswerCounts, ClassScreen, LecturerRequest, LecturerResponse } from '../model/protocol.ts';

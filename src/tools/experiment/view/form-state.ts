@@ -1,11 +1,11 @@
 import { omit } from '../../../base/omit.ts';
 import { openClusterRun } from '../../../engine/cluster/cluster.ts';
 import { stateHash } from '../../../engine/cluster/encode.ts';
-import { deflateCompression } from '../../../page/state/compression.ts';
 import { SWITCH_NAMES, SWITCHES, type Switch } from '../../../raft/switches.ts';
 import { encodeRunLink } from '../../../run/scenario/link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
+import { deflateCompression } from '../../../runner/compression.ts';
 import type { Experiment } from '../model/experiment.ts';
 import { DISSERTATION_FIGURE_NAMES, DISSERTATION_FIGURES, type DissertationFigureName } from '../model/figures.ts';
 import { EXPERIMENT_MEASURE_NAMES, type ExperimentMeasureName, getDefaultVariedSettings } from '../model/measures.ts';

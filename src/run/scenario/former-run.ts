@@ -1,10 +1,10 @@
 import type { SceneEntry } from 'virtual:scenes';
 import { stateHash } from '../../engine/cluster/encode.ts';
-import { findSceneByName } from '../../run/scenario/playlist.ts';
-import { loadSceneScenario } from '../../run/scenario/scene.ts';
-import type { SceneLink } from '../../run/scenario/scene-link.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import { Timeline } from '../../run/timeline/timeline.ts';
+import { Timeline } from '../timeline/timeline.ts';
+import { findSceneByName } from './playlist.ts';
+import { loadSceneScenario } from './scene.ts';
+import type { SceneLink } from './scene-link.ts';
+import { scenarioToSpec } from './spec.ts';
 
 /**
  * Links to steps beyond this are not checked against a scene's former run. Such links are not expected, and simulating
