@@ -23,7 +23,8 @@ interface Graph {
 function chunkGroup(name: string, priority: number, ...entries: string[]) {
   const all = new Set<string>();
   const collect = (id: string, graph: Graph): void => {
-    if (all.has(id)) return;
+    // Following d3's index would put every part of it that any view uses into the first chunk.
+    if (all.has(id) || id.includes('/node_modules/d3/')) return;
     all.add(id);
     for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) collect(imported, graph);
   };
@@ -72,6 +73,8 @@ const served = {
         'page/menus/context-menu.tsx',
         'page/dialogs/dialogs.tsx',
         'page/gestures/zoom.ts',
+        'page/headline/next-button.tsx',
+        'page/headline/repair-suggestions.tsx',
         'tools/list.ts',
       ),
       chunkGroup(

@@ -19,7 +19,7 @@ import { useElementSize } from '../shared/use-size.ts';
 import { editActions, isEditable } from '../state/action-edit.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
-import { toScenarioWithActions } from '../state/session.ts';
+import { toScenarioWithActions } from '../state/scenario-actions.ts';
 import { appStore, currentBranch } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';

@@ -5,6 +5,7 @@ import type { Point } from '../../picture/layout/point.ts';
 import { SvgCanvas } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
 import type { ServerDrag } from '../gestures/drag-server.ts';
+import { watchLongPress } from '../gestures/long-press.ts';
 import {
   ariaRoleProps,
   findSelectionForElement,
@@ -84,16 +85,15 @@ export function ClusterView() {
   );
 }
 
-/** Adds zoom and long-press gestures. They are loaded lazily, since the first render does not need them. */
+/** Adds zoom and long-press gestures. Zoom is loaded lazily, since the first render does not need it. */
 function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: React.RefObject<SVGGElement | null>) {
   const [isZoomed, setZoomed] = useState(false);
   const zooming = useRef<ZoomController | null>(null);
   useEffect(() => {
     let isUnmounted = false;
-    let stopPresses = (): void => undefined;
-    void loadWithRetry('picture', () => import('../gestures/zoom.ts')).then(({ watchZoom, watchLongPress }) => {
+    const stopPresses = svg.current === null ? undefined : watchLongPress(svg.current);
+    void loadWithRetry('picture', () => import('../gestures/zoom.ts')).then(({ watchZoom }) => {
       if (isUnmounted || svg.current === null) return;
-      stopPresses = watchLongPress(svg.current);
       zooming.current = watchZoom(svg.current, (transform, zoomed) => {
         drawing.current?.setAttribute('transform', transform);
         setZoomed(zoomed);
@@ -101,7 +101,7 @@ function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: R
     });
     return () => {
       isUnmounted = true;
-      stopPresses();
+      stopPresses?.();
       zooming.current?.destroy();
     };
   }, [svg, drawing]);

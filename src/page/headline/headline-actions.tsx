@@ -1,31 +1,31 @@
-import { useState } from 'react';
-import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { Button } from '../shared/button.tsx';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
-import { useSceneTitle } from '../shared/playlist-schedule.ts';
+import { lazyComponent, preload } from '../shared/lazy-component.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { findOriginalSceneBranch } from '../state/branching.ts';
-import { getWorldAtCursor, useAppState, useAppStateShallow, useCurrentTimeline } from '../state/hooks.ts';
+import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../state/hooks.ts';
 import { openDialog } from '../state/open-dialog.ts';
 import { openPanel } from '../state/panels.ts';
-import { getNextSceneForReader, openSceneByRef } from '../state/playlist.ts';
-import { advanceScene, isAtSceneEnd, returnToOriginalScene } from '../state/presenting.ts';
+import { returnToOriginalScene } from '../state/presenting.ts';
 import { getDisplayedQuestion } from '../state/quiz.ts';
 import { sceneHasQuestions } from '../state/scene-stops.ts';
-import { appStore, currentTimeline, isEmbedded } from '../state/store.ts';
-import { useHostNamer, useText } from '../state/text.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
+import { useText } from '../state/text.ts';
 import type { AppStore } from '../state/types.ts';
 import { askWhyNot } from '../why-not/questions.ts';
-import { useWhyNotForecast } from '../why-not/why-not-panel.tsx';
 import { findLatestViolation } from './headline-content.ts';
+
+const RepairSuggestions = lazyComponent(() => import('./repair-suggestions.tsx'));
+const NextButton = preload(lazyComponent(() => import('./next-button.tsx')));
 
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
 export function HeadlineActions() {
   const { beat, narration } = useText();
   const { timeline, step } = useDisplayedStep();
   const broken = useAppState(findLatestViolation);
+  const hasStops = useAppState((state) => state.scenario.beats !== undefined);
   const isSurprise = useAppState(
     (state) => findOriginalSceneBranch(state) !== null || getDisplayedQuestion(state)?.stage === 'resolved',
   );
@@ -40,7 +40,7 @@ export function HeadlineActions() {
   };
   return (
     <div className="ways headline-ways">
-      <NextButton />
+      {hasStops && <NextButton />}
       <ToolSlot at="nextQuestion" />
       <ToolSlot at="event" timeline={timeline} step={step} />
       {broken !== null && (
@@ -62,38 +62,6 @@ export function HeadlineActions() {
         </Button>
       )}
     </div>
-  );
-}
-
-/**
- * Advances through a scene and then to the next scene. While a question is open it becomes a low-key "skip" button, but
- * stays mounted to keep the focus.
- */
-function NextButton() {
-  const { beat } = useText();
-  const getSceneTitle = useSceneTitle();
-  const {
-    hasStops,
-    isStart,
-    isEnd,
-    isAsked,
-    here: currentSceneId,
-  } = useAppStateShallow((state) => ({
-    hasStops: state.scenario.beats !== undefined,
-    isStart:
-      state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null,
-    isEnd: isAtSceneEnd(state),
-    isAsked: getDisplayedQuestion(state)?.stage === 'asked',
-    here: state.source.kind === 'scene' ? state.source.id : null,
-  }));
-  const scene = useAppStateShallow((state) => (isEnd && !isEmbedded(state) ? getNextSceneForReader(state) : null));
-  if (!hasStops || (isEnd && scene === null)) return null;
-  const advance = (): Promise<void> => (scene === null ? advanceScene() : openSceneByRef(scene));
-  const label = isAsked ? beat.skip : isStart ? beat.start : beat.goOn;
-  return (
-    <Button className={isAsked ? 'quiet headline-next' : 'way primary headline-next'} onClick={() => void advance()}>
-      {scene === null ? label : beat.nextScene(getSceneTitle(scene, currentSceneId))}
-    </Button>
   );
 }
 
@@ -129,39 +97,5 @@ export function SceneBranchActions() {
         </Button>
       </div>
     </>
-  );
-}
-
-const ANY_LEADER = { kind: 'anyLeader' } as const;
-const MAX_SUGGESTED_REPAIRS = 3;
-
-/** Suggests repairs that restore a leader in a trial simulation. Renders nothing if waiting is enough. */
-function RepairSuggestions() {
-  const text = useText();
-  const name = useHostNamer();
-  const [step] = useState(() => appStore.getState().cursor.step);
-  const { repairs = [] } = useWhyNotForecast(useCurrentTimeline(), step, ANY_LEADER) ?? {};
-  // Healing any one of several cut links may help, so they share a single "heal all" button.
-  const offers = new Map(
-    repairs.map(({ actions }): [string, readonly ClusterAction[]] =>
-      actions.every((action) => action.do === 'heal')
-        ? [text.menus.healAll, [{ do: 'healAll' }]]
-        : [text.repairText(actions, name), actions],
-    ),
-  );
-  const repair = (actions: readonly ClusterAction[]): void => {
-    appStore.getState().act(...actions);
-    appStore.getState().play();
-  };
-  if (offers.size === 0) return null;
-  return (
-    <fieldset className="ways what-helps">
-      <legend>{text.narration.standstill.help}</legend>
-      {[...offers].slice(0, MAX_SUGGESTED_REPAIRS).map(([label, actions]) => (
-        <Button key={label} className="way" onClick={() => repair(actions)}>
-          {label}
-        </Button>
-      ))}
-    </fieldset>
   );
 }

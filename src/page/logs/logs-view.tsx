@@ -25,6 +25,7 @@ import { getLogCellBox, type LogGrid } from '../../picture/layout/log-grid.ts';
 import { expandBox, type Size } from '../../picture/layout/point.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import { watchLongPress } from '../gestures/long-press.ts';
 import {
   ariaRoleProps,
   findSelectionForElement,
@@ -35,7 +36,6 @@ import {
   useSelectableProps,
   useSelectionHighlight,
 } from '../gestures/pointing.ts';
-import { watchLongPress } from '../gestures/zoom.ts';
 import { Button } from '../shared/button.tsx';
 import { useCausalConeClassName } from '../shared/cones.ts';
 import { useDisplayedStep } from '../shared/displayed-step.ts';

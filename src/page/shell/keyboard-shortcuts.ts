@@ -2,7 +2,6 @@ import { loadMessages } from '../../texts/index.ts';
 import type { Messages } from '../../texts/table.ts';
 import { manualSchedulingStore, startManualScheduling, stopManualScheduling } from '../choices/scheduling.ts';
 import { toggleCurrentEventSelection } from '../menus/commands.ts';
-import { isAudienceWindow } from '../state/audience.ts';
 import { openDialog, openDialogStore } from '../state/open-dialog.ts';
 import { DEBUGGER_PANELS, openEventSearch, searchFocusRequestStore } from '../state/panels.ts';
 import { PLAYBACK_SPEEDS } from '../state/playback-speed.ts';
@@ -17,7 +16,7 @@ import {
 import { getAnswerKeyHandler } from '../state/quiz.ts';
 import { closeRoute, routeStore } from '../state/route.ts';
 import { runToBreakpointHit, stepOut, stepOver } from '../state/stepping.ts';
-import { appStore, isPresentationMode } from '../state/store.ts';
+import { appStore, isAudienceWindow, isPresentationMode } from '../state/store.ts';
 import { askWhyNotAboutSelection, closeWhyNotPanel, whyNotStore } from '../why-not/questions.ts';
 import { togglePanels } from './panels.tsx';
 

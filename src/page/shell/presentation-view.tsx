@@ -1,11 +1,11 @@
 import { type PointerEvent, useEffect, useRef } from 'react';
 import { Button } from '../shared/button.tsx';
 import { useElementSize } from '../shared/use-size.ts';
-import { isAudienceWindow, syncPresentationWindows } from '../state/audience.ts';
+import { syncPresentationWindows } from '../state/audience.ts';
 import { useAppState } from '../state/hooks.ts';
 import { clearPenStrokes, type OverlayPoint, overlayStore, useOverlayState } from '../state/presentation-overlay.ts';
 import { exitPresentationMode, navigateByArrowKey } from '../state/presenting.ts';
-import { appStore } from '../state/store.ts';
+import { appStore, isAudienceWindow } from '../state/store.ts';
 import { useScenarioTitle, useText } from '../state/text.ts';
 import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
 import LivePicture from './live-picture.tsx';

@@ -1,6 +1,6 @@
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { traceEventToJson } from '../../run/scenario/trace-json.ts';
-import { toScenarioWithActions } from '../state/session.ts';
+import { toScenarioWithActions } from '../state/scenario-actions.ts';
 import { appStore, currentTimeline } from '../state/store.ts';
 
 /** Read-only API for the browser console that returns plain data about the current moment. */

@@ -1,7 +1,7 @@
 import { getStorageKey } from './persisted.ts';
 import { type OverlayState, overlayStore } from './presentation-overlay.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from './session.ts';
-import { appStore, currentTimeline, seekToCursor } from './store.ts';
+import { appStore, currentTimeline, isAudienceWindow, seekToCursor } from './store.ts';
 import type { AppState } from './types.ts';
 
 /**
@@ -20,11 +20,6 @@ type SyncMessage = ShowMessage | { readonly kind: 'hello' | 'frozen' };
 
 /** Changes within this many wall-clock milliseconds are sent as one message. */
 const BATCH_DELAY_MS = 40;
-
-/** Returns whether this is the second window, which the speaker opened for the audience. */
-export function isAudienceWindow({ view }: AppState): boolean {
-  return view.panels?.includes('follow') === true;
-}
 
 const TAKE_LEAD_EVENT = 'raftlight-lead';
 

@@ -8,7 +8,6 @@ import {
   parsePlaylist,
   type SceneRef,
 } from '../../run/scenario/playlist.ts';
-import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { persistedValue } from './persisted.ts';
 import { withLoadError } from './resource-loading.ts';
@@ -86,7 +85,9 @@ export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>):
 
 /** Loads and opens a scene. Every scene that a playlist can name is in the library. */
 export async function openSceneByRef({ id, variant }: SceneRef): Promise<void> {
-  const found = await withLoadError('scene', loadSceneScenario(id, variant));
+  // The scenario parser is not in the first chunk.
+  const loading = import('../../run/scenario/scene.ts').then(({ loadSceneScenario }) => loadSceneScenario(id, variant));
+  const found = await withLoadError('scene', loading);
   if (found.ok) appStore.getState().openScenario(found.value, { kind: 'scene', id, variant });
   closeRoute();
 }

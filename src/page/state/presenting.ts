@@ -1,6 +1,5 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
-import { isAudienceWindow } from './audience.ts';
 import { findOriginalSceneBranch } from './branching.ts';
 import { getAdjacentScene, openSceneByRef, withViewMode } from './playlist.ts';
 import { overlayStore } from './presentation-overlay.ts';
@@ -16,6 +15,7 @@ import { getStopFinder } from './scene-stops.ts';
 import {
   appStore,
   currentTimeline,
+  isAudienceWindow,
   isEmbedded,
   isPresentationMode,
   STOP_SEARCH_LIMIT,

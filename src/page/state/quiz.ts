@@ -7,8 +7,8 @@ import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { saveAnswerResult } from './answers.ts';
 import { findOriginalSceneBranch } from './branching.ts';
+import { toScenarioWithActions } from './scenario-actions.ts';
 import { findStopByIndex, getRevealFinder, getStopFinder } from './scene-stops.ts';
-import { toScenarioWithActions } from './session.ts';
 import {
   appStore,
   currentBranch,

@@ -1,11 +1,10 @@
-import { weakMemoize } from '../../base/memoize.ts';
-import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
 import { parseScenario } from '../../run/scenario/parse.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '../../run/scenario/types.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
+import { serializeActions } from './scenario-actions.ts';
 import type { AppState, Branch, GuessesByStop, RestoredSession, RunCursor, ScenarioOrigin } from './types.ts';
 
 /** The plain data stored in a history entry: everything that reload, back and forward must preserve. */
@@ -29,20 +28,11 @@ interface SessionBranch extends Omit<Branch, 'timeline'> {
   readonly actions?: readonly ScheduledActionJson[];
 }
 
-const serializeActions = weakMemoize(({ actions }: Timeline['spec']) => actions.map(scheduledActionToJson));
-
 function isSameAction(one: Record<string, unknown>, other: Record<string, unknown> = {}): boolean {
   for (const key in one)
     if (one[key] !== other[key] && JSON.stringify(one[key]) !== JSON.stringify(other[key])) return false;
   for (const key in other) if (!(key in one)) return false;
   return true;
-}
-
-/** Returns the scenario with the timeline's actions, as stored in a file or link. */
-export function toScenarioWithActions(scenario: Scenario, timeline: Timeline): Scenario {
-  const { actions: _, ...rest } = scenario;
-  const actions = serializeActions(timeline.spec);
-  return actions.length === 0 ? rest : { ...rest, actions };
 }
 
 /** A recorded run cannot be stored in the history, so the latest one is kept here for back and forward. */

@@ -32,7 +32,7 @@ import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { findOriginalSceneBranch } from './branching.ts';
 import { getPlaylistLinkView } from './playlist.ts';
 import { seekToStop } from './presenting.ts';
-import { toScenarioWithActions } from './session.ts';
+import { toScenarioWithActions } from './scenario-actions.ts';
 import { appStore, currentBranch } from './store.ts';
 import { getTools } from './tool.ts';
 import type { AppState } from './types.ts';

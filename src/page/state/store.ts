@@ -90,6 +90,11 @@ export function isPresentationMode({ view }: AppState): boolean {
   return view.mode === 'stage' || view.mode === 'speaker';
 }
 
+/** Returns whether this is the second window, which the speaker opened for the audience. */
+export function isAudienceWindow({ view }: AppState): boolean {
+  return view.panels?.includes('follow') === true;
+}
+
 /** Returns whether the page is embedded in another one (`m=embed` in its link). */
 export function isEmbedded({ view }: AppState): boolean {
   return view.mode === 'embed';

@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
 import { Button } from '../../page/shared/button.tsx';
 import { lazyComponent } from '../../page/shared/lazy-component.ts';
-import { isAudienceWindow } from '../../page/state/audience.ts';
 import { createMenuCommand } from '../../page/state/command.ts';
 import { useAppState } from '../../page/state/hooks.ts';
 import { openDialog } from '../../page/state/open-dialog.ts';
+import { isAudienceWindow } from '../../page/state/store.ts';
 import { useToolTexts } from '../../page/state/text.ts';
 import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
 import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';

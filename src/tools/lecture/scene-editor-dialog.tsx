@@ -9,7 +9,7 @@ import { Button } from '../../page/shared/button.tsx';
 import { useAppState } from '../../page/state/hooks.ts';
 import { closeDialog } from '../../page/state/open-dialog.ts';
 import { seekToStop } from '../../page/state/presenting.ts';
-import { toScenarioWithActions } from '../../page/state/session.ts';
+import { toScenarioWithActions } from '../../page/state/scenario-actions.ts';
 import { appStore, currentTimeline } from '../../page/state/store.ts';
 import { useToolTexts } from '../../page/state/text.ts';
 import { type SceneProblem, validateScene } from '../../run/questions/check.ts';

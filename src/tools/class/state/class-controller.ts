@@ -1,8 +1,8 @@
-import { isAudienceWindow, takeWindowSyncLead } from '../../../page/state/audience.ts';
+import { takeWindowSyncLead } from '../../../page/state/audience.ts';
 import { overlayStore } from '../../../page/state/presentation-overlay.ts';
 import { hasJustAutoPaused } from '../../../page/state/presenting.ts';
 import { compareCursors } from '../../../page/state/quiz.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../../../page/state/store.ts';
+import { appStore, currentTimeline, isAudienceWindow, isPresentationMode } from '../../../page/state/store.ts';
 import { notifyToolsChanged } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { getRoundPosition } from '../model/decisions.ts';

@@ -1,8 +1,8 @@
 import { stateHash } from '../../../engine/cluster/encode.ts';
 import { overlayStore } from '../../../page/state/presentation-overlay.ts';
 import { compareCursors } from '../../../page/state/quiz.ts';
+import { toScenarioWithActions } from '../../../page/state/scenario-actions.ts';
 import { getStopFinder } from '../../../page/state/scene-stops.ts';
-import { toScenarioWithActions } from '../../../page/state/session.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { createSceneTextLocalizer } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import { closeDialog } from '../../../page/state/open-dialog.ts';
 import { openRoute, routeStore } from '../../../page/state/route.ts';
-import { toScenarioWithActions } from '../../../page/state/session.ts';
+import { toScenarioWithActions } from '../../../page/state/scenario-actions.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';
