@@ -16,6 +16,9 @@ interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
 }
 
+/** Following the index of these libraries would put every part that any view uses into the first chunk. */
+const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
+
 /**
  * Puts the entries and all their static imports into one chunk. Splitting by shared use would compress worse and need
  * more requests. Modules that belong to a higher-priority chunk stay there.
@@ -23,8 +26,7 @@ interface Graph {
 function chunkGroup(name: string, priority: number, ...entries: string[]) {
   const all = new Set<string>();
   const collect = (id: string, graph: Graph): void => {
-    // Following d3's index would put every part of it that any view uses into the first chunk.
-    if (all.has(id) || id.includes('/node_modules/d3/')) return;
+    if (all.has(id) || LIBRARY_WITH_INDEX.test(id)) return;
     all.add(id);
     for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) collect(imported, graph);
   };
@@ -56,6 +58,7 @@ const served = {
   chunkFileNames: ({ facadeModuleId }: { readonly facadeModuleId?: string | null }): string =>
     `${chunkFolder(facadeModuleId ?? '')}/[name]-[hash].js`,
   codeSplitting: {
+    includeDependenciesRecursively: false,
     groups: [
       chunkGroup(
         'first',
@@ -109,7 +112,7 @@ export default defineConfig(({ mode }) => ({
   ],
   build: {
     target: BUILD_TARGET,
-    chunkSizeWarningLimit: 1300, // the first chunk has React, the engine, the picture and the English texts
+    chunkSizeWarningLimit: 1100, // the first chunk has React, the engine, the picture and the English texts
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: {
       output: mode === 'single' ? { codeSplitting: false } : served,

@@ -22,30 +22,37 @@ const SCREENS: readonly Screen[] = [
   {
     media: '(max-width: 699.9px) and (min-height: 440px), (max-width: 559.9px)',
     viewport: [390, 844],
-    cluster: [374, 310],
-    table: [358, 220],
-    timeline: [200, 48],
+    cluster: [374, 309],
+    table: [358, 182],
+    timeline: [172, 44],
   },
   {
     media: '(min-width: 700px) and (max-width: 1199.9px) and (min-height: 440px)',
     viewport: [1024, 768],
-    cluster: [570, 500],
-    table: [360, 500],
-    timeline: [600, 48],
+    cluster: [471, 506],
+    table: [466, 506],
+    timeline: [577, 44],
   },
   {
     media: '(min-width: 1200px) and (max-width: 1599.9px) and (min-height: 440px)',
     viewport: [1366, 768],
-    cluster: [770, 500],
-    table: [490, 500],
-    timeline: [900, 48],
+    cluster: [630, 478],
+    table: [631, 478],
+    timeline: [886, 44],
   },
   {
     media: '(min-width: 1600px) and (min-height: 440px)',
     viewport: [1920, 1080],
-    cluster: [1100, 760],
-    table: [710, 760],
-    timeline: [1400, 48],
+    cluster: [901, 756],
+    table: [914, 756],
+    timeline: [1429, 44],
+  },
+  {
+    media: '(min-width: 560px) and (max-height: 439.9px)',
+    viewport: [844, 390],
+    cluster: [412, 250],
+    table: [412, 250],
+    timeline: [414, 44],
   },
 ];
 
@@ -113,8 +120,10 @@ function measure(element: Element, screen: Screen): Size {
 }
 
 /** Removes what would make the copy pass for the running page, and lets its drawings scale with their containers. */
-function toStaticHtml(page: HTMLElement): string {
-  for (const hidden of page.querySelectorAll('[popover], .visually-hidden, [data-coming], title')) hidden.remove();
+function toStaticHtml(page: HTMLElement, screen: Screen): string {
+  // The buttons in a drawing are positioned in pixels, and would not scale with it.
+  for (const hidden of page.querySelectorAll('[popover], .visually-hidden, [data-coming], title, .region button'))
+    hidden.remove();
   for (const element of page.querySelectorAll('*')) {
     for (const name of element.getAttributeNames())
       if (
@@ -122,11 +131,14 @@ function toStaticHtml(page: HTMLElement): string {
       )
         element.removeAttribute(name);
   }
-  for (const svg of page.querySelectorAll('.region svg')) {
+  for (const svg of page.querySelectorAll('.region svg, .scrubber > svg')) {
     if (!svg.hasAttribute('viewBox'))
       svg.setAttribute('viewBox', `0 0 ${svg.getAttribute('width')} ${svg.getAttribute('height')}`);
+    if (svg.matches('.scrubber *')) svg.setAttribute('preserveAspectRatio', 'none');
     svg.setAttribute('data-fit', '');
   }
+  for (const { style } of page.querySelectorAll<HTMLElement>('.transport [style*="left"]'))
+    style.left = `${(100 * Number.parseFloat(style.left)) / screen.timeline[0]}%`;
   return `<div>${page.innerHTML}</div>`;
 }
 
@@ -169,7 +181,7 @@ async function renderFrames(plugins: PluginOption[]): Promise<string> {
       const page = await renderer.renderFirstVisit();
       const trouble = page.querySelector('.trouble');
       if (trouble !== null) throw new Error(`The first frame could not be rendered: ${trouble.textContent}`);
-      html += toStaticHtml(page);
+      html += toStaticHtml(page, screen);
     }
     return html;
   } finally {

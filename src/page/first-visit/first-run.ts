@@ -10,11 +10,11 @@ const firstVisitScenario: Scenario = {
   actions: [
     { at: 210, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' },
     { at: 300, do: 'submit', client: 'C1', command: 'set y 2', server: 'S1' },
-    { at: 440, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' },
+    { at: 450, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' },
   ],
 };
 
-const FIRST_MOMENT_US = 458_000;
+const FIRST_MOMENT_US = 468_000;
 
 const firstVisitSpec = scenarioToSpec(firstVisitScenario);
 const scriptedActions = new Set(firstVisitSpec.actions.map((placed) => JSON.stringify(placed)));
