@@ -46,9 +46,10 @@ const BACKGROUND_MENU_ITEMS = [en.menus.partition, en.menus.healAll, en.menus.se
 
 /** Chooses an item from the open menu, opening each submenu in turn until it is found. */
 async function chooseMenuItem(page: Page, item: string, press: (entry: Locator) => Promise<void>): Promise<void> {
+  await page.locator('.menu, .message-card').waitFor();
+  if (await page.locator('.message-card').isVisible()) return chooseCardAction(page, item, press);
   const wanted = locateMenuItem(page, item);
   const more = locateMenuItem(page, en.menus.more);
-  await page.getByRole('menu').waitFor();
   if (!(await wanted.isVisible()) && (await more.isVisible())) await press(more);
   for (const group of await page.locator('.menu [aria-haspopup]').all()) {
     if (await wanted.isVisible()) break;
@@ -56,6 +57,12 @@ async function chooseMenuItem(page: Page, item: string, press: (entry: Locator) 
     if (!(await wanted.isVisible())) await press(page.getByRole('menuitem').first());
   }
   await press(wanted);
+}
+
+async function chooseCardAction(page: Page, item: string, press: (entry: Locator) => Promise<void>): Promise<void> {
+  const locate = (name: string): Locator => page.locator('.message-card').getByRole('button', { name, exact: true });
+  if (!(await locate(item).isVisible())) await press(locate(en.menus.more));
+  await press(locate(item));
 }
 
 class MouseInput implements InputMethod {
@@ -113,7 +120,7 @@ class TouchInput implements InputMethod {
     if (subject === 'cluster') await this.page.touchscreen.tap(spot.x, spot.y);
     else {
       await this.dispatchTouch('touchStart', spot);
-      await this.page.getByRole('menu').waitFor();
+      await this.page.locator('.menu, .message-card').waitFor();
       await this.dispatchTouch('touchEnd');
     }
     await chooseMenuItem(this.page, item, (entry) => entry.tap());

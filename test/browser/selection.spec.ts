@@ -94,7 +94,7 @@ testWithEachInputMethod('an event of the list explains itself', async (hand, pag
   await expect(panel).toContainText(inspector.because);
 });
 
-test('a click on a cut offers to restore it, and a click on a count lists its messages', async ({ page }) => {
+test('a click on a cut offers to restore it, and a click on a count pages through its messages', async ({ page }) => {
   const groups = [
     ['S1', 'S2', 'S3'],
     ['S4', 'S5', 'S6', 'S7', 'S8', 'S9'],
@@ -105,7 +105,7 @@ test('a click on a cut offers to restore it, and a click on a count lists its me
     await createMomentLink(defaultScenarioWith([{ at: 10, do: 'partition', groups }], { servers: 9, raft }), 156),
   );
   await page.locator('.message[data-count="5"] .message-body').first().click();
-  await expect(page.getByRole('menuitem')).toHaveCount(5);
+  await expect(page.locator('.message-card')).toContainText(en.messageCard.position(1, 5));
   await page.keyboard.press('Escape');
   const { x, y } = await page.locator('.cut-line').evaluate((line: SVGPathElement) => {
     const point = line.getPointAtLength(10).matrixTransform(line.getScreenCTM() ?? undefined);

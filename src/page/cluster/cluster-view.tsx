@@ -1,4 +1,5 @@
-import { type KeyboardEvent, type MouseEvent, useEffect, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
+import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
 import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
 import type { Point } from '../../picture/layout/point.ts';
@@ -15,18 +16,21 @@ import {
   selectAndOpenMenu,
 } from '../gestures/pointing.ts';
 import type { ZoomController } from '../gestures/zoom.ts';
+import { findActionRefusal } from '../menus/action-command.ts';
 import { Button } from '../shared/button.tsx';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
 import { useElementSize } from '../shared/use-size.ts';
+import { createCommandContext } from '../state/command.ts';
 import { getStopFocus } from '../state/focus.ts';
-import { useAppState } from '../state/hooks.ts';
+import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
 import { type MenuTarget, openMenu } from '../state/open-menu.ts';
 import { loadWithRetry } from '../state/resource-loading.ts';
 import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { Selection } from '../state/types.ts';
 import { ClusterAnimator } from './cluster-animator.ts';
+import { previewMessage } from './message-preview.ts';
 import { ClusterRing, useClusterLayout } from './ring.tsx';
 
 const ServerDragLayer = lazyComponent(() => import('./dragging.tsx'), 'picture');
@@ -67,6 +71,7 @@ export function ClusterView() {
         onMouseDown={preventFocusOnClick}
         onClick={({ target, clientX, clientY }) => handleClick(target as Element, parts, { x: clientX, y: clientY })}
         onContextMenu={(event) => openMenuAtPointer(event, findMenuTarget(event.target, parts) ?? { kind: 'cluster' })}
+        onPointerMove={(event) => previewOnHover(event, parts)}
         onKeyDown={(event) => onKeyDown(event, scene, parts)}
       >
         {size.width > 0 && (
@@ -108,6 +113,11 @@ function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: R
   return { isAway: isZoomed, reset: () => zooming.current?.reset() };
 }
 
+/** Reacts only to a pointer that moves, so that a message that passes under a resting one does not pause the run. */
+function previewOnHover({ pointerType, buttons, target }: PointerEvent, parts: ClusterAnimator): void {
+  if (pointerType !== 'touch' && buttons === 0) previewMessage(findMenuTarget(target, parts), target as Element);
+}
+
 /** Returns the menu target for an element. A glyph with a count represents all of its messages. */
 function findMenuTarget(target: EventTarget, parts: ClusterAnimator): MenuTarget | null {
   const item = findSelectionForElement(target);
@@ -136,18 +146,28 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, scene: ClusterLayout, pa
   if (item === null) return;
   if (item.kind === 'server') parts.focusedServer = item.id;
   const { key } = event;
-  const { act } = appStore.getState();
   const [message] = item.kind === 'message' ? parts.getGroupedMessages(item.ref) : [];
   const next = getNextFocusTarget(event, item, scene, parts);
   if (isContextMenuKey(event)) openMenu(findMenuTarget(target, parts) ?? item, getElementCentre(target));
   else if (key === 'Enter' || key === ' ') handleClick(target, parts);
-  else if (message && (key === 'Delete' || key === 'Backspace')) act({ do: 'drop', message: toMessageRef(message) });
-  else if (message && key.toLowerCase() === 'h')
-    act({ do: message.held ? 'release' : 'hold', message: toMessageRef(message) });
-  else if (next) next.focus();
-  else return;
+  else if (message && (key === 'Delete' || key === 'Backspace')) actOnMessage('drop', message);
+  else if (message && key.toLowerCase() === 'h') actOnMessage(message.held ? 'release' : 'hold', message);
+  else if (next) {
+    next.focus();
+    previewMessage(findMenuTarget(next, parts), next);
+  } else return;
   event.preventDefault();
   event.stopPropagation();
+}
+
+/** Applies an action from the keyboard, or says why a task does not allow it. */
+function actOnMessage(what: 'drop' | 'hold' | 'release', message: ClusterEnvelope): void {
+  const store = appStore.getState();
+  const action = { do: what, message: toMessageRef(message) };
+  const context = createCommandContext(getWorldAtCursor(store), store);
+  const refusal = findActionRefusal(context, [action]);
+  if (refusal === null) store.act(action);
+  else store.setNotice({ kind: 'info', text: context.text.menus.notNow(refusal) });
 }
 
 const ARROW_DIRECTIONS: { readonly [key: string]: number } = {

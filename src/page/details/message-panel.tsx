@@ -1,27 +1,22 @@
 import { formatMs } from '../../base/time.ts';
-import { formatCommand, formatOperation } from '../../engine/cluster/command-text.ts';
-import { listChunkKeyValues } from '../../engine/cluster/machine.ts';
-import { MESSAGE_FIELDS } from '../../engine/cluster/message-fields.ts';
-import type { ClusterEnvelope, WireMessage, World } from '../../engine/cluster/types.ts';
+import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
-import type { SnapshotPart } from '../../raft/extensions/state.ts';
-import { type EntryRange, entriesOf } from '../../raft/log.ts';
 import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
 import { findMessageInFlight } from '../menus/commands.ts';
 import { findLink } from '../menus/topology.ts';
-import { useWorldAtCursor } from '../state/hooks.ts';
+import { isCommitmentHidden } from '../state/focus.ts';
+import { useAppState, useWorldAtCursor } from '../state/hooks.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
-
-type Field = readonly [name: string, value: string];
+import { type Field, listMessageFields } from './message-fields.ts';
 
 /** Details panel for a message: its RPC fields and its delivery status. */
 export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }) {
   const text = useText();
   const name = useHostNamer();
   const { world } = useWorldAtCursor();
+  const hidesCommitment = useAppState(isCommitmentHidden);
   const { inspector } = text;
   const envelope = findMessageInFlight(world, messageRef);
   if (envelope === null) {
@@ -39,7 +34,7 @@ export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }
         title={text.menus.message(text.nounOf(message), name(from), name(to)).replace(/^the /, '')}
         about={formatMessageName(envelope, name)}
       />
-      <NameValueSection title={message.type} rows={listMessageFields(message, text, name)} />
+      <NameValueSection title={message.type} rows={listMessageFields(message, text, name, hidesCommitment)} />
       <NameValueSection title={inspector.progress} rows={listDeliveryFields(envelope, world, text)} />
     </>
   );
@@ -59,66 +54,6 @@ function listDeliveryFields(envelope: ClusterEnvelope, world: World, { inspector
     [inspector.latency, ms(envelope.roadUs)],
     ...(envelope.copy === 0 ? [] : [['copy', inspector.copy(envelope.copy)] as const]),
   ];
-}
-
-interface FieldValues {
-  readonly [field: string]: string | number | boolean | null | undefined;
-}
-
-const ADDRESS_FIELDS: readonly string[] = ['candidateId', 'leaderId', 'leaderHint'];
-
-function listMessageFields(message: WireMessage, text: Messages, name: HostNamer): readonly Field[] {
-  if (message.type === 'Telling') return text.fieldsOf(message.values, name);
-  const { none, yes, no } = text.common;
-  const values: FieldValues = {
-    ...(message as object),
-    ...formatCompositeFields(message, text, name),
-  };
-  return MESSAGE_FIELDS[message.type].flatMap((field): readonly Field[] => {
-    const value = values[field];
-    if (value === undefined) return [];
-    if (value === null) return [[field, none]];
-    if (typeof value === 'boolean') return [[field, value ? yes : no]];
-    return [[field, ADDRESS_FIELDS.includes(field) ? name(Number(value)) : String(value)]];
-  });
-}
-
-/** Formats the fields that cannot be displayed as a single primitive value. */
-function formatCompositeFields(message: WireMessage, text: Messages, name: HostNamer): FieldValues {
-  switch (message.type) {
-    case 'RequestVoteRequest':
-      return { byTransfer: message.byTransfer || undefined };
-    case 'AppendEntriesRequest':
-      return { 'entries[]': formatEntries(message.entries, text) };
-    case 'AppendEntriesResponse':
-      return { 'conflict term': message.conflict?.term, 'conflict index': message.conflict?.index };
-    case 'ReadIndexRequest':
-      return { read: `${name(message.read.client)} ${message.read.request}` };
-    case 'InstallSnapshotRequest': {
-      const { lastConfig, data } = message;
-      return { lastConfig: lastConfig?.voters.map(name).join(' ') ?? null, 'data[]': formatSnapshotItems(data, text) };
-    }
-    case 'ClientRequest':
-      return { operation: formatOperation(message.operation) };
-    case 'ClientResponse':
-      return message.status === 'ok' ? { result: text.resultOf(message.result) } : {};
-    default:
-      return {};
-  }
-}
-
-function formatSnapshotItems(part: SnapshotPart, { common }: Messages): string {
-  if (part.count === 0) return common.none;
-  return listChunkKeyValues(part)
-    .map(([key, value]) => `${key} = ${value}`)
-    .join('\n');
-}
-
-function formatEntries(range: EntryRange, { common }: Messages): string {
-  if (range.count === 0) return common.none;
-  return entriesOf(range)
-    .map(({ term, command }, offset) => `${range.first + offset}: ${formatCommand(command)} (${term})`)
-    .join('\n');
 }
 
 /** Details panel for both directions of a network link. */

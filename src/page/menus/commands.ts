@@ -36,6 +36,7 @@ import { currentTimeline, isPresentationMode } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
 import { askWhyNot, closeWhyNotPanel, listWhyNotQuestions } from '../why-not/questions.ts';
+import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { buildLinkActions, listAddServerCommands, listServerCommands } from './server-commands.ts';
 import { isLinkCut } from './topology.ts';
 
@@ -170,20 +171,22 @@ function linkCommands(
   ];
 }
 
-function messageCommands(ref: MessageRef, { world, store, item, why }: CommandContext): readonly MenuCommand[] {
+function messageCommands(ref: MessageRef, context: CommandContext): readonly MenuCommand[] {
+  const { world, text, item, why } = context;
   const envelope = findMessageInFlight(world, ref);
   // A message in the inbox of a paused server has already left the network.
   const isWaiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
   const gone = envelope === null || isWaiting ? why.arrived : null;
-  const act = (what: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate') => (): void =>
-    store.act({ do: what, message: ref });
+  const action = (what: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate'): MenuCommand =>
+    createActionCommand(context, what, text.menus[what], [{ do: what, message: ref }], gone);
+  const delayRefusal = findActionRefusal(context, [{ do: 'delay', message: ref, byUs: 1 }]);
   return [
-    item('drop', act('drop'), gone, 'Delete'),
-    envelope?.held === true ? item('release', act('release'), gone, 'H') : item('hold', act('hold'), gone, 'H'),
-    item('deliver', act('deliver'), gone),
-    item('takeNext', () => store.act({ do: 'takeMessage', message: ref }), gone),
-    item('delay', () => openDialog({ kind: 'delay', message: ref }), gone),
-    item('duplicate', act('duplicate'), gone),
+    { ...action('drop'), hint: 'Delete' },
+    { ...action(envelope?.held === true ? 'release' : 'hold'), hint: 'H' },
+    action('deliver'),
+    action('duplicate'),
+    createActionCommand(context, 'takeNext', text.menus.takeNext, [{ do: 'takeMessage', message: ref }], gone),
+    item('delay', () => openDialog({ kind: 'delay', message: ref }), delayRefusal ?? gone),
   ];
 }
 

@@ -1,25 +1,29 @@
 import './context-menu.css';
-import { Fragment, type KeyboardEvent, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { Fragment, type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
+import { listCardMessages, MessageCard } from '../cluster/message-card.tsx';
 import { SELECTABLE_ELEMENT_SELECTOR } from '../gestures/pointing.ts';
 import { Button } from '../shared/button.tsx';
 import { createCommandContext } from '../state/command.ts';
 import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
-import { openDialogStore } from '../state/open-dialog.ts';
-import { cancelMenu, closeMenu, dismissMenu, type MenuRequest, openMenuStore } from '../state/open-menu.ts';
-import { appStore, currentTimeline } from '../state/store.ts';
+import { cancelMenu, closeMenu, type MenuRequest, openMenuStore } from '../state/open-menu.ts';
+import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import { describeMenuTarget } from './commands.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './entries.ts';
+import { runCommand, useDismissal } from './menu-lifecycle.ts';
 
 /** Up to this viewport width in px, the top bar has no space for the four navigation links. */
 const MAX_PHONE_WIDTH = 700;
 
-/** Renders the menu requested with `openMenu`. Mounted once per page. */
+/** Renders the menu requested with `openMenu`. Messages in flight get a card instead. Mounted once per page. */
 export function ContextMenu() {
   const request = useStore(openMenuStore);
-  return request && <Menu key={JSON.stringify([request.target, request.at, request.isSmall])} request={request} />;
+  if (request === null) return null;
+  if (listCardMessages(request.target, getWorldAtCursor(appStore.getState())).length > 0)
+    return <MessageCard key={JSON.stringify(request.target)} request={request} />;
+  return <Menu key={JSON.stringify([request.target, request.at, request.isSmall])} request={request} />;
 }
 
 function Menu({ request }: { readonly request: MenuRequest }) {
@@ -89,17 +93,6 @@ function Menu({ request }: { readonly request: MenuRequest }) {
 
 function findSubmenu(outer: Submenu, id: string): Submenu {
   return outer.entries.filter((entry) => 'entries' in entry).find((group) => group.id === id) ?? outer;
-}
-
-/**
- * Runs a command. If opening the menu paused playback and the command changes the run or opens a dialog, resumes it.
- */
-function runCommand(run: () => void, { hasPaused }: MenuRequest): void {
-  const before = currentTimeline(appStore.getState());
-  closeMenu();
-  run();
-  const isChange = currentTimeline(appStore.getState()) !== before || openDialogStore.getState() !== null;
-  if (hasPaused && isChange) appStore.getState().play();
 }
 
 function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoose: () => void }) {
@@ -179,19 +172,7 @@ function useMenuPlacement(
     // instead of resuming playback.
     (isSmall && opener === null && path.length === 0 ? element : first)?.focus();
   }, [request, isSmall, path]);
-  useEffect(() => {
-    const onPointerDown = ({ target }: Event): void => {
-      if (!(target instanceof Element) || menu.current?.contains(target) !== false) return;
-      // The playback controls show a paused run, so a press on them must find it paused.
-      dismissMenu(target.closest('.transport') === null);
-    };
-    document.addEventListener('pointerdown', onPointerDown, true);
-    window.addEventListener('blur', cancelMenu);
-    return () => {
-      document.removeEventListener('pointerdown', onPointerDown, true);
-      window.removeEventListener('blur', cancelMenu);
-    };
-  }, []);
+  useDismissal(menu);
   return menu;
 }
 

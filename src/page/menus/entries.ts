@@ -1,6 +1,6 @@
 import type { CommandContext, MenuCommand } from '../state/command.ts';
 import type { MenuTarget } from '../state/open-menu.ts';
-import { describeMenuTarget, listMenuCommands } from './commands.ts';
+import { listMenuCommands } from './commands.ts';
 
 /** A menu entry that replaces the menu with its own entries when chosen. */
 export interface Submenu {
@@ -74,17 +74,6 @@ export function buildMenuEntries(
   { isSmall = false, hasPlaces = false } = {},
 ): readonly MenuEntry[] {
   const { menus } = context.text;
-  if (target.kind === 'messages') {
-    const groups = target.refs.map((ref, index) => {
-      const message = { kind: 'message', ref } as const;
-      return {
-        id: `message.${index}`,
-        label: describeMenuTarget(message, context),
-        entries: buildMenuEntries(message, context),
-      };
-    });
-    return limitEntries(MAX_FULL_ENTRIES, groups, context);
-  }
   const take = createCommandPicker(listOfferedCommands(target, context), context);
   if (target.kind === 'page') {
     const parts = MAIN_MENU_SECTIONS.flatMap(([part, slots]) =>

@@ -6,6 +6,7 @@ import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, SceneBranchActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
+import { LegendButton } from '../legend/legend-button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
@@ -103,6 +104,7 @@ export default function LivePicture({ layout: given }: Props) {
         {!isPresenting && !isSmall && (
           <>
             <InvariantStatus />
+            <LegendButton />
             {!areViewsGiven && <DebuggerButton />}
           </>
         )}

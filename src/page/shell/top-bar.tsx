@@ -1,6 +1,7 @@
 import './topbar.css';
 import type { ComponentProps } from 'react';
 import { Icon, Logo } from '../../picture/marks/icons.tsx';
+import { LegendButton } from '../legend/legend-button.tsx';
 import { Button } from '../shared/button.tsx';
 import { lazyComponent } from '../shared/lazy-component.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
@@ -43,6 +44,7 @@ export function TopBar() {
             {topbar.places[route]}
           </RouteLink>
         ))}
+        {currentRoute === undefined && <LegendButton />}
         <Button aria-label={topbar.share} title={topbar.share} onClick={() => openDialog({ kind: 'share' })}>
           <Icon name="share" />
         </Button>

@@ -31,6 +31,8 @@ export interface MenuRequest {
   readonly beside: Element | null;
   /** True if opening the menu paused playback. */
   readonly hasPaused: boolean;
+  /** True for a message's card that the pointer or the focus has opened. It takes no focus and closes by itself. */
+  readonly isPreview?: boolean;
   /** The element that gets the focus back when the menu closes. */
   readonly opener: Element | null;
 }

@@ -55,13 +55,16 @@ function drawCard(box: Box, titles: readonly string[], isHatched: boolean): Figu
   return isHatched ? [{ ...frame, pattern: 'hatch' }, background, titleMark] : [frame, titleMark];
 }
 
+export function drawCommitBarSymbol(height: number): FigureMark {
+  return { kind: 'rect', x: -1.5, y: -height / 2, width: 3, height, fill: 'text' };
+}
+
 /** Draws the bar after the last entry that a server knows to be committed, unless that is inside a collapsed range. */
 export function drawCommitBar(grid: LogGrid, row: number, { id, commitIndex }: Server): GroupMark[] {
   if (commitIndex > grid.last || (commitIndex > 0 && commitIndex < grid.first - 1)) return [];
   const height = Math.min(grid.rowHeight - 1, grid.cellHeight + 6);
-  const bar: FigureMark = { kind: 'rect', x: -1.5, y: -height / 2, width: 3, height, fill: 'text' };
   const position = { x: getColumnEndX(grid, commitIndex), y: getRowMiddleY(grid, row) };
-  return [groupAt(position, [bar], { key: `commit ${id}`, className: 'commit-bar' })];
+  return [groupAt(position, [drawCommitBarSymbol(height)], { key: `commit ${id}`, className: 'commit-bar' })];
 }
 
 /** Draws a leader's matchIndex and nextIndex for a follower, on the top edge of that follower's cells. */
@@ -81,7 +84,11 @@ export function drawProgressPointers(
     return Math.min(grid.right + 7, x + width / 2 + (isInside ? side * (width / 2 - 4) : 0));
   };
   const attributes = { role: 'img', 'aria-label': label };
-  const nextPointer = groupAt({ x: getX(next, -1), y }, [NEXT_INDEX_SYMBOL], { key: `next ${row}`, attributes });
+  const nextPointer = groupAt({ x: getX(next, -1), y }, [NEXT_INDEX_SYMBOL], {
+    key: `next ${row}`,
+    className: 'next-index',
+    attributes,
+  });
   if (match === 0) return [nextPointer];
   const x = Math.min(getX(match, 1), nextPointer.x - 13);
   return [groupAt({ x, y }, [MATCH_INDEX_SYMBOL], { key: `match ${row}` }), nextPointer];

@@ -24,6 +24,9 @@ import {
   boxAround,
   boxesOverlap,
   distance,
+  distanceToBox,
+  expandBox,
+  getNearestFractionOnSegment,
   minBy,
   ORIGIN,
   type Point,
@@ -104,11 +107,21 @@ export function drawArrowhead(path: MessagePath, style: ShapeStyle = {}): Figure
 }
 
 /** Draws each message's arrow through the glyph: strong behind it, and thin ahead unless a cut will stop it. */
-export function drawMessageTrail({ arrows, at, pointer }: PlacedMessage): FigureMark[] {
+export function drawMessageTrail({ arrows, at, look, pointer }: PlacedMessage): FigureMark[] {
+  const glyph = expandBox(boxAround(at, getGlyphHalfSize(look)), -2);
   return arrows.flatMap(({ path, progress }) => {
-    const behind = strokedPathMark(formatTravelledPath(path, progress, at), { stroke: 'line-strong', thickness: 1.6 });
+    // An arrow stays straight as long as it passes behind the glyph, which may be shifted off its path.
+    const nearest = getPointOnPath(path, getNearestFractionOnSegment(path.start, path.end, at));
+    const joint = distanceToBox(nearest, glyph) === 0 ? nearest : at;
+    const behind = strokedPathMark(formatTravelledPath(path, progress, joint), {
+      stroke: 'line-strong',
+      thickness: 1.6,
+    });
     if (pointer === 'stopped') return [behind];
-    const ahead = strokedPathMark(formatRemainingPath(path, progress, at), { stroke: 'line-strong', thickness: 0.5 });
+    const ahead = strokedPathMark(formatRemainingPath(path, progress, joint), {
+      stroke: 'line-strong',
+      thickness: 0.5,
+    });
     return [behind, ahead, drawArrowhead(path)];
   });
 }
@@ -292,7 +305,10 @@ export function layOutMessages(
     placeAtIdealPosition(envelope, world, context, taken, messages.length >= CROWD_THRESHOLD ? null : atUs),
   );
   const placed = new Map<PlacedMessage, Box[]>();
-  const waiting = bundleMessages(ideal, scene);
+  // Glyphs with words are the hardest to fit, so they choose first.
+  const waiting = bundleMessages(ideal, scene).sort(
+    (a, b) => Number(a.look.label === '') - Number(b.look.label === ''),
+  );
   for (let mark = waiting.shift(); mark !== undefined; mark = waiting.shift()) {
     const { at, look } = mark;
     const others = [...placed.values()].flat();

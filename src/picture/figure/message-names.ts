@@ -64,7 +64,9 @@ function chooseCarriers<G extends Glyph>(glyphs: readonly G[], scene: ClusterLay
   for (const { glyph } of candidates) if (!carriers.has(glyph.name)) carriers.set(glyph.name, glyph);
   // A lesson's message that shows its name on its glyph already names its kind.
   for (const { name, look } of glyphs) if (name === look.label) carriers.delete(name);
-  return [...carriers.values()];
+  // Where space is short, requests get their names before heartbeats and replies.
+  const getRank = ({ look }: G): number => (look.reply ? 2 : look.kind === 'heartbeat' ? 1 : 0);
+  return [...carriers.values()].sort((a, b) => getRank(a) - getRank(b));
 }
 
 /** Places one name for each kind of message where it covers nothing, and adds it to `taken`. Omits those that do not fit. */

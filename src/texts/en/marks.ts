@@ -1,5 +1,6 @@
 /** The words in the drawing of the cluster. */
 export const marks = {
+  legend: 'Legend',
   client: 'client',
   learner: 'learner',
   outside: 'no member',

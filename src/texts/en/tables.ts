@@ -8,6 +8,7 @@ export * from './event-titles.ts';
 export * from './event-words.ts';
 export * from './first.ts';
 export * from './inspector.ts';
+export * from './legend.ts';
 export * from './lessons.ts';
 export * from './menus.ts';
 export * from './pictures.ts';

@@ -2,6 +2,7 @@ import type { Messages } from '../table.ts';
 
 /** The words in the drawing of the cluster. */
 export const marks: Messages['marks'] = {
+  legend: '图例',
   client: '客户端',
   learner: '学习者',
   outside: '非成员',

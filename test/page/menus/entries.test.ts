@@ -27,7 +27,6 @@ function expectShortAndComplete(): void {
     ...(['page', 'cluster', 'speed'] as const).map((kind) => ({ kind })),
     ...world().hosts.map(({ address: id }) => ({ kind: isClient(id) ? 'client' : 'server', id }) as const),
     ...refs.map((ref) => ({ kind: 'message', ref }) as const),
-    { kind: 'messages', refs },
     { kind: 'link', from: 1, to: 2 },
     { kind: 'entry', index: 1, term: 1 },
     { kind: 'event', step: app().cursor.step, i: 0 },

@@ -99,7 +99,10 @@ it('extends the path of a message to its label, which may be offset', async () =
   const ends = marks.flatMap((mark) => (mark.kind === 'path' ? [/L([^L]*)$/.exec(mark.d)?.[1]] : []));
   const words = marks.flatMap((mark) => (mark.kind === 'group' && isLabelledMessage(mark.marks) ? [mark] : []));
   expect(words.length).toBeGreaterThan(1);
-  for (const { x, y } of words) expect(ends).toContain(`${x.toFixed(1)} ${y.toFixed(1)}`);
+  const points = ends.map((end = '') => end.split(' ').map(Number));
+  // Within the smallest label, which is 22 px high and about twice as wide.
+  for (const { x, y } of words)
+    expect(points.some(([endX = 0, endY = 0]) => Math.abs(endX - x) < 22 && Math.abs(endY - y) < 11)).toBe(true);
 });
 
 /** Returns whether the marks draw a labelled message, such as `PROMISE 6`. */

@@ -1,0 +1,84 @@
+import { formatCommand, formatOperation } from '../../engine/cluster/command-text.ts';
+import { listChunkKeyValues } from '../../engine/cluster/machine.ts';
+import { MESSAGE_FIELDS } from '../../engine/cluster/message-fields.ts';
+import type { WireMessage } from '../../engine/cluster/types.ts';
+import type { SnapshotPart } from '../../raft/extensions/state.ts';
+import { type EntryRange, entriesOf } from '../../raft/log.ts';
+import type { Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
+
+export type Field = readonly [name: string, value: string];
+
+interface FieldValues {
+  readonly [field: string]: string | number | boolean | null | undefined;
+}
+
+const ADDRESS_FIELDS: readonly string[] = ['candidateId', 'leaderId', 'leaderHint'];
+
+/** Returns whether a field tells what is committed. Of a reply to a client, everything but the request's number does. */
+function revealsCommitment({ type }: WireMessage, field: string): boolean {
+  return type === 'ClientResponse' ? field !== 'request' : field === 'leaderCommit' || field === 'readIndex';
+}
+
+/** Lists a message's fields under their names in Figure 2 of the paper. `hidesCommitment` masks those that answer a question. */
+export function listMessageFields(
+  message: WireMessage,
+  text: Messages,
+  name: HostNamer,
+  hidesCommitment: boolean,
+): readonly Field[] {
+  if (message.type === 'Telling') return text.fieldsOf(message.values, name);
+  const { none, yes, no } = text.common;
+  const values: FieldValues = {
+    ...(message as object),
+    ...formatCompositeFields(message, text, name),
+  };
+  return MESSAGE_FIELDS[message.type].flatMap((field): readonly Field[] => {
+    const value = values[field];
+    if (value === undefined) return [];
+    if (hidesCommitment && revealsCommitment(message, field))
+      // Which other fields a reply has depends on its status.
+      return message.type === 'ClientResponse' && field !== 'status' ? [] : [[field, '?']];
+    if (value === null) return [[field, none]];
+    if (typeof value === 'boolean') return [[field, value ? yes : no]];
+    return [[field, ADDRESS_FIELDS.includes(field) ? name(Number(value)) : String(value)]];
+  });
+}
+
+/** Formats the fields that cannot be displayed as a single primitive value. */
+function formatCompositeFields(message: WireMessage, text: Messages, name: HostNamer): FieldValues {
+  switch (message.type) {
+    case 'RequestVoteRequest':
+      return { byTransfer: message.byTransfer || undefined };
+    case 'AppendEntriesRequest':
+      return { 'entries[]': formatEntries(message.entries, text) };
+    case 'AppendEntriesResponse':
+      return { 'conflict term': message.conflict?.term, 'conflict index': message.conflict?.index };
+    case 'ReadIndexRequest':
+      return { read: `${name(message.read.client)} ${message.read.request}` };
+    case 'InstallSnapshotRequest': {
+      const { lastConfig, data } = message;
+      return { lastConfig: lastConfig?.voters.map(name).join(' ') ?? null, 'data[]': formatSnapshotItems(data, text) };
+    }
+    case 'ClientRequest':
+      return { operation: formatOperation(message.operation) };
+    case 'ClientResponse':
+      return message.status === 'ok' ? { result: text.resultOf(message.result) } : {};
+    default:
+      return {};
+  }
+}
+
+function formatSnapshotItems(part: SnapshotPart, { common }: Messages): string {
+  if (part.count === 0) return common.none;
+  return listChunkKeyValues(part)
+    .map(([key, value]) => `${key} = ${value}`)
+    .join('\n');
+}
+
+function formatEntries(range: EntryRange, { common, cluster }: Messages): string {
+  if (range.count === 0) return common.none;
+  return entriesOf(range)
+    .map(({ term, command }, offset) => `${range.first + offset}: ${formatCommand(command)} (${cluster.term(term)})`)
+    .join('\n');
+}

@@ -1,0 +1,173 @@
+import type { World } from '../../engine/cluster/types.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
+import { LEASE_ARC_STYLE } from '../../picture/figure/annotations.ts';
+import { drawCutSign, PARTITION_LINE_STYLE } from '../../picture/figure/connections.ts';
+import { drawEntryCell, type EntryLook } from '../../picture/figure/entry-cell.ts';
+import {
+  createArcGauge,
+  drawServerDisc,
+  getDiscStyle,
+  getGaugeDashArray,
+  getTimerArcStyle,
+  type ServerDiscStyle,
+  TIMER_ARC_RADIUS,
+} from '../../picture/figure/hosts.ts';
+import { drawLock } from '../../picture/figure/log-counts.ts';
+import { drawCommitBarSymbol, MATCH_INDEX_SYMBOL, NEXT_INDEX_SYMBOL } from '../../picture/figure/log-row.ts';
+import { type FigureMark, groupAt, labelAt, type ShapeStyle } from '../../picture/figure/mark.ts';
+import { DEFAULT_MESSAGE_APPEARANCE, type MessageAppearance } from '../../picture/figure/message-appearance.ts';
+import { drawMessageGlyph, drawMessagePointer } from '../../picture/figure/message-glyph.ts';
+import { boxAround, ORIGIN } from '../../picture/layout/point.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Messages } from '../../texts/index.ts';
+
+type LegendTexts = Messages['legend'];
+
+/** A mark, centred on (0, 0), and the key of the text that explains it. */
+type LegendItem = readonly [id: keyof LegendTexts['items'], marks: readonly FigureMark[]];
+
+interface LegendSection {
+  readonly id: keyof LegendTexts['sections'];
+  readonly items: readonly LegendItem[];
+}
+
+/** What is on the screen, which decides the marks that the legend explains. */
+export interface LegendView {
+  readonly world: World;
+  readonly spec: Timeline['spec'];
+  readonly text: Messages;
+  readonly hasCluster: boolean;
+  readonly hasTable: boolean;
+  readonly hasProgressPointers: boolean;
+  readonly hidesCommitment: boolean;
+  /** False if a rule is broken or changed, so that a committed entry can be lost. */
+  readonly isRaft: boolean;
+}
+
+const DISC_SCALE = 0.34;
+
+/** Lists the marks of a view, drawn by the code that draws the view, in the colour of the newest term. */
+export function listLegendSections(view: LegendView): LegendSection[] {
+  const { world, spec, hasCluster, hasTable } = view;
+  const term = Math.max(1, ...world.hosts.map(({ state }) => (state.kind === 'server' ? state.raft.currentTerm : 0)));
+  const isLesson = spec.lesson !== undefined;
+  const hosts: LegendSection = isLesson
+    ? { id: 'processes', items: listProcessItems(view) }
+    : { id: 'servers', items: listServerItems(view, term) };
+  const messages: LegendSection = { id: 'messages', items: listMessageItems(view, term) };
+  const logs: LegendSection = { id: 'logs', items: listTableItems(view, term) };
+  return [...(hasCluster ? [hosts, messages] : []), ...(hasTable && !isLesson ? [logs] : [])];
+}
+
+function includeIf(condition: boolean, ...items: LegendItem[]): LegendItem[] {
+  return condition ? items : [];
+}
+
+function drawDisc(disc: ServerDiscStyle, term: number): FigureMark[] {
+  return drawServerDisc({ disc, term, name: '', below: [] }, DISC_SCALE);
+}
+
+function listNetworkItems({ world }: LegendView): LegendItem[] {
+  const points = [-20, 22].map((x) => ({ x, y: 0 }));
+  return includeIf(
+    world.links.some(({ cut }) => cut),
+    ['partition', [{ kind: 'line', points, ...PARTITION_LINE_STYLE }]],
+    ['cut', [drawCutSign(true)]],
+  );
+}
+
+function listServerItems(view: LegendView, term: number): LegendItem[] {
+  const { world, spec } = view;
+  const discs = world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [getDiscStyle(state.raft)] : []));
+  const drawArc = (style: ShapeStyle): FigureMark => {
+    const gauge = createArcGauge(ORIGIN, TIMER_ARC_RADIUS * DISC_SCALE + 1, style, () => 0.7);
+    return { ...gauge.mark, dash: getGaugeDashArray(gauge, world, 0) };
+  };
+  return [
+    ['leader', drawDisc('leader', term)],
+    ['follower', [...drawDisc('follower', term), drawArc(getTimerArcStyle(DISC_SCALE))]],
+    ['candidate', drawDisc('candidate', term)],
+    ...includeIf(usesPreVote(view), ['preCandidate', drawDisc('pre-candidate', term)]),
+    ...includeIf(discs.includes('learner'), ['learner', drawDisc('learner', term)]),
+    ...includeIf(discs.includes('outside'), ['outside', drawDisc('outside', term)]),
+    ['crashed', drawDisc('down', term)],
+    ...includeIf(spec.raft.reads === 'lease', [
+      'lease',
+      [...drawDisc('leader', term), drawArc({ ...LEASE_ARC_STYLE, thickness: 1.5 })],
+    ]),
+    ...listNetworkItems(view),
+  ];
+}
+
+function usesPreVote({ spec: { raft, serverFlags = [] } }: LegendView): boolean {
+  return raft.preVote || serverFlags.some((flags) => flags?.preVote === true);
+}
+
+function listProcessItems(view: LegendView): LegendItem[] {
+  const hasCoordinator = view.world.hosts.some(({ state }) => state.kind === 'process' && state.leads);
+  return [
+    ['process', drawDisc('plain', 0)],
+    ...includeIf(hasCoordinator, ['coordinator', drawDisc('leader', 0)]),
+    ['stoppedProcess', drawDisc('down', 0)],
+    ...listNetworkItems(view),
+  ];
+}
+
+function listMessageItems(view: LegendView, term: number): LegendItem[] {
+  const { world, spec } = view;
+  const draw = (look: Partial<MessageAppearance>): FigureMark[] =>
+    drawMessageGlyph({ ...DEFAULT_MESSAGE_APPEARANCE, term, ...look });
+  const inFlight = messagesInFlight(world);
+  const held = includeIf(
+    inFlight.some((envelope) => envelope.held),
+    ['held', [...draw({ term: 0 }), drawMessagePointer(DEFAULT_MESSAGE_APPEARANCE, 0, 'held')]],
+  );
+  if (spec.lesson !== undefined) {
+    const hasQuiet = inFlight.some(({ message }) => message.type === 'Telling' && message.isQuiet);
+    return [
+      ['named', draw({ term: 0, label: 'm1' })],
+      ...includeIf(hasQuiet, ['quiet', draw({ term: 0, kind: 'heartbeat', reply: true })]),
+      ...held,
+    ];
+  }
+  const hasSnapshot = world.hosts.some(({ state }) => state.kind === 'server' && state.raft.log.baseIndex > 0);
+  return [
+    ['append', draw({ kind: 'append', label: 'x=7' })],
+    ['heartbeat', draw({ kind: 'heartbeat' })],
+    ['vote', draw({ kind: 'vote' })],
+    ...includeIf(usesPreVote(view), ['preVote', draw({ kind: 'prevote' })]),
+    ...includeIf(hasSnapshot, ['snapshot', draw({ kind: 'snapshot', progress: 0.6 })]),
+    ...includeIf(spec.raft.leadershipTransfer, ['timeoutNow', draw({ kind: 'timeoutNow' })]),
+    ['yes', draw({ kind: 'append', reply: true, answer: 'yes' })],
+    ['no', draw({ kind: 'append', reply: true, answer: 'no' })],
+    ...includeIf(
+      world.hosts.some(({ state }) => state.kind === 'client'),
+      ['request', draw({ term: 0, label: 'x=7' })],
+    ),
+    ...held,
+  ];
+}
+
+function listTableItems(
+  { text, hidesCommitment, hasProgressPointers, isRaft }: LegendView,
+  term: number,
+): LegendItem[] {
+  const box = boxAround(ORIGIN, { width: 24, height: 13 });
+  const drawCell = (look: EntryLook): FigureMark[] => [
+    groupAt(box, drawEntryCell({ ...box, term, command: 'x=7', look })),
+  ];
+  const pointers = includeIf(
+    hasProgressPointers,
+    ['nextIndex', [NEXT_INDEX_SYMBOL]],
+    ['matchIndex', [MATCH_INDEX_SYMBOL]],
+  );
+  if (hidesCommitment) return [['neutral', drawCell('neutral')], ...pointers];
+  return [
+    ['committed', drawCell('committed')],
+    ['uncommitted', drawCell('uncommitted')],
+    ['commitBar', [drawCommitBarSymbol(26)]],
+    ['count', [labelAt(ORIGIN, text.table.count(3, 5), 12)]],
+    [isRaft ? 'lock' : 'lockNotRaft', [drawLock(0, 0)]],
+    ...pointers,
+  ];
+}

@@ -1,0 +1,53 @@
+/** Texts for the card of a message in flight. */
+export const messageCard = {
+  title: (message: string, from: string, to: string) => `${message}, ${from} to ${to}`,
+  arrivesIn: (ms: string) => `arrives in ${ms} ms`,
+  position: (nth: number, count: number) => `message ${nth} of ${count}`,
+  previous: 'Previous message',
+  next: 'Next message',
+  fewer: 'Fewer',
+};
+
+/** Texts for the legend: what each mark means. */
+export const legend = {
+  sections: { servers: 'Servers', processes: 'Processes', messages: 'Messages', logs: 'Logs' },
+  items: {
+    leader: 'Leader. Each term has its own colour.',
+    follower: 'Follower. It starts an election when its grey arc, the election timeout, runs out.',
+    candidate: 'Candidate. It asks the others for their votes.',
+    preCandidate: 'Pre-candidate. It asks whether it could win.',
+    learner: 'Learner. It copies the log, but does not vote.',
+    outside: 'This server is not a member of the cluster.',
+    crashed: 'Crashed. It keeps what is on its disk.',
+    lease: 'The time that is left of the leader’s lease.',
+    process: 'A process.',
+    coordinator: 'The coordinator.',
+    stoppedProcess: 'A crashed process.',
+    partition: 'Partition. No message crosses this line.',
+    cut: 'This connection is cut.',
+
+    append: 'AppendEntries, with the entry that it carries.',
+    heartbeat: 'Heartbeat: an AppendEntries without entries.',
+    vote: 'RequestVote.',
+    preVote: 'PreVote.',
+    snapshot: 'InstallSnapshot. The bar shows its progress.',
+    timeoutNow: 'TimeoutNow: start an election at once.',
+    yes: 'A reply that says yes.',
+    no: 'A reply that says no.',
+    request: 'A client’s request.',
+    named: 'A message, with its name.',
+    quiet: 'A routine message, such as a sign of life.',
+    held: 'A message that is held.',
+
+    committed: 'An entry with its term. This server knows that it is committed.',
+    uncommitted: 'This server does not know that the entry is committed.',
+    neutral: 'An entry. Whether it is committed is not shown.',
+    commitBar: 'This server’s commitIndex.',
+    count: 'How many servers store it. A majority alone is not a commit.',
+    lock: 'The entry is committed. It can never be lost.',
+    lockNotRaft: 'The entry is committed. With a changed rule, it may still be lost.',
+    nextIndex: 'nextIndex: the entry that the leader sends next.',
+    matchIndex: 'matchIndex: the leader knows that the logs match up to here.',
+  },
+  hint: 'Point at a message, or tap it, to see its fields. Drag a server away to cut it off.',
+};

@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
+import type { FigureMark } from '../../../src/picture/figure/mark.ts';
+import { layOutMessages } from '../../../src/picture/figure/message-layout.ts';
+import { getAreasOccupiedByHosts, getHostPosition, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
+import { distance, type Size } from '../../../src/picture/layout/point.ts';
+import { OUTER_RADIUS } from '../../../src/picture/layout/ring.ts';
+import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
+import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
+import { createFigureInputAt, loadTestScene } from './moments.ts';
+
+const DESK = { width: 620, height: 480 };
+const COMMAND = { at: 200, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' } as const;
+
+const runWith = (...actions: ScheduledActionJson[]): Scenario => ({ ...defaultScenario, actions });
+
+/** Returns the texts inside the marks that have a class. */
+function findTexts(marks: readonly FigureMark[], className: string, isInside = false): string[] {
+  return marks.flatMap((mark) => {
+    const matches = isInside || mark.className?.split(' ').includes(className) === true;
+    if (mark.kind === 'group') return findTexts(mark.marks, className, matches);
+    return mark.kind === 'text' && matches ? [mark.text] : [];
+  });
+}
+
+function readAt(scenario: Scenario, atMs: number, className: string, size: Size = DESK): string[] {
+  return findTexts(buildClusterFigure(createFigureInputAt(scenario, atMs), size).marks, className);
+}
+
+function layOutAt(scenario: Scenario, atMs: number, hidesCommitment = false) {
+  const { timeline, step, atUs, name, text } = createFigureInputAt(scenario, atMs);
+  const world = timeline.worldAt(step);
+  const addresses = world.hosts.map(({ address }) => address);
+  const scene = layOutCluster(addresses, world.links, DESK);
+  const context = { scene, spec: timeline.spec, name, text, hidesCommitment };
+  return { scene, messages: layOutMessages(world, context, atUs, getAreasOccupiedByHosts(scene)) };
+}
+
+describe('servers', () => {
+  it.each([
+    ['a desk', DESK],
+    ['a phone', { width: 374, height: 300 }],
+  ])('state their role and term on %s', (_, size) => {
+    expect(readAt(defaultScenario, 170, 'server-role', size)).toEqual(['candidate', ...Array(4).fill('follower')]);
+    expect(readAt(defaultScenario, 200, 'server-term', size)).toEqual(Array(5).fill('term 1'));
+  });
+
+  it.each([3, 4, 5, 6, 7, 8, 9])('keep their names, and the leader its word, in a small ring of %i', (servers) => {
+    const read = (className: string) =>
+      readAt({ ...defaultScenario, servers }, 400, className, { width: 300, height: 270 });
+    expect(read('server-name')).toHaveLength(servers);
+    expect([...read('server-role'), ...read('role-word')]).toContain('leader');
+  });
+
+  it('name a frozen server and a partition', () => {
+    const groups = [
+      ['S1', 'S2'],
+      ['S3', 'S4', 'S5'],
+    ];
+    const scenario = runWith({ at: 200, do: 'pause', server: 'S3' }, { at: 200, do: 'partition', groups });
+    expect(readAt(scenario, 210, 'frozen-word')).toEqual(['frozen']);
+    expect(readAt(scenario, 210, 'cut-word')).toEqual(['partition']);
+  });
+
+  it('label one timer arc only until the first failover is over', () => {
+    const scenario = runWith(
+      { at: 200, do: 'crash', server: 'S1' },
+      { at: 900, do: 'partition', groups: [['S2'], ['S3'], ['S4'], ['S5'], ['S1']] },
+    );
+    const labels = [50, 190, 220, 800, 910].map((atMs) => readAt(scenario, atMs, 'timeout-word').join(''));
+    expect(labels).toEqual(['election timeout', '', 'election timeout', '', '']);
+  });
+});
+
+describe('messages', () => {
+  it('carry their entry, or the number of their entries', () => {
+    expect(readAt(runWith(COMMAND), 222, 'entry-command')).toEqual(Array(4).fill('x=7'));
+    const lagging = runWith({ at: 190, do: 'crash', server: 'S3' }, COMMAND, { ...COMMAND, at: 201 });
+    expect(readAt(lagging, 224, 'entry-command').concat(readAt(lagging, 290, 'entry-command'))).toContain('2 entries');
+  });
+
+  it('have an arrow that ends at the rim of the receiver', () => {
+    const { scene, messages } = layOutAt(defaultScenario, 158);
+    expect(messages).toHaveLength(4);
+    for (const { arrows, envelopes } of messages) {
+      const gap = distance(arrows[0]?.path.end ?? scene.ring.center, getHostPosition(scene, envelopes[0].to));
+      expect(gap - OUTER_RADIUS * scene.ring.scale).toBeLessThan(8);
+    }
+  });
+
+  it('keep the name of their kind on one message for its whole flight', () => {
+    const carriers = [157, 158, 160, 162, 164, 165].map((atMs) =>
+      layOutAt(defaultScenario, atMs).messages.flatMap(({ name, nameLabel, envelopes }) =>
+        nameLabel === undefined ? [] : [`${name} to ${envelopes[0].to}`],
+      ),
+    );
+    expect(carriers).toEqual(Array(6).fill(['RequestVote to 3']));
+  });
+
+  it('name each kind once', () => {
+    expect(readAt(defaultScenario, 172, 'message-name')).toEqual(['vote granted']);
+    expect(readAt(runWith(COMMAND), 237, 'message-name').toSorted()).toEqual(['AppendEntries', 'success']);
+  });
+
+  it('do not show the answer to a client while a question is open', () => {
+    const readAnswers = (isHidden: boolean) =>
+      layOutAt(runWith(COMMAND), 244, isHidden).messages.flatMap(({ look }) =>
+        look.kind === 'client' ? [look.answer] : [],
+      );
+    expect(readAnswers(false)).toEqual(['yes']);
+    expect(readAnswers(true)).toEqual([null]);
+  });
+
+  it('of a small protocol show their name on the arrow, and not twice', async () => {
+    const scenario = await loadTestScene('two-proposers');
+    expect(readAt(scenario, 150, 'message-body').join()).toMatch(/[A-Z]+ \d/);
+    expect(readAt(scenario, 150, 'message-name')).toEqual([]);
+  });
+});
