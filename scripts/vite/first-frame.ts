@@ -131,10 +131,12 @@ function toStaticHtml(page: HTMLElement, screen: Screen): string {
       )
         element.removeAttribute(name);
   }
-  for (const svg of page.querySelectorAll('.region svg, .scrubber > svg')) {
+  const timeline = page.querySelector('.scrubber > svg');
+  timeline?.setAttribute('viewBox', `0 0 ${screen.timeline.join(' ')}`);
+  timeline?.setAttribute('preserveAspectRatio', 'none');
+  for (const svg of page.querySelectorAll('.region svg')) {
     if (!svg.hasAttribute('viewBox'))
       svg.setAttribute('viewBox', `0 0 ${svg.getAttribute('width')} ${svg.getAttribute('height')}`);
-    if (svg.matches('.scrubber *')) svg.setAttribute('preserveAspectRatio', 'none');
     svg.setAttribute('data-fit', '');
   }
   for (const { style } of page.querySelectorAll<HTMLElement>('.transport [style*="left"]'))

@@ -79,7 +79,7 @@ class MouseInput implements InputMethod {
   async choose(subject: MenuSubject, item: string): Promise<void> {
     if (subject === 'cluster' && !BACKGROUND_MENU_ITEMS.includes(item)) return runPaletteCommand(this.page, item);
     const { x, y } = await findClickPoint(this.page, subject);
-    await this.page.mouse.click(x, y, { button: subject === 'cluster' ? 'left' : 'right' });
+    await this.page.mouse.click(x, y, { button: 'right' });
     await chooseMenuItem(this.page, item, (entry) => entry.click());
   }
 
@@ -115,14 +115,11 @@ class TouchInput implements InputMethod {
   }
 
   async choose(subject: MenuSubject, item: string): Promise<void> {
-    if (subject === 'cluster' && !BACKGROUND_MENU_ITEMS.includes(item)) return runPaletteCommand(this.page, item);
+    if (subject === 'cluster') return runPaletteCommand(this.page, item);
     const spot = await findClickPoint(this.page, subject);
-    if (subject === 'cluster') await this.page.touchscreen.tap(spot.x, spot.y);
-    else {
-      await this.dispatchTouch('touchStart', spot);
-      await this.page.locator('.menu, .message-card').waitFor();
-      await this.dispatchTouch('touchEnd');
-    }
+    await this.dispatchTouch('touchStart', spot);
+    await this.page.locator('.menu, .message-card').waitFor();
+    await this.dispatchTouch('touchEnd');
     await chooseMenuItem(this.page, item, (entry) => entry.tap());
   }
 

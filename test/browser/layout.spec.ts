@@ -161,8 +161,7 @@ for (const { width, height, touch } of SIZES) {
       });
       const { hash } = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
       await page.goto(`./${hash}`);
-      // A machine that is slow to open the link shows the first-visit page in the meantime.
-      await expect(page.locator('.shell:not(.shell-first) .cluster-drawing [data-server]')).toHaveCount(5);
+      await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(5);
       await expect(page.locator('[data-coming]'), 'what has not come yet').not.toHaveCount(0);
       const before = await getServerCentres(page);
       release();

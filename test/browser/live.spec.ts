@@ -123,33 +123,25 @@ const CLICKS = Number(process.env['CLICKS'] ?? 2);
 
 for (let nth = 0; nth < CLICKS; nth++) {
   const afterMs = Math.round(4000 * (nth / CLICKS) ** 2);
-  // Clicking a follower bets on it. Either click crashes the leader.
-  const target = nth % 2 === 0 ? 3 : 1;
-  test(`on a slow processor, a click on S${target} counts ${afterMs} ms after the first sentence`, async ({
+  test(`on a slow processor, a bet counts ${afterMs} ms after its button stops looking disabled`, async ({
     page,
     context,
   }) => {
     await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 6 });
     await page.goto('./', { waitUntil: 'commit' });
-    // Aim at where the server is in the very first frame that invites the click.
-    const aim = await page.waitForFunction((id) => {
-      const {
-        x = 0,
-        y = 0,
-        width = 0,
-        height = 0,
-      } = document.querySelector(`[data-server="${id}"]`)?.getBoundingClientRect() ?? {};
-      return (
-        document.querySelector('main .first-hint') && { x: x + width / 2, y: y + height / 2, ms: performance.now() }
-      );
-    }, target);
+    // Aim at where the button is in the very first frame that invites the click.
+    const aim = await page.waitForFunction(() => {
+      const box = document
+        .querySelector('body:not(:has(#first-frame)) [aria-label="Bet on S3"]')
+        ?.getBoundingClientRect();
+      return box && { x: box.x + box.width / 2, y: box.y + box.height / 2, ms: performance.now() };
+    });
     const { x = 0, y = 0, ms = 0 } = (await aim.jsonValue()) ?? {};
     await page.waitForFunction((untilMs) => performance.now() >= untilMs, ms + afterMs);
     await page.mouse.click(x, y, { delay: 80 });
     await expect(locateTarget(page, serverTarget(1))).toHaveAccessibleName(new RegExp(en.common.down));
-    expect(await page.waitForFunction(() => 'raftlight' in window).then(() => getPageScenario(page))).toMatchObject({
-      actions: [{ do: 'crash' }],
-    });
-    if (target === 3) await expect(page.locator('.first-hint')).toContainText('bet on S3');
+    await page.waitForFunction(() => 'raftlight' in window);
+    expect((await getPageScenario(page)).actions?.slice(3)).toMatchObject([{ do: 'crash' }]);
+    await expect(page.locator('.first-steps')).toContainText('bet on S3');
   });
 }

@@ -63,8 +63,11 @@ const SELECTIONS: readonly {
 
 /** Opens a panel, unless it is open already. */
 async function show(page: Page, name: string): Promise<void> {
+  const arrow = page.getByRole('button', { name: en.actionBar.panels });
+  await arrow.click();
   const button = page.locator('.panel-row').getByRole('button', { name, exact: true });
   if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
+  await arrow.click();
 }
 
 testWithEachInputMethod('whatever is selected shows every field in the inspector', async (hand, page) => {

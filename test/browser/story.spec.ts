@@ -13,8 +13,8 @@ test('a full session by keyboard: crash the leader, watch the election, rewind, 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   const hand = createInputMethod('keys', page);
   await openFirstVisit(page);
-  await test.step('the key offered on the first visit crashes the leader', async () => {
-    await hand.select(serverTarget(1));
+  await test.step('a bet on the first visit crashes the leader', async () => {
+    await hand.press(page.getByRole('button', { name: 'Bet on S3' }));
     // Pause immediately, or on a slow machine the election would happen before the test searches for it.
     await page.keyboard.press('k');
     await expect.poll(async () => (await getCursorPosition(page)).playing).toBe(false);

@@ -61,6 +61,7 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));
   await measure('the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape'));
   await measure('Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape'));
+  await click('.live-foot .action-arrow[popovertarget]')();
   for (const [title, selector] of [
     ['Logs', '.region-logs svg, .region-logs table'],
     ['Space and time', '.st-view svg'],
