@@ -55,7 +55,12 @@ for (const [where, view, leastPx] of [
     await openMoment(page, moment);
     const input = createInputMethod('pointer', page);
     const menu = page.getByRole('menu');
-    for (const thing of [messageTarget(1, 3), ...[1, 2, 3, 4, 5].map(serverTarget)]) {
+    await input.select(messageTarget(1, 3));
+    const card = page.locator('.message-card');
+    await expect(card).toBeInViewport({ ratio: 1 });
+    expect(await card.evaluate((one) => parseFloat(getComputedStyle(one).fontSize))).toBeGreaterThanOrEqual(leastPx);
+    await page.keyboard.press('Escape');
+    for (const thing of [1, 2, 3, 4, 5].map(serverTarget)) {
       await input.select(thing);
       await expect(menu.getByRole('menuitem')).toHaveCount(5);
       expect(await menu.evaluate(findCoveredElements), JSON.stringify(thing)).toEqual([]);

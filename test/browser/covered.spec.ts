@@ -32,6 +32,8 @@ const isAll = process.env['EVERY_STOP'] !== undefined;
 const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 0);
 /** The sample includes every nth scene, with a different offset for each screen. */
 const SCENE_STRIDE = isAll ? 1 : 43;
+/** Splits the full check, so that it reports as it goes and can use several workers. */
+const SCENES_PER_TEST = 25;
 const RANDOM = isAll ? 200 : 7;
 
 interface Moment {
@@ -96,9 +98,10 @@ async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<s
     await expect.poll(() => getStateHash(page), { message: said, intervals: [10] }).toBe(stateHash(world));
     await page.evaluate(waitUntilSettled);
     if (!(await page.locator('.cluster-drawing').isVisible())) {
-      // On a phone the cluster is then behind a tab. Presentation mode gives its full width to some other diagrams.
-      if (await page.locator('.shell-stage').isVisible()) continue;
-      await page.getByRole('tab', { name: en.shell.cluster }).click();
+      // On a phone the cluster may be behind a tab. Where the logs or a diagram need all the space, it is not shown.
+      const tab = page.getByRole('tab', { name: en.shell.cluster });
+      if (!(await tab.isVisible())) continue;
+      await tab.click();
       await page.evaluate(waitUntilSettled);
     }
     looked++;
@@ -125,11 +128,14 @@ for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
     test.use({ viewport: { width, height } });
     if (isAll) test.describe.configure({ timeout: 900_000 });
 
-    test('at the stops of scenes', async ({ page }) => {
-      const scenes = SCENES.filter((_, scene) => scene % SCENE_STRIDE === nth % SCENE_STRIDE);
-      const stops = (await Promise.all(scenes.map(({ id }) => stopsOf(id, null, view)))).flat();
-      expect(await findProblemsAt(page, stops)).toEqual([]);
-    });
+    const scenes = SCENES.filter((_, scene) => scene % SCENE_STRIDE === nth % SCENE_STRIDE);
+    for (let first = 0; first < scenes.length; first += SCENES_PER_TEST) {
+      const some = scenes.slice(first, first + SCENES_PER_TEST);
+      test(`at the stops of scenes, from ${some[0]?.id}`, async ({ page }) => {
+        const stops = (await Promise.all(some.map(({ id }) => stopsOf(id, null, view)))).flat();
+        expect(await findProblemsAt(page, stops)).toEqual([]);
+      });
+    }
 
     test('at the stops of variants', async ({ page }) => {
       const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => ({ id, variant })));

@@ -9,7 +9,7 @@ import {
   layOutCluster,
   type OccupiedAreas,
 } from '../layout/cluster-layout.ts';
-import type { Size } from '../layout/point.ts';
+import { distance, type Point, type Size } from '../layout/point.ts';
 import { SERVER_RADIUS } from '../layout/ring.ts';
 import {
   AnnotationLayout,
@@ -109,7 +109,7 @@ export function buildClusterAnnotations(
   setting: ClusterDrawContext,
   highlights: Highlights,
 ): { readonly lines: readonly FigureMark[]; readonly notes: AnnotationLayout } {
-  const { scene, spec, name, text } = setting;
+  const { scene, spec, name } = setting;
   const notes = new AnnotationLayout(scene, getOccupiedAreas(world, network, setting));
   const servers = world.hosts.flatMap(({ up, state }) => (state.kind === 'server' ? [{ up, raft: state.raft }] : []));
   // Add permanent annotations first, so that they keep their position while others come and go.
@@ -131,6 +131,7 @@ export function buildClusterAnnotations(
     const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
     notes.add(host.address, 'role-word', forms.slice(0, -2));
   }
+  addPartitionLabels(notes, network, setting);
   for (const host of world.hosts) {
     const { address, state } = host;
     addDiskAnnotation(notes, host);
@@ -145,14 +146,23 @@ export function buildClusterAnnotations(
     ...world.hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
     ...(highlights.events ?? []).flatMap((event) => drawMessageTrace(event, notes, setting)),
   ];
-  for (const { points, isCircle } of network.cuts) {
-    const ends = points.filter((_, nth) => (isCircle ? nth % 6 === 0 : nth === 0 || nth === points.length - 1));
-    const outer = (end: { readonly x: number }): number => Math.abs(end.x - scene.ring.center.x);
-    const forms = buildTextAnnotationVariants(text.marks.partition).slice(0, 1);
-    ends.sort((a, b) => outer(b) - outer(a)).some((end) => notes.add(end, 'cut-word', forms));
-  }
   addTimeoutLabel(notes, world, highlights.timeline, setting);
   return { lines, notes };
+}
+
+/** Labels each partition line at the end, or each circle at the side, that is farthest from all hosts. */
+function addPartitionLabels(
+  notes: AnnotationLayout,
+  { cuts }: NetworkFigure,
+  { scene, text }: ClusterDrawContext,
+): void {
+  const forms = buildTextAnnotationVariants(text.marks.partition).slice(0, 1);
+  const getClearance = (point: Point): number =>
+    Math.min(...[...scene.places.values()].map((host) => distance(host, point)));
+  for (const { points, isCircle } of cuts) {
+    const ends = points.filter((_, nth) => (isCircle ? nth % 6 === 0 : nth === 0 || nth === points.length - 1));
+    ends.sort((a, b) => getClearance(b) - getClearance(a)).some((end) => notes.add(end, 'cut-word', forms));
+  }
 }
 
 function getOccupiedAreas(

@@ -151,7 +151,7 @@ export const thingOf = (message: WireMessage): string => describeWireMessage(mes
 export const firstSteps = {
   region: 'First steps',
   noMajority: 'Only {count} of {servers} servers reach each other. No server can win without the votes of a majority.',
-  noHeartbeats: 'Nobody hears from a leader. The rings show how long they wait.',
+  noHeartbeats: 'Nobody hears from a leader. The grey arcs show how long they wait.',
   candidate: '{other} has waited long enough and asks the others for their votes.',
   elected: '{leader} takes over. It was the first to miss {other}, and {voters} voted for it.',
   electedLater:

@@ -139,7 +139,7 @@ export const thingOf: Messages['thingOf'] = (message) => describeWireMessage(mes
 export const firstSteps: Messages['firstSteps'] = {
   region: '第一步',
   noMajority: '{servers} 台服务器中只有 {count} 台能互相通信。没有多数派的投票，谁也不能当选。',
-  noHeartbeats: '谁也收不到领导者的消息。圆环显示它们还会等多久。',
+  noHeartbeats: '谁也收不到领导者的消息。灰色弧线显示它们还会等多久。',
   candidate: '{other} 等得够久了，于是请求其他服务器投票。',
   elected: '{leader} 接替了。它最先发现 {other} 不在了，{voters} 投票给它。',
   electedLater: '{leader} 凭 {voters} 的选票接替了。{first} 最先发现 {other} 不在了，但没有赢得那次选举。',

@@ -157,3 +157,22 @@ it('limits the number of DOM nodes when there are very many messages', () => {
   const nodes = container.querySelectorAll('[data-message]').length;
   expect(nodes).toBeLessThanOrEqual(40);
 });
+
+it('dims the servers and messages that a stop is not about, and only at that stop', () => {
+  openDefaultRun({ beats: [{ at: 188, text: { en: 'Look at S2.' }, focus: { servers: ['S2'] } }] });
+  render(<ClusterView />);
+  seekToMs(188);
+  const listLit = (selector: string) => [...document.querySelectorAll(`${selector}:not(.dimmed)`)];
+  expect(listLit('.server-node')).toEqual([server('S2')]);
+  expect(listLit('.message')).toEqual([screen.getByRole('button', { name: /^S1 to S2/ })]);
+  seekToMs(240);
+  expect(document.querySelector('.dimmed')).toBeNull();
+});
+
+it('has one tab stop, a server, and a name for everything that can take the focus', async () => {
+  render(<ClusterView />);
+  seekToMs(188);
+  await screen.findByRole('button', { name: 'Connection S1 to S2' });
+  expect([...document.querySelectorAll('[tabindex="0"]')]).toEqual([server('S1')]);
+  for (const element of document.querySelectorAll('[tabindex]')) expect(element).toHaveAccessibleName();
+});

@@ -1,6 +1,6 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { listMessageFields } from '../../../src/page/details/message-fields.ts';
@@ -8,7 +8,8 @@ import { ContextMenu } from '../../../src/page/menus/context-menu.tsx';
 import { openMenu } from '../../../src/page/state/open-menu.ts';
 import { appStore } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, factTypesAtCursor, openDefaultRun, seekToMs, world } from '../page.tsx';
+import { practiseTool } from '../../../src/tools/practise/tool.tsx';
+import { app, factTypesAtCursor, openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -72,6 +73,24 @@ it('pages through the messages of a crowd, and acts on the one shown', async () 
   expect(card()).toHaveTextContent('message 2 of 4');
   await userEvent.click(screen.getByRole('button', { name: 'Hold' }));
   expect(messagesInFlight(world()).flatMap(({ held, to }) => (held ? [to] : []))).toEqual([refs[1]?.to]);
+});
+
+it('disables what a task forbids, also for the keys, and says why', async () => {
+  const refuse = vi.spyOn(practiseTool, 'refuseAction');
+  refuse.mockImplementation((action, { why }) => (action.do === 'drop' ? why.task : null));
+  onTestFinished(() => refuse.mockRestore());
+  const before = timeline();
+  await userEvent.click(heartbeat());
+  const drop = screen.getByRole('button', { name: 'Drop' });
+  expect(drop).toHaveAttribute('aria-disabled', 'true');
+  expect(screen.getByRole('button', { name: 'Hold' })).toHaveAttribute('aria-disabled', 'false');
+  expect(card()).toHaveTextContent(en.menus.why.task);
+  await userEvent.click(drop);
+  await userEvent.keyboard('{Delete}{Escape}');
+  act(() => heartbeat().focus());
+  await userEvent.keyboard('{Delete}');
+  expect(timeline()).toBe(before);
+  expect(app().notice?.text).toContain(en.menus.why.task);
 });
 
 it('closes when the cursor moves on', async () => {

@@ -2,17 +2,17 @@ import { expect, it } from 'vitest';
 import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
 import { createFigureInputAt, loadTestScene } from './moments.ts';
 
-/** After a deliberate change to a drawing, update the files with `npx vitest run -u snapshots` and look at them. */
+/** After a deliberate change to a drawing, update the files with `npx vitest run snapshots -u` and look at them. */
 const KEY_MOMENTS = [
   ['election-timeout', 'cluster', 'first-election', 100],
   ['request-vote', 'cluster', 'first-election', 160],
   ['votes-granted', 'cluster', 'first-election', 172],
   ['split-vote', 'cluster', 'split-vote', 200],
-  ['split-brain', 'cluster', 'split-brain', 900],
-  ['frozen-leader', 'cluster', 'frozen-leader', 900],
-  ['pipelining', 'cluster', 'pipelining', 600],
+  ['two-leaders', 'cluster', 'two-leaders', 520],
+  ['pre-vote', 'cluster', 'frozen-leader', 900],
+  ['pipelining', 'cluster', 'pipelining', 228],
   ['paxos', 'cluster', 'two-proposers', 150],
-  ['split-brain-table', 'logs', 'split-brain', 900],
+  ['two-leaders-table', 'logs', 'two-leaders', 600],
   ['repairing-logs', 'logs', 'repairing-logs', 300],
   ['joint-consensus', 'logs', 'joint-consensus', 800],
   ['snapshot', 'logs', 'snapshot', 2500],

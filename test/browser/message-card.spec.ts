@@ -1,0 +1,41 @@
+import { en } from '../../src/texts/en/index.ts';
+import { expect, test } from './fixture.ts';
+import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';
+import { openMoment } from './raftlight.ts';
+import { findClickPoint, locateTarget, messageTarget } from './targets.ts';
+
+test.beforeEach(async ({ page }) => {
+  await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
+});
+
+test('the pointer gets from a message to its card, and drops the message there', async ({ page }) => {
+  const { x, y } = await findClickPoint(page, messageTarget(1, 3));
+  await page.mouse.move(x, y);
+  const card = page.getByRole('dialog', { name: 'heartbeat, S1 to S3' });
+  await expect(card).toContainText('prevLogIndex');
+  await page.mouse.move(1, 1);
+  await expect(card).toBeHidden();
+  await page.mouse.move(x, y);
+  await card.getByRole('button', { name: en.menus.drop }).click();
+  await expect(locateTarget(page, messageTarget(1, 3))).toHaveCount(0);
+});
+
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 390, height: 844 },
+  { width: 844, height: 390 },
+]) {
+  test(`one button opens the legend inside a screen of ${viewport.width}x${viewport.height}`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    const button = page.getByRole('button', { name: en.marks.legend });
+    await expect(button).toHaveCount(1);
+    await expect(page.locator('.legend:visible')).toHaveCount(0);
+    await button.click();
+    const legend = page.getByRole('region', { name: en.marks.legend });
+    await expect(legend).toContainText(en.legend.items.heartbeat);
+    await expect(legend).toBeInViewport({ ratio: 1 });
+    expect(await legend.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+    await page.keyboard.press('Escape');
+    await expect(legend).toBeHidden();
+  });
+}
