@@ -8,6 +8,7 @@ import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { CommitHistory } from '../../run/timeline/commitments.ts';
+import { type AppliedRequest, listAppliedRequests } from '../../run/why-not/applied-request.ts';
 import type { WhyNotCondition } from '../../run/why-not/condition.ts';
 import {
   getConditionDisplayState,
@@ -69,8 +70,10 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const spec = scenarioToSpec(scenario);
   const run = openClusterRun(spec);
   const commitments = CommitHistory.of(run.world());
+  const applied: AppliedRequest[] = [];
   while (run.step < args.moment.steps && run.advance(args.moment.atUs)) {
     commitments.observe(run.record);
+    applied.push(...listAppliedRequests(run.record));
     showRunProgress(io, run.step, run.nowUs, args.moment.atUs);
   }
   const world = run.world();
@@ -80,7 +83,10 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
     io.err(`--about: ${question.error}\n`);
     return ExitCode.badInput;
   }
-  const answer = answerWhyNotQuestion(spec, world, question.value);
+  const asked = question.value;
+  const isAsked = ({ client, request }: AppliedRequest): boolean =>
+    asked.kind === 'answer' && client === asked.client && request === asked.request;
+  const answer = answerWhyNotQuestion(spec, world, asked, applied.find(isAsked));
   const outlook = new WhyNotForecast(spec, world, question.value);
   for (const _ of outlook.work) io.progress?.('Trying what would help');
   const leader = findCurrentLeader(world)?.raft.id ?? null;

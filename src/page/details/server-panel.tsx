@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { formatMs } from '../../base/time.ts';
+import { getConfigurationInUse } from '../../engine/broken-rules/behaviour.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { listSortedKeyValues, machineFromSnapshotData } from '../../engine/cluster/machine.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
@@ -211,15 +212,25 @@ function ClusterConfigurationSection({ server }: { readonly server: Server }) {
   const { inspector, common } = useText();
   const name = useHostNamer();
   const isOn = useAppState((state) => (state.scenario.raft?.membership ?? 'off') !== 'off');
+  const { broken } = useCurrentTimeline().spec;
   if (!isOn) return null;
-  const { configuration, configurationIndex: index, commitIndex } = server;
+  const { configurationIndex: index, commitIndex } = server;
+  const configuration = getConfigurationInUse(broken, server);
   const { voters, learners, old } = configuration;
   const list = (servers: readonly number[]): string => servers.map(name).join(common.signs.name);
   const rows: NameValueRow[] = [
     ...(old === null ? [] : [[inspector.oldVoters, list(old)] as const]),
     [old === null ? inspector.voters : inspector.newVoters, voters.length === 0 ? common.none : list(voters)],
     ...(learners.length === 0 ? [] : [[inspector.learners, list(learners)] as const]),
-    [inspector.from, index === 0 ? inspector.initially : inspector.fromIndex(index, index <= commitIndex)],
+    // The index is that of the latest configuration, which a broken rule may ignore.
+    ...(configuration === server.configuration
+      ? [
+          [
+            inspector.from,
+            index === 0 ? inspector.initially : inspector.fromIndex(index, index <= commitIndex),
+          ] as const,
+        ]
+      : []),
   ];
   const change = server.role === 'leader' ? changeRows(server, inspector, name) : [];
   return <NameValueSection title={inspector.configuration} rows={[...rows, ...change]} />;

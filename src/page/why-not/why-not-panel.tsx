@@ -20,7 +20,7 @@ import {
   isOnlyAwaitingMessages,
 } from '../../run/why-not/display.ts';
 import { WhyNotForecast } from '../../run/why-not/forecast.ts';
-import { answerWhyNotQuestion, type WhyNotAnswer, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
+import { answerWhyNotAt, type WhyNotAnswer, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { SLICE_MS } from '../../runner/run-work.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -42,10 +42,7 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const name = useHostNamer();
   const { timeline, step } = useDisplayedStep();
   const heading = useRef<HTMLHeadingElement>(null);
-  const answer = useMemo(
-    () => answerWhyNotQuestion(timeline.spec, timeline.worldAt(step), question),
-    [timeline, step, question],
-  );
+  const answer = useMemo(() => answerWhyNotAt(timeline, step, question), [timeline, step, question]);
   const since = useSinceSteps(timeline, step, answer);
   const outlook = useWhyNotForecast(timeline, step, question);
   const world = timeline.worldAt(step);

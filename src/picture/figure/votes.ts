@@ -1,3 +1,4 @@
+import { getConfigurationInUse } from '../../engine/broken-rules/behaviour.ts';
 import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
@@ -67,7 +68,7 @@ export function addVoteAnnotations(
   const { name, text } = context;
   const { cluster, common, marks } = text;
   // In a joint configuration, the old and the new voters each need their own majority.
-  const { voters, old } = candidate.configuration;
+  const { voters, old } = getConfigurationInUse(context.spec.broken, candidate);
   for (const half of old === null ? (['all'] as const) : (['old', 'new'] as const)) {
     const votes = listVotes(candidate, messagesInFlight(world), (half === 'old' && old) || voters);
     const granted = votes.filter(({ state }) => state === 'granted').length;

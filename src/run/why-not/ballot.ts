@@ -1,14 +1,14 @@
 import { ELECTION_TIMER, HEARTBEAT_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
 import { localToVirtualTime } from '../../engine/simulation/clock.ts';
 import { countVotes } from '../../raft/basic/candidate.ts';
-import { isVoter, type ServerId } from '../../raft/configuration.ts';
+import { type Configuration, isVoter, type ServerId, votersOf } from '../../raft/configuration.ts';
 import { countPreVotes } from '../../raft/extensions/pre-vote.ts';
 import type { Message, PreVoteRequest, RequestVoteRequest } from '../../raft/messages.ts';
 import { logIsUpToDate, type VoteValues, voteIsFree } from '../../raft/rules/basic.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import { leaderIsSilent, type PreVoteValues, requestIsNotOlder, voteWouldBeFree } from '../../raft/rules/extensions.ts';
 import { type Decision, decide } from '../../raft/rules.ts';
-import { type Candidate, type PreCandidate, peersOf } from '../../raft/server.ts';
+import type { Candidate, PreCandidate } from '../../raft/server.ts';
 import { type ClusterView, dryRunRaftStep, findDecisionByRule, getServerAsIfRunning } from './cluster-view.ts';
 import {
   bidirectionalLinkConditions,
@@ -44,14 +44,21 @@ export function buildVoteCondition(
     return createCondition({ ...about, would: false }, getVoteRuleName(of), given.includes(voter));
   }
   const conditions = isVoteRequest(request) ? listVoterObjections(view, asker, voter, request) : [];
+  // An outdated log outlasts every other obstacle, so it comes first.
+  const outdated = conditions.filter(isOutdatedLog);
   const parts = [
+    ...outdated,
     serverRunningCondition(view, voter),
     ...bidirectionalLinkConditions(view, asker.id, voter),
-    ...conditions,
+    ...conditions.filter((one) => !isOutdatedLog(one)),
     voteArrivedCondition(view, asker, voter, of),
   ];
   const would = parts.every(({ claim, holds }) => holds || claim.key === 'voteArrived');
   return createCondition({ ...about, would }, getVoteRuleName(of), false, { parts });
+}
+
+export function isOutdatedLog({ claim, holds }: WhyNotCondition): boolean {
+  return claim.key === 'upToDate' && !holds;
 }
 
 function isVoteRequest(message: Message | null): message is VoteRequest {
@@ -248,26 +255,31 @@ export interface VoteMajorityAnalysis {
 }
 
 /** Decides whether these votes or pre-votes form a majority. */
-function decideMajority({ role, configuration }: Asker, votes: readonly ServerId[]): Decision {
+function decideMajority({ role }: Asker, configuration: Configuration, votes: readonly ServerId[]): Decision {
   return role === 'candidate'
     ? decide('electionRule', countVotes(configuration, votes))
     : decide('preVoteMajorityRule', countPreVotes(configuration, votes));
 }
 
 export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajorityAnalysis {
-  const { id, configuration } = asker;
+  const { id } = asker;
+  const configuration = view.configurationOf(asker);
+  const peers = votersOf(configuration).filter((voter) => voter !== id);
   const granted = asker.role === 'candidate' ? asker.votesGranted : asker.preVotesGranted;
   const requests = new Map(
     dryRunRaftStep(view, asker, { type: 'HeartbeatTimerFired' }).sends.map((s) => [s.to, s.message]),
   );
-  const ballots = peersOf(asker).map((voter) => buildVoteCondition(view, asker, voter, requests.get(voter) ?? null));
+  const ballots = peers.map((voter) => buildVoteCondition(view, asker, voter, requests.get(voter) ?? null));
   const own = granted.includes(id) ? granted : [...granted, id];
-  const open = peersOf(asker)
+  const open = peers
     .map((voter, index) => ({ id: voter, ballot: ballots[index] }))
     .filter(({ id: voter, ballot }) => !granted.includes(voter) && ballot?.parts.length !== 0)
     .map(({ id: voter, ballot }) => ({ id: voter, effort: estimateEffortToSatisfy(ballot?.parts ?? []) }));
-  const chosen = chooseCheapestSufficientSet(open, (more) => decideMajority(asker, [...own, ...more]).outcome);
-  const decision = decideMajority(asker, granted);
+  const chosen = chooseCheapestSufficientSet(
+    open,
+    (more) => decideMajority(asker, configuration, [...own, ...more]).outcome,
+  );
+  const decision = decideMajority(asker, configuration, granted);
   const claim = {
     key: 'majority',
     of: asker.role === 'candidate' ? 'votes' : 'preVotes',

@@ -15,6 +15,7 @@ import { hasCommittedInTerm } from '../../raft/extensions/reads.ts';
 import type { WaitingRead } from '../../raft/extensions/state.ts';
 import { decide } from '../../raft/rules.ts';
 import type { Leader } from '../../raft/server.ts';
+import type { AppliedRequest } from './applied-request.ts';
 import {
   type ClusterView,
   dryRunRaftStep,
@@ -44,7 +45,12 @@ import {
 } from './replication.ts';
 
 /** Returns the conditions that explain why a client has no response to its request. */
-export function clientResponseConditions(view: ClusterView, client: Address, request: number): WhyNotCondition[] {
+export function clientResponseConditions(
+  view: ClusterView,
+  client: Address,
+  request: number,
+  applied: AppliedRequest | null = null,
+): WhyNotCondition[] {
   const member = view.client(client);
   const pending = member?.pending.get(request);
   if (member === null) return [];
@@ -55,10 +61,21 @@ export function clientResponseConditions(view: ClusterView, client: Address, req
   const clientRequest = buildClientRequest(member, pending);
   if (pending.read !== undefined)
     return [waiting, ...readConditions(view, pending, pending.read, client, clientRequest)];
-  return [
-    waiting,
-    ...(trackedConditions(view, client, request) ?? commandConditions(view, client, pending, clientRequest)),
-  ];
+  const tracked = trackedConditions(view, client, request);
+  if (tracked !== null) return [waiting, ...tracked];
+  const lost = applied === null ? [] : [lostReplyCondition(view, applied)];
+  const attempt = getRequestAttempt(view, client, pending);
+  // Without another attempt, what a leader would do with the command is beside the point.
+  if (attempt.state === 'never' && applied !== null) return [waiting, ...lost, askedCondition(client, attempt)];
+  const next = commandConditions(view, client, pending, clientRequest);
+  const end = next.findIndex(({ claim }) => claim.key === 'asked' && claim.state === 'never');
+  return [waiting, ...lost, ...(end < 0 ? next : next.slice(0, end + 1))];
+}
+
+function lostReplyCondition(view: ClusterView, { step: _, ...applied }: AppliedRequest): WhyNotCondition {
+  const { server, client } = applied;
+  const parts = filterUnmetConditions([linkOpenCondition(view, server, client)]);
+  return createCondition({ key: 'replyKept', ...applied }, 'clientRetry', false, { parts });
 }
 
 function waitingCondition(
@@ -388,10 +405,12 @@ function quorumConfirmedCondition(
   leadership: LeaderWithConditions,
   leader: Leader,
 ): WhyNotCondition {
-  const others = votersOf(leader.configuration).filter((id) => id !== leader.id);
+  const others = votersOf(view.configurationOf(leader)).filter((id) => id !== leader.id);
   const parts = others.map((id) => followerRespondsCondition(view, leadership, leader, id));
   const open = others.map((id, position) => ({ id, effort: estimateEffortToSatisfy(parts[position]?.parts ?? []) }));
-  const chosen = chooseCheapestSufficientSet(open, (more) => isQuorum(leader.configuration, [leader.id, ...more]));
+  const chosen = chooseCheapestSufficientSet(open, (more) =>
+    isQuorum(view.configurationOf(leader), [leader.id, ...more]),
+  );
   const holds = chosen?.length === 0;
   return createCondition({ key: 'confirmed', server: leader.id, chosen }, 'readIndexRule', holds, {
     parts: holds ? [] : parts,

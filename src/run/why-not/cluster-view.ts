@@ -15,7 +15,7 @@ import {
 import { readClockAt } from '../../engine/simulation/clock.ts';
 import { type Address, CLIENT_ADDRESS_BASE, type NetworkLink } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { Configuration, ServerId } from '../../raft/configuration.ts';
 import { rememberStart } from '../../raft/extensions/contact.ts';
 import type { Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
@@ -52,6 +52,11 @@ export class ClusterView {
   server(id: ServerId): Server | null {
     const state = this.host(id)?.state;
     return state?.kind === 'server' ? state.raft : null;
+  }
+
+  /** Returns the configuration whose majority the server counts. A broken rule can make it differ from the latest one. */
+  configurationOf(server: Server): Configuration {
+    return this.behaviour.protocol.configurationOf(server);
   }
 
   client(address: Address): ClientMember | null {

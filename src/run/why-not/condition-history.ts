@@ -104,7 +104,7 @@ function evaluateClaim(view: ClusterView, claim: ConditionClaim): boolean | null
     case 'linked':
       return !view.isCut(claim.from, claim.to);
     case 'mayStand':
-      return server !== null && server.role !== 'leader' && isVoter(server.configuration, claim.server);
+      return server !== null && server.role !== 'leader' && isVoter(view.configurationOf(server), claim.server);
     case 'termNotOlder':
       return server !== null && server.currentTerm <= claim.askedTerm;
     case 'holdsEntry':
@@ -117,6 +117,8 @@ function evaluateClaim(view: ClusterView, claim: ConditionClaim): boolean | null
       return server !== null && server.durableIndex >= claim.index;
     case 'applied':
       return server !== null && server.lastApplied >= claim.index;
+    case 'replyKept':
+      return view.world.nowUs < claim.atUs;
     default:
       return null;
   }

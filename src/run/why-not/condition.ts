@@ -89,6 +89,8 @@ interface ConditionClaims {
   told: { server: ServerId; leader: ServerId; index: number; commitIndex: number };
   waiting: { client: Address; request: number; outcome: 'ok' | 'failed' | 'unknown' | null };
   hasSession: { client: Address };
+  /** The command has been committed and answered. It does not hold, because that reply is lost. */
+  replyKept: { client: Address; request: number; server: ServerId; index: number; atUs: number };
   /**
    * The request has reached the server. If it was lost, `state` says whether the client retries (`again`) or not
    * (`never`).

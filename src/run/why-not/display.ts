@@ -1,4 +1,5 @@
-import type { ServerId } from '../../raft/configuration.ts';
+import { countVotersAmong, majorityOf, type ServerId } from '../../raft/configuration.ts';
+import { isOutdatedLog } from './ballot.ts';
 import { type ConditionClaimKey, filterUnmetConditions, type WhyNotCondition } from './condition.ts';
 import type { WhyNotForecast } from './forecast.ts';
 
@@ -35,6 +36,37 @@ export function getVisibleSubconditions(condition: WhyNotCondition): readonly Wh
   // Hide "the message has not arrived" if something else is unmet, since that already explains it.
   const relevant = missing.filter((part) => !isMessageArrival(part));
   return relevant.length > 0 ? relevant : missing;
+}
+
+/** Returns the unmet conditions that decide the matter however long one waits, so that an answer can lead with them. */
+export function listDecisiveConditions(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
+  return filterUnmetConditions(conditions).flatMap((condition) => {
+    const { claim, parts } = condition;
+    if (claim.key === 'replyKept') return [condition, ...parts];
+    if (claim.key === 'mayStand' && claim.role !== 'leader') return [condition];
+    if (claim.key !== 'majority') return [];
+    const refusals = parts.filter((ballot) => ballot.parts.some(isOutdatedLog));
+    const refusing = refusals.flatMap((ballot) => (ballot.claim.key === 'ballot' ? [ballot.claim.voter] : []));
+    const isBlocked = (half: readonly ServerId[]): boolean =>
+      half.length - countVotersAmong(half, refusing) < majorityOf(half.length);
+    const isLost = isBlocked(claim.voters) || (claim.old !== null && isBlocked(claim.old));
+    return isLost ? (refusals[0]?.parts.filter(isOutdatedLog) ?? []) : [];
+  });
+}
+
+/**
+ * Returns the stopped servers and cut connections that stand in the way. Of a majority, only the servers that are
+ * closest to completing it count, so a fault that the others make up for is not blamed.
+ */
+export function listBlockingFaults(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
+  return filterUnmetConditions(conditions).flatMap((condition) => {
+    const { claim, parts } = condition;
+    if (claim.key === 'running' || claim.key === 'linked') return [condition];
+    const chosen = 'chosen' in claim ? claim.chosen : null;
+    const isNeeded = ({ claim: part }: WhyNotCondition): boolean =>
+      chosen === null || chosen.includes('voter' in part ? part.voter : 'server' in part ? (part.server ?? 0) : 0);
+    return listBlockingFaults(parts.filter(isNeeded));
+  });
 }
 
 /** Returns the key of the text shown above the repairs or instead of them, or null for none. */

@@ -34,8 +34,8 @@ export interface ElectionProspect {
 }
 
 /** Decides whether the server may start an election when its timer expires, and by which rule. */
-export function decideMayStartElection(server: Server): Decision {
-  const values = { isLeader: server.role === 'leader', isVoter: isVoter(server.configuration, server.id) };
+export function decideMayStartElection(view: ClusterView, server: Server): Decision {
+  const values = { isLeader: server.role === 'leader', isVoter: isVoter(view.configurationOf(server), server.id) };
   if (values.isLeader || values.isVoter) return decide('electionTimeoutRule', values);
   return decide('removedServerElectionRule', nonVoterElectionValues(server));
 }
@@ -54,7 +54,7 @@ export function evaluateNextElectionProspect(view: ClusterView, id: ServerId): E
 
 function startConditions(view: ClusterView, server: Server): WhyNotCondition[] {
   const { id, role } = server;
-  const decision = decideMayStartElection(server);
+  const decision = decideMayStartElection(view, server);
   const may = createCondition({ key: 'mayStand', server: id, role }, decision.rule, decision.outcome, { decision });
   return [serverRunningCondition(view, id), may];
 }

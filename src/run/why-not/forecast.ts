@@ -2,6 +2,7 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import { getActionPlan, listTakenActions } from '../../engine/simulation/plan.ts';
+import type { ServerId } from '../../raft/configuration.ts';
 import { filterUnmetConditions, type WhyNotCondition } from './condition.ts';
 import {
   type GoalOccurrence,
@@ -13,7 +14,7 @@ import {
 } from './future.ts';
 import { findInstabilityCauses, type InstabilityCause } from './instability-causes.ts';
 import { enumerateSingleAndPairedRepairs, listCandidateRepairs, type SuggestedRepair } from './repairs.ts';
-import { ClusterHealth, RunObservation } from './run-observation.ts';
+import { ClusterHealth, type ObservedLeaderTenure, RunObservation } from './run-observation.ts';
 import { getLeadershipStatus } from './stall.ts';
 import { answerWhyNotQuestion, type WhyNotQuestion } from './why-not.ts';
 
@@ -49,6 +50,10 @@ export interface PredictedOutcome extends GoalOccurrence {
   readonly comesAfterOthers?: boolean;
   /** When a newer term or a lost majority ends the leadership, if that happens soon. */
   readonly untilUs?: number;
+  /** Set if it ends because the leader has committed its own removal: its commitIndex then. */
+  readonly leftAtIndex?: number;
+  /** The next leader that a majority follows after that removal. */
+  readonly successor?: { readonly server: ServerId; readonly atUs: number };
 }
 
 /**
@@ -218,8 +223,20 @@ function* predictOutcome(
     ...(question.kind === 'lead' && { isHeard: asked.has(question.server) }),
     ...(observation.tenures.some((other) => (other.electedAtUs ?? atUs) < atUs) && { comesAfterOthers: true }),
     ...(end?.isByAction === false && { untilUs: end.atUs }),
+    ...describeDeparture(observation, observation.firstFollowedLeader),
   };
   return { waiting, later: observation.world };
+}
+
+function describeDeparture(
+  { tenures }: RunObservation,
+  { end }: ObservedLeaderTenure,
+): Pick<PredictedOutcome, 'leftAtIndex' | 'successor'> {
+  if (end === null || end.leftAtIndex === null) return {};
+  const next = tenures.find(({ electedAtUs, rounds }) => (electedAtUs ?? 0) >= end.atUs && rounds.length > 0);
+  const successor =
+    next === undefined ? {} : { successor: { server: next.server, atUs: next.electedAtUs ?? end.atUs } };
+  return { leftAtIndex: end.leftAtIndex, ...successor };
 }
 
 /**

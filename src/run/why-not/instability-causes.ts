@@ -13,7 +13,7 @@ import type { NetworkLink } from '../../engine/simulation/types.ts';
 import { isQuorum, type ServerId } from '../../raft/configuration.ts';
 import { ClusterView } from './cluster-view.ts';
 import { type TrialStartState, withReplannedActions } from './future.ts';
-import { ClusterHealth, RunObservation, type ServerPair } from './run-observation.ts';
+import { ClusterHealth, type EndlessTransfer, RunObservation, type ServerPair } from './run-observation.ts';
 import { findStallCause, type StallCause } from './stall.ts';
 
 /** Why a cluster has no lasting leader: a cause visible in one state, or one that only shows as the run continues. */
@@ -42,9 +42,17 @@ interface InstabilityCauses {
   slowDisks: { readonly servers: readonly ServerId[]; readonly slowestUs: number; readonly electionTimeoutUs: number };
   fastClocks: { readonly servers: readonly ServerId[] };
   evenTimeouts: { readonly lowUs: number; readonly highUs: number };
+  /** The leader is told again and again to hand over to a server that does not take over. */
+  endlessTransfer: EndlessTransfer & { readonly target: TransferTargetState };
+  /** Commands arrive every `everyUs`, and a leader needs the longer `workUs` for each. */
+  overload: { readonly everyUs: number; readonly workUs: number };
+  /** Cuts that would leave no majority even if all servers ran. */
+  alsoCut: { readonly pairs: readonly ServerPair[] };
   messagesHeld: object;
   unexplained: object;
 }
+
+type TransferTargetState = 'crashed' | 'frozen' | 'hanging' | 'cutOff' | 'running';
 
 /** A possible cause, and a function that removes it from a state. */
 interface Suspect {
@@ -68,7 +76,7 @@ export function* findInstabilityCauses(observation: RunObservation): Work<readon
   const silenced = hopeless.length === 0 ? [] : yield* blame(observation, [...hopeless, ...suspects]);
   if (silenced.length > 0) return silenced;
   const lasting = observation.makesProgress ? null : findStallCause(start.spec, withReliableLinks(observation, world));
-  if (lasting !== null) return [lasting];
+  if (lasting !== null) return lasting.key === 'tooFewRun' ? [lasting, ...findCutsBehind(observation)] : [lasting];
   // A cut that leaves some server a majority does not prevent elections, but it can make most of them fail.
   const withCuts = yield* blame(observation, [...suspects, ...suspectCutLinks(observation)]);
   if (withCuts.length > 0 || observation.makesProgress) return withCuts;
@@ -89,6 +97,17 @@ function* blame({ start, health }: RunObservation, suspects: readonly Suspect[])
     if (others.length > 0 && (yield* without(others)).health >= best) needed = others;
   }
   return needed.map(({ trouble }) => trouble);
+}
+
+/** Returns the cuts that would still keep the cluster from electing a leader if every server ran again. */
+function findCutsBehind(observation: RunObservation): InstabilityCause[] {
+  const { spec } = observation.start;
+  const reliable = withReliableLinks(observation, observation.world);
+  const hosts = reliable.hosts.map((host) => ({ ...host, up: true, paused: false, diskSpeed: null }));
+  const revived = { spec, world: { ...reliable, hosts } };
+  if (findStallCause(spec, revived.world)?.key !== 'split') return [];
+  const cut = getNetwork(revived).connections.filter(({ links }) => links.some((link) => link.cut));
+  return [{ key: 'alsoCut', pairs: cut.map(({ pair }) => pair) }];
 }
 
 /** Treats lossy and flapping links as reliable, so that only permanent causes remain. */
@@ -226,6 +245,35 @@ function suspectScriptedStops({ stops }: RunObservation): Suspect[] {
     : [{ trouble: { key: 'stops' }, without: (at) => withoutScriptedActions(at, ['crash', 'pause', 'wipe']) }];
 }
 
+function suspectEndlessTransfer({ endlessTransfer, world, start }: RunObservation): Suspect[] {
+  if (endlessTransfer === null) return [];
+  const { leader, to } = endlessTransfer;
+  const target = getTransferTargetState(new ClusterView(start.spec, world), endlessTransfer);
+  const isKept = ({ action }: ClusterPlacedAction): boolean =>
+    action.do !== 'tell' || isClientOrder(action.order) || action.order.type !== 'TransferLeadership';
+  return [
+    { trouble: { key: 'endlessTransfer', leader, to, target }, without: (at) => withReplannedActions(at, isKept) },
+  ];
+}
+
+function getTransferTargetState(view: ClusterView, { leader, to }: EndlessTransfer): TransferTargetState {
+  const host = view.host(to);
+  if (host?.up !== true) return 'crashed';
+  if (host.paused) return 'frozen';
+  if (host.diskSpeed === 'hangs') return 'hanging';
+  return view.isCut(leader, to) || view.isCut(to, leader) ? 'cutOff' : 'running';
+}
+
+function suspectOverload({ overload }: RunObservation): Suspect[] {
+  if (overload === null) return [];
+  // A server's backlog is the messages that it has not sent yet, and it would outlast the load.
+  const without = ({ spec: { work: _, ...spec }, world }: TrialStartState): TrialStartState => {
+    const queue = world.queue.filter((item) => item.kind !== 'envelope' || item.sentAtUs <= world.nowUs);
+    return { spec, world: { ...world, queue } };
+  };
+  return [{ trouble: { key: 'overload', ...overload }, without }];
+}
+
 function withSpec(change: Partial<TrialStartState['spec']>): Suspect['without'] {
   return ({ spec, world }) => ({ spec: { ...spec, ...change }, world });
 }
@@ -301,6 +349,8 @@ function suspectTimings({ start }: RunObservation): Suspect[] {
 /** In order of priority: if removing either of two suspects is enough, the earlier one is blamed. */
 const SUSPECT_FINDERS = [
   suspectBrokenRules,
+  suspectEndlessTransfer,
+  suspectOverload,
   suspectDisturbers,
   suspectFlappingLinks,
   suspectScriptedStops,

@@ -19,10 +19,12 @@ export interface LeaderWithConditions {
  * The condition that the voters not in a newer term form a majority. Any response from a newer term deposes the leader.
  */
 function undisputedCondition(view: ClusterView, leader: Leader): WhyNotCondition {
-  const newer = votersOf(leader.configuration).filter((id) => (view.server(id)?.currentTerm ?? 0) > leader.currentTerm);
-  const others = votersOf(leader.configuration).filter((id) => !newer.includes(id));
+  const newer = votersOf(view.configurationOf(leader)).filter(
+    (id) => (view.server(id)?.currentTerm ?? 0) > leader.currentTerm,
+  );
+  const others = votersOf(view.configurationOf(leader)).filter((id) => !newer.includes(id));
   const claim = { key: 'undisputed', server: leader.id, term: leader.currentTerm, newer } as const;
-  return createCondition(claim, 'newerTermRule', isQuorum(leader.configuration, others));
+  return createCondition(claim, 'newerTermRule', isQuorum(view.configurationOf(leader), others));
 }
 
 /** With CheckQuorum, the condition that the leader would not step down at its next heartbeat. */

@@ -28,6 +28,7 @@ export function listCandidateRepairs(
     ...connectionRepairs(world),
     ...lossRepairs(world),
     ...causes.flatMap(disturberRepairs),
+    ...causes.flatMap(blockingLeaderRepairs),
     ...switchRepairs(spec, world),
     ...(isEntryOrClientQuestion(question) ? leaderRepairs(spec, world) : []),
   ].map((actions) => ({ size: 1, actions }));
@@ -81,6 +82,11 @@ function disturberRepairs(cause: InstabilityCause): Actions[] {
   const { server } = cause;
   const preVote: Actions = [{ do: 'setSwitches', server, switches: { preVote: true } }];
   return cause.key === 'removed' ? [[{ do: 'crash', server }], preVote] : [preVote];
+}
+
+/** Without the heartbeats of a leader that cannot work, the others elect a new one. */
+function blockingLeaderRepairs(cause: InstabilityCause): Actions[] {
+  return cause.key === 'leaderHangs' || cause.key === 'heldBack' ? [[{ do: 'crash', server: cause.leader }]] : [];
 }
 
 /** With CheckQuorum, a leader without a responding majority steps down, so that another can be elected. */

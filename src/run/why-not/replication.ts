@@ -140,7 +140,7 @@ function storedOnMajorityCondition(
   index: number,
 ): WhyNotCondition {
   const { storedBy: counts } = view.behaviour.protocol;
-  const voters = votersOf(leader.configuration);
+  const voters = votersOf(view.configurationOf(leader));
   const isEnough = (of: Leader): boolean => isStoredByMajority(commitValues(of, index, counts));
   const withMore = (more: readonly ServerId[]): Leader => ({
     ...leader,
@@ -162,8 +162,8 @@ function storedOnMajorityCondition(
     server: leader.id,
     index,
     holders: voters.filter((id) => counts(leader, id) >= index),
-    voters: leader.configuration.voters,
-    old: leader.configuration.old,
+    voters: view.configurationOf(leader).voters,
+    old: view.configurationOf(leader).old,
     chosen: holds ? [] : chooseCheapestSufficientSet(open, (more) => isEnough(withMore(more))),
   } as const;
   return createCondition(claim, 'commitRule', holds, { decision, parts });

@@ -1,9 +1,16 @@
 import type { Work } from '../../base/work.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterEnvelope, ClusterHost, ClusterRun, World } from '../../engine/cluster/types.ts';
+import {
+  type ClusterAction,
+  type ClusterEnvelope,
+  type ClusterHost,
+  type ClusterRun,
+  isClientOrder,
+  type World,
+} from '../../engine/cluster/types.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
-import { type Configuration, isQuorum, membersOf, type ServerId } from '../../raft/configuration.ts';
-import type { Leader } from '../../raft/server.ts';
+import { type Configuration, isQuorum, isVoter, membersOf, type ServerId } from '../../raft/configuration.ts';
+import type { Leader, Server } from '../../raft/server.ts';
 import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE, type TrialStartState } from './future.ts';
 
 /** A run is observed for this many election timeouts to decide whether it has a working leader. */
@@ -27,11 +34,25 @@ export interface ObservedLeaderTenure {
    */
   readonly rounds: number[];
   /** How the tenure ended, or null while it lasts. */
-  end: { readonly atUs: number; readonly isByAction: boolean; readonly disturber: Disturber | null } | null;
+  end: TenureEnd | null;
   configuration: Configuration;
   /** The servers that received a request sent during the observation. Responses to older requests prove nothing. */
   readonly asked: Set<ServerId>;
   readonly lastAnswerUs: Map<ServerId, number>;
+}
+
+interface TenureEnd {
+  readonly atUs: number;
+  readonly isByAction: boolean;
+  readonly disturber: Disturber | null;
+  /** The leader's commitIndex, if it stepped down because it had committed its own removal. */
+  readonly leftAtIndex: number | null;
+}
+
+/** A leadership transfer that is under way at most of the times when a command could be committed. */
+export interface EndlessTransfer {
+  readonly leader: ServerId;
+  readonly to: ServerId;
 }
 
 /** A server that could not hear a leader and therefore started the term that deposed it. */
@@ -67,6 +88,10 @@ export class RunObservation {
   firstActionUs = Infinity;
   /** How often the scenario crashed, paused or wiped a server. */
   stops = 0;
+  /** When the scenario's clients sent commands. */
+  private readonly commandTimesUs: number[] = [];
+  /** The rounds that a leader completed during a transfer, when it takes no commands. */
+  private readonly transferRounds: (EndlessTransfer & { readonly atUs: number })[] = [];
   private readonly run: ClusterRun;
   private readonly leading = new Map<ServerId, ObservedLeaderTenure>();
   /** For each term, the server that started it. */
@@ -111,10 +136,28 @@ export class RunObservation {
    * Whether commands could be committed repeatedly in the second half of the observation, possibly by changing leaders.
    */
   get makesProgress(): boolean {
-    return (
-      this.tenures.flatMap(({ rounds }) => rounds.filter((atUs) => atUs > this.middleUs)).length >=
-      MIN_QUORUM_ROUNDS / 2
-    );
+    return this.countLateRounds() >= MIN_QUORUM_ROUNDS / 2 && this.endlessTransfer === null;
+  }
+
+  get endlessTransfer(): EndlessTransfer | null {
+    const late = this.transferRounds.filter(({ atUs }) => atUs > this.middleUs);
+    return 2 * late.length > this.countLateRounds() ? (late.at(-1) ?? null) : null;
+  }
+
+  /** The mean time between commands and a leader's work for each, if the work is more and the load lasts. Else null. */
+  get overload(): { readonly everyUs: number; readonly workUs: number } | null {
+    const { spec, world } = this.start;
+    const times = this.commandTimesUs;
+    const [firstUs = 0, lastUs = 0] = [times[0], times.at(-1)];
+    if (spec.work === undefined || times.length < MIN_QUORUM_ROUNDS || lastUs <= this.middleUs) return null;
+    const followers = world.hosts.filter(({ state }) => state.kind === 'server').length - 1;
+    const workUs = spec.work.commandUs + followers * spec.work.entryUs;
+    const everyUs = Math.round((lastUs - firstUs) / (times.length - 1));
+    return workUs > everyUs && everyUs > 0 ? { everyUs, workUs } : null;
+  }
+
+  private countLateRounds(): number {
+    return this.tenures.flatMap(({ rounds }) => rounds.filter((atUs) => atUs > this.middleUs)).length;
   }
 
   /** Whether one leader lasts for the second half of the observation, with a majority that needs no flapping link. */
@@ -131,8 +174,9 @@ export class RunObservation {
 
   /** The overall rating, which lets two runs be compared. */
   get health(): ClusterHealth {
-    if (!this.isSettled) return this.makesProgress ? ClusterHealth.works : ClusterHealth.standsStill;
-    const deposed = this.tenures.filter(({ end }) => end?.isByAction === false);
+    if (!this.isSettled || this.endlessTransfer !== null || this.overload !== null)
+      return this.makesProgress ? ClusterHealth.works : ClusterHealth.standsStill;
+    const deposed = this.tenures.filter(({ end }) => end?.isByAction === false && end.leftAtIndex === null);
     return deposed.length > 1 ? ClusterHealth.settles : ClusterHealth.calm;
   }
 
@@ -154,8 +198,9 @@ export class RunObservation {
       if (isEnough() || !run.advance(untilUs)) return true;
       const { action, after, kind, envelope } = run.record;
       if (action !== null) this.onAction(action);
-      if (after !== null) this.onHostChanged(after, run.nowUs);
+      // The response counts before the change that it causes: a leader may commit its own removal and step down at once.
       if (kind === StepKind.delivery && envelope !== null && after?.paused === false) this.onMessageDelivered(envelope);
+      if (after !== null) this.onHostChanged(after, run.nowUs);
       const tenure = after === null || after.paused ? undefined : this.leading.get(after.address);
       if (tenure !== undefined) this.countAnswer(tenure, tenure.server);
     }
@@ -166,6 +211,7 @@ export class RunObservation {
     const { run, links: before } = this;
     this.firstActionUs = Math.min(this.firstActionUs, run.nowUs);
     if (STOPPING_ACTIONS.includes(action.do)) this.stops++;
+    if (action.do === 'tell' && isClientOrder(action.order)) this.commandTimesUs.push(run.nowUs);
     this.links = run.links;
     if (run.links === before || run.links.length !== before.length) return;
     const differs = (index: number): boolean => before[index]?.cut !== run.links[index]?.cut;
@@ -191,7 +237,7 @@ export class RunObservation {
       tenure.configuration = raft.configuration;
       return;
     }
-    if (tenure !== undefined) this.endTenure(tenure, currentTerm);
+    if (tenure !== undefined) this.endTenure(tenure, raft);
     if (leads) this.beginTenure(raft, atUs);
   }
 
@@ -209,14 +255,18 @@ export class RunObservation {
     this.leading.set(server, tenure);
   }
 
-  private endTenure(tenure: ObservedLeaderTenure, newTerm: number): void {
+  private endTenure(tenure: ObservedLeaderTenure, after: Server): void {
     const { run } = this;
+    const { currentTerm: newTerm, commitIndex } = after;
     const { server: leader, term, configuration } = tenure;
     const server = newTerm > term ? this.termStarters.get(newTerm) : undefined;
     const isRemoved = server !== undefined && !membersOf(configuration).includes(server);
     const isDeaf = server !== undefined && (isRemoved || run.links[run.linkIndex(leader, server)]?.cut === true);
     const disturber = isDeaf ? { server, leader, isRemoved } : null;
-    tenure.end = { atUs: run.nowUs, isByAction: run.record.action !== null, disturber };
+    const hasLeft =
+      newTerm === term && commitIndex >= after.configurationIndex && !isVoter(after.configuration, leader);
+    const leftAtIndex = hasLeft ? commitIndex : null;
+    tenure.end = { atUs: run.nowUs, isByAction: run.record.action !== null, disturber, leftAtIndex };
     this.leading.delete(leader);
   }
 
@@ -243,7 +293,11 @@ export class RunObservation {
     const sinceUs = rounds.at(-1) ?? -1;
     const answered: ServerId[] = [];
     for (const [id, atUs] of lastAnswerUs) if (atUs > sinceUs) answered.push(id);
-    if (isQuorum(configuration, answered)) rounds.push(run.nowUs);
+    if (!isQuorum(configuration, answered)) return;
+    rounds.push(run.nowUs);
+    const { state } = run.host(server);
+    const transfer = state.kind === 'server' && state.raft.role === 'leader' ? state.raft.transfer : null;
+    if (transfer !== null) this.transferRounds.push({ atUs: run.nowUs, leader: server, to: transfer.to });
   }
 }
 

@@ -2,7 +2,14 @@ import type { TaggedUnion } from '../../base/variants.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { countVotersAmong, isQuorum, majorityOf, type ServerId, votersOf } from '../../raft/configuration.ts';
+import {
+  type Configuration,
+  countVotersAmong,
+  isQuorum,
+  majorityOf,
+  type ServerId,
+  votersOf,
+} from '../../raft/configuration.ts';
 import { logIsUpToDate } from '../../raft/rules/basic.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../timeline/timeline.ts';
@@ -71,10 +78,9 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
   const listResponders = (server: ServerId) => view.serverIds.filter((id) => works(id) && connects(view, server, id));
   const servers = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'server' ? [state.raft] : []));
   const leading = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
-  const classifyLeader = (
-    { id, configuration, currentTerm }: Server,
-    answers: readonly ServerId[],
-  ): LeaderStatus['state'] => {
+  const classifyLeader = (leader: Server, answers: readonly ServerId[]): LeaderStatus['state'] => {
+    const { id, currentTerm } = leader;
+    const configuration = view.configurationOf(leader);
     if (!works(id)) return view.isRunning(id) ? 'hanging' : 'frozen';
     if (!isQuorum(configuration, [id, ...answers])) return answers.length === 0 ? 'alone' : 'minority';
     const willing = answers.filter((other) => (view.server(other)?.currentTerm ?? 0) <= currentTerm);
@@ -90,7 +96,7 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
   // A stall cause disregards servers that cannot win anyway, and the headline has no space for that caveat. So drop a
   // cause that disagrees with which servers actually reach a majority.
   const central = servers.filter(
-    ({ id, configuration }) => works(id) && isQuorum(configuration, [id, ...listResponders(id)]),
+    (one) => works(one.id) && isQuorum(view.configurationOf(one), [one.id, ...listResponders(one.id)]),
   );
   const claimed =
     cause?.key === 'outdated' ? cause.able : cause?.key === 'tooFewRun' || cause?.key === 'split' ? [] : null;
@@ -136,24 +142,39 @@ function findLeaderlessSince({ laneChanges }: Timeline, step: number): WaitingSi
 export type StallCause = TaggedUnion<'key', StallCauses>;
 
 interface StallCauses {
-  /** A majority of voters has crashed, is paused, or has a hanging disk. */
-  tooFewRun: AvailableVoters & { readonly [state in VoterUnavailableReason]: readonly ServerId[] };
+  /** A majority of voters has crashed, is paused, or has a hanging disk. `half` is set in a joint configuration. */
+  tooFewRun: AvailableVoters & { readonly half: 'old' | 'new' | null };
   /** No server exchanges messages with a majority. `reach` lists each server's connections. */
-  split: AvailableVoters & { readonly reach: readonly ServerReach[] };
+  split: AvailableVoters & JointHalves & { readonly reach: readonly ServerReach[] };
   /** Some servers reach a majority, but too many in it have a newer log. */
   outdated: { readonly able: readonly ServerId[]; readonly newer: readonly ServerId[] };
   /** A leader without a majority keeps others from starting an election or from voting. */
-  heldBack: { readonly leader: ServerId; readonly hears: readonly ServerId[]; readonly answers: readonly ServerId[] };
+  heldBack: JointHalves & {
+    readonly leader: ServerId;
+    readonly hears: readonly ServerId[];
+    readonly answers: readonly ServerId[];
+  };
   /** The election timers of all possible winners are stopped. */
   timersStopped: { readonly servers: readonly ServerId[] };
   /** The leader cannot write to disk, but its heartbeats keep the others from electing a new one. */
   leaderHangs: { readonly leader: ServerId };
 }
 
+interface JointHalves {
+  /** Set in a joint configuration, where a majority of all servers is not enough. */
+  readonly joint?: { readonly old: readonly ServerId[]; readonly voters: readonly ServerId[] };
+}
+
+function getJointHalves({ old, voters }: Configuration): JointHalves {
+  return old === null ? {} : { joint: { old, voters } };
+}
+
 /** Why a server cannot vote. */
 export type VoterUnavailableReason = 'neverStarted' | 'crashed' | 'frozen' | 'hanging' | 'emptied';
 
-interface AvailableVoters {
+export type UnavailableVoters = { readonly [state in VoterUnavailableReason]: readonly ServerId[] };
+
+interface AvailableVoters extends UnavailableVoters {
   readonly running: readonly ServerId[];
   readonly voters: readonly ServerId[];
 }
@@ -173,9 +194,10 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   const view = new ClusterView(spec, world);
   const running = view.serverIds.filter((id) => view.isRunning(id));
   const able = running.filter((id) => getUnavailableReason(view, id) === null);
-  const contenders = able.flatMap((id) => view.server(id) ?? []).filter((one) => mayLead(one));
+  const contenders = able.flatMap((id) => view.server(id) ?? []).filter((one) => mayLead(view, one));
   const listReachable = ({ id: server }: Server) => able.filter((id) => connects(view, server, id));
-  const hasQuorumWith = (server: Server, by: readonly ServerId[]) => isQuorum(server.configuration, [server.id, ...by]);
+  const hasQuorumWith = (server: Server, by: readonly ServerId[]) =>
+    isQuorum(view.configurationOf(server), [server.id, ...by]);
   const refusing = (server: Server) => listReachable(server).filter((id) => !isAtLeastAsNew(view, server.id, id));
   const willing = (server: Server) => listReachable(server).filter((id) => isAtLeastAsNew(view, server.id, id));
   const central = contenders.filter((server) => hasQuorumWith(server, listReachable(server)));
@@ -184,10 +206,14 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
     const areStopped = winners.every((id) => view.electionDueUs(id) === null && view.server(id)?.role !== 'leader');
     return findBlockingLeader(view, able) ?? (areStopped ? { key: 'timersStopped', servers: winners } : null);
   }
-  const { configuration } = findMostUpToDate(running.length === 0 ? view.serverIds : running, view);
+  const configuration = view.configurationOf(findMostUpToDate(running.length === 0 ? view.serverIds : running, view));
   const halves = [configuration.voters, configuration.old ?? configuration.voters];
   const short = halves.find((half) => countVotersAmong(half, able) < majorityOf(half.length));
-  if (short !== undefined) return createTooFewRunningCause(view, short);
+  if (short !== undefined) {
+    const half = configuration.old === null ? null : short === configuration.voters ? 'new' : 'old';
+    const running = short.filter((id) => able.includes(id));
+    return { key: 'tooFewRun', half, running, voters: short, ...listUnavailable(view, short) };
+  }
   if (central.length > 0) {
     const newer = [...new Set(central.flatMap(refusing))].sort((a, b) => a - b);
     return { key: 'outdated', able: central.map(({ id }) => id), newer };
@@ -199,11 +225,20 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
     others: able.filter((id) => connects(view, server, id)),
     unheard: able.filter((id) => id !== server && reaches(view, server, id) && !reaches(view, id, server)),
   }));
-  return findBlockingLeader(view, able) ?? { key: 'split', running: among, voters, reach };
+  return (
+    findBlockingLeader(view, able) ?? {
+      key: 'split',
+      running: among,
+      voters,
+      reach,
+      ...listUnavailable(view, voters),
+      ...getJointHalves(configuration),
+    }
+  );
 }
 
-function mayLead(server: Server): boolean {
-  return server.role === 'leader' || decideMayStartElection(server).outcome;
+function mayLead(view: ClusterView, server: Server): boolean {
+  return server.role === 'leader' || decideMayStartElection(view, server).outcome;
 }
 
 /** Returns why a server cannot vote, or null if it can. */
@@ -215,13 +250,9 @@ function getUnavailableReason(view: ClusterView, id: ServerId): VoterUnavailable
   return view.server(id)?.mayVote === 'onceCaughtUp' ? 'emptied' : null;
 }
 
-function createTooFewRunningCause(view: ClusterView, voters: readonly ServerId[]): StallCause {
-  const those = (state: VoterUnavailableReason | null) =>
-    voters.filter((id) => getUnavailableReason(view, id) === state);
+function listUnavailable(view: ClusterView, voters: readonly ServerId[]): UnavailableVoters {
+  const those = (state: VoterUnavailableReason) => voters.filter((id) => getUnavailableReason(view, id) === state);
   return {
-    key: 'tooFewRun',
-    running: those(null),
-    voters,
     neverStarted: those('neverStarted'),
     crashed: those('crashed'),
     frozen: those('frozen'),
@@ -270,8 +301,8 @@ function findBlockingLeader(view: ClusterView, able: readonly ServerId[]): Stall
     const hears = able.filter((id) => id !== leader && reaches(view, leader, id));
     const answers = hears.filter((id) => reaches(view, id, leader));
     if (hears.length > 0 && getUnavailableReason(view, leader) === 'hanging') return { key: 'leaderHangs', leader };
-    if (hears.length > 0 && !isQuorum(server.configuration, [leader, ...answers])) {
-      return { key: 'heldBack', leader, hears, answers };
+    if (hears.length > 0 && !isQuorum(view.configurationOf(server), [leader, ...answers])) {
+      return { key: 'heldBack', leader, hears, answers, ...getJointHalves(view.configurationOf(server)) };
     }
   }
   return null;

@@ -3,6 +3,8 @@ import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+import { type AppliedRequest, findAppliedRequest } from './applied-request.ts';
 import { buildVoteCondition } from './ballot.ts';
 import { clientResponseConditions } from './client-answer.ts';
 import { ClusterView, dryRunRaftStep } from './cluster-view.ts';
@@ -64,12 +66,24 @@ export interface WhyNotAnswer {
 
 /**
  * Answers a question about one moment of a run. `ConditionLastChangeFinder` finds since when each condition has been
- * unchanged.
+ * unchanged. For a question about a client's request, `applied` says whether a leader has already answered it.
  */
-export function answerWhyNotQuestion(spec: ClusterSpec, world: World, question: WhyNotQuestion): WhyNotAnswer {
+export function answerWhyNotQuestion(
+  spec: ClusterSpec,
+  world: World,
+  question: WhyNotQuestion,
+  applied: AppliedRequest | null = null,
+): WhyNotAnswer {
   const view = new ClusterView(spec, world);
   const happened = hasHappened(view, question);
-  return { question, happened, conditions: happened ? [] : buildConditions(view, question) };
+  return { question, happened, conditions: happened ? [] : buildConditions(view, question, applied) };
+}
+
+/** Answers a question at a step of a timeline, whose history it reads where the state does not tell enough. */
+export function answerWhyNotAt(timeline: Timeline, step: number, question: WhyNotQuestion): WhyNotAnswer {
+  const world = timeline.worldAt(step);
+  const applied = question.kind === 'answer' ? findAppliedRequest(timeline, world, question) : null;
+  return answerWhyNotQuestion(timeline.spec, world, question, applied);
 }
 
 function hasHappened(view: ClusterView, question: WhyNotQuestion): boolean {
@@ -107,7 +121,11 @@ function hasVoted(view: ClusterView, voter: ServerId, candidate: ServerId): bool
   return its !== null && theirs !== null && its.votedFor === candidate && its.currentTerm === theirs.currentTerm;
 }
 
-function buildConditions(view: ClusterView, question: WhyNotQuestion): readonly WhyNotCondition[] {
+function buildConditions(
+  view: ClusterView,
+  question: WhyNotQuestion,
+  applied: AppliedRequest | null,
+): readonly WhyNotCondition[] {
   switch (question.kind) {
     case 'commit':
       return entryCommitConditions(view, question.index, question.term);
@@ -126,7 +144,7 @@ function buildConditions(view: ClusterView, question: WhyNotQuestion): readonly 
     case 'apply':
       return entryApplyConditions(view, question.server, question.index, question.term);
     case 'answer':
-      return clientResponseConditions(view, question.client, question.request);
+      return clientResponseConditions(view, question.client, question.request, applied);
     default:
       return assertNever(question);
   }

@@ -2,10 +2,16 @@ import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { majorityOf, type ServerId } from '../../raft/configuration.ts';
 import { type CommitPoint, isCoveredByCommitPoint } from '../../run/timeline/commitments.ts';
 import { filterUnmetConditions, type WhyNotCondition } from '../../run/why-not/condition.ts';
+import { listBlockingFaults, listDecisiveConditions } from '../../run/why-not/display.ts';
 import type { PredictedOutcome, WhyNotForecast } from '../../run/why-not/forecast.ts';
 import type { InstabilityCause } from '../../run/why-not/instability-causes.ts';
 import type { ServerPair } from '../../run/why-not/run-observation.ts';
-import type { LeadershipStatus, StallCause, VoterUnavailableReason } from '../../run/why-not/stall.ts';
+import type {
+  LeadershipStatus,
+  StallCause,
+  UnavailableVoters,
+  VoterUnavailableReason,
+} from '../../run/why-not/stall.ts';
 import type { WhyNotAnswer } from '../../run/why-not/why-not.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import { describeUserAction } from './actions.ts';
@@ -65,7 +71,22 @@ function buildOpeningSentences(finding: WhyNotFinding, context: FormatContext): 
   return [
     describeWhyNotSubject(question, false, context),
     ...(mentionsStoppedServer ? [describeConditionClaim(stopped.claim, false, context)] : []),
+    ...describeMainReasons(finding, context),
   ];
+}
+
+/** Describes what decides the matter, which would otherwise be buried in the list of conditions. */
+function describeMainReasons({ question, conditions, outlook }: WhyNotFinding, context: FormatContext): string[] {
+  const { waiting, causes } = outlook;
+  if (question.kind === 'anyLeader' || waiting === null) return [];
+  const failsUnexplained = (waiting.outcome ?? 'ok') !== 'ok' && causes.length === 0;
+  const reasons = [...listDecisiveConditions(conditions), ...(failsUnexplained ? listBlockingFaults(conditions) : [])];
+  const { cannotWin } = context.texts.whyNotTexts;
+  const sentences = reasons.flatMap(({ claim }) => [
+    ...(claim.key === 'upToDate' ? [fillTemplate(cannotWin, { server: context.name(claim.candidate) })] : []),
+    describeConditionClaim(claim, false, context),
+  ]);
+  return [...new Set(sentences)];
 }
 
 function isUnknownCommit({ question, committed }: WhyNotFinding): boolean {
@@ -87,12 +108,18 @@ function leaderTexts(
   ];
 }
 
-function endText({ server, untilUs }: PredictedOutcome, { name, texts }: FormatContext): string {
+function endText(
+  { server, untilUs, leftAtIndex, successor }: PredictedOutcome,
+  { name, texts }: FormatContext,
+): string {
   if (untilUs === undefined) return '';
-  return fillTemplate(texts.whyNotTexts.futures.leadsUntil, {
-    server: name(server ?? 0),
-    time: formatDurationMs(untilUs),
-  });
+  const { futures } = texts.whyNotTexts;
+  const values = { server: name(server ?? 0), time: formatDurationMs(untilUs) };
+  if (leftAtIndex === undefined) return fillTemplate(futures.leadsUntil, values);
+  const leaves = fillTemplate(futures.leaves, { ...values, index: leftAtIndex });
+  if (successor === undefined) return leaves;
+  const next = { server: name(successor.server), time: formatDurationMs(successor.atUs) };
+  return leaves + texts.betweenSentences + fillTemplate(futures.successor, next);
 }
 
 /** Describes what will happen without intervention, and when. */
@@ -152,18 +179,24 @@ export function describeLeadership({ leaders, candidates, cause }: LeadershipSta
 }
 
 function causeText(cause: InstabilityCause, context: FormatContext): string {
+  const { whyNotTexts, betweenSentences } = context.texts;
+  const text = describeCause(cause, context);
+  if (!('joint' in cause)) return text;
+  const halves = { old: formatHostList(cause.joint.old, context), voters: formatHostList(cause.joint.voters, context) };
+  return fillTemplate(whyNotTexts.causes.joint, halves) + betweenSentences + text;
+}
+
+function describeCause(cause: InstabilityCause, context: FormatContext): string {
   const { causes } = context.texts.whyNotTexts;
   const names = (ids: readonly ServerId[]): string => formatHostList(ids, context);
   switch (cause.key) {
     case 'tooFewRun': {
-      const { length } = cause.voters;
-      const states = STOPPED.filter((state) => cause[state].length > 0);
-      return [
-        fillTemplate(causes.tooFewRun, { needed: majorityOf(length), all: length }),
-        ...states.map((state) =>
-          fillTemplate(causes[state], { names: names(cause[state]), count: cause[state].length }),
-        ),
-      ].join(context.texts.betweenSentences);
+      const { half, voters } = cause;
+      const values = { needed: majorityOf(voters.length), all: voters.length, voters: names(voters) };
+      const template = half === null ? causes.tooFewRun : half === 'new' ? causes.tooFewNew : causes.tooFewOld;
+      return [fillTemplateUnchecked(template, values), ...describeUnavailable(cause, context)].join(
+        context.texts.betweenSentences,
+      );
     }
     case 'split': {
       const sentences = cause.reach.flatMap(({ server: id, others, unheard }) => {
@@ -173,7 +206,7 @@ function causeText(cause: InstabilityCause, context: FormatContext): string {
         if (others.length > 0) return [fillTemplate(causes.reaches, values), ...oneWay];
         return oneWay.length > 0 ? oneWay : [fillTemplate(causes.reachesNobody, values)];
       });
-      return [causes.split, ...sentences].join(context.texts.betweenSentences);
+      return [causes.split, ...describeUnavailable(cause, context), ...sentences].join(context.texts.betweenSentences);
     }
     case 'outdated': {
       const { able, newer } = cause;
@@ -198,6 +231,15 @@ function causeText(cause: InstabilityCause, context: FormatContext): string {
     default:
       return describeDynamicCause(cause, context);
   }
+}
+
+function describeUnavailable(voters: UnavailableVoters, context: FormatContext): string[] {
+  return STOPPED.filter((state) => voters[state].length > 0).map((state) =>
+    fillTemplate(context.texts.whyNotTexts.causes[state], {
+      names: formatHostList(voters[state], context),
+      count: voters[state].length,
+    }),
+  );
 }
 
 const PPM_PER_PERCENT = 10_000;
@@ -231,8 +273,19 @@ function describeDynamicCause(
         ? sentence + texts.betweenSentences + fillTemplate(causes.whileWhole, { count: cause.pairs.length })
         : sentence;
     }
+    case 'endlessTransfer': {
+      const values = { leader: name(cause.leader), to: name(cause.to) };
+      const reason = cause.target === 'running' ? [] : [fillTemplate(causes.transferTarget[cause.target], values)];
+      return [fillTemplate(causes.endlessTransfer, values), ...reason].join(texts.betweenSentences);
+    }
+    case 'overload':
+      return fillTemplateUnchecked(causes.overload, {
+        ...toTemplateValues(cause, name),
+        times: Math.round((10 * cause.workUs) / cause.everyUs) / 10,
+      });
     case 'cuts':
-      return fillTemplate(causes.cuts, {
+    case 'alsoCut':
+      return fillTemplate(causes[cause.key], {
         connections: connectionsText(cause.pairs, context),
         count: cause.pairs.length,
       });

@@ -51,6 +51,7 @@ function getKeyWhenMet(claim: ConditionClaim): Sentence {
   switch (claim.key) {
     case 'majority':
     case 'asked':
+    case 'replyKept':
       return getKeyWhenUnmet(claim);
     case 'voteFree':
       return claim.votedFor === claim.candidate ? 'voteRepeated' : 'voteFree';
@@ -110,6 +111,7 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
 
   waiting: ({ outcome }) => (outcome === 'failed' ? 'requestFailed' : 'outcomeUnknown'),
   hasSession: 'hasSession',
+  replyKept: 'replyLost',
   asked: ({ state }) => state,
   knowsLeader: ({ known, leader }) => (known === null || known === leader ? 'leaderUnknown' : 'otherLeaderKnown'),
   takesCommands: ({ transferTo }) => (transferTo === null ? 'takesCommands' : 'handsOver'),

@@ -149,6 +149,8 @@ const conditions = {
   underWay: 'The request of {client} is on its way to {server}.',
   again: 'The request of {client} got no answer. It asks {server} next, when its waiting time is over.',
   never: 'The request of {client} got no answer, and {client} does not ask again.',
+  replyLost:
+    'The command of {client} is index {index}. {server} committed it at {atUs} and replied, but the reply was lost.',
   knowsLeader: '{server} knows that {leader} leads.',
   leaderUnknown: '{server} has not heard yet that {leader} leads.',
   otherLeaderKnown: '{server} still takes {known} for the leader.',
@@ -176,6 +178,9 @@ const futures = {
   followedLater: '{given}, a majority answers {server} at {time}.',
   othersBefore: 'Leaders are elected before that, too, but no majority follows them.',
   leadsUntil: '{server} stops leading at {time}.',
+  leaves:
+    '{server} commits up to index {index} at {time} and steps down, because it has removed itself from the cluster.',
+  successor: '{server} becomes the leader at {time}.',
   leader: '{given}, {server} becomes the leader at {time}.',
   commit: '{given}, the entry is committed at {time}.',
   commitKnown: '{given}, {server} finds it out at {time}.',
@@ -189,6 +194,11 @@ const futures = {
 /** Reasons why no server can become leader, however long the run continues. */
 const causes = {
   tooFewRun: 'There is no majority: {needed} of {all} servers are needed.',
+  joint: 'The configuration is joint, so it takes a majority of {old}, and also one of {voters}.',
+  tooFewNew:
+    'The configuration is joint, and its new half has no majority: {needed} of its {all} servers ({voters}) are needed.',
+  tooFewOld:
+    'The configuration is joint, and its old half has no majority: {needed} of its {all} servers ({voters}) are needed.',
   crashed: '{names} {count:has|have} crashed.',
   frozen: '{names} {count:is|are} frozen.',
   neverStarted: '{names} {count:was|were} never started.',
@@ -237,6 +247,16 @@ const causes = {
   fastClocks: 'The {count:clock|clocks} of {names} {count:runs|run} fast, so elections begin too early.',
   evenTimeouts:
     'The election timeouts are too much alike ({range}), so servers start elections together and split the votes.',
+  endlessTransfer: '{leader} refuses commands, because it is told again and again to hand over to {to}.',
+  transferTarget: {
+    crashed: '{to} has crashed, so it never takes over.',
+    frozen: '{to} is frozen, so it never takes over.',
+    hanging: 'The disk of {to} hangs, so it never takes over.',
+    cutOff: 'The connection between {leader} and {to} is cut, so {to} never takes over.',
+  },
+  overload:
+    'Commands arrive {times} times as fast as a leader can answer them: one every {everyUs}, and each takes {workUs}. Replies and heartbeats wait in a growing backlog.',
+  alsoCut: 'With all servers running there would be no majority either, because {connections} {count:is|are} cut.',
   messagesHeld: 'Every message is held until somebody delivers it.',
   unexplained: 'No leader works for long, and no single fault of a server or of the network explains why.',
 } as const;
@@ -257,6 +277,7 @@ const repairs = {
 } as const;
 
 export const whyNotTexts = {
+  cannotWin: '{server} cannot win with its log, which is behind that of too many voters.',
   leadsAlone: '{server} still has the role of leader, but it can commit nothing.',
   leadsBriefly: '{server} has the role of leader at the moment, but does not stay the leader.',
   leadsAloneNow: '{server} still has the role of leader, but no majority answers it at the moment.',
@@ -307,7 +328,7 @@ export const whyNot = {
   outlook: {
     goThere: (ms: string) => `Go on to ${ms} ms, when that happens`,
     repairs: 'Waiting does not help. Each of these alone does:',
-    steadying: 'Each of these alone brings a leader that keeps its majority:',
+    steadying: 'Each of these alone brings a leader that keeps working:',
     playing: 'Checking what happens if you just wait…',
     searching: 'Waiting does not help. Looking for what would…',
     noRepair: 'Waiting does not help, and no single repair does, nor any two together.',

@@ -33,7 +33,7 @@ export const pins: Messages['pins'] = {
     setSwitches: '设置',
     tell: '指示',
   },
-  at: (action, ms) => `在 ${ms} ms 时${action}`,
+  at: (action, ms) => `${action}，在 ${ms} ms 时`,
   several: (count) => `${count} 个操作`,
   help: '拖动图钉或用方向键移动它。按 Delete 删除，按 Enter 跳到该时刻。',
   onRelease: '这次运行很长，松开后才会重新运行。',

@@ -152,6 +152,7 @@ const conditions = {
   underWay: '{client} 的请求正在去往 {server} 的途中。',
   again: '{client} 的请求没有得到应答。等待时间一过，它接着向 {server} 请求。',
   never: '{client} 的请求没有得到应答，{client} 不会再次请求。',
+  replyLost: '{client} 的命令位于索引 {index}。{server} 已在 {atUs} 提交它并作了应答，但应答丢失了。',
   knowsLeader: '{server} 知道领导者是 {leader}。',
   leaderUnknown: '{server} 还不知道领导者是 {leader}。',
   otherLeaderKnown: '{server} 仍以为领导者是 {known}。',
@@ -175,6 +176,8 @@ const futures = {
   prevented: '场景计划稍后执行的操作会阻止它。下面说的是这些操作之后的情况。',
   leads: '{server} 是领导者，多数派跟随它。',
   followedLater: '{given}，多数派会在 {time} 应答 {server}。',
+  leaves: '{server} 在 {time} 提交到索引 {index} 并卸任，因为它已把自己移出集群。',
+  successor: '{server} 在 {time} 成为领导者。',
   othersBefore: '在那之前也会选出领导者，但没有多数派跟随它们。',
   leadsUntil: '{server} 会在 {time} 不再是领导者。',
   hearsLeader: '{server} 只要还能听到 {leader}，就不会发起选举。',
@@ -189,6 +192,9 @@ const futures = {
 } as const;
 
 const causes = {
+  joint: '配置处于联合状态，所以既需要 {old} 中的多数派，也需要 {voters} 中的多数派。',
+  tooFewNew: '配置处于联合状态，其中新配置没有多数派：{all} 台服务器（{voters}）中需要 {needed} 台。',
+  tooFewOld: '配置处于联合状态，其中旧配置没有多数派：{all} 台服务器（{voters}）中需要 {needed} 台。',
   tooFewRun: '没有多数派：{all} 台服务器中需要 {needed} 台。',
   crashed: '{names} 已崩溃。',
   frozen: '{names} 被冻结。',
@@ -230,6 +236,16 @@ const causes = {
   slowDisks: '{names} 的磁盘太慢：一次写入可能需要 {slowestUs}，而最短的选举超时是 {electionTimeoutUs}。',
   fastClocks: '{names} 的时钟走得快，所以选举开始得太早。',
   evenTimeouts: '各选举超时太接近（{range}），所以服务器同时发起选举，瓜分了选票。',
+  endlessTransfer: '{leader} 拒绝命令，因为它一再被要求把领导权移交给 {to}。',
+  transferTarget: {
+    crashed: '{to} 已崩溃，所以永远不会接任。',
+    frozen: '{to} 已暂停，所以永远不会接任。',
+    hanging: '{to} 的磁盘卡住了，所以它永远不会接任。',
+    cutOff: '{leader} 和 {to} 之间的连接已切断，所以 {to} 永远不会接任。',
+  },
+  overload:
+    '命令到达的速度是领导者应答速度的 {times} 倍：每 {everyUs} 一条，而每条需要 {workUs}。应答和心跳积压得越来越多。',
+  alsoCut: '即使所有服务器都在运行，也没有多数派，因为{connections}已切断。',
   messagesHeld: '每条消息都被扣住，直到有人投递它。',
   unexplained: '没有领导者能长久工作，而服务器或网络的任何单个故障都解释不了原因。',
 } as const;
@@ -249,6 +265,7 @@ const repairs = {
 } as const;
 
 export const whyNotTexts = {
+  cannotWin: '{server} 的日志比太多投票者的旧，凭它无法当选。',
   leadsAlone: '{server} 仍是领导者角色，但什么都不能提交。',
   leadsBriefly: '{server} 此刻是领导者，但不会一直是。',
   leadsAloneNow: '{server} 仍是领导者角色，但眼下没有多数派应答它。',
@@ -297,7 +314,7 @@ export const whyNot: Messages['whyNot'] = {
   outlook: {
     goThere: (ms) => `推进到 ${ms} ms，届时会发生`,
     repairs: '等待没有用。下面每一项单独就有用：',
-    steadying: '下面每一项单独就能带来一个能保住多数派的领导者：',
+    steadying: '下面每一项单独就能带来一个能持续工作的领导者：',
     playing: '正在检查只是等待会发生什么…',
     searching: '等待没有用。正在寻找什么有用…',
     noRepair: '等待没有用，任何一项或任意两项修复也没有用。',

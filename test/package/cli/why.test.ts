@@ -119,5 +119,7 @@ describe('the forecast', () => {
 it('lists for a client the conditions that the page lists', async () => {
   const ask = { at: 600, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' };
   const scenario = { timers: s1First, actions: [{ at: 500, do: 'cut', from: 'S1', to: 'C1' }, ask] };
-  expect(await why('--at 700ms --about C1', scenario)).toContain('\n  missing: The connection from S1 to C1 is cut.\n');
+  expect(await why('--at 700ms --about C1', scenario)).toContain(
+    '\n    missing: The connection from S1 to C1 is cut.\n',
+  );
 });

@@ -1,0 +1,274 @@
+import { expect, it } from 'vitest';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
+
+/** Outages that the random generator does not make, each with what a right answer has to say. S1 leads first. */
+
+const load = (every = 100) => ({
+  at: 400,
+  every,
+  until: 20_000,
+  do: 'submit',
+  client: 'C1',
+  command: 'add n 1',
+  server: 'leader',
+});
+const on = (what: string, at: number, ...servers: string[]) => servers.map((server) => ({ at, do: what, server }));
+const cut = (from: string, to: string, at = 800, both = true) => ({ at, do: 'cut', from, to, both });
+const hang = (server: string) => ({ at: 800, do: 'setDisk', server, hangs: true });
+const handOver = (to: string) => ({ at: 1000, every: 25, until: 20_000, do: 'transfer', server: 'leader', to });
+const change = (...voters: string[]) => ({ at: 1000, do: 'changeConfiguration', server: 'S1', voters });
+const transfers = { leadershipTransfer: true };
+const single = { membership: 'single', noOpOnElection: true };
+const joint = { membership: 'joint', noOpOnElection: true };
+const three = ['S1', 'S2', 'S3'];
+
+type Outage = readonly [name: string, scenario: object, options: string, answer: RegExp];
+
+const OUTAGES: readonly Outage[] = [
+  [
+    'a transfer to a crashed server',
+    { raft: transfers, actions: [load(), ...on('crash', 800, 'S2'), handOver('S2')] },
+    '--at 3s',
+    /refuses commands.*S2 has crashed.*Restart S2/s,
+  ],
+  ['a leader with too much work', { raft: { commandWorkMs: 40 }, actions: [load(20)] }, '--at 3s', /2 times as fast/],
+  [
+    'a joint configuration without its new half',
+    {
+      servers: 5,
+      configuration: three,
+      raft: joint,
+      actions: [...on('crash', 800, 'S4', 'S5'), change('S2', 'S4', 'S5')],
+    },
+    '--at 3s',
+    /joint, and its new half has no majority/,
+  ],
+  [
+    'a leader whose heartbeats pass its hanging disk',
+    { raft: { heartbeatsPassDisk: true, preVote: true }, actions: [load(), hang('S1')] },
+    '--at 3s',
+    /disk of S1 hangs.*Switch off S1/s,
+  ],
+  [
+    'a reply that a cut connection loses',
+    {
+      actions: [cut('S1', 'C1', 500, false), { at: 600, do: 'submit', client: 'C1', server: 'S1', command: 'set a 1' }],
+    },
+    '--at 900ms --about C1',
+    /is index 1\. S1 committed it at .* reply was lost\. The connection from S1 to C1 is cut/,
+  ],
+  [
+    'a candidate with a shorter log',
+    {
+      actions: [
+        ...on('crash', 300, 'S2', 'S3').slice(0, 1),
+        load(),
+        ...on('crash', 900, 'S1'),
+        ...on('restart', 1000, 'S2'),
+      ],
+    },
+    '--at 1010ms --about S2',
+    /^S2 does not lead\. S2 cannot win with its log/,
+  ],
+  [
+    'a server that uses its committed configuration',
+    {
+      servers: 2,
+      raft: single,
+      broken: ['useCommittedConfiguration'],
+      network: { latencyMs: 5 },
+      actions: [{ at: 600, do: 'removeServer', server: 'S1', remove: 'S1' }, ...on('crash', 607, 'S1')],
+    },
+    '--at 2s --about S2',
+    /has 1 of 2 votes/,
+  ],
+  [
+    'a restarted leader that finishes its own removal',
+    {
+      servers: 2,
+      raft: joint,
+      network: { latencyMs: 5 },
+      timers: { scriptMs: { S1: [100] } },
+      actions: [
+        { at: 600, do: 'removeServer', server: 'S1', remove: 'S1' },
+        cut('S1', 'S2', 612, false),
+        ...on('crash', 613, 'S1'),
+        { at: 614, do: 'healAll' },
+        ...on('restart', 614, 'S1'),
+      ],
+    },
+    '--at 620ms',
+    /S1 becomes the leader.*S1 commits up to index \d.*removed itself.*S2 becomes the leader/,
+  ],
+  [
+    'a transfer to a frozen server',
+    { raft: transfers, actions: [load(), ...on('pause', 800, 'S3'), handOver('S3')] },
+    '--at 3s',
+    /refuses commands.*S3 is frozen/s,
+  ],
+  [
+    'a transfer to a server that is cut off',
+    {
+      servers: 5,
+      raft: { ...transfers, preVote: true },
+      actions: [load(), ...['S1', 'S2', 'S3', 'S4'].map((one) => cut(one, 'S5')), handOver('S5')],
+    },
+    '--at 3s',
+    /refuses commands.*between S1 and S5 is cut/s,
+  ],
+  [
+    'a transfer to a server whose disk hangs',
+    { raft: transfers, actions: [load(), hang('S3'), handOver('S3')] },
+    '--at 3s',
+    /refuses commands.*disk of S3 hangs/s,
+  ],
+  ['slight overload', { raft: { commandWorkMs: 24 }, actions: [load(20)] }, '--at 1s', /1\.2 times as fast/],
+  [
+    'overload by the work for each follower',
+    { servers: 7, raft: { entryWorkMs: 5 }, actions: [load(15)] },
+    '--at 3s',
+    /2 times as fast/,
+  ],
+  [
+    'overload by two clients together',
+    { clients: 2, raft: { commandWorkMs: 30 }, actions: [load(40), { ...load(40), at: 420, client: 'C2' }] },
+    '--at 3s',
+    /1\.5 times as fast/,
+  ],
+  [
+    'a joint configuration without its old half',
+    {
+      servers: 5,
+      configuration: three,
+      raft: joint,
+      actions: [change('S1', 'S4', 'S5'), ...on('crash', 1001, 'S2', 'S3')],
+    },
+    '--at 3s',
+    /old half has no majority.*S2 and S3 have crashed/s,
+  ],
+  [
+    'a joint configuration that is cut off from its new half',
+    {
+      servers: 5,
+      configuration: three,
+      raft: joint,
+      actions: [{ at: 800, do: 'partition', groups: [three, ['S4', 'S5']] }, change('S1', 'S4', 'S5')],
+    },
+    '--at 3s',
+    /joint.*S4 and S5/s,
+  ],
+  [
+    'a second voter that never runs',
+    {
+      servers: 2,
+      configuration: ['S1'],
+      raft: single,
+      actions: [...on('crash', 500, 'S2'), { at: 1000, do: 'addServer', server: 'S1', add: 'S2' }],
+    },
+    '--at 3s',
+    /2 of 2 servers are needed\. S2 has crashed/,
+  ],
+  [
+    'only a learner is left beside the leader',
+    {
+      servers: 3,
+      configuration: ['S1', 'S2'],
+      raft: single,
+      actions: [{ at: 500, do: 'addLearner', server: 'S1', add: 'S3' }, ...on('crash', 900, 'S2')],
+    },
+    '--at 3s',
+    /2 of 2 servers are needed\. S2 has crashed/,
+  ],
+  [
+    'a learner that does not lead',
+    {
+      servers: 3,
+      configuration: ['S1', 'S2'],
+      raft: single,
+      actions: [{ at: 500, do: 'addLearner', server: 'S1', add: 'S3' }],
+    },
+    '--at 2s --about S3',
+    /^S3 does not lead\. S3 has no vote/,
+  ],
+  [
+    'a crash and a cut together',
+    { actions: [...on('crash', 800, 'S3'), cut('S1', 'S2')] },
+    '--at 3s',
+    /S3 has crashed.*S1 gets no answer/s,
+  ],
+  [
+    'crashes that hide a partition',
+    { actions: [...on('crash', 800, 'S2', 'S3'), { at: 800, do: 'partition', groups: [['S1'], ['S2'], ['S3']] }] },
+    '--at 3s',
+    /S2 and S3 have crashed.*no majority either.*cut/s,
+  ],
+  [
+    'a crash, a freeze and a hanging disk together',
+    { servers: 5, actions: [...on('crash', 800, 'S3'), ...on('pause', 800, 'S4'), hang('S5'), load()] },
+    '--at 3s',
+    /S3 has crashed\. S4 is frozen\. The disk of S5 hangs/,
+  ],
+  [
+    'two emptied disks that may not vote',
+    {
+      raft: { catchUpBeforeVote: true },
+      actions: [load(), ...on('wipe', 800, 'S1', 'S2'), ...on('restart', 900, 'S1', 'S2')],
+    },
+    '--at 3s',
+    /S1 and S2 lost their disks/,
+  ],
+  [
+    'a request that a cut connection loses',
+    {
+      actions: [cut('C1', 'S1', 500, false), { at: 600, do: 'submit', client: 'C1', server: 'S1', command: 'set a 1' }],
+    },
+    '--at 900ms --about C1',
+    /^[^\n]*connection from C1 to S1 is cut/,
+  ],
+  [
+    'a reply that is dropped',
+    {
+      actions: [
+        { at: 600, do: 'submit', client: 'C1', server: 'S1', command: 'set a 1' },
+        { when: { type: 'Applied', server: 'S1' }, do: 'drop', message: 'S1>C1#1' },
+      ],
+    },
+    '--at 900ms --about C1',
+    /S1 committed it at .* reply was lost/,
+  ],
+  [
+    'a request to a frozen follower',
+    { actions: [...on('pause', 500, 'S2'), { at: 600, do: 'submit', client: 'C1', server: 'S2', command: 'set a 1' }] },
+    '--at 900ms --about C1',
+    /^[^\n]*S2 is frozen/,
+  ],
+  [
+    'a request to a leader in a minority',
+    {
+      actions: [
+        cut('S1', 'S2', 590),
+        cut('S1', 'S3', 590),
+        { at: 600, do: 'submit', client: 'C1', server: 'S1', command: 'set a 1' },
+      ],
+    },
+    '--at 700ms --about C1',
+    /^[^\n]*S1.*cut/,
+  ],
+  [
+    'stopped election timers after a crash',
+    {
+      actions: [
+        ...['S2', 'S3'].map((server) => ({ at: 700, do: 'freezeTimer', server, timer: 'election' })),
+        ...on('crash', 800, 'S1'),
+      ],
+    },
+    '--at 3s',
+    /election timers of S2 and S3 do not run/,
+  ],
+];
+
+it.each(OUTAGES)('explains %s', async (_, scenario, options, answer) => {
+  const file = { timers: { scriptMs: { S1: [100] } }, ...scenario };
+  const { output, errors } = await runCliInMemory(`why a.json ${options}`, { 'a.json': file });
+  expect(output + errors).toMatch(answer);
+});
