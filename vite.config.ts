@@ -116,6 +116,7 @@ export default defineConfig(({ mode }) => ({
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: {
       output: mode === 'single' ? { codeSplitting: false } : served,
+      checks: { bundlerTimings: false }, // rendering the first frame is expected to take a few seconds
       // The import of a language's texts by its name also matches English, which is imported statically.
       onLog: (level, log, report) => {
         if (log.code !== 'INEFFECTIVE_DYNAMIC_IMPORT' || !log.message.includes('texts/en/index.ts')) report(level, log);

@@ -10,6 +10,8 @@ const { actionBar } = en;
 const PHONE = { width: 390, height: 844 };
 const LAPTOP = { width: 1366, height: 768 };
 const WIDE = { width: 1920, height: 1080 };
+/** Not 1, because the ratio of a scaled element has rounding errors. */
+const WHOLLY = { ratio: 0.999 };
 
 test.use({ viewport: LAPTOP });
 
@@ -45,21 +47,20 @@ async function expectRaftInPlainSight(page: Page): Promise<void> {
   for (const id of [1, 2, 3, 4, 5]) {
     // Where the ring is too small for both words, the table has them.
     const server = page.locator(`.cluster-drawing [data-server="${id}"]`);
-    await expect(server).toBeInViewport({ ratio: 1 });
+    await expect(server).toBeInViewport(WHOLLY);
     const written = `${await server.textContent()} ${await table.textContent()}`;
     expect(written).toContain(id === 1 ? 'leader' : 'follower');
     expect(written).toContain('term');
-    for (const index of [1, 2])
-      await expect(page.locator(`[data-cell="${id - 1} ${index}"]`)).toBeInViewport({ ratio: 1 });
+    for (const index of [1, 2]) await expect(page.locator(`[data-cell="${id - 1} ${index}"]`)).toBeInViewport(WHOLLY);
   }
   const column = table.getByText('commitIndex', { exact: true });
-  await expect(column).toBeInViewport({ ratio: 1 });
+  await expect(column).toBeInViewport(WHOLLY);
   expect((await column.evaluate(readTextsBelow)).slice(0, 5)).toEqual(['2', '2', '2', '2', '2']);
   await expect(
     page.locator('.headline-main, .cluster-drawing text').filter({ hasText: 'AppendEntries' }).first(),
   ).toBeInViewport();
   for (const name of [/^Send/, actionBar.crash('S1'), new RegExp(`^${actionBar.partition}$`)])
-    await expect(barButton(page, name)).toBeInViewport({ ratio: 1 });
+    await expect(barButton(page, name)).toBeInViewport(WHOLLY);
 }
 
 /** Runs in the page. Returns the texts of a drawing that stand below a column's title, from top to bottom. */
