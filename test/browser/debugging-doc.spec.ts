@@ -144,7 +144,7 @@ async function ruleOn(page: Page): Promise<void> {
   await expect(page.locator('.notice')).toContainText(en.shell.noSuchEventAhead);
   await command(page, '91');
   await expect.poll(() => getCursorStep(page)).toBe(91);
-  await expect(page.locator('.log-cell.open[data-entry="2 2"]')).toHaveCount(3);
+  await expect(page.locator('.log-cell.uncommitted[data-entry="2 2"]')).toHaveCount(3);
   await createInputMethod('pointer', page).select(entryTarget(1, 2, 2));
   await page.keyboard.press('w');
   const answer = page.getByRole('region', { name: whyNot.region });

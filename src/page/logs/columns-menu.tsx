@@ -13,6 +13,9 @@ import { useText } from '../state/text.ts';
 /** The columns that the viewer has switched on or off. They override those of every scene. */
 export const columnChoicesStore = createStore<ColumnChoices>()(() => ({}));
 
+/** The approximate height of the open menu, in px. */
+const MENU_HEIGHT = 290;
+
 interface Props {
   readonly grid: LogGrid;
   readonly zoom: number;
@@ -34,7 +37,8 @@ export function ColumnsMenu({ grid, zoom, columns }: Props) {
   const placeMenu = ({ currentTarget: { style } }: ToggleEvent<HTMLElement>): void => {
     const box = button.current?.getBoundingClientRect();
     if (box === undefined) return;
-    const isAbove = box.top > innerHeight / 2;
+    // Below the button, the menu leaves the columns in view while they change.
+    const isAbove = innerHeight - box.bottom < Math.min(MENU_HEIGHT, box.top);
     style.right = `${Math.max(8, innerWidth - box.right)}px`;
     style.top = isAbove ? 'auto' : `${box.bottom}px`;
     style.bottom = isAbove ? `${innerHeight - box.top}px` : 'auto';
@@ -42,7 +46,13 @@ export function ColumnsMenu({ grid, zoom, columns }: Props) {
   };
   return (
     <>
-      <button type="button" ref={button} className="columns-button" style={position} popoverTarget={id}>
+      <button
+        type="button"
+        ref={button}
+        className="columns-button"
+        style={{ ...position, fontSize: 12 * zoom }}
+        popoverTarget={id}
+      >
         {table.menu}
       </button>
       <fieldset id={id} className="columns-menu" popover="auto" aria-label={table.menu} onBeforeToggle={placeMenu}>

@@ -42,6 +42,7 @@ import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import {
   areCellsNeutral,
+  getHiddenByQuestion,
   getStopFocus,
   getTablePlacement,
   isCommitmentHidden,
@@ -111,6 +112,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     isWhole: scenario.beats !== undefined,
     isAsking: useAppState(isAwaitingAnswer),
     isCommitmentHidden: useAppState(isCommitmentHidden),
+    isVoteHidden: useAppState(getHiddenByQuestion) === 'votedFor',
     isNeutral: useAppState(areCellsNeutral) && !isDebugging,
     locksOnlyKnownCommits: useAppState((state) => state.firstVisit),
     isCommitFinal: listNotRaftReasons(scenario, timeline, step, text).length === 0,

@@ -41,7 +41,10 @@ export function TableMotion(props: Props) {
   if (before.picture !== props.picture) {
     const isForward = props.timeline === before.timeline && props.step >= before.step;
     const added = props.step > before.step ? listCellChanges(before.picture, props) : [];
-    const running = haveSameCells(before.picture, props.picture) ? changes : [];
+    // Counts vanish when a question opens, and then no running animation may show a cell's former look.
+    const isSameView =
+      haveSameCells(before.picture, props.picture) && props.picture.counts.length >= before.picture.counts.length;
+    const running = isSameView ? changes : [];
     setState({ before: props, changes: isInstant || !isForward ? [] : [...running, ...added] });
   }
   const finish = (change: CellChange): void =>

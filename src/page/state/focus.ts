@@ -30,10 +30,16 @@ export function getStopFocus(state: AppState): StopFocus {
   return focus === undefined ? NO_FOCUS : parseFocus(focus);
 }
 
+/** Returns what the picture hides because it would give away the open question. */
+export function getHiddenByQuestion(state: AppState): NonNullable<FocusJson['hides']> {
+  const question = getActiveQuestion(state);
+  if (question?.stage !== 'asked') return 'nothing';
+  return state.scenario.beats?.[question.beat]?.focus?.hides ?? 'commitment';
+}
+
 /** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */
 export function isCommitmentHidden(state: AppState): boolean {
-  const question = getActiveQuestion(state);
-  return question?.stage === 'asked' && state.scenario.beats?.[question.beat]?.focus?.hides !== 'nothing';
+  return getHiddenByQuestion(state) === 'commitment';
 }
 
 /** Returns where the scene wants the server table. Like columns and cells, a stop's choice lasts until the next stop. */

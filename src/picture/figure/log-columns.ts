@@ -17,6 +17,7 @@ export interface ColumnContext {
   readonly text: Messages;
   readonly width: number;
   readonly isCommitmentHidden: boolean;
+  readonly isVoteHidden: boolean;
   readonly hasPreVote: boolean;
   readonly hasLongLogs: boolean;
 }
@@ -81,7 +82,7 @@ export function drawSideCells(
   rowData: LogRowData,
   row: number,
   isDimmed: boolean,
-  { name, text, isCommitmentHidden }: ColumnContext,
+  { name, text, isCommitmentHidden, isVoteHidden }: ColumnContext,
 ): TextMark[] {
   const { address, isUp, member } = rowData;
   const { role, currentTerm, votedFor, commitIndex, lastApplied } = member.raft;
@@ -104,7 +105,7 @@ export function drawSideCells(
       case 'term':
         return centred(currentTerm);
       case 'votedFor':
-        return centred(votedFor === null ? '–' : name(votedFor));
+        return centred(isVoteHidden ? '?' : votedFor === null ? '–' : name(votedFor));
       case 'commitIndex':
         return centred(isCommitmentHidden ? '?' : commitIndex, { size: size + 2, isStrong: true });
       case 'lastApplied':

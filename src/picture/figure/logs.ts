@@ -76,6 +76,8 @@ export interface LogViewOptions
   readonly isWhole?: boolean;
   /** Hides the outcome of comparisons, because a question is open. */
   readonly isAsking?: boolean;
+  /** Hides votedFor, because the open question is about it. */
+  readonly isVoteHidden?: boolean;
   /** Draws neutral cells and no counts, for scenes that only compare terms. */
   readonly isNeutral?: boolean;
   /** Locks an entry only once some server knows that it is committed. */
@@ -120,12 +122,12 @@ const ORIGIN = { x: 0, y: 0 };
 
 /** Draws the server table: a row for each server, with the logs aligned by index. Reads only the indexes that fit. */
 export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
-  const { timeline, world, name, text, isCommitmentHidden = false, selected = null } = options;
+  const { timeline, world, name, text, isCommitmentHidden = false, isVoteHidden = false, selected = null } = options;
   const rows = listLogRows(world);
   const committed = findLockedPrefix(options);
   const hasLongLogs = rows.some(({ member }) => member.raft.log.lastIndex > 6);
   const hasPreVote = timeline.spec.raft.preVote;
-  const context = { name, text, width: size.width, isCommitmentHidden, hasPreVote, hasLongLogs };
+  const context = { name, text, width: size.width, isCommitmentHidden, isVoteHidden, hasPreVote, hasLongLogs };
   const needs = computeGridRequirements(options, rows, committed, context);
   const grid = layOutLogGrid(size, needs);
   const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, nth) => grid.first + nth);
@@ -446,7 +448,7 @@ export function buildLogsFigure(subject: FigureInput): Figure {
   const world = timeline.worldAt(step);
   const longest = Math.max(4, ...[world, ...twins].flatMap(listLogRows).map(({ member }) => member.raft.log.lastIndex));
   const size = { width: SIDE_COLUMNS_WIDTH + Math.min(room, longest * 66), height: Infinity };
-  const columns = { role: true, term: true, ...requestColumns(table.columns) };
+  const columns = { role: true, term: true, votedFor: false, ...requestColumns(table.columns) };
   const isNeutral = table.cells === 'neutral';
   const isCommitFinal = subject.notRaft.length === 0;
   const picture = drawLogs({ ...subject, world, twins, isWhole: true, columns, isNeutral, isCommitFinal }, size);

@@ -34,6 +34,17 @@ export type SideColumn = (typeof SIDE_COLUMNS)[number];
 /** The order in which columns go when space is short. The name, the log and commitIndex always stay. */
 const DROP_ORDER: readonly SideColumn[] = ['disk', 'lastApplied', 'votedFor', 'state', 'term', 'role', 'flow'];
 
+/** Of the columns that were asked for, role and term go first, because the cluster shows them too. */
+const REQUESTED_DROP_ORDER: readonly SideColumn[] = [
+  'term',
+  'role',
+  'disk',
+  'lastApplied',
+  'votedFor',
+  'state',
+  'flow',
+];
+
 /** What the table must have space for. */
 export interface LogGridRequirements {
   readonly rows: number;
@@ -162,6 +173,10 @@ function getCellWidths(cellHeight: number, { digits, letters }: LogGridRequireme
   };
 }
 
+function getFoldWidth(lastIndex: number): number {
+  return (String(lastIndex).length + 2) * MONO_LETTER_WIDTH + 8;
+}
+
 /** Drops columns until the logs fit: first those that nobody asked for, then, if it cannot be helped, the others. */
 function pickSideColumns(
   candidates: readonly SideColumn[],
@@ -175,11 +190,13 @@ function pickSideColumns(
   const bestSpace = getSpaceBeside(candidates.filter((id) => !optional.includes(id)));
   // If the commands do not fit in any case, the role and the term need not give way to them.
   const cellWidth = isAllShown && bestSpace < lastIndex * compact ? termOnly + 6 : compact;
+  const foldedSpace = 2 * getFoldWidth(lastIndex) + 3 * termOnly;
   const getWantedSpace = (id: SideColumn): number => {
-    if (requested.includes(id)) return Math.max(100, isAllShown ? lastIndex * termOnly : 0);
+    if (requested.includes(id))
+      return Math.max(90, isAllShown || lastIndex <= MIN_VISIBLE_ENTRIES ? lastIndex * termOnly : foldedSpace);
     return entries * (id === 'role' || id === 'term' ? cellWidth : full);
   };
-  return [...optional, ...DROP_ORDER.filter((id) => requested.includes(id))].reduce(
+  return [...optional, ...REQUESTED_DROP_ORDER.filter((id) => requested.includes(id))].reduce(
     (shown, id) => (getSpaceBeside(shown) < getWantedSpace(id) ? shown.filter((other) => other !== id) : shown),
     candidates,
   );
@@ -188,7 +205,7 @@ function pickSideColumns(
 /** Chooses the column width and the indexes that get a column. `used` is their total width, with the folds. */
 function layOutIndexColumns(available: number, { full, compact, termOnly }: CellWidths, needs: LogGridRequirements) {
   const { lastIndex, endIndex, anchor, conflictIndex, from, isWhole } = needs;
-  const foldWidth = (String(lastIndex).length + 2) * MONO_LETTER_WIDTH + 8;
+  const foldWidth = getFoldWidth(lastIndex);
   const maxWidth = Math.max(76, full + 24);
   const differing = conflictIndex === null ? 0 : lastIndex - conflictIndex + 2;
   const mustAllShow = isWhole || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
@@ -199,13 +216,18 @@ function layOutIndexColumns(available: number, { full, compact, termOnly }: Cell
     const columnWidth = Math.min(maxWidth, available / last);
     return { first: 1, last, columnWidth, foldWidth, used: last * columnWidth };
   }
-  const space = available - 2 * foldWidth;
-  const count = Math.max(2, Math.floor(space / full), Math.min(Math.max(3, differing), Math.floor(space / termOnly)));
-  const wanted = anchor - Math.floor((count - 1) / 3);
-  const start = conflictIndex !== null && differing <= count ? Math.min(wanted, conflictIndex - 1) : wanted;
-  const first = Math.max(1, Math.min(endIndex - count + 1, from ?? start));
+  const placeRange = (folds: number) => {
+    const space = available - folds * foldWidth;
+    const count = Math.max(2, Math.floor(space / full), Math.min(Math.max(3, differing), Math.floor(space / termOnly)));
+    const showsAllDiffering = conflictIndex !== null && differing <= count && anchor > lastIndex - count;
+    const start = from ?? (showsAllDiffering ? lastIndex : anchor - Math.floor((count - 1) / 3));
+    return { first: Math.max(1, Math.min(endIndex - count + 1, start)), count };
+  };
+  // A range that reaches the end of the logs needs no fold behind it. A scrolled range keeps its length.
+  const atEnd = placeRange(1);
+  const { first, count } = from === null && atEnd.first + atEnd.count > endIndex ? atEnd : placeRange(2);
   const last = first + count - 1;
-  const folds = Number(first > 1) + Number(last < lastIndex);
+  const folds = Number(first > 1) + Number(last < endIndex);
   return { first, last, columnWidth: (available - folds * foldWidth) / count, foldWidth, used: available };
 }
 

@@ -153,7 +153,7 @@ const stopSchema = objectSchema({
       messages: optionalSchema(listSchema(16, messageNameSchema)),
       ...tableFields,
       /** What the picture hides while the stop's question is open. Defaults to everything that reveals commitment. */
-      hides: optionalSchema(enumSchema('commitment', 'nothing')),
+      hides: optionalSchema(enumSchema('commitment', 'votedFor', 'nothing')),
     }),
   ),
   question: optionalSchema(translated),

@@ -97,7 +97,13 @@ export class CommitHistory {
     const copies = hosts.flatMap(({ address, disk }) =>
       disk === null || disk.log.lastIndex <= knownIndex ? [] : this.listSameTermCopies(address, disk, step, knownIndex),
     );
-    const stored = copies
+    // The entries before a new configuration need only a majority of the previous one, so they can be committed first.
+    const beforeChange = copies.flatMap((copy) => {
+      const index = copy.disk.configurationIndex - 1;
+      const isCandidate = index > knownIndex && index < copy.index && copy.disk.log.termAt(index) === copy.term;
+      return isCandidate ? { ...copy, index } : [];
+    });
+    const stored = [...copies, ...beforeChange]
       .sort((a, b) => b.index - a.index)
       .find(({ term, index, disk }) => {
         const holders = copies

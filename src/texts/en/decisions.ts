@@ -81,7 +81,7 @@ const whys = {
   entryOfOwnTerm:
     '{stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}. So no later leader can lack it, or anything before it.',
   entryOfOldTerm:
-    '{stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} leads term {currentTerm}. A later leader could still replace it, so copies of older entries do not count.',
+    '{stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} leads term {currentTerm}. Copies of older entries do not count, because a majority does not always make them safe.',
   tooFewCopies: 'As far as {who} knows, {stored} of {voters} voters store index {index}. That is no majority yet.',
   pipelineGoesBack:
     'The follower has no matching entry at index {prevLogIndex}. {who} knows that it stores everything up to index {matchIndex}, and sends everything after that again.',

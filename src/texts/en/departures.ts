@@ -33,7 +33,7 @@ const uncertain = {
   entryOfOwnTerm:
     'As far as {who} knows, {stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}.',
   entryOfOldTerm:
-    'As far as {who} knows, {stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} leads term {currentTerm}. A later leader could still replace it, so copies of older entries do not count.',
+    'As far as {who} knows, {stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} leads term {currentTerm}. Copies of older entries do not count, because a majority does not always make them safe.',
   pipelineGoesBack:
     'The follower has rejected what comes after index {prevLogIndex}. {who} sends everything after its matchIndex {matchIndex} again.',
   pipelineGoesOn: '{who}’s matchIndex for this follower is {matchIndex}, so it takes this rejection for an old one.',

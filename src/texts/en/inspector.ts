@@ -92,7 +92,7 @@ export const inspector = {
 
   entry: (index: number, term: number) => `Entry ${index}, term ${term}`,
   committed: 'Committed: no election can remove it.',
-  uncommitted: 'Not committed: another leader may still replace it.',
+  uncommitted: 'Not committed.',
   hasIt: 'Who has it',
   hasOther: (term: number) => `has another one, of term ${term}`,
   hasNone: 'has nothing there',

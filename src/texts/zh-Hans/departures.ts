@@ -25,7 +25,7 @@ const uncertain = {
   entryOfOwnTerm:
     '据 {who} 所知，{voters} 台服务器中有 {stored} 台存有索引 {index}，条目属于领导者自己的任期 {currentTerm}。',
   entryOfOldTerm:
-    '据 {who} 所知，{voters} 台服务器中有 {stored} 台存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。以后的领导者仍可能替换它，所以旧条目的副本不算数。',
+    '据 {who} 所知，{voters} 台服务器中有 {stored} 台存有索引 {index}，但条目属于任期 {entryTerm}，而 {who} 领导任期 {currentTerm}。旧条目的副本不算数，因为多数派并不总能保证它们安全。',
   pipelineGoesBack: '跟随者拒绝了索引 {prevLogIndex} 之后的内容。{who} 重新发送 matchIndex {matchIndex} 之后的一切。',
   pipelineGoesOn: '{who} 为这个跟随者记的 matchIndex 是 {matchIndex}，所以它认为这个拒绝是旧的。',
   snapshotPossible: '{who} 已应用到索引 {lastApplied} 的一切，所以快照可以取代这些条目。',

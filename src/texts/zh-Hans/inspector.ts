@@ -90,7 +90,7 @@ export const inspector: Messages['inspector'] = {
 
   entry: (index, term) => `条目 ${index}，任期 ${term}`,
   committed: '已提交：不会再消失。',
-  uncommitted: '未提交：仍可能消失。',
+  uncommitted: '未提交。',
   hasIt: '谁有它',
   hasOther: (term) => `有另一条，任期 ${term}`,
   hasNone: '那里没有条目',

@@ -59,7 +59,8 @@ export async function buildPrintedStops(
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
       stamps: getTimestampMode(state.scenario),
-      isCommitmentHidden: !isStrip && json.question !== undefined && json.focus?.hides !== 'nothing',
+      isCommitmentHidden:
+        !isStrip && json.question !== undefined && (json.focus?.hides ?? 'commitment') === 'commitment',
       ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };
     const views = viewsAt(json, subject);

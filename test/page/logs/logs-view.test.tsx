@@ -8,7 +8,7 @@ import { openPanel } from '../../../src/page/state/panels.ts';
 import { appStore } from '../../../src/page/state/store.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { app, goToNextStop, openSceneAt, seekStep, seekToFirstEvent } from '../page.tsx';
+import { app, goToNextStop, openSceneAt, seekStep, seekToFirstEvent, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(888, 460);
@@ -125,15 +125,25 @@ it.each([
 
 it('animates an append and a commit when the run moves forward, and nothing when it moves back', async () => {
   await openSceneAt('lagging-commit');
+  const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(false);
   const { container } = render(<LogsView />);
   await act(() => vi.dynamicImportSettled());
   const count = (kind: string): number => container.querySelectorAll(`.cell-${kind}`).length;
-  goToNextStop(2);
-  expect([count('appended') > 0, count('committed')]).toEqual([true, 0]);
-  goToNextStop(1);
+  seekToFirstEvent('EntriesAppended');
+  expect([count('appended'), count('committed')]).toEqual([1, 0]);
+  seekStep(timeline().commitments.between(0, Infinity)[0]?.step ?? 0);
   expect(count('committed')).toBe(1);
   seekStep(app().cursor.step - 1);
   expect([count('appended'), count('committed')]).toEqual([0, 0]);
+  motion.mockRestore();
+});
+
+it('hides votedFor, but not commitIndex, while a question about a vote is open', async () => {
+  await openSceneAt('one-vote-per-term');
+  const { container } = render(<LogsView />);
+  goToNextStop(7);
+  const getFirst = (column: string) => container.querySelector(`.column-${column}`)?.textContent;
+  expect([getFirst('votedFor'), getFirst('commitIndex')]).toEqual(['?', '0']);
 });
 
 it('dims the rows and highlights the index that a stop is about', async () => {
@@ -151,7 +161,7 @@ it('hides what is committed while a question is open', async () => {
   expect(container.innerHTML).toMatch(/dasharray.*class="lock".*commit-bar/);
   goToNextStop(2);
   expect(screen.getAllByRole('gridcell', { name: en.logs.entry(2, 1, 'x=8', en.logs.states.neutral) })).toHaveLength(2);
-  expect(container.innerHTML).not.toMatch(/commit(?!Index)|dasharray|"lock"|stored by/);
+  expect(container.innerHTML).not.toMatch(/\bcommit(ted|-bar| \d)|dasharray|"lock"|stored by/);
   for (const cell of container.querySelectorAll('.column-commitIndex, .column-state'))
     expect(cell).toHaveTextContent('?');
 });

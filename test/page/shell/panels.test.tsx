@@ -13,14 +13,28 @@ const all = en.actionBar.debugger;
 const shown = () => [...document.querySelectorAll('.region')].map((region) => region.getAttribute('aria-label'));
 const press = (name: string) => userEvent.click(screen.getByRole('button', { name }));
 
-it('shows only the cluster, plus the logs in scenes about logs', async () => {
-  await openSceneAt('split-vote');
+it('shows the table unless the scene folds it, and one click brings it back', async () => {
+  await openSceneAt('connected-majority');
   render(<LivePicture />);
   expect(shown()).toEqual([cluster]);
-  await openSceneAt('two-leaders');
+  await press(en.table.unfold);
+  expect(shown()).toEqual([cluster, logs]);
+  await openSceneAt('split-vote');
   expect(shown()).toEqual([cluster, logs]);
   await press(logs);
   expect(shown()).toEqual([cluster]);
+});
+
+it('stacks cluster and table on a phone, and leaves out the cluster where logs are the subject', async () => {
+  await openSceneAt('two-leaders');
+  const { rerender } = render(<LivePicture layout="phone" />);
+  expect([shown(), screen.queryAllByRole('tab')]).toEqual([[cluster, logs], []]);
+  await openSceneAt('repairing-logs');
+  expect(shown()).toEqual([logs]);
+  rerender(<LivePicture layout="room" />);
+  expect(shown()).toEqual([logs]);
+  rerender(<LivePicture layout="laptop" />);
+  expect(shown()).toEqual([cluster, logs]);
 });
 
 it('opens four panels with one press, keeps them for the next scene, and hides them in presentation mode', async () => {
@@ -47,8 +61,8 @@ it('brings a panel to the front of the slot that it shares with another', async 
 
 it.each([
   [{ closed: ['spaceTime'] }, [logs, details]],
-  [{ closed: [], first: 'details' }, [details]],
-  [{ open: 7 }, []],
+  [{ closed: [], first: 'details' }, [logs, details]],
+  [{ open: 7 }, [logs]],
 ])('reads the persisted value %j', (kept, panels) => {
   localStorage.setItem('raftlight.panels', JSON.stringify(kept));
   openDefaultRun();

@@ -188,7 +188,7 @@ const LOGS: readonly Claim[] = [
     'store index {index}, but the entry is from term {entryTerm} and {who} leads term {currentTerm}',
     (d) => d.v('entryTerm') < d.v('currentTerm'),
   ],
-  ['copies of older entries do not count', (d) => !d.raft],
+  ['Copies of older entries do not count', (d) => !d.raft],
   ['knows, {stored} of {voters} voters store index {index}', always],
   ['Raft would not commit the entry yet', (d) => against(true)(d) && commitsTo(d) === d.v('index')],
   ['{underWay} requests with entries are on their way to the follower, and {maxInFlight} are allowed', agreed(false)],

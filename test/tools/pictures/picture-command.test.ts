@@ -27,7 +27,7 @@ describe('picture', () => {
   });
 
   it('supports the languages of the page', async () => {
-    expect((await runCliInMemory('picture scene:first-election --at 400ms --language zh')).output).toContain('任期 1');
+    expect((await runCliInMemory('picture scene:first-election --at 400ms --language zh')).output).toContain('>任期<');
   });
 
   it.each([

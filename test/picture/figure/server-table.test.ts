@@ -1,0 +1,257 @@
+import { expect, it } from 'vitest';
+import { getBrokenRule } from '../../../src/engine/broken-rules/broken-rules.ts';
+import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
+import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
+import { drawLogCell, drawLogs, type LogsDrawing, type LogViewOptions } from '../../../src/picture/figure/logs.ts';
+import type { FigureMark } from '../../../src/picture/figure/mark.ts';
+import type { Size } from '../../../src/picture/layout/point.ts';
+import type { Configuration } from '../../../src/raft/configuration.ts';
+import { type Log, latestConfiguration } from '../../../src/raft/log.ts';
+import type { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { simulateSceneToLastStop } from '../../browser/stops.ts';
+import { caseCount, testSeeds } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
+
+const WIDE = { width: 1600, height: 700 };
+
+function drawAt(timeline: Timeline, step: number, more: Partial<LogViewOptions> = {}, size: Size = WIDE): LogsDrawing {
+  const world = timeline.worldAt(step);
+  return drawLogs({ timeline, step, world, name: (address) => `S${address}`, text: en, ...more }, size);
+}
+
+function flatten(marks: readonly FigureMark[]): FigureMark[] {
+  return marks.flatMap((mark) => (mark.kind === 'group' ? [mark, ...flatten(mark.marks)] : [mark]));
+}
+
+const listTexts = (marks: readonly FigureMark[]): string[] =>
+  flatten(marks).flatMap((mark) => (mark.kind === 'text' ? mark.text : []));
+
+/** Reads the counts from the marks, as a viewer does: the column above them, their colour, their text and the lock. */
+function readCounts({ marks, grid }: LogsDrawing) {
+  const firstX = grid.left + (grid.first > 1 ? grid.foldWidth : 0);
+  return flatten(marks)
+    .flatMap((mark) => {
+      if (mark.kind !== 'group' || mark.className !== 'stored-count' || mark.marks[0]?.kind !== 'rect') return [];
+      const { x, fill } = mark.marks[0];
+      const index = grid.first + Math.floor((x - firstX) / grid.columnWidth);
+      const hasLock = mark.marks.some(({ className }) => className === 'lock');
+      return { index, term: Number(fill?.slice('term-'.length)), label: listTexts(mark.marks).join(', '), hasLock };
+    })
+    .sort((a, b) => a.index - b.index);
+}
+
+function listServers({ hosts }: World) {
+  return hosts.flatMap(({ address, up, state, disk }) =>
+    state.kind === 'server' && disk !== null ? { address, up, raft: state.raft, disk } : [],
+  );
+}
+
+const listHalves = ({ old, voters }: Configuration) => (old === null ? [voters] : [old, voters]);
+const countIn = (half: readonly number[], holders: readonly number[]): number =>
+  half.filter((id) => holders.includes(id)).length;
+const isMajority = (configuration: Configuration, holders: readonly number[]): boolean =>
+  listHalves(configuration).every((half) => 2 * countIn(half, holders) > half.length);
+
+/** Works out what is committed from the definition, by watching every world. Shares no code with the timeline. */
+class CommitOracle {
+  /** The term of each entry up to the highest commitIndex so far. */
+  private readonly known = new Map<number, number>();
+  private knownIndex = 0;
+  /** For each server, the entries of its log that it received in their own term, as index and term. */
+  private readonly receivedInTerm = new Map<number, Map<number, number>>();
+
+  observe(world: World): void {
+    for (const { address, raft } of listServers(world)) {
+      const { log, commitIndex, currentTerm } = raft;
+      if (commitIndex > this.knownIndex) copyTerms(log, commitIndex, this.known);
+      this.knownIndex = Math.max(this.knownIndex, commitIndex);
+      const received = this.receivedInTerm.get(address) ?? new Map<number, number>();
+      this.receivedInTerm.set(address, received);
+      for (const [index, term] of received) {
+        if (index <= this.knownIndex || log.termAt(index) !== term) received.delete(index);
+      }
+      for (let index = log.lastIndex; index > this.knownIndex && log.termAt(index) === currentTerm; index--) {
+        received.set(index, currentTerm);
+      }
+    }
+  }
+
+  /** Returns the term of each committed entry. Where a safety rule can break, only a commitIndex counts. */
+  listCommitted(world: World, isSafe: boolean): ReadonlyMap<number, number> {
+    const committed = new Map(this.known);
+    const servers = listServers(world);
+    for (const { address, disk } of isSafe ? servers : []) {
+      for (const [index, term] of this.receivedInTerm.get(address) ?? []) {
+        const holders = servers
+          .filter((one) => one.disk.log.termAt(index) === term)
+          .filter((one) => this.receivedInTerm.get(one.address)?.get(index) === term)
+          .map((one) => one.address);
+        if (index <= this.knownIndex || !holders.includes(address)) continue;
+        const { configuration } = latestConfiguration(disk.log, index, disk.baseConfiguration);
+        if (isMajority(configuration, holders)) copyTerms(disk.log, index, committed);
+      }
+    }
+    return committed;
+  }
+}
+
+function copyTerms(log: Log, lastIndex: number, terms: Map<number, number>): void {
+  for (let index = Math.max(1, log.baseIndex); index <= lastIndex; index++) terms.set(index, log.termAt(index) ?? 0);
+}
+
+function expectRowsToMatch({ rows, pointers, grid }: LogsDrawing, world: World, where: string): void {
+  for (const [row, { address, raft }] of listServers(world).entries()) {
+    const { head = [], cells = [] } = rows[row] ?? {};
+    const values = ['term', 'commitIndex'].map(
+      (id) => head.find(({ className }) => className === `column-${id}`)?.text,
+    );
+    const looks = cells.map((cell) => {
+      const marks = drawLogCell(cell);
+      const isDashed = marks.some((mark) => mark.kind === 'rect' && mark.dash !== undefined);
+      return [listTexts(marks)[0], marks[0]?.kind === 'rect' && marks[0].fill, isDashed].join();
+    });
+    const expected = [];
+    for (let index = Math.max(grid.first, raft.log.baseIndex + 1); index <= grid.last; index++) {
+      const term = raft.log.termAt(index) ?? null;
+      const look = index <= raft.commitIndex ? `term-${term},false` : `tint-${term},true`;
+      expected.push(term === null ? ',region,false' : `${term},${look}`);
+    }
+    const barX = pointers.find(({ key }) => key === `commit ${address}`)?.x;
+    const beforeBar = cells.filter(({ x }) => x < (barX ?? (raft.commitIndex > grid.last ? Infinity : 0))).length;
+    expect([values, looks, beforeBar], `${where}, S${address}`).toEqual([
+      [String(raft.currentTerm), String(raft.commitIndex)],
+      expected,
+      cells.filter(({ index }) => index <= raft.commitIndex).length,
+    ]);
+  }
+}
+
+function listExpectedCounts({ grid }: LogsDrawing, world: World, committed: ReadonlyMap<number, number>) {
+  const servers = listServers(world);
+  const byLog = servers.toSorted(
+    ({ raft: a }, { raft: b }) => b.log.lastTerm - a.log.lastTerm || b.log.lastIndex - a.log.lastIndex,
+  );
+  const [newest = byLog[0]] = servers
+    .filter(({ up, raft }) => up && raft.role === 'leader' && raft.currentTerm >= (byLog[0]?.raft.log.lastTerm ?? 0))
+    .sort((a, b) => b.raft.currentTerm - a.raft.currentTerm);
+  if (newest === undefined) throw new Error('a cluster has servers');
+  const { log, configuration } = newest.raft;
+  const counts = [];
+  for (let index = grid.first; index <= Math.min(grid.last, log.lastIndex); index++) {
+    const term = (index < log.baseIndex ? committed.get(index) : log.termAt(index)) ?? null;
+    // An entry that is committed and compacted within one step leaves no trace of its term.
+    if (term === null) continue;
+    const hasLock = committed.get(index) === term;
+    const holders = servers
+      .filter(({ disk }) => disk.log.termAt(index) === term || (hasLock && index < disk.log.baseIndex))
+      .map(({ address }) => address);
+    const suffixes = configuration.old === null ? [''] : [' old', ' new'];
+    const parts = listHalves(configuration).map(
+      (half, nth) => `${countIn(half, holders)} of ${half.length}${suffixes[nth]}`,
+    );
+    const isOlder = servers.some(({ raft }) => raft.currentTerm > term);
+    if (!hasLock && isOlder && isMajority(configuration, holders)) parts.push('older term');
+    counts.push({ index, term, label: parts.join(', '), hasLock });
+  }
+  return counts;
+}
+
+/** Compares the table with the engine throughout a random run, and adds the kinds of counts that occurred to `seen`. */
+function checkRandomRun(seed: number, broken: ClusterSpec['broken'], seen: Set<string>): void {
+  const { spec, faultySteps } = runSwarm(seed, (sampled) => ({ ...sampled, broken }));
+  const timeline = runTimeline(spec, { steps: Math.min(faultySteps, 1000) });
+  const isSafe = broken.every((name) => getBrokenRule(name).falls === undefined);
+  const oracle = new CommitOracle();
+  const locked = new Map<number, number>();
+  for (let step = 0; step <= timeline.steps; step++) {
+    const world = timeline.worldAt(step);
+    oracle.observe(world);
+    if (step % 4 !== seed % 4) continue;
+    const where = `seed ${seed}, step ${step}`;
+    const drawing = drawAt(timeline, step);
+    expectRowsToMatch(drawing, world, where);
+    const counts = readCounts(drawing);
+    const expected = listExpectedCounts(drawing, world, oracle.listCommitted(world, isSafe));
+    // A label that is wider than its column can crowd out the text of others.
+    const isCrowded = expected.some(({ label }) => /old|new/.test(label));
+    const shown = expected.map((count, nth) =>
+      isCrowded && counts[nth]?.label === '' ? { ...count, label: '' } : count,
+    );
+    expect(counts, where).toEqual(shown);
+    const highestKnown = Math.max(...listServers(world).map(({ raft }) => raft.commitIndex));
+    for (const { index, term, label, hasLock } of counts) {
+      if (hasLock && index > highestKnown) seen.add('lock that no server knows');
+      if (label.includes('older term')) seen.add('older term');
+      if (label.includes('new')) seen.add('joint');
+      if (locked.has(index) && (locked.get(index) !== term || !hasLock)) seen.add('lock lost');
+      if (hasLock) locked.set(index, term);
+    }
+    for (const { disk } of listServers(world)) if (disk.log.baseIndex > 0) seen.add('snapshot');
+  }
+}
+
+it('equals the engine in random runs of Raft, where an entry never loses its lock', () => {
+  const seen = new Set<string>();
+  for (const seed of testSeeds([8, 34, 36], 60)) checkRandomRun(seed, [], seen);
+  expect([...seen].sort()).toEqual(['joint', 'lock that no server knows', 'older term', 'snapshot']);
+}, 120_000);
+
+it.each(['longerLogWins', 'voteTwice', 'ignoreWindow'] as const)(
+  'equals the engine in random runs with %s',
+  (rule) => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= caseCount(1, 12); seed++) checkRandomRun(seed, [rule], seen);
+    expect(seen.size).toBeGreaterThan(0);
+  },
+  120_000,
+);
+
+it('reads "3 of 5, older term" without a lock in Figure 8, in every box', async () => {
+  const { timeline, stops } = await simulateSceneToLastStop('old-term-trap');
+  for (const size of [WIDE, { width: 290, height: 150 }]) {
+    const count = readCounts(drawAt(timeline, stops[6]?.step ?? 0, {}, size)).find(({ index }) => index === 2);
+    expect(count).toEqual({ index: 2, term: 2, label: '3 of 5, older term', hasLock: false });
+  }
+});
+
+it('can hold back the lock until the leader knows', () => {
+  const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' }];
+  const scenario = {
+    raftlight: 1,
+    servers: 3,
+    network: { latencyMs: 10 },
+    timers: { scriptMs: { S1: [100] } },
+    actions,
+  };
+  const hasLock = (atMs: number, locksOnlyKnownCommits: boolean): boolean | undefined => {
+    const timeline = runTimeline(scenario, { atUs: atMs * 1000 });
+    return readCounts(drawAt(timeline, timeline.steps, { locksOnlyKnownCommits }))[0]?.hasLock;
+  };
+  expect([hasLock(225, false), hasLock(225, true), hasLock(235, true)]).toEqual([true, false, true]);
+});
+
+it('drops votedFor, state, term and role in this order, unless they are asked for', async () => {
+  const { timeline } = await simulateSceneToLastStop('two-leaders');
+  const listColumns = (width: number, more = {}): string =>
+    drawAt(timeline, timeline.steps, more, { width, height: 300 })
+      .grid.sideColumns.map(({ id }) => id)
+      .join(' ');
+  expect([...new Set(Array.from({ length: 46 }, (_, nth) => listColumns(700 - 10 * nth)))]).toEqual([
+    'name role term votedFor commitIndex state',
+    'name role term commitIndex state',
+    'name role term commitIndex',
+    'name role commitIndex',
+    'name commitIndex',
+  ]);
+  expect(listColumns(320, { columns: { votedFor: true } })).toBe('name votedFor commitIndex');
+});
+
+it('shows only terms rather than fold entries that differ', () => {
+  const servers = [1, 2].map((last) => {
+    const log = Array.from({ length: 47 }, (_, nth) => (nth < 40 ? 1 : last));
+    return { id: `S${last}`, state: { currentTerm: 2, log } };
+  });
+  const { grid } = drawAt(runTimeline({ raftlight: 1, servers }, { steps: 0 }), 0, {}, { width: 358, height: 200 });
+  expect([grid.first, grid.last]).toEqual([40, 47]);
+});
