@@ -100,6 +100,8 @@ test.describe('phone', () => {
     await openFirstVisit(page);
     await expectAccessible(page, 'the first visit');
     await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
+    await page.keyboard.press('p');
+    await page.getByRole('tablist').waitFor();
     for (const tab of await page.getByRole('tab').all()) {
       await tab.tap();
       await expectAccessible(page, (await tab.textContent()) ?? '');

@@ -114,6 +114,7 @@ for (const { width, height, touch } of SIZES) {
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
       await expectGood(page, touch, 'the page');
       if (width > 1000) await page.getByRole('button', { name: en.actionBar.debugger, exact: true }).click();
+      else await page.keyboard.press('p');
       await expect(page.locator('[data-coming]')).toHaveCount(0);
       for (const tab of await page.getByRole('tab').all()) {
         await (touch ? tab.tap() : tab.click());

@@ -87,15 +87,17 @@ function cutTables(boxes: readonly Element[]): string[] {
   );
 }
 
-/** Checks that no committed entry is drawn as uncommitted, and no cut link as intact. */
+/** Checks that no uncommitted entry is drawn as committed, and no cut link as intact. */
 async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext): Promise<string[]> {
-  const safe = timeline.commitments.between(-1, stop.step).flatMap(({ index: last, log }) =>
-    log.toArray().flatMap(({ term }, place) => {
-      const index = log.baseIndex + place + 1;
-      return index <= last ? [`${index} ${term}`] : [];
-    }),
-  );
   const world = timeline.worldAt(stop.step);
+  const safe = world.hosts.flatMap(({ state }) => {
+    if (state.kind !== 'server') return [];
+    const { log, commitIndex } = state.raft;
+    return log
+      .toArray()
+      .slice(0, commitIndex - log.baseIndex)
+      .map(({ term }, nth) => `${log.baseIndex + nth + 1} ${term}`);
+  });
   const { hosts, links } = world;
   const between = messagesInFlight(world);
   const snapshots = logsIn(world).filter(({ baseIndex }) => baseIndex > 0);
@@ -105,7 +107,9 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
   );
   return page.evaluate(
     ([entries, isCut, messages, cards]) => {
-      const open = entries.filter((entry) => document.querySelector(`[data-entry="${entry}"].open`) !== null);
+      const solid = [...document.querySelectorAll<SVGElement>('.log-cell.committed')].map(
+        ({ dataset }) => dataset['entry'] ?? '',
+      );
       const hasRing = document.querySelector('.stage-enlarged .server-node')?.getClientRects().length === 1;
       const count = (parts: string): number => document.querySelectorAll(`.stage-enlarged ${parts}`).length;
       const marks = count(':is(.cut-line, .cut-mark)');
@@ -116,7 +120,9 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
         0,
       );
       return [
-        ...open.map((entry) => `entry ${entry} is committed, and drawn as if it could be lost`),
+        ...solid
+          .filter((entry) => !entries.includes(entry))
+          .map((entry) => `entry ${entry} is solid, but not committed`),
         ...(hasRing && isCut && marks === 0 ? ['a connection is cut, and the picture does not show it'] : []),
         ...(hasRing && drawn !== messages ? [`${messages} messages are under way`] : []),
         ...(count('.log-table') > 0 && count('.snapshot-card') !== cards

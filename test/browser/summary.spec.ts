@@ -110,6 +110,7 @@ test.describe('on a phone', () => {
 
   test('it has its own tab', async ({ page }) => {
     await openCommit(page);
+    await page.keyboard.press('p');
     await page.getByRole('tab', { name: summary.tab }).click();
     await expect(summaryPanel(page)).toBeVisible();
     await page.getByRole('tab', { name: en.shell.details }).click();
