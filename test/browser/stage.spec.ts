@@ -55,7 +55,7 @@ function namedIn({ scenario, timeline, stop, beat }: StopContext): { readonly sa
     ...(scenario.view?.stamps === undefined ? [] : events.map((said) => ({ said, in: /^text/ }))),
     ...servers.map((said) => ({ said, in: /server-name|row-name|st-head|^(b|span)\S* in button/ })),
     ...indexes.map((index) => ({ said: String(index), in: /column-head/ })),
-    ...values.map((said) => ({ said, in: /entry-command/ })),
+    ...values.map((said) => ({ said, in: /entry-command|column-state/ })),
   ];
 }
 
