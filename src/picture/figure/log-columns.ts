@@ -7,6 +7,7 @@ import {
   estimateTextWidth,
   truncateWithEllipsis,
 } from '../layout/text-metrics.ts';
+import { getDiscStyle, getRoleWord } from './hosts.ts';
 import { formatStateMachine, type LogRowData } from './log-facts.ts';
 import type { FigureMark, TextMark } from './mark.ts';
 import { captionAt } from './subject.ts';
@@ -25,11 +26,9 @@ export interface ColumnContext {
 /** A table narrower than this uses short headings and captions. */
 export const NARROW_TABLE_WIDTH = 440;
 
-export function formatRole({ isUp, isPaused, address, member: { raft } }: LogRowData, text: Messages): string {
-  if (!isUp) return text.common.down;
-  if (isPaused) return text.common.paused;
-  const isLearner = raft.role === 'follower' && raft.configuration.learners.includes(address);
-  return isLearner ? text.table.learner : text.common.roles[raft.role];
+export function formatRole({ isUp, isPaused, member }: LogRowData, text: Messages): string {
+  if (isUp && isPaused) return text.common.paused;
+  return getRoleWord(isUp ? getDiscStyle(member.raft) : 'down', text);
 }
 
 function getHeading(column: SideColumn, { text, width, hasLongLogs }: ColumnContext): string {
@@ -51,7 +50,11 @@ export function measureSideColumns(
     Math.max(...values.map((value) => estimateMaxTextWidth(value, size)));
   const fitHeading = (column: SideColumn): number => estimateTextWidth(getHeading(column, context), 12) + 12;
   const names = rows.map(({ address }) => name(address));
-  const roles = [text.common.roles[hasPreVote ? 'pre-candidate' : 'candidate'], text.common.down, text.table.learner];
+  const roles = [
+    text.common.roles[hasPreVote ? 'pre-candidate' : 'candidate'],
+    text.common.down,
+    ...rows.map((row) => formatRole(row, text)),
+  ];
   const letters = Math.max(7, ...rows.map(({ member }) => countDisplayColumns(formatStateMachine(member.machine))));
   return {
     name: widest(names, fontSize + 2) + 13,

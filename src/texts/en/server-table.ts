@@ -1,7 +1,6 @@
 /** Texts for the server table. */
 export const table = {
   log: 'log',
-  learner: 'learner',
   columns: {
     role: 'role',
     term: 'term',

@@ -2,7 +2,6 @@ import type { Messages } from '../table.ts';
 
 export const table: Messages['table'] = {
   log: '日志',
-  learner: '学习者',
   columns: {
     role: '角色',
     term: '任期',
