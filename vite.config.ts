@@ -60,14 +60,7 @@ const served = {
   codeSplitting: {
     includeDependenciesRecursively: false,
     groups: [
-      chunkGroup(
-        'first',
-        3,
-        'page/main.tsx',
-        'page/cluster/cluster-annotations.tsx',
-        'page/cluster/dragging.tsx',
-        'page/logs/logs-view.tsx',
-      ),
+      chunkGroup('first', 3, 'page/main.tsx'),
       chunkGroup(
         'desk',
         2,

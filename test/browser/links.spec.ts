@@ -1,6 +1,7 @@
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { hash64 } from '../../src/base/hash.ts';
+import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
@@ -13,7 +14,7 @@ import {
   openMoment,
   openPage,
 } from './raftlight.ts';
-import { locateTarget, serverTarget } from './targets.ts';
+import { serverTarget } from './targets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -103,12 +104,12 @@ async function expectSettled(page: Page): Promise<void> {
 
 test('an action during playback updates the URL immediately', async ({ page, context }) => {
   await openPage(page, '');
-  await locateTarget(page, serverTarget(1)).click();
+  await page.getByRole('button', { name: en.actionBar.crash('S1') }).click();
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#\/run\//);
   expect((await getCursorPosition(page)).playing).toBe(true);
   const other = await context.newPage();
   await openPage(other, new URL(page.url()).hash);
-  expect((await getPageScenario(other)).actions).toMatchObject([{ do: 'crash', server: 'S1' }]);
+  expect((await getPageScenario(other)).actions?.at(-1)).toMatchObject({ do: 'crash', server: 'S1' });
 });
 
 test('a history entry that is an object instead of a string is restored in full', async ({ page }) => {

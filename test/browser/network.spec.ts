@@ -325,7 +325,7 @@ test('a page that fails to load shows an error, and works after a reload', async
 });
 
 test('a first visit can be acted on while the rest of the page fails to load', async ({ page }) => {
-  const release = await blockFiles(page, /assets\/(?!index|first|rolldown)/);
+  const release = await blockFiles(page, '**/desk-*');
   await page.goto('./');
   await expect(page.getByText(en.missing.things.rest)).toBeVisible();
   await page.getByRole('button', { name: en.actionBar.crash('S1') }).click();
@@ -360,7 +360,7 @@ for (const isFramed of [false, true]) {
     const frame = isFramed ? await frameIn(page) : page.mainFrame();
     const user = await branchedIn(page, frame);
     await user.command(menus.breakpoints);
-    const condition = frame.getByRole('textbox');
+    const condition = frame.getByRole('dialog').getByRole('textbox');
     await condition.fill('any(role == "leader")');
     await condition.press('Enter');
     await expect(frame.getByRole('dialog').getByText('any(role == "leader")')).toBeVisible();

@@ -62,6 +62,7 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   await measure('the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape'));
   await measure('Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape'));
   await click('.live-foot .action-arrow[popovertarget]')();
+  for (const open of await page.locator('.panel-row [aria-pressed="true"]').all()) await open.click();
   for (const [title, selector] of [
     ['Logs', '.region-logs svg, .region-logs table'],
     ['Space and time', '.st-view svg'],

@@ -19,7 +19,6 @@ import type { ZoomController } from '../gestures/zoom.ts';
 import { findActionRefusal } from '../menus/action-command.ts';
 import { Button } from '../shared/button.tsx';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
-import { lazyComponent } from '../shared/lazy-component.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { createCommandContext } from '../state/command.ts';
 import { getStopFocus } from '../state/focus.ts';
@@ -30,10 +29,9 @@ import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { Selection } from '../state/types.ts';
 import { ClusterAnimator } from './cluster-animator.ts';
+import ServerDragLayer from './dragging.tsx';
 import { previewMessage } from './message-preview.ts';
 import { ClusterRing, useClusterLayout } from './ring.tsx';
-
-const ServerDragLayer = lazyComponent(() => import('./dragging.tsx'), 'picture');
 
 /** In a container larger than this, the whole picture is scaled up, including text and messages. */
 const MAX_UNSCALED_SIZE = { width: 640, height: 540 };

@@ -5,15 +5,13 @@ import { type ClusterLayout, findHostByAddress, layOutCluster } from '../../pict
 import type { Size } from '../../picture/layout/point.ts';
 import { findSelectionForElement } from '../gestures/pointing.ts';
 import type { RenderedStep } from '../shared/displayed-step.ts';
-import { lazyComponent } from '../shared/lazy-component.ts';
 import { isCommitmentHidden, type StopFocus } from '../state/focus.ts';
 import { useAppState } from '../state/hooks.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
+import ClusterAnnotations from './cluster-annotations.tsx';
 import { HostNode } from './host-node.tsx';
-
-const ClusterAnnotations = lazyComponent(() => import('./cluster-annotations.tsx'), 'picture');
 
 export function useClusterLayout({ world }: RenderedStep, { width, height }: Size): ClusterLayout {
   const addresses = world.hosts.map((host) => host.address).join();
@@ -34,7 +32,7 @@ interface Props {
   readonly focus?: StopFocus | null;
 }
 
-/** Renders the cluster's layers, bottom to top. The first render needs only servers, clients and messages. */
+/** Renders the cluster's layers, bottom to top. */
 export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = null }: Props) {
   const text = useText();
   const name = useHostNamer();

@@ -64,8 +64,3 @@ export function LoadErrorNotice({
 export function LoadingPlaceholder() {
   return <span hidden data-coming="" />;
 }
-
-/** Like `LoadingPlaceholder`, for use inside an SVG. */
-export function SvgLoadingPlaceholder() {
-  return <g data-coming="" />;
-}

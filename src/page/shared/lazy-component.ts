@@ -1,6 +1,6 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../state/resource-loading.ts';
-import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, SvgLoadingPlaceholder } from './error-boundary.tsx';
+import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
 
 /**
  * Creates a component that loads its code on first render. If loading fails, a 'part' shows the error inline;
@@ -11,7 +11,7 @@ import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, SvgLoadingPlacehold
 export function lazyComponent<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
   resource: LoadableResource = 'part',
-  Fallback: ComponentType = resource === 'picture' ? SvgLoadingPlaceholder : LoadingPlaceholder,
+  Fallback: ComponentType = LoadingPlaceholder,
 ): LazyComponent<P> {
   let Loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;

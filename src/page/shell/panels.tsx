@@ -2,6 +2,7 @@ import { type ComponentType, type KeyboardEvent, useDeferredValue, useId, useSyn
 import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
+import { LogsView } from '../logs/logs-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';
@@ -30,7 +31,6 @@ export type ScreenLayout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' |
 
 type View = PanelId | 'cluster';
 
-const LogsView = preload(lazyComponent(async () => ({ default: (await import('../logs/logs-view.tsx')).LogsView })));
 const ProcessesView = lazyComponent(() => import('../protocols/processes-view.tsx'));
 
 const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;

@@ -45,20 +45,18 @@ it('moves a message with virtual time, reusing its DOM node', () => {
   expect(place()).toBe(before);
 });
 
-it('crashes and restarts a server that is clicked on the first visit, and selects it later', async () => {
-  render(<ClusterView />);
-  seekToMs(200);
-  act(() => appStore.setState({ firstVisit: true }));
-  await userEvent.click(server('S1'));
-  expect(factTypesAtCursor()).toContain('Crashed');
-  expect(server('S1')).toHaveAccessibleName('S1, crashed, term 1');
-  await userEvent.click(server('S1'));
-  expect(factTypesAtCursor()).toContain('Restarted');
-  act(() => appStore.setState({ firstVisit: false }));
-  await userEvent.click(server('S3'));
-  expect(app().selection).toEqual({ kind: 'server', id: 3 });
-  expect(server('S3')).toHaveAttribute('aria-pressed', 'true');
-});
+it.each([true, false])(
+  'selects a server that is clicked and leaves it running (first visit: %s)',
+  async (firstVisit) => {
+    render(<ClusterView />);
+    seekToMs(200);
+    act(() => appStore.setState({ firstVisit }));
+    await userEvent.click(server('S3'));
+    expect(factTypesAtCursor()).not.toContain('Crashed');
+    expect(app().selection).toEqual({ kind: 'server', id: 3 });
+    expect(server('S3')).toHaveAttribute('aria-pressed', 'true');
+  },
+);
 
 it('navigates the ring by arrow keys and messages by Tab, and holds and drops them', async () => {
   render(<ClusterView />);

@@ -1,5 +1,5 @@
 import { SCENES } from 'virtual:scenes';
-import { act, render, screen } from '@testing-library/react';
+import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
@@ -31,7 +31,7 @@ beforeEach(() => {
 it('introduces a scene at its start, and goes to the first stop', async () => {
   await openAt('figure-3-4', 0);
   expect(headline()).toHaveTextContent(/^In this scene Time is divided into terms/);
-  await userEvent.click(screen.getByRole('button', { name: 'Start' }));
+  await userEvent.click(await screen.findByRole('button', { name: 'Start' }));
   playUntilPaused();
   expect(app().cursor.atUs).toBeGreaterThan(0);
   expect(await screen.findByRole('button', { name: en.beat.goOn })).toBeInTheDocument();
@@ -51,7 +51,8 @@ it('describes a what-if accurately, offers repairs, and returns to the open ques
     /^What if you crash S4.S3 leads term 2 but cannot commit: only S5 can answer it/,
   );
   await screen.findByRole('button', { name: en.menus.healAll });
-  await userEvent.click(screen.getByRole('button', { name: 'Restart S4' }));
+  const repairs = within(screen.getByRole('group', { name: en.narration.standstill.help }));
+  await userEvent.click(repairs.getByRole('button', { name: 'Restart S4' }));
   expect(headline()).toHaveTextContent('S3 leads term 2 and reaches a majority.');
   await userEvent.click(screen.getByRole('button', { name: en.beat.toScene }));
   expect(headline().textContent).toBe(asked);
