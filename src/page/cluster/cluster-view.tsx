@@ -118,6 +118,8 @@ function previewOnHover({ pointerType, buttons, target }: PointerEvent, parts: C
 
 /** Returns the menu target for an element. A glyph with a count represents all of its messages. */
 function findMenuTarget(target: EventTarget, parts: ClusterAnimator): MenuTarget | null {
+  // A partition line stands for many connections, so it has the cluster's menu.
+  if (target instanceof Element && target.matches('.cut-hit')) return { kind: 'cluster' };
   const item = findSelectionForElement(target);
   const messages = item?.kind === 'message' ? parts.getGroupedMessages(item.ref) : [];
   return messages.length > 1 ? { kind: 'messages', refs: messages.map(toMessageRef) } : item;

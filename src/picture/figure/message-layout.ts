@@ -321,7 +321,7 @@ export function layOutMessages(
       found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
     // With no neighbour to merge into, search further and drop the pointer, which makes the glyph smaller and lets it
     // go in any direction.
-    for (const stride of neighbour === undefined ? [2, 4, 7] : []) {
+    for (const stride of neighbour === undefined ? [2, 3, 4, 5, 6, 7, 9] : []) {
       found ??= shiftToFreeSpot({ ...unlabelled, pointer: null }, stride, taken, others, false);
     }
     if (found === null && neighbour !== undefined) {

@@ -41,8 +41,11 @@ describe('servers', () => {
     ['a desk', DESK],
     ['a phone', { width: 374, height: 300 }],
   ])('state their role and term on %s', (_, size) => {
-    expect(readAt(defaultScenario, 170, 'server-role', size)).toEqual(['candidate', ...Array(4).fill('follower')]);
-    expect(readAt(defaultScenario, 200, 'server-term', size)).toEqual(Array(5).fill('term 1'));
+    expect(readAt(defaultScenario, 170, 'server-role', size)).toEqual([
+      'candidate',
+      ...Array<string>(4).fill('follower'),
+    ]);
+    expect(readAt(defaultScenario, 200, 'server-term', size)).toEqual(Array<string>(5).fill('term 1'));
   });
 
   it.each([3, 4, 5, 6, 7, 8, 9])('keep their names, and the leader its word, in a small ring of %i', (servers) => {
@@ -74,7 +77,7 @@ describe('servers', () => {
 
 describe('messages', () => {
   it('carry their entry, or the number of their entries', () => {
-    expect(readAt(runWith(COMMAND), 222, 'entry-command')).toEqual(Array(4).fill('x=7'));
+    expect(readAt(runWith(COMMAND), 222, 'entry-command')).toEqual(Array<string>(4).fill('x=7'));
     const lagging = runWith({ at: 190, do: 'crash', server: 'S3' }, COMMAND, { ...COMMAND, at: 201 });
     expect(readAt(lagging, 224, 'entry-command').concat(readAt(lagging, 290, 'entry-command'))).toContain('2 entries');
   });
@@ -94,7 +97,7 @@ describe('messages', () => {
         nameLabel === undefined ? [] : [`${name} to ${envelopes[0].to}`],
       ),
     );
-    expect(carriers).toEqual(Array(6).fill(['RequestVote to 3']));
+    expect(carriers).toEqual(Array<string[]>(6).fill(['RequestVote to 3']));
   });
 
   it('name each kind once', () => {

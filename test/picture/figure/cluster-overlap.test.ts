@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { buildClusterAnnotations } from '../../../src/picture/figure/cluster.ts';
+import { buildNetworkFigure } from '../../../src/picture/figure/connections.ts';
+import { getGlyphHalfSize } from '../../../src/picture/figure/message-glyph.ts';
+import { layOutMessages } from '../../../src/picture/figure/message-layout.ts';
+import type { FigureInput } from '../../../src/picture/figure/subject.ts';
+import { getVoteTally } from '../../../src/picture/figure/votes.ts';
+import { isAreaFree, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
+import { boxAround, type Size } from '../../../src/picture/layout/point.ts';
+import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
+import { isFullSuite } from '../../full-suite.ts';
+import { createFigureInputAt } from './moments.ts';
+
+/** Checks the layout's own geometry at many more moments than test/browser/covered.spec.ts can visit. */
+
+const SIZES = [
+  { screen: 'the debugger', width: 300, height: 270 },
+  { screen: 'a phone', width: 374, height: 300 },
+  { screen: 'the room', width: 380, height: 290 },
+  { screen: 'a desk', width: 640, height: 490 },
+];
+const STRIDE_US = isFullSuite ? 3000 : 23_000;
+
+function findProblems({ timeline, name, text }: FigureInput, atUs: number, size: Size): string[] {
+  const world = timeline.worldAt(timeline.index.stepAt(atUs));
+  const addresses = world.hosts.map(({ address }) => address);
+  const context = { scene: layOutCluster(addresses, world.links, size), spec: timeline.spec, name, text };
+  const network = buildNetworkFigure(world.links, context);
+  const { notes } = buildClusterAnnotations(world, network, context, { timeline, atFault: [] });
+  const problems: string[] = [];
+  const candidates = world.hosts.filter(({ up, state }) => up && state.kind === 'server' && getVoteTally(state.raft));
+  const tallies = notes.marks.filter(({ className }) => className?.endsWith('tally'));
+  if (tallies.length < candidates.length) problems.push('a candidate has no votes');
+  const messages = layOutMessages(world, context, atUs, notes.taken);
+  if (messages.flatMap(({ envelopes }) => envelopes).length !== messagesInFlight(world).length)
+    problems.push('a message is missing');
+  for (const { at, look } of messages) {
+    const box = boxAround(at, getGlyphHalfSize(look));
+    if (!isAreaFree(box, notes.taken)) problems.push('a message covers something');
+    notes.taken.boxes.push(box);
+  }
+  return problems.map((problem) => `${atUs} µs: ${problem}`);
+}
+
+describe.each([3, 4, 5, 6, 7, 8, 9])('%i servers, with a contested election, commands and a partition', (servers) => {
+  const names = Array.from({ length: servers }, (_, nth) => `S${nth + 1}`);
+  const actions = [
+    { at: 260, do: 'submit', client: 'C1', command: 'set x 1' },
+    { at: 300, do: 'partition', groups: [names.slice(0, 2), names.slice(2)] },
+    { at: 320, do: 'submit', client: 'C1', command: 'set y 2' },
+    { at: 400, do: 'crash', server: 'S2' },
+  ] as const;
+  const raft = { electionTimeoutMs: [150, 190] } as const;
+
+  it.each(SIZES)('omit and cover nothing on $screen', (size) => {
+    const run = createFigureInputAt({ ...defaultScenario, servers, seed: servers, raft, actions }, 600);
+    const times = Array.from({ length: Math.floor(450_000 / STRIDE_US) }, (_, nth) => 150_000 + nth * STRIDE_US);
+    expect(times.flatMap((atUs) => findProblems(run, atUs, size))).toEqual([]);
+  });
+});
