@@ -1,5 +1,6 @@
 import './logs.css';
 import {
+  type ComponentProps,
   type KeyboardEvent,
   type MouseEvent,
   memo,
@@ -148,7 +149,7 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
   const picture = drawLogs({ ...options, from, omitsKey: isPresenting }, size);
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
-  const Motion = useTableMotion();
+
   const text = options.text.logs;
   const lastFrom = lastIndex - (grid.last - grid.first);
   const slide = (by: number): void => setFrom(Math.max(1, Math.min(lastFrom, (from ?? grid.first) + by)));
@@ -178,11 +179,7 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
         <g pointerEvents="none">
           <SvgMarks marks={rows.flatMap(({ head }) => head.filter(({ x }) => x >= grid.left))} />
           <SvgMarks marks={picture.marks} />
-          {Motion === null ? (
-            <SvgMarks marks={picture.pointers} />
-          ) : (
-            <Motion picture={picture} timeline={options.timeline} step={options.step} />
-          )}
+          <Pointers picture={picture} timeline={options.timeline} step={options.step} />
         </g>
       </SvgCanvas>
       {!isPresenting && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
@@ -293,13 +290,13 @@ const Cell = memo(function Cell(
   );
 });
 
-/** Loads the animations after the table is on screen. The table is complete without them, so a failure is ignored. */
-function useTableMotion(): typeof TableMotion | null {
+/** Draws static pointers until the animations have loaded. The table is complete without those, so failure is ignored. */
+function Pointers(props: ComponentProps<typeof TableMotion>) {
   const [module, setModule] = useState<{ readonly TableMotion: typeof TableMotion } | null>(null);
   useEffect(() => {
     import('./table-motion.tsx').then(setModule, () => undefined);
   }, []);
-  return module?.TableMotion ?? null;
+  return module === null ? <SvgMarks marks={props.picture.pointers} /> : <module.TableMotion {...props} />;
 }
 
 /** The row and index offsets by which each key moves the focus. */

@@ -136,18 +136,31 @@ export function usePanelSlots(layout: ScreenLayout, canStack: boolean): readonly
   const offered = useAppStateShallow(offeredPanels);
   const given = useAppStateShallow(getEmbedViews);
   const isPage = useAppState((state) => !isEmbedded(state) && !isPresentationMode(state));
-  const isClusterInFront = useActiveView(['cluster', ...offered.filter((panel) => panel !== 'logs')]) === 'cluster';
-  const isRaft = !useAppState(isLesson);
-  const isTableAlone = useAppState((state) => getTablePlacement(state) === 'alone');
+  const tabs: readonly View[] = ['cluster', ...offered.filter((panel) => panel !== 'logs')];
+  const activeTab = useActiveView(tabs);
+  const placement = useAppState((state) => (isLesson(state) || given.length > 0 ? null : getTablePlacement(state)));
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((panel) => panel !== main);
-  const isDefault = isRaft && given.length === 0 && beside.every((panel) => panel === 'logs');
-  if (isDefault && beside.length > 0 && isTableAlone && (layout === 'phone' || layout === 'room')) return [['logs']];
-  if (isDefault && layout === 'phone' && canStack) return [[main], ...beside.map((panel) => [panel])];
-  if (isPage && layout === 'phone' && canStack && beside.includes('logs') && !beside.includes('picture') && isRaft) {
-    return [[main, ...offered.filter((panel) => panel !== 'logs')], ...(isClusterInFront ? [['logs'] as const] : [])];
-  }
+  const isTableOnly = beside.join() === 'logs';
+  if (placement === 'alone' && isTableOnly && (layout === 'phone' || layout === 'room')) return [['logs']];
+  const isStacked =
+    layout === 'phone' &&
+    canStack &&
+    placement !== null &&
+    beside.every((panel) => panel === 'logs' || (isPage && panel !== 'picture'));
+  if (isStacked) return getStackedSlots(beside, tabs, activeTab);
   if (layout === 'phone' || layout === 'sideways') return [[main, ...(isPage ? offered : beside)]];
+  return getSideBySideSlots(layout, main, beside);
+}
+
+/** Puts the table below the cluster. Tabs appear once another panel is open, which then takes the space of both. */
+function getStackedSlots(open: readonly PanelId[], tabs: readonly View[], activeTab: View): (readonly View[])[] {
+  const hasTabs = open.some((panel) => panel !== 'logs');
+  const hasTable = open.includes('logs') && (!hasTabs || activeTab === 'cluster');
+  return [hasTabs ? tabs : ['cluster'], ...(hasTable ? [['logs'] as const] : [])];
+}
+
+function getSideBySideSlots(layout: ScreenLayout, main: View, beside: readonly PanelId[]): (readonly View[])[] {
   // The rules summary needs the full height, so it shares one tabbed slot with the other panel instead of being
   // stacked.
   if (beside.length === 2 && beside.includes('rules')) return [[main], beside];

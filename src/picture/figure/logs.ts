@@ -427,7 +427,7 @@ export function drawLogCell(cell: EntryCell): FigureMark[] {
   return cell.term === 0 ? drawEmptyLogCell(cell) : drawEntryCell(cell);
 }
 
-export function drawPositionedLogCell(cell: LogCell): FigureMark {
+function drawPositionedLogCell(cell: LogCell): FigureMark {
   return groupAt(cell, drawLogCell(cell));
 }
 

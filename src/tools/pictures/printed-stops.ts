@@ -59,8 +59,7 @@ export async function buildPrintedStops(
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
       stamps: getTimestampMode(state.scenario),
-      isCommitmentHidden:
-        !isStrip && json.question !== undefined && (json.focus?.hides ?? 'commitment') === 'commitment',
+      isCommitmentHidden: !isStrip && hidesCommitment(json),
       ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };
     const views = viewsAt(json, subject);
@@ -68,6 +67,10 @@ export async function buildPrintedStops(
     const item = items.find((one) => one.beat === beat) ?? null;
     return [{ beat, time: formatMs(atUs), text: words.localize(json.text), pictures, item }];
   });
+}
+
+function hidesCommitment({ question, focus }: StopJson): boolean {
+  return question !== undefined && (focus?.hides ?? 'commitment') === 'commitment';
 }
 
 /** A logs figure wider than this many pixels leaves no space for the cluster next to it. */
