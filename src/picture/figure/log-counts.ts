@@ -95,7 +95,8 @@ export function drawStoredCounts(
     const second = rest.join(text.common.signs.part);
     const lockWidth = isLocked ? LOCK_WIDTH : 0;
     const firstWidth = lockWidth + estimateTextWidth(first, 12);
-    const width = Math.max(firstWidth, estimateTextWidth(second, 12));
+    // Counts have many narrow letters and spaces, which are wider in the fallback fonts of an exported picture.
+    const width = Math.max(firstWidth + 0.6 * first.length, estimateTextWidth(second, 12));
     const centre = Math.max(width / 2, Math.min(middle, grid.right + 3 - width / 2));
     const inside: FigureMark[] = [
       { kind: 'rect', x: box.x, y: grid.bottom + 1, width: box.width, height: 3, radius: 1, fill: `term-${term}` },
