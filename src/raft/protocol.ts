@@ -1,6 +1,6 @@
-import { firstConflict, followLeaderCommit } from './basic/append-entries.ts';
+import { firstConflict, followerCommitIndex, followLeaderCommit } from './basic/append-entries.ts';
 import { asCandidate } from './basic/candidate.ts';
-import { acknowledgedIndex, appendNoOp, newEntry, nextIndexAfter, storedBy } from './basic/leader.ts';
+import { acknowledgedIndex, appendNoOp, commitCandidate, newEntry, nextIndexAfter, storedBy } from './basic/leader.ts';
 import { quorumIndex } from './configuration.ts';
 import { logBehindSnapshot } from './extensions/install-snapshot.ts';
 import { configurationBefore, configurationOf } from './extensions/latest-configuration.ts';
@@ -12,11 +12,13 @@ import type { Protocol } from './turn.ts';
 /** Standard Raft, as described in the paper. */
 export const RAFT: Protocol = {
   overrule: null,
+  asksEveryRule: false,
   configurationOf,
   asCandidate,
   majorityIndex: quorumIndex,
   firstConflict,
   followLeaderCommit,
+  followerCommitIndex,
   logBehindSnapshot,
   configurationBefore,
   newEntry,
@@ -26,6 +28,7 @@ export const RAFT: Protocol = {
   sendSnapshot,
   acknowledgedIndex,
   nextIndexAfter,
+  commitCandidate,
   storedBy,
   hasCommittedInTerm,
   isRoundAnswered,

@@ -4,6 +4,7 @@ import type { Effect, Input, SendTiming } from './inputs-and-effects.ts';
 import type { Entry, IndexedConfiguration, Log } from './log.ts';
 import type { AppendEntriesRequest, AppendEntriesResponse, Message } from './messages.ts';
 import type { Note, RoleTransition } from './notes.ts';
+import type { FollowerCommitValues } from './rules/basic.ts';
 import { type Decision, decide, type RuleId, type rules } from './rules.ts';
 import { cloneServer, type Draft, type Leader, type MutableCandidate, type Server } from './server.ts';
 import type { RaftConfig } from './switches.ts';
@@ -45,7 +46,9 @@ export class Turn {
  */
 export interface Protocol {
   /** Overrules what a rule says. Null in Raft: there the rules decide. */
-  readonly overrule: ((turn: Turn, decision: Decision) => Decision) | null;
+  readonly overrule: ((turn: Turn, decision: Decision, index?: number) => Decision) | null;
+  /** Whether a rule is asked even where Raft's answer is an obvious no. Needed to overrule that answer. */
+  readonly asksEveryRule: boolean;
 
   /** The configuration whose voters elect and commit. */
   readonly configurationOf: (server: Server) => Configuration;
@@ -57,10 +60,12 @@ export interface Protocol {
   readonly majorityIndex: (configuration: Configuration, heldBy: (id: ServerId) => number, self: ServerId) => number;
 
   // The follower's log
-  /** The first entry of the log that differs from the one in the request. */
-  readonly firstConflict: (log: Log, request: AppendEntriesRequest) => Conflict | null;
+  /** The first entry of the log that differs from the one in the request. Without a turn, nothing can overrule that. */
+  readonly firstConflict: (log: Log, request: AppendEntriesRequest, turn: Turn | null) => Conflict | null;
   /** The follower learns from a request what is committed. */
   readonly followLeaderCommit: (turn: Turn, request: AppendEntriesRequest, accepted: boolean) => void;
+  /** How far the follower commits, once it has decided to commit more. */
+  readonly followerCommitIndex: (values: FollowerCommitValues, turn: Turn) => number;
   /** Returns what remains of the log after installing a leader's snapshot. */
   readonly logBehindSnapshot: (log: Log, lastIndex: number, lastTerm: number) => Log;
   /** The configuration that a server returns to when the entry of its present one is removed. Null if it keeps that. */
@@ -79,6 +84,8 @@ export interface Protocol {
   readonly acknowledgedIndex: (response: AppendEntriesResponse, leader: Leader, from: ServerId) => number;
   /** The next entry to send after a success. Null if the response says nothing new. */
   readonly nextIndexAfter: (nextIndex: number, acknowledgedIndex: number, isNew: boolean) => number | null;
+  /** The index at which the leader asks the commit rule. */
+  readonly commitCandidate: (turn: Turn, leader: Leader, configuration: Configuration) => number;
   /** Up to which index a server stores the leader's log, as far as the leader knows. */
   readonly storedBy: (leader: Leader, id: ServerId) => number;
 
@@ -95,11 +102,16 @@ export interface Conflict {
   readonly newTerm: number | null;
 }
 
-/** Decides by a rule, and keeps the values that it compared. */
-export function decideBy<R extends RuleId>(turn: Turn, rule: R, values: Parameters<(typeof rules)[R]>[0]): Decision {
+/** Decides by a rule, and keeps the values that it compared. `index` names the entry in question, if they do not. */
+export function decideBy<R extends RuleId>(
+  turn: Turn,
+  rule: R,
+  values: Parameters<(typeof rules)[R]>[0],
+  index?: number,
+): Decision {
   const decision = decide(rule, values);
   const { overrule } = turn.protocol;
-  return overrule === null ? decision : overrule(turn, decision);
+  return overrule === null ? decision : overrule(turn, decision, index);
 }
 
 /** Whether this step's decisions must be recorded. If not, the most frequent ones take a fast path without a record. */

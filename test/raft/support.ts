@@ -189,7 +189,7 @@ export interface StepResult {
 
 /** Takes one step with deeply frozen inputs, so that any mutation throws. */
 export function stepWith(server: Server, input: Input, config: ServerSettings = baseSettings): StepResult {
-  const { server: next, effects } = createServerBehaviour(config.broken ?? []).step(
+  const { server: next, effects } = createServerBehaviour({ broken: config.broken ?? [] }).step(
     deepFreeze(server),
     deepFreeze(input),
     config,

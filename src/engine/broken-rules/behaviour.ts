@@ -13,6 +13,8 @@ import { type Decision, rules } from '../../raft/rules.ts';
 import { restoreFromDisk, type Server } from '../../raft/server.ts';
 import { step } from '../../raft/step.ts';
 import type { Protocol, Turn } from '../../raft/turn.ts';
+import { toProtocolHooks } from '../custom-rules/apply-rules.ts';
+import { BROKEN_BY_CUSTOM_RULE, type CustomRules } from '../custom-rules/definitions.ts';
 import {
   type BrokenRule,
   DEFAULT_SERVICE_BEHAVIOUR,
@@ -22,7 +24,7 @@ import {
   type StepFunction,
 } from './broken-rule.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName, getBrokenRule } from './broken-rules.ts';
-import { BROKEN_BY_FORCED_ANSWER, forceAnswer } from './forced-answer.ts';
+import { BROKEN_BY_FORCED_ANSWER } from './forced-answer.ts';
 
 /** The implementation that the servers of a run use: standard Raft, or Raft with broken rules. */
 export interface ServerBehaviour {
@@ -39,21 +41,34 @@ const RAFT_BEHAVIOUR: ServerBehaviour = {
   service: DEFAULT_SERVICE_BEHAVIOUR,
 };
 
+/** How the servers of a run depart from Raft. */
+export interface BehaviourSpec {
+  /** The deliberately broken rules. With any of them, the run does not follow Raft. */
+  readonly broken: readonly BrokenRuleName[];
+  /** If true, events do not reveal which broken rule changed a decision. */
+  readonly secret?: boolean;
+  /** Rules that replace Raft's own. With any of them, the run does not count as Raft. */
+  readonly rules?: CustomRules;
+  /** Is called with every decision, also those that leave no event. Only for replaying a step to inspect it. */
+  readonly onDecision?: (decision: Decision, turn: Turn, index?: number) => void;
+}
+
 /**
- * Returns Raft with the given rules broken. They are applied on top of each other in the order of `BROKEN_RULE_NAMES`.
- * With `isSecret`, decisions do not reveal which broken rule changed them. `answer` forces the servers' answer to a
- * message, regardless of the rules.
+ * Returns Raft with the given rules broken. They are applied on top of each other in the order of `BROKEN_RULE_NAMES`,
+ * then the custom rules, and last the hooks that force a decision at one event.
  */
 export function createServerBehaviour(
-  broken: readonly BrokenRuleName[],
-  isSecret = false,
-  answer?: boolean,
+  { broken, secret, rules: custom, onDecision }: BehaviourSpec,
+  forcing: readonly Omit<BrokenRule, 'breaks'>[] = [],
 ): ServerBehaviour {
-  if (broken.length === 0 && answer === undefined) return RAFT_BEHAVIOUR;
+  if (broken.length + forcing.length === 0 && custom === undefined && onDecision === undefined) return RAFT_BEHAVIOUR;
   const names = BROKEN_RULE_NAMES.filter((name) => broken.includes(name));
-  const forced: NamedRules = answer === undefined ? [] : [[BROKEN_BY_FORCED_ANSWER, forceAnswer(answer)]];
-  const entries = [...resolveQuorumOverrides(names.map((name) => [name, getBrokenRule(name)])), ...forced];
-  const protocol = buildProtocol(entries);
+  const entries: NamedRules = [
+    ...resolveQuorumOverrides(names.map((name) => [name, getBrokenRule(name)])),
+    ...(custom === undefined ? [] : [[BROKEN_BY_CUSTOM_RULE, toProtocolHooks(custom)] as const]),
+    ...forcing.map((hooks) => [BROKEN_BY_FORCED_ANSWER, hooks] as const),
+  ];
+  const protocol = buildProtocol(entries, onDecision);
   let behaviour: ServerBehaviour = {
     ...RAFT_BEHAVIOUR,
     protocol,
@@ -67,12 +82,12 @@ export function createServerBehaviour(
       service: { ...behaviour.service, ...serves },
     };
   }
-  return isSecret ? { ...behaviour, step: hideBrokenRuleNames(behaviour.step) } : behaviour;
+  return secret === true ? { ...behaviour, step: hideBrokenRuleNames(behaviour.step) } : behaviour;
 }
 
 /** Returns the configuration whose majority a server counts. A broken rule can make it differ from the latest one. */
 export function getConfigurationInUse(broken: readonly BrokenRuleName[], server: Server): Configuration {
-  return createServerBehaviour(broken).protocol.configurationOf(server);
+  return createServerBehaviour({ broken }).protocol.configurationOf(server);
 }
 
 function hideBrokenRuleNames(step: StepFunction): StepFunction {
@@ -103,12 +118,18 @@ function resolveQuorumOverrides(entries: NamedRules): NamedRules {
   });
 }
 
-function buildProtocol(entries: NamedRules): Protocol {
+function buildProtocol(entries: NamedRules, onDecision: BehaviourSpec['onDecision']): Protocol {
   let protocol = RAFT;
   for (const [, { replaces }] of entries) protocol = { ...protocol, ...replaces?.(protocol) };
-  const overrule = (turn: Turn, decision: Decision): Decision =>
-    entries.reduce((decided, [name, rule]) => overrideDecision(turn, decided, name, rule), decision);
-  return { ...protocol, overrule };
+  const overrule = (turn: Turn, raft: Decision, index?: number): Decision => {
+    const decision = entries.reduce(
+      (decided, [name, rule]) => overrideDecision(turn, decided, name, rule, index),
+      raft,
+    );
+    onDecision?.(decision, turn, index);
+    return decision;
+  };
+  return { ...protocol, overrule, asksEveryRule: protocol.asksEveryRule || onDecision !== undefined };
 }
 
 /** Applies one broken rule to a decision. If the outcome changes, `brokenBy` records the rule's name. */
@@ -117,11 +138,12 @@ function overrideDecision(
   decision: Decision,
   brokenBy: string,
   { decides }: NamedRules[number][1],
+  index: number | undefined,
 ): Decision {
   const decide = decides?.[decision.rule] as
-    | ((...args: [Decision['values'], Turn, boolean]) => boolean | Decision)
+    | ((...args: [Decision['values'], Turn, boolean, number | undefined]) => boolean | Decision)
     | undefined;
-  const override = decide?.(decision.values, turn, decision.outcome) ?? decision;
+  const override = decide?.(decision.values, turn, decision.outcome, index) ?? decision;
   if (typeof override === 'object') return override;
   return override === decision.outcome ? decision : { ...decision, outcome: override, brokenBy };
 }

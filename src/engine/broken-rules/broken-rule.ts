@@ -46,6 +46,7 @@ type DecisionOverride<R extends RuleId> = (
   values: Parameters<(typeof rules)[R]>[0],
   turn: Turn,
   outcome: boolean,
+  index?: number,
 ) => boolean | Decision;
 
 export type StepFunction = (server: Server, input: Input, config: RaftConfig) => RaftStepOutcome;

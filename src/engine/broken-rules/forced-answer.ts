@@ -2,9 +2,9 @@ import { commitTo } from '../../raft/basic/all-servers.ts';
 import { commitValues } from '../../raft/basic/leader.ts';
 import { configurationCommitted } from '../../raft/extensions/membership.ts';
 import type { Input } from '../../raft/inputs-and-effects.ts';
-import { decide } from '../../raft/rules.ts';
+import { type Decision, decide, type RuleId } from '../../raft/rules.ts';
 import { needsPersist } from '../../raft/step.ts';
-import { note, Turn } from '../../raft/turn.ts';
+import { note, type Protocol, Turn } from '../../raft/turn.ts';
 import type { BrokenRule } from './broken-rule.ts';
 
 /** The `brokenBy` value of a decision whose outcome was forced by the `decide` action. */
@@ -25,6 +25,50 @@ export function forceAnswer(answer: boolean): Omit<BrokenRule, 'breaks'> {
     },
     ...(answer && { around: forceCommit }),
   };
+}
+
+/** Makes a server answer a rule in this way, at the next event at which the rule would give the opposite answer. */
+export interface DecideOrder {
+  readonly type: 'Decide';
+  readonly rule: RuleId;
+  readonly answer: boolean;
+}
+
+/** Returns the hooks that force one rule's outcome throughout a step. `onFlip` is called if that changes a decision. */
+export function forceDecision({ rule, answer }: DecideOrder, onFlip?: () => void): Omit<BrokenRule, 'breaks'> {
+  const decideAsTold = (values: Decision['values'], _: Turn, outcome: boolean): boolean => {
+    if (outcome === answer || !canBeFlipped({ rule, values, outcome })) return outcome;
+    onFlip?.();
+    return answer;
+  };
+  return {
+    decides: { [rule]: decideAsTold },
+    replaces: (raft) => ({ asksEveryRule: true, ...(answer && getHooksForYes(rule, raft)) }),
+  };
+}
+
+/** Where Raft says no, it also has no index to commit up to, so a forced yes takes the furthest one in sight. */
+function getHooksForYes(rule: RuleId, raft: Protocol): Partial<Protocol> {
+  if (rule === 'followerCommitRule')
+    return {
+      followerCommitIndex: (v, turn) => {
+        const index = raft.followerCommitIndex(v, turn);
+        return index > v.commitIndex ? index : Math.max(v.leaderCommit, v.lastNewIndex);
+      },
+    };
+  if (rule !== 'commitRule') return {};
+  return {
+    commitCandidate: (turn, leader, configuration) => {
+      const index = raft.commitCandidate(turn, leader, configuration);
+      return index > leader.commitIndex ? index : (acknowledgedIndex(turn.input) ?? leader.durableIndex);
+    },
+  };
+}
+
+/** A server cannot do a leader's work in another role, or use a feature that is off: it lacks the state for that. */
+export function canBeFlipped({ values, outcome }: Decision): boolean {
+  const lacksRole = values['isLeader'] === false && 'enabled' in values;
+  return outcome ? values['roleExpected'] !== false : !lacksRole && values['enabled'] !== false;
 }
 
 function acknowledgedIndex(input: Input): number | null {

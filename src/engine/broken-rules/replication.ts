@@ -36,7 +36,7 @@ export const BROKEN_REPLICATION_RULES = {
       firstConflict: (log, request) =>
         beginsInSnapshot(request, log) && log.lastIndex > log.baseIndex
           ? forcedConflictAt(log.baseIndex + 1, request)
-          : raft.firstConflict(log, request),
+          : raft.firstConflict(log, request, null),
     }),
   },
 
@@ -50,7 +50,7 @@ export const BROKEN_REPLICATION_RULES = {
         const index = request.prevLogIndex + 1;
         return index > log.baseIndex && index <= log.lastIndex
           ? forcedConflictAt(index, request)
-          : raft.firstConflict(log, request);
+          : raft.firstConflict(log, request, null);
       },
     }),
   },

@@ -14,6 +14,7 @@ import {
   type SimSettings,
 } from '../simulation/types.ts';
 import { createClient, stepClient } from './client.ts';
+import { stepForcedServer } from './forced-step.ts';
 import { createBlankDisk, createInitialWorld } from './initial-world.ts';
 import { findCurrentLeader } from './leader.ts';
 import { createServerMember, stepServer } from './member.ts';
@@ -21,6 +22,7 @@ import { createServerContext, type ServerContext } from './server-context.ts';
 import {
   type ClientMember,
   type ClusterAction,
+  type ClusterInput,
   type ClusterMember,
   type ClusterNote,
   type ClusterOrder,
@@ -28,6 +30,7 @@ import {
   type ClusterSpec,
   type Disk,
   isClientOrder,
+  type ServerMember,
   type ServerWork,
   TIMER_NAMES,
   type TraceEvent,
@@ -75,7 +78,7 @@ function selectProtocol(spec: ClusterSpec): ClusterProtocol {
 }
 
 function raftProtocol(spec: ClusterSpec): ClusterProtocol {
-  const behaviour = createServerBehaviour(spec.broken, spec.secret);
+  const behaviour = createServerBehaviour(spec);
   const createContext = (
     id: number,
     explain: boolean,
@@ -109,14 +112,19 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     }
     return explain ? contexts.explaining : contexts.quiet;
   };
+  // A function of its own, because a closure in `step` would make every step allocate a scope.
+  const stepForced = (member: ServerMember, input: ClusterInput, explain: boolean, switches: HostSwitches | null) =>
+    stepForcedServer(member, input, (forcing, isTrial) => {
+      const { onDecision: _, ...unobserved } = spec;
+      const forced = createServerBehaviour(isTrial ? unobserved : spec, forcing);
+      return createContext(member.raft.id, explain && !isTrial, switches, forced);
+    });
   return {
     timers: TIMER_NAMES,
     step: (member, input, explain, switches) => {
       if (member.kind !== 'server') return stepClient(member as ClientMember, input, spec, explain);
-      if (input.type === 'Received' && input.answer !== undefined) {
-        const forced = createServerBehaviour(spec.broken, spec.secret, input.answer);
-        return stepServer(member, input, createContext(member.raft.id, explain, switches, forced));
-      }
+      if (member.forced !== undefined || (input.type === 'Received' && input.answer !== undefined))
+        return stepForced(member, input, explain, switches);
       if (switches !== null) return stepServer(member, input, changedContext(member.raft.id, explain, switches));
       const contexts = explain ? explaining : quiet;
       return stepServer(member, input, contexts[member.raft.id] ?? at(contexts, 0));
@@ -139,7 +147,7 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
 }
 
 function toSimSettings(spec: ClusterSpec): SimSettings {
-  const { sendsWaitForDisk, drawsTimeouts } = createServerBehaviour(spec.broken).service;
+  const { sendsWaitForDisk, drawsTimeouts } = createServerBehaviour(spec).service;
   return {
     seed: spec.seed,
     newcomer: spec.newcomer,

@@ -32,6 +32,7 @@ import {
   type ClusterNote,
   ELECTION_TIMER,
   isClientOrder,
+  isDecideOrder,
   isEditOrder,
   type ServerMember,
   type ServerOutcome,
@@ -60,6 +61,8 @@ export function stepServer(member: ServerMember, input: ClusterInput, context: S
     const done = applyManualEdit(member, edit, input.localUs, context);
     return done.state !== member && editAffectsMajority(edit) ? checkGivenMajority(done, input, context) : done;
   }
+  if (input.type === 'Told' && isDecideOrder(input.order))
+    return { state: { ...member, forced: [input.order] }, effects: NO_EFFECTS };
   const cached = context.repeated.find(member, input);
   if (cached !== null) return cached;
   const raftInput = toRaftInput(input, context);
@@ -174,7 +177,10 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
       return { type: 'WriteCompleted', term: currentTerm, votedFor, lastIndex, lastTerm, snapshotIndex, localUs };
     }
     case 'Told':
-      return isClientOrder(input.order) || input.order.type === 'Act' || input.order.type === 'Edit'
+      return isClientOrder(input.order) ||
+        input.order.type === 'Act' ||
+        isEditOrder(input.order) ||
+        isDecideOrder(input.order)
         ? null
         : { type: 'OrderReceived', order: input.order, localUs };
     case 'Started':

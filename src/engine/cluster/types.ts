@@ -16,7 +16,8 @@ import type { Message } from '../../raft/messages.ts';
 import type { Note } from '../../raft/notes.ts';
 import type { Durable, Role, Server } from '../../raft/server.ts';
 import type { Flags, Switches } from '../../raft/switches.ts';
-import type { BrokenRuleName } from '../broken-rules/broken-rules.ts';
+import type { BehaviourSpec } from '../broken-rules/behaviour.ts';
+import type { DecideOrder } from '../broken-rules/forced-answer.ts';
 import type {
   LessonProtocol,
   ProcessMember,
@@ -110,6 +111,8 @@ export interface ServerMember {
    */
   readonly ackSteps: readonly number[];
   readonly voteSteps: readonly number[];
+  /** Decisions that the user has forced and that the server has not made yet. A crash discards them. */
+  readonly forced?: readonly DecideOrder[];
 }
 
 /** A request that a client is waiting on. The client makes one attempt at a time. */
@@ -243,11 +246,15 @@ export interface ClientOrder {
 }
 
 /** A user's instruction to a client, a server or a lesson process. */
-export type ClusterOrder = ClientOrder | Order | ProcessOrder | EditOrder;
+export type ClusterOrder = ClientOrder | Order | ProcessOrder | EditOrder | DecideOrder;
 
 /** Returns whether the order is a manual edit of a server's state, after which the run no longer follows Raft. */
 export function isEditOrder(order: ClusterOrder): order is EditOrder {
   return !isClientOrder(order) && order.type === 'Edit';
+}
+
+export function isDecideOrder(order: ClusterOrder): order is DecideOrder {
+  return !isClientOrder(order) && order.type === 'Decide';
 }
 
 export function isClientOrder(order: ClusterOrder): order is ClientOrder {
@@ -354,17 +361,13 @@ export interface ServerWork {
 }
 
 /** Everything that a run depends on. Scenario files are translated to this. */
-export interface ClusterSpec {
+export interface ClusterSpec extends BehaviourSpec {
   readonly seed: number;
   readonly servers: number;
   readonly clients: number;
   /** The initial voters in ascending order. The other servers have no configuration until they are added. */
   readonly configuration: readonly ServerId[];
   readonly raft: Switches;
-  /** The deliberately broken rules. With any of them, the run does not follow Raft. */
-  readonly broken: readonly BrokenRuleName[];
-  /** If true, events do not reveal which broken rule changed a decision. */
-  readonly secret?: boolean;
   /** Per-server overrides of the Raft switches. */
   readonly serverFlags?: readonly (Partial<Flags> | null)[];
   readonly electionTimeout: TimeRange;

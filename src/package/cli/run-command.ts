@@ -4,7 +4,13 @@ import { formatMs } from '../../base/time.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
-import type { ClusterRun, World } from '../../engine/cluster/types.ts';
+import {
+  type ClusterOrder,
+  type ClusterRun,
+  isDecideOrder,
+  type TraceEvent,
+  type World,
+} from '../../engine/cluster/types.ts';
 import { describeViolation, type Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
@@ -146,6 +152,7 @@ function buildJsonReport(
     step: world.step,
     atUs: world.nowUs,
     broken,
+    ...(scenario.rules !== undefined && { rules: scenario.rules }),
     interventions,
     violations: violations.map(withNames),
     staleReads: staleReads.map(withNames),
@@ -167,6 +174,9 @@ function reportText(
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
   return [
     ...(broken.length === 0 ? [] : [`NOT RAFT: broken on purpose: ${broken.join(', ')}`]),
+    ...Object.entries(scenario.rules ?? {}).map(
+      ([name, source]) => `NOT RAFT: custom rule ${name}: ${source.replace(/\s+/g, ' ')}`,
+    ),
     ...interventions.map((sentence) => `NOT RAFT: ${sentence}`),
     ...(state ? [formatClusterState(scenario, world)] : []),
     ...violations.map((violation) => `VIOLATION ${describeViolation(violation)}`),
@@ -185,6 +195,10 @@ function formatStaleReads([first, ...others]: readonly Violation[]): string[] {
 }
 
 const speech = createTextFormatters(texts);
+
+function isManualChange({ fact }: TraceEvent): boolean {
+  return fact.type === 'EditedByHand' || (fact.type === 'OrderGiven' && isDecideOrder(fact.order as ClusterOrder));
+}
 
 /** Collects the actions that could not be applied, or that depart from Raft. Call `beforeStep` and `afterStep` around each step. */
 class ActionTracker {
@@ -208,7 +222,7 @@ class ActionTracker {
   afterStep({ record, events }: ClusterRun): void {
     if (record.action === null) return;
     for (const event of events) {
-      const isIntervention = isOverruledDecision(event) || event.fact.type === 'EditedByHand';
+      const isIntervention = isOverruledDecision(event) || isManualChange(event);
       if (!isIntervention && !isActionRefusal(event)) continue;
       const { sentence } = speech.describe(event, this.name);
       (isIntervention ? this.interventions : this.found).push(

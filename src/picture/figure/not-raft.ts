@@ -9,6 +9,7 @@ export function listNotRaftReasons(scenario: Scenario, timeline: Timeline, step:
   const rules = getVisibleBrokenRules(scenario).map((name) => text.ruleTitle(getBrokenRule(name).breaks));
   return [
     ...new Set(rules),
+    ...Object.keys(scenario.rules ?? {}).map((name) => text.edits.customRule(name)),
     ...(scenario.secret === true ? [text.secretBrokenRule] : []),
     ...(findFirstManualEditStep(timeline, step) === null ? [] : [text.edits.byHand]),
     ...(listOverruledSteps(timeline, step).length === 0 ? [] : [text.edits.told]),

@@ -17,7 +17,7 @@ import { decideBy, note, replaceByCopy, type Turn } from '../turn.ts';
 export function adoptNewerTerm(turn: Turn, message: Exclude<Message, PreVoteRequest>): void {
   const { currentTerm } = turn.server;
   // Nearly every message is of the current term.
-  if (message.term <= currentTerm) return;
+  if (message.term <= currentTerm && !turn.protocol.asksEveryRule) return;
   const decision = decideBy(turn, 'newerTermRule', { messageTerm: message.term, currentTerm });
   if (!decision.outcome) return;
   const next = replaceByCopy(turn, turn.server);
@@ -56,7 +56,7 @@ export function becomeFollower(turn: Turn, edge: RoleTransition, decision?: Deci
 /** Whether a request is of an older term. The server refuses it, and answers with the current term. */
 export function isStaleRequest(turn: Turn, from: ServerId, requestTerm: number): boolean {
   const { currentTerm } = turn.server;
-  if (requestTerm >= currentTerm) return false;
+  if (requestTerm >= currentTerm && !turn.protocol.asksEveryRule) return false;
   const decision = decideBy(turn, 'staleRequestRule', { requestTerm, currentTerm });
   if (decision.outcome) note(turn, () => ({ type: 'StaleRequestRefused', from, decision }));
   return decision.outcome;
@@ -66,7 +66,7 @@ export function isStaleRequest(turn: Turn, from: ServerId, requestTerm: number):
 export function isStaleResponse(turn: Turn, from: ServerId, responseTerm: number, role: Role): boolean {
   const { currentTerm } = turn.server;
   const roleExpected = turn.server.role === role;
-  if (responseTerm >= currentTerm && roleExpected) return false;
+  if (responseTerm >= currentTerm && roleExpected && !turn.protocol.asksEveryRule) return false;
   const decision = decideBy(turn, 'staleResponseRule', { responseTerm, currentTerm, roleExpected });
   if (decision.outcome) note(turn, () => ({ type: 'StaleResponseIgnored', from, decision }));
   return decision.outcome;

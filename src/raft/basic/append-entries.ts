@@ -4,7 +4,8 @@ import { restoreVoteIfCaughtUp, supersededFrom } from '../extensions/disk.ts';
 import { replaceLog } from '../extensions/latest-configuration.ts';
 import { type EntryRange, entriesOf, type Log } from '../log.ts';
 import type { AppendEntriesRequest, ConflictHint, InstallSnapshotRequest } from '../messages.ts';
-import type { Decision } from '../rules.ts';
+import type { FollowerCommitValues } from '../rules/basic.ts';
+import { type Decision, rules } from '../rules.ts';
 import type { Leader } from '../server.ts';
 import { type Conflict, decideBy, note, recordsDecisions, replaceByCopy, send, sendEarly, type Turn } from '../turn.ts';
 import { adoptNewerTerm, becomeFollower, commitTo, isStaleRequest } from './all-servers.ts';
@@ -72,7 +73,8 @@ export function followLeader(turn: Turn, request: AppendEntriesRequest | Install
   if (server.role === 'leader') return;
   if (server.role !== 'follower') {
     const values = { leaderTerm: request.term, currentTerm: server.currentTerm, isCandidate: true };
-    becomeFollower(turn, 'discoversLeader', decideBy(turn, 'currentLeaderRule', values));
+    const decision = decideBy(turn, 'currentLeaderRule', values);
+    if (decision.outcome) becomeFollower(turn, 'discoversLeader', decision);
   }
   const { leaderId } = request;
   const heardLeaderUs = remembersLeader(turn) ? turn.localUs : null;
@@ -102,7 +104,7 @@ function logMatches(turn: Turn, { prevLogIndex, prevLogTerm, leaderId }: AppendE
 /** Keeps the entries that the log already has. The first conflicting one is removed, with all that follow it. */
 function storeEntries(turn: Turn, request: AppendEntriesRequest): void {
   const { entries, prevLogIndex } = request;
-  const conflict = turn.protocol.firstConflict(turn.server.log, request);
+  const conflict = turn.protocol.firstConflict(turn.server.log, request, turn);
   if (conflict !== null) removeConflict(turn, conflict);
   const { log } = turn.server;
   const known = Math.max(0, log.lastIndex - prevLogIndex);
@@ -115,12 +117,20 @@ function storeEntries(turn: Turn, request: AppendEntriesRequest): void {
  * Returns the first entry with the same index but a different term, or null. Entries covered by a snapshot cannot
  * conflict.
  */
-export function firstConflict(log: Log, { entries, prevLogIndex }: AppendEntriesRequest): Conflict | null {
+export function firstConflict(
+  log: Log,
+  { entries, prevLogIndex }: AppendEntriesRequest,
+  turn: Turn | null,
+): Conflict | null {
   for (let offset = 0; offset < entries.count; offset++) {
     const index = prevLogIndex + 1 + offset;
     if (index > log.lastIndex) return null;
     const newTerm = entries.log.termAt(entries.first + offset) ?? 0;
-    if (index > log.baseIndex && log.termAt(index) !== newTerm) return { index, newTerm };
+    if (index <= log.baseIndex) continue;
+    const values = { existingTerm: log.termAt(index) ?? 0, newTerm };
+    const isAsked = turn?.protocol.asksEveryRule === true;
+    if (isAsked ? decideBy(turn, 'conflictRule', values, index).outcome : rules.conflictRule(values))
+      return { index, newTerm };
   }
   return null;
 }
@@ -131,7 +141,7 @@ function removeConflict(turn: Turn, { index, newTerm }: Conflict): void {
     type: 'LogTruncated',
     fromIndex: index,
     removed: entriesOf(log.range(index, log.lastIndex)),
-    decision: decideBy(turn, 'conflictRule', { existingTerm: log.termAt(index) ?? 0, newTerm }),
+    decision: decideBy(turn, 'conflictRule', { existingTerm: log.termAt(index) ?? 0, newTerm }, index),
   }));
   const superseded = supersededFrom(turn.server, index);
   const durableIndex = Math.min(turn.server.durableIndex, index - 1);
@@ -158,11 +168,15 @@ export function followLeaderCommit(turn: Turn, request: AppendEntriesRequest, ac
   const { leaderCommit, prevLogIndex, entries } = request;
   const lastNewIndex = prevLogIndex + entries.count;
   const { commitIndex } = turn.server;
-  const index = Math.min(leaderCommit, lastNewIndex);
-  if (index <= commitIndex) return;
-  commitAsFollower(turn, index, () =>
-    decideBy(turn, 'followerCommitRule', { leaderCommit, lastNewIndex, commitIndex }),
-  );
+  if (Math.min(leaderCommit, lastNewIndex) <= commitIndex && !turn.protocol.asksEveryRule) return;
+  const values = { leaderCommit, lastNewIndex, commitIndex };
+  const decision = decideBy(turn, 'followerCommitRule', values);
+  const index = decision.outcome ? turn.protocol.followerCommitIndex(values, turn) : commitIndex;
+  if (index > commitIndex) commitAsFollower(turn, index, () => decision);
+}
+
+export function followerCommitIndex({ leaderCommit, lastNewIndex }: FollowerCommitValues): number {
+  return Math.min(leaderCommit, lastNewIndex);
 }
 
 export function commitAsFollower(turn: Turn, index: number, decide: () => Decision): void {

@@ -293,15 +293,20 @@ function nextIndexToTry(leader: Leader, nextIndex: number, { conflict }: AppendE
  */
 export function advanceCommitIndex(turn: Turn): void {
   const leader = turn.server as Leader;
-  const { configurationOf, majorityIndex, storedBy: stored } = turn.protocol;
+  const { configurationOf, storedBy: stored } = turn.protocol;
   const configuration = configurationOf(leader);
-  const index = majorityIndex(configuration, (id) => stored(leader, id), leader.id);
+  const index = turn.protocol.commitCandidate(turn, leader, configuration);
   if (index <= leader.commitIndex) return;
   const decision = decideBy(turn, 'commitRule', commitValues(leader, index, stored, configuration));
   const { outcome } = decision;
   const { commitIndex } = leader;
   note(turn, () => ({ type: 'CommitDecided', from: commitIndex, to: outcome ? index : commitIndex, decision }));
   if (outcome) commitTo(turn, index);
+}
+
+/** No index beyond the one that a majority stores can be committed, so the leader asks about that one alone. */
+export function commitCandidate({ protocol }: Turn, leader: Leader, configuration: Configuration): number {
+  return protocol.majorityIndex(configuration, (id) => protocol.storedBy(leader, id), leader.id);
 }
 
 /** The leader counts its own entries once they are on its disk. */

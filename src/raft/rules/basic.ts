@@ -51,6 +51,12 @@ export const requestVoteRules = {
   voteRule: allOf({ requestIsOfCurrentTerm, voteIsFree, logIsUpToDate }),
 };
 
+export interface FollowerCommitValues {
+  readonly leaderCommit: number;
+  readonly lastNewIndex: number;
+  readonly commitIndex: number;
+}
+
 export const appendEntriesRules = {
   logMatchingCheck: anyOf({
     nothingComesBefore: (v: { prevLogIndex: number }) => v.prevLogIndex === 0,

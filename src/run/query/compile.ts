@@ -159,15 +159,20 @@ export function inferTrailingExpression(
   }
 }
 
+export type InputTypes = { readonly [name: string]: Pick<CompiledExpression, 'kind' | 'words'> };
+
 const COMPARABLE: readonly QueryKind[] = ['number', 'text', 'flag', 'address', 'log', 'any'];
 
-class QueryCompiler {
+export class QueryCompiler {
   usesEvents = false;
   usesEveryStep = false;
   private readonly servers: number;
   private readonly isAboutRun: boolean;
+  /** The only names that a custom rule may use. Null for a query about the cluster. */
+  private readonly inputs: InputTypes | null;
 
-  constructor(servers: number, isAboutRun = false) {
+  constructor(servers: number, isAboutRun = false, inputs: InputTypes | null = null) {
+    this.inputs = inputs;
     this.servers = servers;
     this.isAboutRun = isAboutRun;
   }
@@ -212,13 +217,14 @@ class QueryCompiler {
   }
 
   /** Compiles a node, and throws if it does not have the required type. */
-  private compileAs(node: QueryNode, kind: QueryKind, inside: boolean): Evaluator {
+  compileAs(node: QueryNode, kind: QueryKind, inside: boolean): Evaluator {
     const part = this.compile(node, inside);
     if (part.kind === kind || part.kind === 'any') return part.read;
     throw new QueryError({ type: 'wrongKind', wanted: kind, found: part.kind, at: node.at, length: node.length });
   }
 
   private name(node: QueryNode, name: string, inside: boolean): CompiledExpression {
+    if (this.inputs !== null) return inputExpression(node, name, this.inputs);
     const own = inside ? findQueryField('server', name) : null;
     if (own !== null) return { ...own, read: (_, self) => (self === null ? null : own.read(self as never)) };
     const known = Object.hasOwn(GLOBALS, name) ? GLOBALS[name] : undefined;
@@ -277,7 +283,19 @@ class QueryCompiler {
   }
 
   private call(node: Extract<QueryNode, { readonly type: 'call' }>, inside: boolean): CompiledExpression {
-    const { name, argument, at } = node;
+    const { name, argument, second, at, length } = node;
+    const isExtremum = name === 'min' || name === 'max';
+    if (isExtremum && second !== null) {
+      const one = this.compileAs(argument, 'number', inside);
+      const other = this.compileAs(second, 'number', inside);
+      return { kind: 'number', read: (scope, self) => pickExtremum(name, one(scope, self), other(scope, self)) };
+    }
+    if (this.inputs !== null) {
+      if (isExtremum) throw new QueryError({ type: 'needsTwo', name, at, length });
+      const near = findClosestName(name, ['min', 'max']);
+      throw new QueryError({ type: 'unknownName', name, near, at, length: name.length });
+    }
+    if (second !== null) throw new QueryError({ type: 'needsOne', name, at: second.at, length: second.length });
     switch (name as CallName) {
       case 'leader': {
         const server = this.compileAs(argument, 'server', inside);
@@ -418,6 +436,17 @@ function literal(value: QueryScalar): CompiledExpression {
   if (value === null) return { kind: 'any', read: () => null };
   const kind = typeof value === 'number' ? 'number' : typeof value === 'boolean' ? 'flag' : 'text';
   return { kind, read: () => value };
+}
+
+function inputExpression({ at, length }: QueryNode, name: string, inputs: InputTypes): CompiledExpression {
+  const type = Object.hasOwn(inputs, name) ? inputs[name] : undefined;
+  if (type !== undefined) return { ...type, read: (scope) => scope.inputs?.[name] ?? null };
+  const near = /^(?:null|nil|None|undefined)$/.test(name) ? 'none' : findClosestName(name, Object.keys(inputs));
+  throw new QueryError({ type: 'unknownName', name, near, at, length });
+}
+
+function pickExtremum(name: 'min' | 'max', one: QueryValue, other: QueryValue): number | null {
+  return typeof one === 'number' && typeof other === 'number' ? Math[name](one, other) : null;
 }
 
 function clientExpression(address: number): CompiledExpression {

@@ -17,6 +17,8 @@ export interface QueryScope {
   readonly broken: readonly InvariantName[];
   /** Only set for scene queries, which can refer to the run's history (`parseSceneQuery`). */
   readonly run?: RunQueryScope;
+  /** Only set for a custom rule, which sees these values and nothing else. */
+  readonly inputs?: { readonly [name: string]: QueryScalar };
 }
 
 /** The functions over a run's history that are available when a scene's question is resolved. */

@@ -1,4 +1,4 @@
-import type { QueryKind } from './values.ts';
+import type { ArithmeticSign, QueryKind } from './values.ts';
 
 /** The temporal operators that turn a condition into a claim about a whole run. */
 export const CLAIM_KEYWORDS = ['always', 'sometimes', 'eventually'] as const;
@@ -15,6 +15,9 @@ export type QueryProblem = { readonly at: number; readonly length: number } & (
   | { readonly type: 'notComparable'; readonly left: QueryKind; readonly right: QueryKind }
   | { readonly type: 'onlyInside'; readonly name: string }
   | { readonly type: 'tooDeep' }
+  | { readonly type: 'tooLong'; readonly limit: number }
+  /** A function got one value too few or too many. */
+  | { readonly type: 'needsTwo' | 'needsOne'; readonly name: string }
   /** A string literal that is not one of the allowed enum values. */
   | { readonly type: 'unknownWord'; readonly word: string; readonly near: string | null }
   | { readonly type: 'unknownInvariant'; readonly name: string }
@@ -44,11 +47,11 @@ export type QueryNode = { readonly at: number; readonly length: number } & (
   | { readonly type: 'name'; readonly name: string }
   | { readonly type: 'field'; readonly of: QueryNode; readonly name: string; readonly nameAt: number }
   | { readonly type: 'place'; readonly of: QueryNode; readonly key: QueryNode }
-  | { readonly type: 'call'; readonly name: string; readonly argument: QueryNode }
+  | { readonly type: 'call'; readonly name: string; readonly argument: QueryNode; readonly second: QueryNode | null }
   | { readonly type: 'not' | 'minus'; readonly of: QueryNode }
   | { readonly type: 'both' | 'either'; readonly left: QueryNode; readonly right: QueryNode }
   | { readonly type: 'compare'; readonly sign: ComparisonSign; readonly left: QueryNode; readonly right: QueryNode }
-  | { readonly type: 'reckon'; readonly sign: '+' | '-' | '*'; readonly left: QueryNode; readonly right: QueryNode }
+  | { readonly type: 'reckon'; readonly sign: ArithmeticSign; readonly left: QueryNode; readonly right: QueryNode }
 );
 
 const MAX_DEPTH = 40;
@@ -60,7 +63,7 @@ interface QuerySyntaxTree {
 }
 
 /**
- * Parses a query. Precedence from lowest to highest: `||`, `&&`, comparisons, `+ -`, `*`, unary `! -`. Throws
+ * Parses a query. Precedence from lowest to highest: `||`, `&&`, comparisons, `+ -`, `* /`, unary `! -`. Throws
  * QueryError.
  */
 export function parseQuerySyntax(source: string): QuerySyntaxTree {
@@ -163,9 +166,10 @@ class QueryParser {
 
   private product(): QueryNode {
     let left = this.unary();
-    while (this.acceptSign('*') !== null) {
+    for (let sign = this.acceptSign('*', '/'); sign !== null; sign = this.acceptSign('*', '/')) {
       const first = left;
-      left = spanning(first, this.unary(), (right) => ({ type: 'reckon', sign: '*', left: first, right }));
+      const by = sign;
+      left = spanning(first, this.unary(), (right) => ({ type: 'reckon', sign: by, left: first, right }));
     }
     return left;
   }
@@ -200,8 +204,9 @@ class QueryParser {
     const { at, length } = this.next;
     if (this.acceptSign('(') !== null) {
       const inner = this.disjunction();
-      this.close(')');
-      return inner;
+      const end = this.close(')');
+      // A larger expression must span the parentheses, too.
+      return inner.type === 'name' ? inner : { ...inner, at, length: end.at + 1 - at };
     }
     const { kind, text } = this.next;
     if (kind === 'sign' || kind === 'end') throw this.expected('value');
@@ -212,8 +217,9 @@ class QueryParser {
     if (text === 'none') return { type: 'literal', value: null, at, length };
     if (this.acceptSign('(') === null) return { type: 'name', name: text, at, length };
     const argument = this.disjunction();
+    const second = this.acceptSign(',') === null ? null : this.disjunction();
     const end = this.close(')');
-    return { type: 'call', name: text, argument, at, length: end.at + 1 - at };
+    return { type: 'call', name: text, argument, second, at, length: end.at + 1 - at };
   }
 }
 
@@ -232,7 +238,7 @@ interface QueryToken {
 }
 
 const TOKEN_PATTERN =
-  /\s*(?:(\d+(?:\.\d+)?)|([A-Za-z_][A-Za-z0-9_]*)|"([^"\n]*)"|(&&|\|\||==|!=|<=|>=|[<>!+\-*().,[\]]))/y;
+  /\s*(?:(\d+(?:\.\d+)?)|([A-Za-z_][A-Za-z0-9_]*)|"([^"\n]*)"|(&&|\|\||==|!=|<=|>=|[<>!+\-*/().,[\]]))/y;
 
 /** Splits a query into tokens. The last one is an `end` token. */
 function tokenize(source: string): QueryToken[] {

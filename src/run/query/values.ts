@@ -63,9 +63,14 @@ export function isRunningLeader(value: QueryValue): boolean {
   return host?.up === true && host.state.raft.role === 'leader';
 }
 
-export function applyArithmetic(sign: '+' | '-' | '*', left: QueryValue, right: QueryValue): number | null {
+export type ArithmeticSign = '+' | '-' | '*' | '/';
+
+/** Division rounds down, so that `servers / 2 + 1` is a majority. What has no finite result is null. */
+export function applyArithmetic(sign: ArithmeticSign, left: QueryValue, right: QueryValue): number | null {
   if (typeof left !== 'number' || typeof right !== 'number') return null;
-  return sign === '+' ? left + right : sign === '-' ? left - right : left * right;
+  const result =
+    sign === '+' ? left + right : sign === '-' ? left - right : sign === '*' ? left * right : Math.floor(left / right);
+  return Number.isFinite(result) ? result : null;
 }
 
 /** Compares two scalars. Null equals null, and is neither smaller nor larger than anything. */

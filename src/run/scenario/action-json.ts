@@ -139,6 +139,11 @@ function actionsFromJson(json: ScheduledActionJson): readonly ClusterAction[] {
     }
     case 'takeTimer':
       return [{ do: 'takeTimer', server: parseAddressOrThrow(json.host), timer: TIMER_NAMES.indexOf(json.timer) }];
+    case 'decide': {
+      const { message, server = 'leader', rule = 'voteRule', answer } = json;
+      if (message === undefined) return orderAction(server, { type: 'Decide', rule, answer });
+      return [{ do: 'decide', message: parseMessageRefOrThrow(message), answer }];
+    }
     case 'edit':
       return editsFromJson(json).flatMap((edit) => orderAction(json.server, { type: 'Edit', edit }));
     case 'addServer':
@@ -226,6 +231,8 @@ export function orderToJson(order: ClusterOrder): { readonly do: string; readonl
       return { do: 'transfer', to: formatAddress(order.to) };
     case 'ChangeConfiguration':
       return configurationToJson(order.change);
+    case 'Decide':
+      return { do: 'decide', rule: order.rule, answer: order.answer };
     case 'Edit':
       return { do: 'edit', ...editToJson(order.edit) };
     case 'TakeSnapshot':

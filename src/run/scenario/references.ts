@@ -3,6 +3,7 @@ import { parseAddress, parseMessageRef } from '../../engine/cluster/names.ts';
 import { pickFlags } from '../../raft/switches.ts';
 import { editsFromJson } from './action-json.ts';
 import { checkInitialMessage, checkInitialServers } from './check-initial-state.ts';
+import { checkCustomRules } from './check-rules.ts';
 import { checkPredicate } from './predicate-json.ts';
 import type { JsonPath, ProblemCollector } from './problem.ts';
 import { scenarioSchema } from './schema.ts';
@@ -39,6 +40,7 @@ export function checkReferences(scenario: Scenario, problems: ProblemCollector):
     ['broken'],
     problems,
   );
+  checkCustomRules(scenario, problems);
   checkNetwork(scenario, problems);
   checkJoins(scenario, problems);
   scenario.actions?.forEach((action, index) => {
@@ -182,6 +184,12 @@ function checkAction(action: ScheduledActionJson, path: JsonPath, known: KnownNa
       return checkGroups(action.groups, [...path, 'groups'], known, problems);
     case 'changeConfiguration':
       return checkNoDuplicates(action.voters, [...path, 'voters'], problems);
+    case 'decide': {
+      const namesRule = action.server !== undefined && action.rule !== undefined;
+      const isValid = action.message === undefined ? namesRule : (action.server ?? action.rule) === undefined;
+      if (!isValid) problems.add(path, 'expected either "message", or both "server" and "rule"');
+      return;
+    }
     case 'setClock':
       if (action.ratePpm === undefined && action.jumpMs === undefined) {
         problems.add(path, 'expected "ratePpm", "jumpMs" or both to say what happens to the clock');

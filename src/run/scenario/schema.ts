@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { type RuleId, rules } from '../../raft/rules.ts';
 import { FLAG_NAMES, type FlagName, SWITCH_NAMES, SWITCHES, type Switch, type Switches } from '../../raft/switches.ts';
 import { FACT_FIELDS } from './facts.ts';
 import { BROKEN_RULES_IN_CANONICAL_ORDER, SCENARIO_DEFAULTS } from './published.ts';
@@ -120,6 +121,9 @@ const light = eitherSchema(
   textSchema(32),
   objectSchema({ index: integerSchema(1, MAX_STEP), term: integerSchema(0, MAX_STEP) }),
 );
+const DECIDING_RULES = Object.keys(rules) as [RuleId, ...RuleId[]];
+/** Its real limit is checked when it is parsed, where the message can give the position. */
+const ruleSource = optionalSchema(textSchema(100_000));
 /** An optional column of the server table. `progress` is the leader's nextIndex and matchIndex. */
 const column = enumSchema('role', 'term', 'votedFor', 'state', 'lastApplied', 'disk', 'progress');
 /** How the server table is shown. A scene sets these in `view`, and a stop overrides them in `focus`. */
@@ -363,8 +367,16 @@ const action = taggedUnionSchema(
     hold: { message: messageNameSchema },
     release: { message: messageNameSchema },
     deliver: { message: messageNameSchema },
-    /** Delivers the message now and forces its receiver to accept or reject it, regardless of Raft's rules. */
-    decide: { message: messageNameSchema, answer: booleanSchema },
+    /**
+     * With `message`, delivers it now and forces its receiver to accept or reject it. With `server` and `rule`, forces
+     * the answer of that rule the next time that it would give the other one.
+     */
+    decide: {
+      message: optionalSchema(messageNameSchema),
+      server: optionalSchema(serverOrLeaderSchema),
+      rule: optionalSchema(enumSchema(...DECIDING_RULES)),
+      answer: booleanSchema,
+    },
     duplicate: { message: messageNameSchema },
     delay: { message: messageNameSchema, byMs: millisecondsSchema() },
     fireTimer: { server: serverOrLeaderSchema, timer },
@@ -524,6 +536,19 @@ export const scenarioSchema = objectSchema({
       BROKEN_RULES_IN_CANONICAL_ORDER.filter((name) => names.includes(name)),
     ),
     [],
+  ),
+  /** Rules in the condition language that replace Raft's own. With any of them, the run does not count as Raft. */
+  rules: optionalSchema(
+    objectSchema({
+      stepDown: ruleSource,
+      vote: ruleSource,
+      win: ruleSource,
+      accept: ruleSource,
+      truncate: ruleSource,
+      commit: ruleSource,
+      followerCommit: ruleSource,
+    }),
+    {},
   ),
   /** Hides from the user which rules are broken. */
   secret: optionalSchema(booleanSchema, false),

@@ -7,6 +7,7 @@ import { configurationOfVoters, type ServerId } from '../../raft/configuration.t
 import { Log } from '../../raft/log.ts';
 import type { InstallSnapshotRequest, Message } from '../../raft/messages.ts';
 import { FLAG_NAMES, type Flags, pickSwitches, SWITCH_NAMES } from '../../raft/switches.ts';
+import { compileRules } from '../query/rule.ts';
 import { entryFromJson, linkChangeFromJson, scheduledActionsFromJson, scheduledActionToJson } from './action-json.ts';
 import { createLessonProtocol } from './lessons.ts';
 import { BROKEN_RULES_IN_CANONICAL_ORDER, SCENARIO_DEFAULTS } from './published.ts';
@@ -30,6 +31,7 @@ export function scenarioToSpec(scenario: Scenario): ClusterSpec {
   const servers = serverCount(scenario);
   const clients = clientCount(scenario);
   const { raft = {}, disks, timers } = scenario;
+  const rules = compileRules(scenario.rules);
   const ids = Array.from({ length: servers }, (_, index) => index + 1);
   return {
     seed: scenario.seed ?? SCENARIO_DEFAULTS.seed,
@@ -39,6 +41,7 @@ export function scenarioToSpec(scenario: Scenario): ClusterSpec {
     raft: pickSwitches(scenario.raft ?? {}),
     broken: BROKEN_RULES_IN_CANONICAL_ORDER.filter((name) => scenario.broken?.includes(name)),
     ...(scenario.secret === true && { secret: true }),
+    ...(rules !== undefined && { rules }),
     ...toServerFlags(scenario),
     electionTimeout: rangeFromJson(raft.electionTimeoutMs ?? SCENARIO_DEFAULTS.electionTimeoutMs),
     ...(raft.timeoutStepMs !== undefined && { timeoutStepUs: msToUsOrThrow(raft.timeoutStepMs) }),

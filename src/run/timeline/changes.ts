@@ -3,6 +3,7 @@ import {
   type ClusterHost,
   type ClusterMember,
   type ClusterStep,
+  isDecideOrder,
   isEditOrder,
   type TraceEvent,
   type WireMessage,
@@ -168,5 +169,7 @@ export function isActionRefusal({ fact }: TraceEvent): boolean {
 }
 
 export function isStateTamperingAction(action: ClusterAction): boolean {
-  return action.do === 'tell' ? isEditOrder(action.order) : action.do === 'wipe' || action.do === 'decide';
+  return action.do === 'tell'
+    ? isEditOrder(action.order) || isDecideOrder(action.order)
+    : action.do === 'wipe' || action.do === 'decide';
 }

@@ -90,9 +90,10 @@ export class CommitHistory {
    * leader has crashed. Copies made in a later term do not count (figure 3.7). This holds only for correct Raft, and
    * cannot be computed for a recorded run, which has no disk state.
    */
-  getActualCommitPoint({ broken, recorded }: ClusterSpec, { step, hosts }: World): CommitPoint | null {
+  getActualCommitPoint({ broken, rules, recorded }: ClusterSpec, { step, hosts }: World): CommitPoint | null {
     const known = this.at(step);
-    if (recorded !== undefined || broken.some((name) => getBrokenRule(name).falls !== undefined)) return known;
+    if (recorded !== undefined || rules !== undefined || broken.some((name) => getBrokenRule(name).falls !== undefined))
+      return known;
     const knownIndex = known?.index ?? 0;
     const copies = hosts.flatMap(({ address, disk }) =>
       disk === null || disk.log.lastIndex <= knownIndex ? [] : this.listSameTermCopies(address, disk, step, knownIndex),

@@ -4,6 +4,7 @@ import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterPlacedAction,
+  isDecideOrder,
   isEditOrder,
   type TraceEvent,
 } from '../../engine/cluster/types.ts';
@@ -63,6 +64,23 @@ export function replaceActionsInRun(timeline: Timeline, replacements: ActionRepl
   return { timeline: timeline.branchWithActionList(sharedStep, actions), sharedStep };
 }
 
+/** Returns a copy of the run with an action just before a step. Later actions keep their time. */
+export function insertActionBeforeStep(timeline: Timeline, step: number, action: ClusterAction): EditedRun {
+  const sharedStep = step - 1;
+  const taken = new Set(timeline.actionsUntil(sharedStep));
+  const later = timeline.spec.actions
+    .filter((placed) => !taken.has(placed))
+    .map((placed) => anchorToTime(timeline, placed, sharedStep));
+  const earlier = timeline.spec.actions.filter((placed) => taken.has(placed));
+  // Several actions can wait after one step, and the new one must come before those that are still due.
+  const afterStep = later.reduce(
+    (first, { place }) => Math.min(first, 'afterStep' in place ? place.afterStep : first),
+    sharedStep,
+  );
+  const actions = [...earlier, { place: { afterStep }, action }, ...later];
+  return { timeline: timeline.branchWithActionList(sharedStep, actions), sharedStep };
+}
+
 /** Returns the time of an action, or null if it waits for a step or an event that the run has not reached. */
 export function getActionTimeUs({ index }: Timeline, { placed: { place }, step }: PlannedAction): number | null {
   if ('atUs' in place) return place.atUs;
@@ -110,16 +128,13 @@ export function isOverruledDecision({ fact }: TraceEvent): boolean {
   return 'decision' in fact && fact.decision.brokenBy === BROKEN_BY_FORCED_ANSWER;
 }
 
-/** Returns the steps up to `step` in which an action forced a server to decide against a rule. */
+/** Returns the steps up to `step` in which an action forced a server to decide against a rule, or told it to. */
 export function listOverruledSteps(timeline: Timeline, step: number): number[] {
-  return timeline.tamperingActions
-    .filter(
-      (applied) =>
-        applied.action.do === 'decide' &&
-        applied.step <= step &&
-        timeline.eventsOf(applied.step).some(isOverruledDecision),
-    )
-    .map((applied) => applied.step);
+  const overrules = ({ action, step: applied }: AppliedAction): boolean =>
+    action.do === 'decide'
+      ? timeline.eventsOf(applied).some(isOverruledDecision)
+      : action.do === 'tell' && isDecideOrder(action.order);
+  return timeline.tamperingActions.filter((one) => one.step <= step && overrules(one)).map((one) => one.step);
 }
 
 /**

@@ -36,7 +36,7 @@ export class ClusterView {
   constructor(spec: ClusterSpec, world: World) {
     this.spec = spec;
     this.world = world;
-    this.behaviour = createServerBehaviour(spec.broken, spec.secret);
+    this.behaviour = createServerBehaviour(spec);
     this.serverIds = world.hosts.filter(({ state }) => state.kind === 'server').map(({ address }) => address);
   }
 

@@ -26,6 +26,7 @@ export function getGuaranteeCaveatsAt(
   const isByLease = fact.type === 'LeaseChecked' || (fact.type === 'ReadServed' && fact.mode === 'lease');
   const isRaft =
     spec.broken.length + fallen.length === 0 &&
+    spec.rules === undefined &&
     !tamperingActions.some((taken) => taken.step <= step && violatesRaftAssumptions(taken, timeline)) &&
     listOverruledSteps(timeline, step).length === 0 &&
     !(isByLease && isLeaseUnsafe(spec, timeline.worldAt(step)));

@@ -36,6 +36,7 @@ interface InstabilityCauses {
   /** The scenario repeatedly crashes or pauses servers. */
   stops: object;
   broken: { readonly rules: readonly BrokenRuleName[] };
+  customRules: { readonly rules: readonly string[] };
   rareHeartbeats: { readonly heartbeatUs: number; readonly electionTimeoutUs: number };
   /** Messages can take so long that elections do not finish in time, or heartbeats arrive late. */
   unsteady: { readonly slowestUs: number; readonly electionTimeoutUs: number };
@@ -293,6 +294,12 @@ function suspectBrokenRules({ start }: RunObservation): Suspect[] {
   return [{ trouble, without: (at) => withImmediateActions(withSpec({ broken: [] })(at), timeOuts) }];
 }
 
+function suspectCustomRules({ start }: RunObservation): Suspect[] {
+  if (start.spec.rules === undefined) return [];
+  const without = ({ spec: { rules: _, ...spec }, world }: TrialStartState): TrialStartState => ({ spec, world });
+  return [{ trouble: { key: 'customRules', rules: Object.keys(start.spec.rules) }, without }];
+}
+
 /**
  * Anything that takes this fraction of the minimum election timeout may be too slow. Trials replace it with at most a
  * twentieth.
@@ -349,6 +356,7 @@ function suspectTimings({ start }: RunObservation): Suspect[] {
 /** In order of priority: if removing either of two suspects is enough, the earlier one is blamed. */
 const SUSPECT_FINDERS = [
   suspectBrokenRules,
+  suspectCustomRules,
   suspectEndlessTransfer,
   suspectOverload,
   suspectDisturbers,

@@ -1,6 +1,7 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { BROKEN_BY_FORCED_ANSWER } from '../../engine/broken-rules/forced-answer.ts';
 import type { Fact } from '../../engine/cluster/types.ts';
+import { BROKEN_BY_CUSTOM_RULE } from '../../engine/custom-rules/definitions.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { type ComparisonName, type ExplainedComparison, explainComparisons } from '../../raft/rules/explain.ts';
 import { type Decision, evaluate, type RuleId, type RuleValue, type rules } from '../../raft/rules.ts';
@@ -198,6 +199,7 @@ export function explainDecision(
 
 function getBrokenRuleLabel(broken: string, { brokenRules, decisions }: TextTemplates): string {
   if (broken === BROKEN_BY_FORCED_ANSWER) return decisions.toldLabel;
+  if (broken === BROKEN_BY_CUSTOM_RULE) return decisions.customLabel;
   return Object.hasOwn(brokenRules, broken) ? brokenRules[broken as BrokenRuleName] : broken;
 }
 

@@ -302,6 +302,8 @@ function describeDynamicCause(
       );
       return labels === '' ? causes.broken : fillTemplate(causes.brokenRules, { labels });
     }
+    case 'customRules':
+      return fillTemplate(causes.customRules, { names: formatListWithAnd(cause.rules, texts) });
     case 'slowDisks': {
       const { servers } = cause;
       return fillTemplate(causes.slowDisks, {

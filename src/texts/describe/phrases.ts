@@ -1,3 +1,4 @@
+import type { DecideOrder } from '../../engine/broken-rules/forced-answer.ts';
 import { formatCommand } from '../../engine/cluster/command-text.ts';
 import { ELECTION_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
 import type { ProcessOrder } from '../../engine/protocols/process.ts';
@@ -52,13 +53,17 @@ export function describeConfiguration({ voters, learners, old }: Configuration, 
 
 /** Describes what an order tells a server to do, such as `hand its leadership to S3`. */
 export function describeServerOrder(
-  order: Order | ProcessOrder,
+  order: Order | ProcessOrder | DecideOrder,
   context: Pick<EventTextContext, 'name' | 'texts'>,
 ): string {
   const { orders } = context.texts;
   switch (order.type) {
     case 'TakeSnapshot':
       return orders.TakeSnapshot;
+    case 'Decide':
+      return fillTemplate(order.answer ? orders.decideYes : orders.decideNo, {
+        rule: context.texts.ruleTitle(order.rule),
+      });
     case 'Act':
       return fillTemplate(orders.Act, order);
     case 'TransferLeadership':

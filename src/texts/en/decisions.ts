@@ -295,6 +295,7 @@ export const decisions = {
   yes: 'yes',
   no: 'no',
   notCompared: 'not compared',
+  customLabel: 'A custom rule decides here',
   toldLabel: 'It is broken for this one decision',
   broken: 'Not Raft: this rule is broken on purpose. {label}.',
 } as const;

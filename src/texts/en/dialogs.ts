@@ -282,6 +282,7 @@ export const edits = {
   keyValue: 'Value, empty to remove it',
   remove: 'Remove it and all after it',
   apply: 'Set it',
+  customRule: (name: string) => `custom rule “${name}”`,
   byHand: 'edited by hand',
   told: 'a server decided against a rule',
   wrongNumber: 'Expected a whole number; a term is 1 or more.',

@@ -38,6 +38,8 @@ export const eventWords = {
   /** Orders to a server, completing `S1 is told to …`. */
   orders: {
     TransferLeadership: 'hand its leadership to {server}',
+    decideYes: 'say yes once where “{rule}” says no',
+    decideNo: 'say no once where “{rule}” says yes',
     TakeSnapshot: 'take a snapshot',
     Act: 'do “{what}”',
     addServer: 'add {server} as a voter',

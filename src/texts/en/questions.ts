@@ -27,6 +27,9 @@ export const queryTexts = {
   wrongKind: 'Here {wanted} is needed, and this is {found}.',
   notComparable: 'It is not possible to compare {left} with {right} like this.',
   onlyInside: 'Say whose “{name}” you mean: write S1.{name}, or any({name} …), count({name} …).',
+  tooLong: 'This is too long. The limit is {limit} characters.',
+  needsTwo: '“{name}” takes two values, as in {name}(a, b).',
+  needsOne: '“{name}” takes one value only.',
   tooDeep: 'This question has too many brackets inside each other.',
   unknownWord: 'This value can never be “{word}”.',
   unknownInvariant: 'There is no safety rule “{name}”: they are I1 to I20.',
@@ -238,6 +241,7 @@ const causes = {
   stops: 'The scenario crashes or freezes servers again and again.',
   broken: 'The cause is a rule that is broken on purpose.',
   brokenRules: 'The cause is a rule that is broken on purpose: {labels}.',
+  customRules: 'The cause is a custom rule: {names}.',
   rareHeartbeats:
     'Heartbeats are too rare: a leader sends one every {heartbeatUs}, and the shortest election timeout is {electionTimeoutUs}.',
   unsteady:

@@ -271,6 +271,7 @@ export const decisions = {
   yes: '是',
   no: '否',
   notCompared: '未比较',
+  customLabel: '这里由自定义规则决定',
   toldLabel: '只在这一次决定中违反',
   broken: '这不是 Raft：这条规则被有意违反。{label}。',
 } as const;

@@ -270,6 +270,7 @@ export const edits: Messages['edits'] = {
   keyValue: '值，留空则移除',
   remove: '移除它及其后的一切',
   apply: '设置',
+  customRule: (name) => `自定义规则“${name}”`,
   byHand: '手动改动',
   told: '有服务器违反规则做了决定',
   wrongNumber: '应为整数；任期至少为 1。',

@@ -96,7 +96,11 @@ test.each([
 ])('a restart that forgets the last entry: %s', (_, configurationIndex, lastIndex) => {
   const disk = createDurableState(configurationOfVoters([1, 2, 3]));
   const log = Log.of([{ term: 1, command: { kind: 'noop' } }]);
-  const restarted = createServerBehaviour(['forgetTailOnRestart']).restart(1, { ...disk, log, configurationIndex });
+  const restarted = createServerBehaviour({ broken: ['forgetTailOnRestart'] }).restart(1, {
+    ...disk,
+    log,
+    configurationIndex,
+  });
   expect(restarted.log.lastIndex).toBe(lastIndex);
 });
 

@@ -66,7 +66,7 @@ export class ServerTransitionCache {
   private readonly changes: readonly ConfigurationChange[];
 
   constructor(spec: ClusterSpec, changes: readonly ConfigurationChange[], renamings: readonly ServerPermutation[]) {
-    this.behaviour = createServerBehaviour(spec.broken);
+    this.behaviour = createServerBehaviour(spec);
     this.configs = Array.from({ length: spec.servers + 1 }, (_, id) => getServerRaftConfig(spec, id, false));
     this.tracksContactTimes = this.configs.some(
       ({ stickiness, preVote, checkQuorum }) => stickiness || preVote || checkQuorum,

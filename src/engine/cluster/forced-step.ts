@@ -1,0 +1,25 @@
+import type { BrokenRule } from '../broken-rules/broken-rule.ts';
+import { type DecideOrder, forceAnswer, forceDecision } from '../broken-rules/forced-answer.ts';
+import { stepServer } from './member.ts';
+import type { ServerContext } from './server-context.ts';
+import type { ClusterInput, ServerMember, ServerOutcome } from './types.ts';
+
+/** The step of a trial is thrown away, so nobody may explain or observe it. */
+type ContextFactory = (forcing: readonly Omit<BrokenRule, 'breaks'>[], isTrial: boolean) => ServerContext;
+
+/** Handles an input at a server whose answer to it is forced, or that has forced decisions pending. */
+export function stepForcedServer(
+  { forced = [], ...member }: ServerMember,
+  input: ClusterInput,
+  createContext: ContextFactory,
+): ServerOutcome {
+  const answer = input.type === 'Received' && input.answer !== undefined ? [forceAnswer(input.answer)] : [];
+  // Explanations ask further rules. Which orders are used up must not depend on that, so an unexplained trial decides it.
+  const used = new Set<DecideOrder>();
+  const trial = forced.map((order) => forceDecision(order, () => used.add(order)));
+  if (trial.length > 0) stepServer(member, input, createContext([...answer, ...trial], true));
+  const flips = forced.filter((order) => used.has(order)).map((order) => forceDecision(order));
+  const { state, effects } = stepServer(member, input, createContext([...answer, ...flips], false));
+  const pending = [...forced.filter((order) => !used.has(order)), ...(state.forced ?? [])];
+  return { state: pending.length === 0 ? state : { ...state, forced: pending }, effects };
+}

@@ -1,0 +1,71 @@
+import { fail, ok, type Result } from '../../base/result.ts';
+import {
+  CUSTOM_RULE_NAMES,
+  CUSTOM_RULES,
+  type CustomRuleName,
+  type CustomRules,
+  type RuleInputs,
+} from '../../engine/custom-rules/definitions.ts';
+import { type InputTypes, QueryCompiler } from './compile.ts';
+import { findQueryField } from './fields.ts';
+import type { QueryScope } from './scope.ts';
+import { parseQuerySyntax, QueryError, type QueryNode, type QueryProblem } from './syntax.ts';
+import { type QueryScalar, toQueryScalar } from './values.ts';
+
+/** Raft's longest rule has under 200 characters. The limit also bounds the time that one decision takes. */
+export const MAX_RULE_LENGTH = 1000;
+
+/** A custom rule, parsed and type-checked. */
+export interface ParsedRule {
+  readonly evaluate: (inputs: RuleInputs) => QueryScalar;
+  /** Returns the range of the source that settles the result: the operand at which `&&` or `||` stops. */
+  readonly findDecidingClause: (inputs: RuleInputs) => { readonly at: number; readonly length: number };
+}
+
+const EMPTY_SCOPE: QueryScope = { nowUs: 0, step: 0, hosts: [], event: null, broken: [] };
+
+/** Parses the source of a custom rule. It is a query that sees only the values of that rule. */
+export function parseRule(name: CustomRuleName, source: string): Result<ParsedRule, QueryProblem> {
+  if (source.length > MAX_RULE_LENGTH)
+    return fail({
+      type: 'tooLong',
+      limit: MAX_RULE_LENGTH,
+      at: MAX_RULE_LENGTH,
+      length: source.length - MAX_RULE_LENGTH,
+    });
+  try {
+    const { claim, node } = parseQuerySyntax(source);
+    if (claim !== null) return fail({ type: 'isClaim', ...claim, length: claim.word.length });
+    const compiler = new QueryCompiler(0, false, getInputTypes(name));
+    const compile = (part: QueryNode): ParsedRule['evaluate'] => {
+      const read = compiler.compileAs(part, CUSTOM_RULES[name].result, false);
+      return (inputs) => toQueryScalar(read({ ...EMPTY_SCOPE, inputs }, null));
+    };
+    const findDecidingClause = (inputs: RuleInputs, part = node): QueryNode => {
+      if (part.type !== 'both' && part.type !== 'either') return part;
+      const settles = (operand: QueryNode): boolean => (compile(operand)(inputs) === true) === (part.type === 'either');
+      const operand = [part.left, part.right].find(settles);
+      return operand === undefined ? part : findDecidingClause(inputs, operand);
+    };
+    return ok({ evaluate: compile(node), findDecidingClause });
+  } catch (error) {
+    if (error instanceof QueryError) return fail(error.problem);
+    throw error;
+  }
+}
+
+function getInputTypes(name: CustomRuleName): InputTypes {
+  const role = { kind: 'text', words: findQueryField('server', 'role')?.words } as const;
+  const inputs = Object.entries(CUSTOM_RULES[name].inputs);
+  return Object.fromEntries(inputs.map(([input, kind]) => [input, kind === 'role' ? role : { kind }]));
+}
+
+/** Compiles the rules of a validated scenario. Undefined if it has none. */
+export function compileRules(sources: { readonly [N in CustomRuleName]?: string } = {}): CustomRules | undefined {
+  const rules = CUSTOM_RULE_NAMES.flatMap((name) => {
+    const source = sources[name];
+    const parsed = source === undefined ? null : parseRule(name, source);
+    return parsed?.ok === true ? [[name, parsed.value.evaluate] as const] : [];
+  });
+  return rules.length === 0 ? undefined : Object.fromEntries(rules);
+}

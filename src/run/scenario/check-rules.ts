@@ -1,0 +1,52 @@
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
+import { parseRule } from '../query/rule.ts';
+import type { QueryProblem } from '../query/syntax.ts';
+import type { QueryKind } from '../query/values.ts';
+import type { ProblemCollector } from './problem.ts';
+import type { Scenario } from './types.ts';
+
+/** Checks that each custom rule parses and has the right type. Like all problems of a file, these are in English. */
+export function checkCustomRules({ rules = {}, lesson }: Scenario, problems: ProblemCollector): void {
+  for (const name of CUSTOM_RULE_NAMES) {
+    const source = rules[name];
+    if (source === undefined) continue;
+    if (lesson !== undefined) problems.add(['rules', name], 'a small protocol has no rules of Raft; leave "rules" out');
+    const parsed = parseRule(name, source);
+    if (!parsed.ok)
+      problems.add(['rules', name], `at character ${parsed.error.at + 1}: ${describe(parsed.error, name)}`);
+  }
+}
+
+function describeKind(kind: QueryKind): string {
+  return kind === 'flag' ? 'a condition' : kind === 'address' ? 'a server' : `a ${kind}`;
+}
+
+function describe(problem: QueryProblem, rule: CustomRuleName): string {
+  const hint = 'near' in problem && problem.near !== null ? `; did you mean "${problem.near}"?` : '';
+  switch (problem.type) {
+    case 'unknownName':
+      return `there is no "${problem.name}"${hint || `; this rule sees ${Object.keys(CUSTOM_RULES[rule].inputs).join(', ')}`}`;
+    case 'unknownField':
+      return `${describeKind(problem.of)} has no "${problem.name}": a rule cannot see other servers`;
+    case 'unknownWord':
+      return `a role is never "${problem.word}"${hint}`;
+    case 'wrongKind':
+      return `expected ${describeKind(problem.wanted)}, found ${describeKind(problem.found)}`;
+    case 'notComparable':
+      return `${describeKind(problem.left)} cannot be compared with ${describeKind(problem.right)} like this`;
+    case 'expected':
+      return `expected ${problem.what === 'end' ? 'an operator such as && or the end' : problem.what === 'value' ? 'a value' : `"${problem.what}"`}, found ${problem.found === '' ? 'the end' : `"${problem.found}"`}`;
+    case 'strayCharacter':
+      return `"${problem.found}" is no operator; expected one of == != < <= > >= && || ! + - * /`;
+    case 'needsTwo':
+      return `${problem.name} takes two values, as in ${problem.name}(a, b)`;
+    case 'tooLong':
+      return `the rule is too long; the limit is ${problem.limit} characters`;
+    case 'tooDeep':
+      return 'too many parentheses are nested; write the rule with fewer';
+    case 'openText':
+      return 'the closing " is missing';
+    default:
+      return `expected a rule such as ${CUSTOM_RULES[rule].raft}`;
+  }
+}

@@ -1,0 +1,46 @@
+import { canBeFlipped } from '../../engine/broken-rules/forced-answer.ts';
+import { createEngine } from '../../engine/cluster/cluster.ts';
+import type { ClusterSpec } from '../../engine/cluster/types.ts';
+import {
+  CUSTOM_RULE_NAMES,
+  CUSTOM_RULES,
+  type CustomRuleName,
+  type RuleInputs,
+} from '../../engine/custom-rules/definitions.ts';
+import type { ServerId } from '../../raft/configuration.ts';
+import type { Decision } from '../../raft/rules.ts';
+import { type EditedRun, insertActionBeforeStep } from './edit.ts';
+import type { Timeline } from './timeline.ts';
+
+/** A rule that a server asked in a step, whatever the outcome. Many that say no leave no event in the trace. */
+export interface StepDecision {
+  readonly server: ServerId;
+  readonly decision: Decision;
+  /** The custom rule that can replace this one, and the values as that rule sees them. Null if there is none. */
+  readonly custom: { readonly name: CustomRuleName; readonly inputs: RuleInputs } | null;
+  readonly canBeFlipped: boolean;
+}
+
+/** Lists the decisions of a step in the order in which they were made, by replaying it. */
+export function listDecisionsAt(timeline: Timeline, step: number): StepDecision[] {
+  if (step === 0 || timeline.spec.recorded !== undefined) return [];
+  const [{ spec, plan }, world] = timeline.getStateBeforeStep(step);
+  const found: StepDecision[] = [];
+  const onDecision: ClusterSpec['onDecision'] = (decision, turn, index = 0) => {
+    const name = CUSTOM_RULE_NAMES.find((one) => CUSTOM_RULES[one].decides === decision.rule);
+    const inputs = name && CUSTOM_RULES[name].read(decision.values as never, turn, index);
+    const custom = name === undefined || inputs === undefined ? null : { name, inputs };
+    found.push({ server: turn.server.id, decision, custom, canBeFlipped: canBeFlipped(decision) });
+  };
+  const run = createEngine({ ...spec, onDecision }, plan).open(world, false);
+  // Explanations would ask further rules, which decide nothing.
+  run.explaining = false;
+  run.advance();
+  return found;
+}
+
+/** Returns the run in which one decision of a step has the opposite outcome. It is then made at the step after `step`. */
+export function flipDecision(timeline: Timeline, step: number, { server, decision }: StepDecision): EditedRun {
+  const order = { type: 'Decide', rule: decision.rule, answer: !decision.outcome } as const;
+  return insertActionBeforeStep(timeline, step, { do: 'tell', address: server, order });
+}

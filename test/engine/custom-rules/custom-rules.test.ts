@@ -1,0 +1,163 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../src/engine/custom-rules/definitions.ts';
+import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
+import { compileRules, parseRule } from '../../../src/run/query/rule.ts';
+import { parseScenario } from '../../../src/run/scenario/parse.ts';
+import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
+import { caseCount } from '../../full-suite.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { sampleRun } from './random-run.ts';
+
+const RAFT_SOURCES = Object.fromEntries(CUSTOM_RULE_NAMES.map((name) => [name, CUSTOM_RULES[name].raft]));
+
+it.each(Array.from({ length: caseCount(1, 100) }, (_, batch) => 10 * batch + 1))(
+  'Raft’s own rules, written as custom rules, give the same servers and messages as Raft (ten seeds from %i)',
+  (first) => {
+    const rules = compileRules(RAFT_SOURCES) ?? {};
+    expect(Object.keys(rules)).toEqual(CUSTOM_RULE_NAMES);
+    for (let seed = first; seed < first + 10; seed++) {
+      const { spec, faultySteps } = runSwarm(seed);
+      const hashOf = (one: ClusterSpec) => {
+        const run = openClusterRun(one);
+        while (run.step < faultySteps && run.advance());
+        return stateHash(run.world());
+      };
+      expect(hashOf({ ...spec, rules }), `seed ${seed}`).toBe(hashOf(spec));
+    }
+  },
+);
+
+describe('each rule decides, and does not only explain', () => {
+  const submit = { at: 300, every: 7, until: 600, do: 'submit', client: 'C1', server: 'S1', command: 'add x 1' };
+  const start = { raftlight: 1, servers: 5, timers: { scriptMs: { S1: [100] } } };
+  const isolated = ['S3', 'S4', 'S5'].map((server) => ({ at: 250, do: 'crash', server }));
+  const commitIndexes = (rules: object, actions: object[] = []) => {
+    const run = runTimeline({ ...start, rules, actions: [...actions, submit] }, { atUs: 1_000_000 });
+    return run
+      .worldAt(run.steps)
+      .hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft.commitIndex] : []));
+  };
+
+  it('a smaller quorum commits without a majority', () => {
+    expect(commitIndexes({}, isolated)[0]).toBe(0);
+    expect(commitIndexes({ commit: 'copies >= 2' }, isolated)[0]).toBe(43);
+  });
+
+  it('a follower commits as far as its rule says', () => {
+    expect(commitIndexes({ followerCommit: 'min(leaderCommit, 7)' })).toEqual([43, 7, 7, 7, 7]);
+  });
+
+  it('a follower that never truncates keeps a conflicting entry', () => {
+    const servers = [
+      { id: 'S1', state: { currentTerm: 2, role: 'leader', votes: ['S1', 'S3'], log: [2], nextIndex: { S2: 1 } } },
+      { id: 'S2', state: { currentTerm: 2, log: [1] } },
+      { id: 'S3', state: { currentTerm: 2, votedFor: 'S1' } },
+    ];
+    const termOnS2 = (rules: object) => {
+      const run = runTimeline({ raftlight: 1, servers, rules }, { atUs: 120_000 });
+      return run.worldAt(run.steps).hosts[1]?.disk?.log.termAt(1);
+    };
+    expect([termOnS2({}), termOnS2({ truncate: 'false' })]).toEqual([2, 1]);
+  });
+});
+
+/** Generates well-typed sources for a rule. */
+function arbitrarySource(name: CustomRuleName): fc.Arbitrary<string> {
+  const inputs = Object.entries(CUSTOM_RULES[name].inputs);
+  const named = (kind: string) => inputs.filter(([, type]) => type === kind).map(([input]) => input);
+  const { number, flag } = fc.letrec<{ number: string; flag: string }>((tie) => ({
+    number: fc.oneof(
+      { maxDepth: 3 },
+      fc.constantFrom(...named('number'), '0', '1', '2', '0.5', '99999999999999999999', 'none'),
+      fc.tuple(tie('number'), fc.constantFrom(...'+-*/'), tie('number')).map((parts) => `(${parts.join(' ')})`),
+      fc
+        .tuple(fc.constantFrom('min', 'max'), tie('number'), tie('number'))
+        .map(([call, a, b]) => `${call}(${a}, ${b})`),
+    ),
+    flag: fc.oneof(
+      { maxDepth: 3 },
+      fc.constantFrom('true', 'false', ...named('flag'), ...named('address').map((input) => `${input} == none`)),
+      fc
+        .tuple(tie('number'), fc.constantFrom('==', '!=', '<', '<=', '>', '>='), tie('number'))
+        .map((parts) => parts.join(' ')),
+      fc.tuple(tie('flag'), fc.constantFrom('&&', '||'), tie('flag')).map((parts) => `(${parts.join(' ')})`),
+      tie('flag').map((inner) => `!(${inner})`),
+    ),
+  }));
+  return CUSTOM_RULES[name].result === 'number' ? number : flag;
+}
+
+it('whatever well-typed rules answer, the run ends with a result, and its steps can be explained', () => {
+  const sources = fc.record(Object.fromEntries(CUSTOM_RULE_NAMES.map((name) => [name, arbitrarySource(name)])));
+  const chosen = fc.subarray(CUSTOM_RULE_NAMES, { minLength: 1, maxLength: 3 });
+  fc.assert(
+    fc.property(sources, chosen, fc.integer({ min: 1, max: 500 }), (all, names, seed) => {
+      const rules = compileRules(Object.fromEntries(names.map((name) => [name, all[name]]))) ?? {};
+      expect(Object.keys(rules)).toHaveLength(names.length);
+      const { spec, steps } = sampleRun(seed);
+      const run = runTimeline({ ...spec, rules }, { steps });
+      run.visitEvents(0, run.steps, () => undefined);
+      expect(stateHash(run.worldAt(run.steps))).toMatch(/^[0-9a-f]{16}$/);
+    }),
+    { seed: 1, numRuns: caseCount(15, 200) },
+  );
+});
+
+it.each([
+  [
+    'vote',
+    'lastLogIndx >= myLastLogIndex',
+    /rules\.vote.*character 1: there is no "lastLogIndx"; did you mean "lastLogIndex"/,
+  ],
+  ['vote', 'votedFor == null', /character 13: .*did you mean "none"/],
+  ['vote', 'S2.currentTerm > 1', /character 1: there is no "S2"; this rule sees candidateId/],
+  ['win', 'votes + 1', /character 1: expected a condition, found a number/],
+  ['win', 'votes = 3', /character 7: "=" is no operator/],
+  ['win', 'count(up) > 1', /character 1: there is no "count"/],
+  ['followerCommit', 'leaderCommit > 0', /expected a number, found a condition/],
+  ['followerCommit', '1 + min(leaderCommit)', /character 5: min takes two values/],
+  ['commit', `${'true && '.repeat(200)}true`, /character 1001: the rule is too long/],
+])('says where and why a %s rule is wrong', (name, source, message) => {
+  const read = parseScenario({ raftlight: 1, servers: 3, rules: { [name]: source } });
+  expect(read.ok ? '' : read.error.map(formatScenarioProblem).join()).toMatch(message);
+});
+
+it('rounds a quotient down, so that the usual ways to write a majority agree', () => {
+  for (const source of ['votes >= servers / 2 + 1', 'votes > servers / 2', '2 * votes > servers']) {
+    const rule = parseRule('win', source);
+    const needed = (servers: number) =>
+      [1, 2, 3, 4].find((votes) => rule.ok && rule.value.evaluate({ votes, servers }));
+    expect([3, 4, 5].map(needed), source).toEqual([2, 3, 3]);
+  }
+});
+
+it('finds the clause that settles a rule', () => {
+  const source = '(votedFor == none || votedFor == candidateId) && lastLogIndex >= myLastLogIndex';
+  const rule = parseRule('vote', source);
+  const clauseFor = (votedFor: string | null, lastLogIndex: number) => {
+    if (!rule.ok) throw new Error('the rule must parse');
+    const { at, length } = rule.value.findDecidingClause({
+      votedFor,
+      candidateId: 'S1',
+      lastLogIndex,
+      myLastLogIndex: 2,
+    });
+    return source.slice(at, at + length);
+  };
+  expect(clauseFor(null, 1)).toBe('lastLogIndex >= myLastLogIndex');
+  expect(clauseFor('S2', 3)).toBe('(votedFor == none || votedFor == candidateId)');
+  expect(clauseFor(null, 3)).toBe(source);
+});
+
+it('works on the command line, where the run is marked as not Raft', async () => {
+  const files = { 'a.json': { rules: { win: 'votes >= 1' } } };
+  expect((await runCliInMemory('run a.json', files)).output).toMatch(/^NOT RAFT: custom rule win: votes >= 1$/m);
+  expect((await runCliInMemory('check a.json --seeds 1..3', files)).exit).toBe(3);
+  const stuck = await runCliInMemory('why a.json --at 2s', { 'a.json': { rules: { vote: 'false' } } });
+  expect(stuck.output).toContain('The cause is a custom rule: vote.');
+});

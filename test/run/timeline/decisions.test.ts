@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest';
+import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
+import { flipDecision, listDecisionsAt } from '../../../src/run/timeline/decisions.ts';
+import { sampleRun } from '../../engine/custom-rules/random-run.ts';
+import { testSeeds } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
+
+const election = runTimeline({ raftlight: 1, servers: 3, timers: { scriptMs: { S1: [100] } } }, { atUs: 200_000 });
+
+it('lists the decisions of a step in their order, those that said no included', () => {
+  const decisions = listDecisionsAt(election, 2);
+  expect(decisions.map(({ decision }) => [decision.rule, decision.outcome])).toEqual([
+    ['newerTermRule', true],
+    ['staleRequestRule', false],
+    ['voteRule', true],
+    ['completedWriteRule', true],
+  ]);
+  expect(decisions[2]?.custom).toMatchObject({ name: 'vote', inputs: { candidateId: 'S1', votedFor: null } });
+});
+
+it.each(testSeeds([10, 28], 40))(
+  'any decision can be flipped, and the run then replays from its file (seed %i)',
+  (seed) => {
+    const { spec, steps } = sampleRun(seed);
+    const run = runTimeline(spec, { steps });
+    const seen = new Set<string>();
+    for (let step = 1; step <= run.steps; step++) {
+      for (const one of listDecisionsAt(run, step)) {
+        const { rule, outcome } = one.decision;
+        if (!one.canBeFlipped || seen.has(`${rule} ${outcome}`)) continue;
+        seen.add(`${rule} ${outcome}`);
+        const { timeline } = flipDecision(run, step, one);
+        timeline.extendTo({ steps: step + 60 });
+        const flipped = listDecisionsAt(timeline, step + 1).filter(({ decision }) => decision.rule === rule);
+        expect(
+          flipped.map(({ decision }) => decision.outcome),
+          `${rule} at step ${step}`,
+        ).toContain(!outcome);
+        const actions = timeline.spec.actions.map(scheduledActionToJson).flatMap(scheduledActionsFromJson);
+        const explained = openClusterRun({ ...spec, actions }, null, true);
+        while (explained.step < timeline.steps && explained.advance());
+        expect(stateHash(explained.world()), `${rule} at step ${step}`).toBe(
+          stateHash(timeline.worldAt(timeline.steps)),
+        );
+      }
+    }
+    expect(seen.size).toBeGreaterThan(3);
+  },
+);
