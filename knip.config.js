@@ -8,6 +8,8 @@ export default {
     'test/compat/*.setup.ts',
     // Imported by a path that contains the language.
     'src/texts/*/lesson-texts.ts',
+    // Its exports are spread into the message table.
+    'src/texts/*/tables.ts',
   ],
   project: ['src/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.mjs'],
   // The built package's type declarations import the frameworks of its users.

@@ -327,7 +327,7 @@ test('a page that fails to load shows an error, and works after a reload', async
 test('a first visit can be acted on while the rest of the page fails to load', async ({ page }) => {
   const release = await blockFiles(page, '**/desk-*');
   await page.goto('./');
-  await expect(page.getByText(en.missing.things.rest)).toBeVisible();
+  await expect(page.getByText(en.missing.again)).toBeVisible();
   await page.getByRole('button', { name: en.actionBar.crash('S1') }).click();
   await expect(page.locator('.cluster-drawing [data-server="1"][aria-label*="crashed"]')).toBeVisible();
   await release();

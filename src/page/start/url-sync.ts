@@ -1,4 +1,5 @@
 import { isLinkTooLong } from '../../run/scenario/link.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
 import { isFirstRunUnchanged } from '../first-visit/first-run.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../state/debug-queries.ts';
@@ -140,10 +141,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const { hash: before } = location;
   const urlRoute = parseRouteHash(before);
   // During playback the moment changes constantly, so only user actions update the link.
-  const isWritten =
-    playing &&
-    timeline === entry.shown &&
-    (timeline.spec.actions.length === 0 || isFirstRunUnchanged(timeline) || history.state !== null);
+  const isWritten = playing && timeline === entry.shown && (!hasUserActions(timeline) || history.state !== null);
   const needsLink = urlRoute === null ? !isWritten : routeStore.getState() === null;
   if (needsLink && progress === null && entry.opening === null) {
     const hash = await buildCursorHash();
@@ -155,6 +153,10 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const route = routeStore.getState();
   if (route !== null)
     write(urlRoute === null || formatRouteHash(urlRoute) !== formatRouteHash(route), formatRouteHash(route));
+}
+
+function hasUserActions(timeline: Timeline): boolean {
+  return timeline.spec.actions.length > 0 && !isFirstRunUnchanged(timeline);
 }
 
 async function buildCursorHash(): Promise<string> {
