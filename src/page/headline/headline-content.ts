@@ -97,13 +97,17 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
   const content = describeScene(state, texts) ?? describeRun(state, texts, paced);
   const broken = findLatestViolation(state);
   if (broken === null) return content;
-  const { narration, invariants, findingOf } = texts.text;
+  const { narration, invariants, findingOf, betweenSentences } = texts.text;
   const { title } = invariants[broken.invariant];
-  const main = broken.step === 0 ? narration.atStart(title) : narration.brokenAt(title, broken.step);
+  const rule = broken.step === 0 ? narration.atStart(title) : narration.brokenAt(title, broken.step);
   // A scene may violate an invariant on purpose and then ask about it. The invariant status still shows the violation.
   if (content.kind === 'question' || content.kind === 'answer' || content.kind === 'opening') return content;
-  if (content.kind === 'stop') return { kind: 'broken', main, below: content.main };
-  return { kind: 'broken', above: content.main, main, below: findingOf(broken, texts.name) };
+  const isNow = broken.step === state.cursor.step;
+  // A later stop has something of its own to say, so the violation steps back.
+  if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
+  const main = findingOf(broken, texts.name);
+  if (content.kind === 'stop') return { kind: 'broken', main, below: rule + betweenSentences + content.main };
+  return { kind: 'broken', ...(!isNow && { above: content.main }), main, below: rule };
 }
 
 /** Returns the most recent invariant violation up to the cursor, or null. */

@@ -43,8 +43,8 @@ export const narration = {
   broken: (count: number, all: number) => `${count} of ${all} safety rules broken`,
   safetyRules: 'Safety rules',
   guarantees: 'What clients may rely on',
-  brokenAt: (name: string, step: number) => `“${name}” is broken at event ${step}`,
-  atStart: (name: string) => `“${name}” is broken from the start`,
+  brokenAt: (name: string, step: number) => `“${name}” is broken at event ${step}.`,
+  atStart: (name: string) => `“${name}” is broken from the start.`,
   /** Counts the run's recorded actions that come after the cursor. */
   ahead: (count: number) => fillTemplate('{count} recorded {count:action follows|actions follow}.', { count }),
   standstill: {

@@ -39,8 +39,8 @@ export const narration: Messages['narration'] = {
   broken: (count, all) => `${all} 条安全规则中 ${count} 条被违反`,
   safetyRules: '安全规则',
   guarantees: '客户端可以信赖的保证',
-  brokenAt: (name, step) => `事件 ${step} 违反了“${name}”`,
-  atStart: (name) => `从一开始就违反了“${name}”`,
+  brokenAt: (name, step) => `事件 ${step} 违反了“${name}”。`,
+  atStart: (name) => `从一开始就违反了“${name}”。`,
   ahead: (count) => `之后还有 ${count} 个已记录的操作。`,
   standstill: {
     leader: (seconds) => `已有 ${seconds} 秒没有领导者。`,

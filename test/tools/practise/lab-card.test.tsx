@@ -41,7 +41,12 @@ function allEvents(): string {
   return JSON.stringify(steps.flatMap((step) => timeline().eventsOf(step)));
 }
 
-it('hides the broken rule until a safety rule is violated, and then shows it for all events', async () => {
+async function guess(rule: keyof typeof brokenRules): Promise<void> {
+  await userEvent.selectOptions(screen.getByLabelText(lab.guess), brokenRules[rule]);
+  await userEvent.click(screen.getByRole('button', { name: lab.commit }));
+}
+
+it('shows only the symptom until the user names the broken rule, and then shows the rule for all events', async () => {
   expect(getVisibleBrokenRules(app().scenario)).toEqual([]);
   timeline().extendTo({ atUs: 60_000 });
   const [fallen] = timeline().violations;
@@ -49,6 +54,9 @@ it('hides the broken rule until a safety rule is violated, and then shows it for
   expect(allEvents()).not.toContain('voteTwice');
   expect(screen.getByText(new RegExp(en.secretBrokenRule))).toBeInTheDocument();
   act(() => app().seekStep(fallen?.step ?? 0));
+  expect(screen.getByText(lab.findCause)).toBeInTheDocument();
+  expect(allEvents()).not.toContain('voteTwice');
+  await guess('voteTwice');
   expect(await screen.findByRole('heading', { name: lab.ends.found })).toBeInTheDocument();
   expect(screen.getByText(lab.here(ruleTitle('oneVotePerTerm'), brokenRules.voteTwice))).toBeInTheDocument();
   expect(screen.getByText(lab.raft(lab.instead.voteTwice))).toBeInTheDocument();
@@ -95,6 +103,7 @@ it('starts with a rule that fails after one action, names the action, and contin
   act(() => openNextLabExercise());
   expect(screen.getByText(lab.toTry.forgetVoteOnRestart)).toBeInTheDocument();
   act(() => app().act({ do: 'restart', server: 5 }));
+  await guess('forgetVoteOnRestart');
   expect(await screen.findByRole('heading', { name: lab.ends.found })).toBeInTheDocument();
   act(() => openNextLabExercise());
   expect(app().scenario.broken).toEqual([LAB_BROKEN_RULES[1]]);

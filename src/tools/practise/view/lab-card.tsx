@@ -1,12 +1,13 @@
 import '../../../page/dialogs/controls.css';
 import '../../../page/dialogs/dialogs.css';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import { SelectField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
+import { togglePanels, useIsDebuggerOpen } from '../../../page/shell/panels.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
-import { showRuleInSummary } from '../../../page/state/panels.ts';
+import { DEBUGGER_PANELS, showRuleInSummary } from '../../../page/state/panels.ts';
 import { persistedValue } from '../../../page/state/persisted.ts';
 import { restoreSession, serializeSession } from '../../../page/state/session.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
@@ -55,18 +56,16 @@ function GuessForm() {
   const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? findLabBrokenRule(scenario) : undefined));
   const [wrong, setWrong] = useState<BrokenRuleName | null>(null);
   const isBroken = useAppState(hasViolation);
-  useEffect(() => {
-    if (isBroken) revealBrokenRule('found');
-  }, [isBroken]);
+  const isDebuggerOpen = useIsDebuggerOpen();
   const commit = (): void => {
-    if (isBrokenRuleGuessCorrect(appStore.getState().scenario, guess)) revealBrokenRule('guessed');
+    if (isBrokenRuleGuessCorrect(appStore.getState().scenario, guess)) revealBrokenRule(isBroken ? 'found' : 'guessed');
     else setWrong(guess);
   };
   return (
     <>
       <p className="window-note">{lab.about}</p>
       <p>
-        <b>{rule === undefined ? lab.tryAnything : lab.toTry[rule]}</b>
+        <b>{isBroken ? lab.findCause : rule === undefined ? lab.tryAnything : lab.toTry[rule]}</b>
       </p>
       <SelectField
         label={lab.guess}
@@ -79,6 +78,11 @@ function GuessForm() {
         <Button className="way primary" onClick={commit}>
           {lab.commit}
         </Button>
+        {isBroken && !isDebuggerOpen && (
+          <Button className="way" onClick={() => togglePanels(DEBUGGER_PANELS)}>
+            {lab.debug}
+          </Button>
+        )}
         <Button className="way" onClick={() => giveUp()}>
           {lab.giveUp}
         </Button>

@@ -3,7 +3,7 @@ import { labels } from './labels.ts';
 /** Texts for the lab, in which one of Raft's rules is secretly broken and the user has to identify it. */
 export const lab = {
   title: labels.lab,
-  about: 'All servers break the same rule of Raft. You have found it when you name it, or when a safety rule falls.',
+  about: 'All servers break the same rule of Raft. Make something go wrong, find the cause, and name it.',
   tryAnything: 'Send commands, crash servers and cut connections, and watch what the servers do.',
   toTry: {
     forgetVoteOnRestart: 'Restart S5, and look at what it still knows.',
@@ -19,12 +19,14 @@ export const lab = {
     alwaysTruncate: 'Hold a heartbeat on its way to S2. Commit a command, and then release the heartbeat.',
     countRepeatedVotes: 'Crash S1 and S4, and let S2 time out. Then duplicate the answer of S3.',
   },
+  findCause: 'That is the symptom. Step back to the first event at which a server does something that Raft would not.',
+  debug: 'Open the debugger',
   guess: 'What do the servers do wrong?',
   commit: 'This is it',
   wrong: (guess: string) => `That is not it: “${guess}”. Look again.`,
   giveUp: 'Tell me',
   ends: {
-    found: 'You found it: a safety rule has fallen.',
+    found: 'Right, you have traced the symptom to its cause.',
     guessed: 'Right, this is the broken rule.',
     gaveUp: 'This is the broken rule.',
   },

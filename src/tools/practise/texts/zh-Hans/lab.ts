@@ -4,7 +4,7 @@ import { labels } from './labels.ts';
 /** 实验：Raft 的一条规则被违反，找到之前本页不说是哪一条。 */
 export const lab: typeof english = {
   title: labels.lab,
-  about: '所有服务器都违反了 Raft 的同一条规则。说出是哪一条，或者让一条安全规则被违反，您就找到了。',
+  about: '所有服务器都违反了 Raft 的同一条规则。让它出错，找到原因，并说出它。',
   tryAnything: '请发送命令、让服务器崩溃、切断链路，并观察服务器的行为。',
   toTry: {
     forgetVoteOnRestart: '请重启 S5，看看它还记得什么。',
@@ -20,12 +20,14 @@ export const lab: typeof english = {
     alwaysTruncate: '请扣住一次发往 S2 的心跳。提交一条命令，然后放行这次心跳。',
     countRepeatedVotes: '请让 S1 和 S4 崩溃，让 S2 超时，然后复制 S3 的应答。',
   },
+  findCause: '这是症状。请往回走，找到服务器第一次偏离 Raft 的那个事件。',
+  debug: '打开调试器',
   guess: '服务器哪里做错了？',
   commit: '就是它',
   wrong: (guess) => `不是这一条：“${guess}”。请再看看。`,
   giveUp: '告诉我',
   ends: {
-    found: '您找到了：一条安全规则被违反了。',
+    found: '对，你从症状追到了原因。',
     guessed: '对，被违反的就是这条规则。',
     gaveUp: '被违反的是这条规则。',
   },
