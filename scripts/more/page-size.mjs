@@ -18,4 +18,4 @@ for (const { file } of [...first].map((name) => manifest[name])) {
   total += bytes;
   console.log(`${(bytes / 1000).toFixed(1).padStart(7)} kB  ${file}`);
 }
-console.log(`${(total / 1000).toFixed(1).padStart(7)} kB before the first picture`);
+console.log(`${(total / 1000).toFixed(1).padStart(7)} kB before the controls work`);
