@@ -77,6 +77,11 @@ class CommitOracle {
     }
   }
 
+  /** An entry that was committed and compacted within one step is in no commit point, so it may lack a count. */
+  wasCompactedAtOnce(index: number): boolean {
+    return index <= this.knownIndex && !this.known.has(index);
+  }
+
   /** Returns the term of each committed entry. Where a safety rule can break, only a commitIndex counts. */
   listCommitted(world: World, isSafe: boolean): ReadonlyMap<number, number> {
     const committed = new Map(this.known);
@@ -140,7 +145,6 @@ function listExpectedCounts({ grid }: LogsDrawing, world: World, committed: Read
   const counts = [];
   for (let index = grid.first; index <= Math.min(grid.last, log.lastIndex); index++) {
     const term = (index < log.baseIndex ? committed.get(index) : log.termAt(index)) ?? null;
-    // An entry that is committed and compacted within one step leaves no trace of its term.
     if (term === null) continue;
     const hasLock = committed.get(index) === term;
     const holders = servers
@@ -171,8 +175,9 @@ function checkRandomRun(seed: number, broken: ClusterSpec['broken'], seen: Set<s
     const where = `seed ${seed}, step ${step}`;
     const drawing = drawAt(timeline, step);
     expectRowsToMatch(drawing, world, where);
-    const counts = readCounts(drawing);
-    const expected = listExpectedCounts(drawing, world, oracle.listCommitted(world, isSafe));
+    const isChecked = ({ index }: { readonly index: number }): boolean => !oracle.wasCompactedAtOnce(index);
+    const counts = readCounts(drawing).filter(isChecked);
+    const expected = listExpectedCounts(drawing, world, oracle.listCommitted(world, isSafe)).filter(isChecked);
     // A label that is wider than its column can crowd out the text of others.
     const isCrowded = expected.some(({ label }) => /old|new/.test(label));
     const shown = expected.map((count, nth) =>
