@@ -178,7 +178,7 @@ function useActiveView(views: readonly View[]): View {
     const isNeeded = subject !== 'logs' || getDisplayedQuestion(state)?.json.tap !== undefined;
     return getEmbedViews(state)[0] ?? (isNeeded ? subject : undefined);
   });
-  return [...latest, needed, ...views].find((view) => view !== undefined && views.includes(view)) ?? 'cluster';
+  return [...latest, needed, ...views].flatMap((name) => views.filter((view) => view === name))[0] ?? 'cluster';
 }
 
 function useTitles(areShort = false): { readonly [V in View]: string } {

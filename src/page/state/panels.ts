@@ -1,7 +1,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import { persistedValue } from './persisted.ts';
-import { appStore, isEmbedded } from './store.ts';
+import { appStore, isEmbedded, isPresentationMode } from './store.ts';
+import type { AppState } from './types.ts';
 
 /** The panels that together form the debugger and open with one key. */
 export const DEBUGGER_PANELS = ['logs', 'spaceTime', 'events', 'details'] as const;
@@ -9,6 +10,13 @@ export const PANELS = [...DEBUGGER_PANELS, 'rules'] as const;
 
 /** A panel that can appear beside the cluster. `picture` is the scene-specific diagram that some scenes have. */
 export type PanelId = (typeof PANELS)[number] | 'picture';
+
+/** The panes that exist only in the workbench, as tabs beside the event list. */
+export type ListPaneId = 'events' | 'breakpoints' | 'watches' | 'whatIfs' | `tool-${string}`;
+
+/** The areas of the workbench. Each shows one pane at a time. */
+export const WORKBENCH_AREAS = ['cluster', 'servers', 'time', 'event', 'lists'] as const;
+export type WorkbenchArea = (typeof WORKBENCH_AREAS)[number];
 
 /**
  * The stored format. `closed` and `first` (the panel opened on a first visit) are legacy members that are still read.
@@ -32,13 +40,16 @@ interface PanelOverrides {
   /** Panels that the user has opened or closed in the current scene. Overrides the scene's defaults. */
   readonly chosen: { readonly [P in PanelId]?: boolean };
   /** Most recently requested first. Determines the active tab when several panels share a slot. */
-  readonly latest: readonly (PanelId | 'cluster')[];
+  readonly latest: readonly string[];
+  readonly maximised: WorkbenchArea | null;
 }
 
-export const panelOverridesStore = createStore<PanelOverrides>()(() => ({ chosen: {}, latest: [] }));
+const NO_OVERRIDES: PanelOverrides = { chosen: {}, latest: [], maximised: null };
+
+export const panelOverridesStore = createStore<PanelOverrides>()(() => NO_OVERRIDES);
 
 appStore.subscribe(({ source }, before) => {
-  if (source !== before.source) panelOverridesStore.setState({ chosen: {}, latest: [] });
+  if (source !== before.source) panelOverridesStore.setState(NO_OVERRIDES);
 });
 
 export function setPanelsOpen(panels: readonly PanelId[], isOpen: boolean): void {
@@ -46,6 +57,7 @@ export function setPanelsOpen(panels: readonly PanelId[], isOpen: boolean): void
   panelOverridesStore.setState(({ chosen, latest }) => ({
     chosen: { ...chosen, ...changed },
     latest: [...(isOpen ? panels : []), ...latest.filter((panel) => !(panel in changed))],
+    maximised: null,
   }));
   if (isEmbedded(appStore.getState())) return;
   persistedOpenPanels.update((open) => PANELS.filter((panel) => changed[panel] ?? open.includes(panel)));
@@ -57,8 +69,45 @@ export function openPanel(panel: PanelId): void {
   setPanelsOpen([panel], true);
 }
 
-export function bringPanelToFront(view: PanelId | 'cluster'): void {
+export function bringPanelToFront(view: string): void {
   panelOverridesStore.setState(({ latest }) => ({ latest: [view, ...latest.filter((other) => other !== view)] }));
+}
+
+/** The event list stands for the workbench: a user who has it open, now or in stored choices, gets all panes. */
+export function isWorkbenchOpen(state: AppState): boolean {
+  if (isPresentationMode(state)) return false;
+  const isPersisted = !isEmbedded(state) && !state.firstVisit && persistedOpenPanels.get().includes('events');
+  return panelOverridesStore.getState().chosen.events ?? isPersisted;
+}
+
+/** Opens the workbench at one of the tabs beside the event list. */
+export function openListPane(pane: ListPaneId): void {
+  openPanel('events');
+  bringPanelToFront(`list-${pane}`);
+}
+
+/** What the workbench shows, as JSON. Sizes are left out, because they suit only the user's own screen. */
+export interface WorkbenchView {
+  readonly isOpen: boolean;
+  /** The tabs that were brought to the front, most recent first. Unknown names are ignored. */
+  readonly tabs: readonly string[];
+  readonly maximised: WorkbenchArea | null;
+}
+
+/** Changes are announced by `panelOverridesStore`. */
+export function getWorkbenchView(): WorkbenchView {
+  const { latest, maximised } = panelOverridesStore.getState();
+  return { isOpen: isWorkbenchOpen(appStore.getState()), tabs: latest, maximised };
+}
+
+/** Applies a view to the current scenario without changing the user's stored choice. Call it after opening the run. */
+export function setWorkbenchView({ isOpen, tabs, maximised }: WorkbenchView): void {
+  const opened = PANELS.filter((panel) => tabs.includes(panel)).map((panel) => [panel, true]);
+  panelOverridesStore.setState(({ chosen }) => ({
+    chosen: { ...chosen, ...Object.fromEntries(opened), events: isOpen },
+    latest: tabs,
+    maximised: WORKBENCH_AREAS.find((area) => area === maximised) ?? null,
+  }));
 }
 
 /** The rule whose link the user last followed. A new object each time, so that the same rule can be shown again. */
@@ -75,7 +124,7 @@ export const searchFocusRequestStore = createStore<boolean>()(() => false);
 
 /** Opens the event list and focuses its search field. */
 export function openEventSearch(): void {
-  openPanel('events');
+  openListPane('events');
   searchFocusRequestStore.setState(true, true);
 }
 
