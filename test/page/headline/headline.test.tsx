@@ -82,7 +82,7 @@ it('shows an alert for a violated safety rule, and links to it', async () => {
   const { step } = app().cursor;
   seekStep(step + 5);
   const alert = screen.getByRole('alert');
-  expect(screen.getByRole('heading')).toHaveTextContent(/^S\d and S\d both lead term \d\.$/);
+  expect(document.querySelector('.headline-main')).toHaveTextContent(/^S\d and S\d both lead term \d\.$/);
   expect(alert).toHaveTextContent(`“Election Safety” is broken at event ${step}`);
   await userEvent.click(screen.getByRole('button', { name: 'Show why' }));
   expect(app().cursor.step).toBe(step);
