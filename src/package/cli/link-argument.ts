@@ -3,7 +3,7 @@ import { US_PER_MS } from '../../base/time.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { resolveLinkVariant } from '../../run/scenario/former-run.ts';
 import type { LinkMoment } from '../../run/scenario/handwritten-link.ts';
-import { parseLink } from '../../run/scenario/link.ts';
+import { type PageLink, parseLink } from '../../run/scenario/link.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { LinkPosition, SceneLink } from '../../run/scenario/scene-link.ts';
@@ -24,6 +24,8 @@ interface LoadedLink {
   readonly warning: string;
 }
 
+const NO_SCENARIO = 'This link carries no scenario. Open it on the page, and save the run as a file under Share.';
+
 /** Returns whether an argument is a link: a whole URL, or its part from `#` on. */
 export function isLink(argument: string): boolean {
   return /^[\s<]*(?:#|(?:https?|file):\/\/)/i.test(argument);
@@ -37,18 +39,18 @@ export async function loadLinkArgument(argument: string): Promise<Result<LoadedL
   const read = await parseLink(hash, deflateCompression);
   if (!read.ok) return fail(read.error.message);
   const link = read.value;
+  if (link.kind === 'home') return fail(NO_SCENARIO);
   const opens = link.kind === 'written' ? link.opens : link.kind === 'run' ? link.scenario : link;
-  if (opens === null || ('kind' in opens && opens.kind === 'home'))
-    return fail('This link carries no scenario. Open it on the page, and save the run as a file under Share.');
+  if (opens === null) return fail(NO_SCENARIO);
   const scenario = 'kind' in opens ? await loadScene(opens) : ok(opens);
   if (!scenario.ok) return scenario;
-  const written = link.kind === 'written' ? link : null;
-  const position = link.kind === 'run' ? link.position : 'kind' in opens ? opens.position : null;
-  return ok({
-    scenario: scenario.value,
-    link: { hash, moment: written?.moment ?? position },
-    warning: written === null || written.slips.length === 0 ? '' : (describeLinkMistakes(written.slips, texts) ?? ''),
-  });
+  const warning = link.kind === 'written' ? describeLinkMistakes(link.slips, texts) : '';
+  return ok({ scenario: scenario.value, link: { hash, moment: getMoment(link) }, warning });
+}
+
+function getMoment(link: Exclude<PageLink, { readonly kind: 'home' }>): LinkArgument['moment'] {
+  if (link.kind !== 'written') return link.position;
+  return link.moment ?? (link.opens !== null && 'kind' in link.opens ? link.opens.position : null);
 }
 
 async function loadScene(link: SceneLink): Promise<Result<Scenario, string>> {

@@ -14,7 +14,7 @@ export function previewMessage(target: MenuTarget | null, element: Element): voi
 }
 
 /** Closes a preview, and resumes playback if the preview had paused it. Returns whether one was open. */
-export function closePreview(): boolean {
+function closePreview(): boolean {
   const isOpen = openMenuStore.getState()?.isPreview === true;
   if (isOpen) cancelMenu();
   return isOpen;

@@ -179,6 +179,20 @@ function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): 
       ? { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), texts) }
       : { kind: 'event', above, main: event() };
   }
+  return describeFreePlay(state, texts, whatIf, event);
+}
+
+/** Describes a run that has no narration to respect, so the headline may say whether its leader can commit. */
+function describeFreePlay(
+  state: AppStore,
+  texts: TextContext,
+  whatIf: Omit<HeadlineContent, 'main'> | null,
+  event: () => string,
+): HeadlineContent {
+  const { text, name } = texts;
+  const { playing } = state;
+  const timeline = currentTimeline(state);
+  const { step } = state.cursor;
   const leadership = getLeadershipStatus(timeline.spec, getWorldAtCursor(state));
   const truth = text.leadershipText(leadership, name);
   if (whatIf !== null) {

@@ -47,7 +47,7 @@ export class ActionEdit {
     if (shown === original) return;
     const lapsed = await runWork(findLapsedActions(original, shown, currentBranch(appStore.getState()).forkStep));
     const state = appStore.getState();
-    if (lapsed === undefined || lapsed.length === 0 || currentTimeline(state) !== shown) return;
+    if (lapsed.length === 0 || currentTimeline(state) !== shown) return;
     const text = getMessages(state.language);
     const named = lapsed.slice(0, MAX_NAMED_LAPSES).map((one) => text.lapsedText(one, getHostNamer(state.scenario)));
     state.setNotice({ kind: 'info', text: [text.pins.lapsed(lapsed.length), ...named].join(text.betweenSentences) });

@@ -34,7 +34,7 @@ async function openOnce(ref: SceneRef): Promise<void> {
 }
 
 /** If a tool generated the current scene, opens the next one that it generates. */
-export async function openNextGeneratedScene(): Promise<void> {
+async function openNextGeneratedScene(): Promise<void> {
   const make = findNextSceneGenerator(appStore.getState().source);
   if (make === null || isLoadingScene) return;
   isLoadingScene = true;

@@ -4,7 +4,7 @@ import { getActionTimeUs, listActionsInRunOrder } from '../../run/timeline/edit.
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { useIsDebuggerOpen } from '../shell/panels.tsx';
 import { findOriginalSceneBranch } from '../state/branching.ts';
-import { useAppState } from '../state/hooks.ts';
+import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { currentTimeline } from '../state/store.ts';
 
 /** What the user did at one moment: one action, or one change of a connection in both directions. */
@@ -36,18 +36,20 @@ function listPins(timeline: Timeline): Pin[] {
  * is shown only in the debugger, or if the scene asks for it.
  */
 export function usePins(untilUs: number): readonly Pin[] {
-  const timeline = useAppState(currentTimeline);
-  // An action that waits for a step or an event gets its time when it is applied.
-  const appliedCount = useAppState((state) => (state.playing ? -1 : currentTimeline(state).appliedActions.length));
+  // The timeline grows in place, and an action that waits for a step or an event gets its time when it is applied.
+  const run = useAppStateShallow((state) => {
+    const timeline = currentTimeline(state);
+    return { timeline, appliedCount: state.playing ? -1 : timeline.appliedActions.length };
+  });
   const isScriptShown = useIsDebuggerOpen();
   const scene = useAppState((state) => {
     if (isScriptShown || state.scenario.view?.pins === true) return undefined;
     return state.scenario.beats === undefined ? findOriginalSceneBranch(state)?.timeline : currentTimeline(state);
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the timeline grows in place.
   return useMemo(() => {
+    const { timeline } = run;
     if (timeline.spec.recorded !== undefined || timeline === scene) return [];
     const script = new Set(scene?.spec.actions.map(({ action }) => action));
     return listPins(timeline).filter(({ atUs, actions }) => atUs <= untilUs && !script.has(actions[0].action));
-  }, [timeline, scene, untilUs, appliedCount]);
+  }, [run, scene, untilUs]);
 }

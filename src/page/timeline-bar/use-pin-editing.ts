@@ -23,7 +23,7 @@ interface Move {
   frame?: number | undefined;
 }
 
-export interface DraggedPin {
+interface DraggedPin {
   readonly id: number;
   readonly atUs: number;
   /** False if the run is too long to be replayed under the pointer. */
@@ -85,15 +85,18 @@ export function usePinEditing(span: number, width: number): PinEditing {
     if (isLive) current.frame ??= requestAnimationFrame(() => replay(current));
   };
 
+  const nudge = (pin: Pin, byUs: number): void => {
+    const current = move.current?.edit.isCurrent === true ? move.current : begin(pin);
+    current.wantedUs = clamp(current.wantedUs + byUs);
+    replay(current);
+    void current.edit.reportLapses();
+  };
+
   const onKeyDown = (event: KeyboardEvent<HTMLElement>, pin: Pin): void => {
     const { key, currentTarget } = event;
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (key === 'ArrowLeft' || key === 'ArrowRight') {
-      const current = move.current?.edit.isCurrent === true ? move.current : begin(pin);
-      const stepUs = event.shiftKey ? SHIFT_KEY_STEP_US : KEY_STEP_US;
-      current.wantedUs = clamp(current.wantedUs + (key === 'ArrowLeft' ? -stepUs : stepUs));
-      replay(current);
-      void current.edit.reportLapses();
+      nudge(pin, (key === 'ArrowLeft' ? -1 : 1) * (event.shiftKey ? SHIFT_KEY_STEP_US : KEY_STEP_US));
     } else if (key === 'Delete' || key === 'Backspace') {
       // The pin is about to unmount, so hand the focus to the timeline.
       currentTarget.closest('.transport')?.querySelector<HTMLElement>('.scrubber')?.focus();

@@ -122,7 +122,7 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
 }
 
 /** Draws a client's box, centred on (0, 0). */
-export function drawClientBox(name: string, text: Messages, scale: number): FigureMark[] {
+function drawClientBox(name: string, text: Messages, scale: number): FigureMark[] {
   const box = clientBox(ORIGIN, { scale });
   const size = Math.max(13, 13 * scale);
   const shown =

@@ -3,6 +3,7 @@ import { weakMemoize } from '../../base/memoize.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { ClientResponse, WireMessage } from '../../engine/cluster/types.ts';
 import type { DirectRead } from '../../raft/command.ts';
+import type { AppendEntriesRequest } from '../../raft/messages.ts';
 import type { Messages } from '../../texts/index.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
 
@@ -75,6 +76,14 @@ export function getMessageName(message: WireMessage, { marks: { names } }: Messa
   }
 }
 
+function getAppendEntriesAppearance({ entries, term }: AppendEntriesRequest): MessageAppearance {
+  if (entries.count === 0) return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'heartbeat', term };
+  const last = entries.log.entryAt(entries.first + entries.count - 1);
+  const command = entries.count === 1 && last !== undefined ? formatCommandLabel(last.command) : '';
+  const label = truncateWithEllipsis(command, MAX_PAYLOAD_LETTERS);
+  return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'append', term: last?.term ?? term, label };
+}
+
 function computeAppearance(message: WireMessage): MessageAppearance {
   switch (message.type) {
     case 'RequestVoteRequest':
@@ -97,14 +106,8 @@ function computeAppearance(message: WireMessage): MessageAppearance {
         reply: true,
         answer: message.voteGranted ? 'yes' : 'no',
       };
-    case 'AppendEntriesRequest': {
-      const { entries, term } = message;
-      if (entries.count === 0) return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'heartbeat', term };
-      const last = entries.log.entryAt(entries.first + entries.count - 1);
-      const command = entries.count === 1 && last !== undefined ? formatCommandLabel(last.command) : '';
-      const label = truncateWithEllipsis(command, MAX_PAYLOAD_LETTERS);
-      return { ...DEFAULT_MESSAGE_APPEARANCE, kind: 'append', term: last?.term ?? term, label };
-    }
+    case 'AppendEntriesRequest':
+      return getAppendEntriesAppearance(message);
     case 'AppendEntriesResponse': {
       const { success, term } = message;
       if (success && message.matchIndex === message.prevLogIndex) {

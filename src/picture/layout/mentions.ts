@@ -1,6 +1,8 @@
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { entriesOf } from '../../raft/log.ts';
+import type { Server } from '../../raft/server.ts';
 import type { HostNamer } from '../../texts/types.ts';
 
 /** A word of a sentence that names something in the picture. */
@@ -20,21 +22,16 @@ export function listMentions(
   name: HostNamer,
   isCommitmentHidden: boolean,
 ): ReadonlyMap<string, Mention> {
+  const servers = hosts.flatMap(({ state, up }) => (state.kind === 'server' ? [{ server: state.raft, up }] : []));
   const mentions = new Map<string, Mention>();
   const ambiguous = new Set(ORDINARY_WORDS);
-  const servers = hosts.flatMap(({ state, up }) => (state.kind === 'server' ? [{ server: state.raft, up }] : []));
-  for (const { log, commitIndex } of servers.map(({ server }) => server)) {
-    for (let index = Math.max(log.baseIndex, log.lastIndex - SEARCHED_ENTRIES) + 1; index <= log.lastIndex; index++) {
-      const entry = log.entryAt(index);
-      if (entry?.command.kind !== 'client') continue;
-      const { term } = entry;
-      const text = formatCommandLabel(entry.command);
-      const known = mentions.get(text);
-      if (known?.kind === 'entry' && (known.index !== index || known.term !== term)) ambiguous.add(text);
-      const isCommitted = index <= commitIndex || known?.look === 'committed';
-      const look = isCommitmentHidden ? 'neutral' : isCommitted ? 'committed' : 'uncommitted';
-      mentions.set(text, { kind: 'entry', text, index, term, look });
-    }
+  for (const entry of servers.flatMap(({ server }) => listRecentEntries(server))) {
+    const known = mentions.get(entry.text);
+    if (known?.kind === 'entry' && (known.index !== entry.index || known.term !== entry.term))
+      ambiguous.add(entry.text);
+    // An entry is solid as soon as one server knows that it is committed.
+    if (known?.look !== 'committed')
+      mentions.set(entry.text, isCommitmentHidden ? { ...entry, look: 'neutral' } : entry);
   }
   for (const { server, up } of servers) {
     const { id, role, currentTerm: term } = server;
@@ -43,6 +40,15 @@ export function listMentions(
   }
   for (const word of ambiguous) mentions.delete(word);
   return mentions;
+}
+
+function listRecentEntries({ log, commitIndex }: Server): Extract<Mention, { readonly kind: 'entry' }>[] {
+  const first = Math.max(log.baseIndex, log.lastIndex - SEARCHED_ENTRIES) + 1;
+  return entriesOf(log.range(first, SEARCHED_ENTRIES)).flatMap(({ term, command }, offset) => {
+    const index = first + offset;
+    const look = index <= commitIndex ? 'committed' : 'uncommitted';
+    return command.kind === 'client' ? [{ kind: 'entry', text: formatCommandLabel(command), index, term, look }] : [];
+  });
 }
 
 /** A run of the characters that names and command labels consist of. A possessive stays part of it, and so stays plain. */

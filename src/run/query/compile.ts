@@ -446,7 +446,8 @@ function inputExpression({ at, length }: QueryNode, name: string, inputs: InputT
 }
 
 function pickExtremum(name: 'min' | 'max', one: QueryValue, other: QueryValue): number | null {
-  return typeof one === 'number' && typeof other === 'number' ? Math[name](one, other) : null;
+  if (typeof one !== 'number' || typeof other !== 'number') return null;
+  return name === 'min' ? Math.min(one, other) : Math.max(one, other);
 }
 
 function clientExpression(address: number): CompiledExpression {

@@ -13,7 +13,7 @@ import { parseQuerySyntax, QueryError, type QueryNode, type QueryProblem } from 
 import { type QueryScalar, toQueryScalar } from './values.ts';
 
 /** Raft's longest rule has under 200 characters. The limit also bounds the time that one decision takes. */
-export const MAX_RULE_LENGTH = 1000;
+const MAX_RULE_LENGTH = 1000;
 
 /** A custom rule, parsed and type-checked. */
 export interface ParsedRule {
@@ -60,12 +60,14 @@ function getInputTypes(name: CustomRuleName): InputTypes {
   return Object.fromEntries(inputs.map(([input, kind]) => [input, kind === 'role' ? role : { kind }]));
 }
 
-/** Compiles the rules of a validated scenario. Undefined if it has none. */
-export function compileRules(sources: { readonly [N in CustomRuleName]?: string } = {}): CustomRules | undefined {
+/** Compiles the rules of a validated scenario. Omits `rules` if it has none. */
+export function compileRules(sources: { readonly [N in CustomRuleName]?: string } = {}): {
+  readonly rules?: CustomRules;
+} {
   const rules = CUSTOM_RULE_NAMES.flatMap((name) => {
     const source = sources[name];
     const parsed = source === undefined ? null : parseRule(name, source);
     return parsed?.ok === true ? [[name, parsed.value.evaluate] as const] : [];
   });
-  return rules.length === 0 ? undefined : Object.fromEntries(rules);
+  return rules.length === 0 ? {} : { rules: Object.fromEntries(rules) };
 }

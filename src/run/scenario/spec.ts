@@ -31,7 +31,6 @@ export function scenarioToSpec(scenario: Scenario): ClusterSpec {
   const servers = serverCount(scenario);
   const clients = clientCount(scenario);
   const { raft = {}, disks, timers } = scenario;
-  const rules = compileRules(scenario.rules);
   const ids = Array.from({ length: servers }, (_, index) => index + 1);
   return {
     seed: scenario.seed ?? SCENARIO_DEFAULTS.seed,
@@ -41,7 +40,7 @@ export function scenarioToSpec(scenario: Scenario): ClusterSpec {
     raft: pickSwitches(scenario.raft ?? {}),
     broken: BROKEN_RULES_IN_CANONICAL_ORDER.filter((name) => scenario.broken?.includes(name)),
     ...(scenario.secret === true && { secret: true }),
-    ...(rules !== undefined && { rules }),
+    ...compileRules(scenario.rules),
     ...toServerFlags(scenario),
     electionTimeout: rangeFromJson(raft.electionTimeoutMs ?? SCENARIO_DEFAULTS.electionTimeoutMs),
     ...(raft.timeoutStepMs !== undefined && { timeoutStepUs: msToUsOrThrow(raft.timeoutStepMs) }),

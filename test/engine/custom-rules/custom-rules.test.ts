@@ -18,7 +18,7 @@ const RAFT_SOURCES = Object.fromEntries(CUSTOM_RULE_NAMES.map((name) => [name, C
 it.each(Array.from({ length: caseCount(1, 100) }, (_, batch) => 10 * batch + 1))(
   'Raft’s own rules, written as custom rules, give the same servers and messages as Raft (ten seeds from %i)',
   (first) => {
-    const rules = compileRules(RAFT_SOURCES) ?? {};
+    const { rules = {} } = compileRules(RAFT_SOURCES);
     expect(Object.keys(rules)).toEqual(CUSTOM_RULE_NAMES);
     for (let seed = first; seed < first + 10; seed++) {
       const { spec, faultySteps } = runSwarm(seed);
@@ -74,7 +74,9 @@ function arbitrarySource(name: CustomRuleName): fc.Arbitrary<string> {
     number: fc.oneof(
       { maxDepth: 3 },
       fc.constantFrom(...named('number'), '0', '1', '2', '0.5', '99999999999999999999', 'none'),
-      fc.tuple(tie('number'), fc.constantFrom(...'+-*/'), tie('number')).map((parts) => `(${parts.join(' ')})`),
+      fc
+        .tuple(tie('number'), fc.constantFrom('+', '-', '*', '/'), tie('number'))
+        .map((parts) => `(${parts.join(' ')})`),
       fc
         .tuple(fc.constantFrom('min', 'max'), tie('number'), tie('number'))
         .map(([call, a, b]) => `${call}(${a}, ${b})`),
@@ -97,7 +99,7 @@ it('whatever well-typed rules answer, the run ends with a result, and its steps 
   const chosen = fc.subarray(CUSTOM_RULE_NAMES, { minLength: 1, maxLength: 3 });
   fc.assert(
     fc.property(sources, chosen, fc.integer({ min: 1, max: 500 }), (all, names, seed) => {
-      const rules = compileRules(Object.fromEntries(names.map((name) => [name, all[name]]))) ?? {};
+      const { rules = {} } = compileRules(Object.fromEntries(names.map((name) => [name, all[name]])));
       expect(Object.keys(rules)).toHaveLength(names.length);
       const { spec, steps } = sampleRun(seed);
       const run = runTimeline({ ...spec, rules }, { steps });

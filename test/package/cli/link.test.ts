@@ -35,9 +35,13 @@ it('asks why at the moment of the link, unless --at names another', async () => 
 
 it('says what is wrong with a link', async () => {
   const hash = await buildScenarioHash(scenario);
-  expect(await cli(['run', hash.slice(0, -12)])).toMatchObject({ code: 2, err: expect.stringContaining('missing') });
-  expect(await cli(['run', 'https://example.org/'])).toMatchObject({ code: 2, err: expect.stringContaining('"#"') });
-  expect(await cli(['run', '#/run?sevrers=3'])).toMatchObject({ code: 0, err: expect.stringMatching(/^warning/) });
+  const outcomeOf = async (link: string) => {
+    const { code, err } = await cli(['run', link]);
+    return `${code} ${err}`;
+  };
+  expect(await outcomeOf(hash.slice(0, -12))).toMatch(/^2 .*missing/);
+  expect(await outcomeOf('https://example.org/')).toMatch(/^2 .*"#"/);
+  expect(await outcomeOf('#/run?sevrers=3')).toMatch(/^0 warning/);
   expect(await cli(['run', '#/run?sevrers=3', '--strict'])).toMatchObject({ code: 2, out: '' });
 });
 

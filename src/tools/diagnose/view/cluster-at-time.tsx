@@ -31,22 +31,20 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
   const cells = rows.map((row) => layOutServerGrid(half, row.length));
   const scale = Math.min(...cells.map((row) => row.scale));
   const width = Math.min(...cells.map((row) => row.width));
+  const describeStatus = (address: number, hasLog: boolean): string => {
+    const state = laneStates.get(address)?.state;
+    if (state === 'down') return logsWindow.notRunning;
+    if (!hasLog) return logsWindow.noLog;
+    if (state === undefined) return logsWindow.unknown;
+    return state === 'paused' ? common.paused : '';
+  };
   const renderServer = ({ key, label, address, hasLog }: (typeof members)[number], row: number, nth: number) => {
     const laneState = laneStates.get(address);
     const { x, y } = cells[row]?.centres[nth] ?? { x: 0, y: 0 };
     const terms = laneState?.term ? [cluster.term(laneState.term), String(laneState.term)] : [];
     const maxLength = Math.floor(width / LETTER_WIDTH_PX);
     const isShort = label.length <= MAX_LETTERS_IN_DISC * scale;
-    const status =
-      laneState?.state === 'down'
-        ? logsWindow.notRunning
-        : !hasLog
-          ? logsWindow.noLog
-          : laneState
-            ? laneState.state === 'paused'
-              ? common.paused
-              : ''
-            : logsWindow.unknown;
+    const status = describeStatus(address, hasLog);
     const role = laneState && laneState.state !== 'down' ? common.roles[laneState.role] : '';
     const labelParts = [label, role, terms[0], status, isCut && row === 0 && logsWindow.cutOff];
     return (
