@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { togglePanels } from '../../../src/page/shell/panels.tsx';
 import { DEBUGGER_PANELS } from '../../../src/page/state/panels.ts';
+import { appStore } from '../../../src/page/state/store.ts';
 import { PlaybackBar } from '../../../src/page/timeline-bar/timeline-bar.tsx';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -36,16 +37,17 @@ it('labels each action, and shows a connection that is cut both ways as one pin'
 
 it('moves a pin with the arrow keys, as one what-if and one undo step, and keeps the other times', async () => {
   show([crashAt(300), command], 900);
-  const before = { hash: stateHash(world()), undo: app().undoStack.length };
+  act(() => appStore.setState({ undoStack: [] }));
+  const before = stateHash(world());
   await pressOn('crash S1', '{ArrowRight}{ArrowRight}{Shift>}{ArrowRight}{/Shift}');
   const expected = Timeline.of(scenarioToSpec({ ...defaultScenario, actions: [crashAt(360), command] }));
   expected.extendTo({ atUs: 900_000 });
   expect(stateHash(world())).toBe(stateHash(expected.worldAt(expected.steps)));
   expect(app().cursor.atUs).toBe(900_000);
   expect(app().branches.map(({ name }) => name)).toEqual(['main', 'crash S1 at 360 ms']);
-  expect(app().undoStack).toHaveLength(before.undo + 1);
+  expect(app().undoStack).toHaveLength(1);
   act(() => app().undo());
-  expect(stateHash(world())).toBe(before.hash);
+  expect(stateHash(world())).toBe(before);
 });
 
 it('leaves no what-if when a pin is moved back to where it was', async () => {
