@@ -10,12 +10,12 @@ import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '../../run
 import { formatScenario } from '../../run/scenario/format.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
+import { affectsLivenessOnly } from '../../run/search/methods.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { startJob } from '../../runner/background-job.ts';
 import { describeQueryError } from '../../texts/describe/problems.ts';
 import { describeDecisiveEvent, describeExhaustiveCoverage } from './describe.ts';
-import { affectsLivenessOnly } from './model/methods.ts';
 import { buildNarrationStops, describeNarratedStep, narrateSteps } from './narration.ts';
 import {
   countRandomSearchEvents,

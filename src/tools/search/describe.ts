@@ -1,12 +1,12 @@
 import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
+import type { MinimizationTarget } from '../../run/search/minimize-run.ts';
+import type { ClientVisibleHarm } from '../../run/search/moves.ts';
+import { type findDecisiveStep, getRolloutHitRate } from '../../run/search/outcome-probability.ts';
+import type { ExhaustiveSearchCoverage, StepRolloutCounts } from '../../run/search/search.ts';
 import { formatListWithAnd } from '../../texts/describe/event-context.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import type { MinimizationTarget } from './model/minimize-run.ts';
-import type { ClientVisibleHarm } from './model/moves.ts';
-import { type findDecisiveStep, getRolloutHitRate } from './model/outcome-probability.ts';
-import type { ExhaustiveSearchCoverage, StepRolloutCounts } from './model/search.ts';
 import type { SearchTexts } from './texts/index.ts';
 
 /** A predefined property that the page offers and describes in plain words. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import { createBrokenRuleSearch } from '../../../src/tools/search/model/random.ts';
+import { createBrokenRuleSearch } from '../../../src/run/search/random.ts';
 import { isFullSuite } from '../../full-suite.ts';
 
 test.runIf(isFullSuite)(

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
+import { ExhaustiveSearch } from '../../../src/run/search/exhaustive/exhaustive.ts';
 import { buildRunFromTermPlans } from '../../../src/tools/practise/model/possible/play-plan.ts';
 import {
   checkStateReachability,
   type DrawnClusterState,
 } from '../../../src/tools/practise/model/possible/reachability.ts';
 import { buildLogPrefixTree } from '../../../src/tools/practise/model/possible/tree.ts';
-import { ExhaustiveSearch } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { caseCount, isFullSuite } from '../../full-suite.ts';
 

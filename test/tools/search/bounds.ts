@@ -1,4 +1,4 @@
-import type { ExhaustiveSearchBounds } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
+import type { ExhaustiveSearchBounds } from '../../../src/run/search/exhaustive/exhaustive.ts';
 
 /** Search bounds that allow one election and nothing else. */
 export const SINGLE_ELECTION_BOUNDS: ExhaustiveSearchBounds = {

@@ -3,11 +3,8 @@ import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rul
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
-import {
-  ExhaustiveSearch,
-  type ExhaustiveSearchBounds,
-} from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
-import type { SearchGoalPredicate } from '../../../src/tools/search/model/moves.ts';
+import { ExhaustiveSearch, type ExhaustiveSearchBounds } from '../../../src/run/search/exhaustive/exhaustive.ts';
+import type { SearchGoalPredicate } from '../../../src/run/search/moves.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { isFullSuite, sampleCases } from '../../full-suite.ts';
 import { SINGLE_ELECTION_BOUNDS } from './bounds.ts';

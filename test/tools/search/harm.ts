@@ -4,9 +4,9 @@ import type { ClusterRun } from '../../../src/engine/cluster/types.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { SEARCH_METHODS } from '../../../src/tools/search/model/methods.ts';
-import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import type { IncrementalSearch } from '../../../src/tools/search/model/search.ts';
+import { SEARCH_METHODS } from '../../../src/run/search/methods.ts';
+import type { FoundRun } from '../../../src/run/search/moves.ts';
+import type { IncrementalSearch } from '../../../src/run/search/search.ts';
 
 /**
  * Creates the page's random search for a harmful run, in the given scenario or in a new cluster with the given rule

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { ClusterRun, ClusterSpec } from '../../../src/engine/cluster/types.ts';
-import { type MinimizationTarget, minimizeRunPreserving } from '../../../src/tools/search/model/minimize-run.ts';
+import { type MinimizationTarget, minimizeRunPreserving } from '../../../src/run/search/minimize-run.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from '../../engine/safety/spec.ts';
 
 function runAt(spec: ClusterSpec, step: number): ClusterRun {

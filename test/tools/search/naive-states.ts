@@ -15,15 +15,15 @@ import {
   encodeHistory,
   extendHistory,
   type LeaderAndCommitHistory,
-} from '../../../src/tools/search/model/exhaustive/history.ts';
+} from '../../../src/run/search/exhaustive/history.ts';
 import {
   canMessageAffectReceiver,
   encodeMessageForHashing,
   encodeServerForHashing,
   packMessageTrait,
   packServerTermAndRole,
-} from '../../../src/tools/search/model/exhaustive/state-parts.ts';
-import { resolveMoveToAction, type SearchMove } from '../../../src/tools/search/model/moves.ts';
+} from '../../../src/run/search/exhaustive/state-parts.ts';
+import { resolveMoveToAction, type SearchMove } from '../../../src/run/search/moves.ts';
 
 /**
  * Counts the reachable states of a small cluster in the simplest possible way: each event is a step of the regular

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { ExhaustiveSearch } from '../../../src/tools/search/model/exhaustive/exhaustive.ts';
-import type { SearchGoalPredicate } from '../../../src/tools/search/model/moves.ts';
+import { ExhaustiveSearch } from '../../../src/run/search/exhaustive/exhaustive.ts';
+import type { SearchGoalPredicate } from '../../../src/run/search/moves.ts';
 import {
   findDecisiveStep,
   getRolloutHitRate,
   OutcomeProbabilitySampler,
-} from '../../../src/tools/search/model/outcome-probability.ts';
+} from '../../../src/run/search/outcome-probability.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { SINGLE_ELECTION_BOUNDS } from './bounds.ts';
 

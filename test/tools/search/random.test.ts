@@ -7,9 +7,9 @@ import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { createGoalChecker } from '../../../src/run/query/goal.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import { createBrokenRuleSearch, createRandomSearch } from '../../../src/tools/search/model/random.ts';
-import { listStartPointsForBrokenRule } from '../../../src/tools/search/model/starts.ts';
+import type { FoundRun } from '../../../src/run/search/moves.ts';
+import { createBrokenRuleSearch, createRandomSearch } from '../../../src/run/search/random.ts';
+import { listStartPointsForBrokenRule } from '../../../src/run/search/starts.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { caseCount, isFullSuite } from '../../full-suite.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { minimizeRunForGoal, minimizeRunPreserving } from '../../../src/tools/search/model/minimize-run.ts';
+import { minimizeRunForGoal, minimizeRunPreserving } from '../../../src/run/search/minimize-run.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from '../../engine/safety/spec.ts';
 
 /**

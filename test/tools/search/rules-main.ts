@@ -6,9 +6,9 @@ import {
 } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
-import type { FoundRun } from '../../../src/tools/search/model/moves.ts';
-import { createRandomSearch } from '../../../src/tools/search/model/random.ts';
-import { listStartPointsForBrokenRule } from '../../../src/tools/search/model/starts.ts';
+import type { FoundRun } from '../../../src/run/search/moves.ts';
+import { createRandomSearch } from '../../../src/run/search/random.ts';
+import { listStartPointsForBrokenRule } from '../../../src/run/search/starts.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
 
 // npm run more -- broken-rules

@@ -1,5 +1,5 @@
-import { createRandomSearch } from '../../../src/tools/search/model/random.ts';
-import type { IncrementalSearch } from '../../../src/tools/search/model/search.ts';
+import { createRandomSearch } from '../../../src/run/search/random.ts';
+import type { IncrementalSearch } from '../../../src/run/search/search.ts';
 import { type LessonParameters, listChosenValues, paxosSpec, processOrder } from '../../engine/protocols/paxos-runs.ts';
 
 /**

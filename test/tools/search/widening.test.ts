@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_SWITCHES } from '../../../src/raft/switches.ts';
-import { IterativeWideningSearch } from '../../../src/tools/search/model/methods.ts';
+import { IterativeWideningSearch } from '../../../src/run/search/methods.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
 import { isFullSuite } from '../../full-suite.ts';
 

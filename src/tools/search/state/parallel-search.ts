@@ -1,10 +1,10 @@
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
+import { affectsLivenessOnly } from '../../../run/search/methods.ts';
+import { pickBetterResult } from '../../../run/search/moves.ts';
+import { cannotFindShorterRun } from '../../../run/search/search.ts';
 import type { BackgroundJobHandle } from '../../../runner/background-job.ts';
-import { affectsLivenessOnly } from '../model/methods.ts';
-import { pickBetterResult } from '../model/moves.ts';
-import { cannotFindShorterRun } from '../model/search.ts';
 import {
   type FoundScenario,
   isMinimizationObjective,

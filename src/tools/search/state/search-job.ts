@@ -1,11 +1,11 @@
 import type { Work } from '../../../base/work.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';
+import { SEARCH_METHODS } from '../../../run/search/methods.ts';
+import { minimizeRunPreserving } from '../../../run/search/minimize-run.ts';
+import type { FoundRun } from '../../../run/search/moves.ts';
+import type { IncrementalSearch } from '../../../run/search/search.ts';
 import type { UpdateBuilder } from '../../../runner/background-job.ts';
-import { SEARCH_METHODS } from '../model/methods.ts';
-import { minimizeRunPreserving } from '../model/minimize-run.ts';
-import type { FoundRun } from '../model/moves.ts';
-import type { IncrementalSearch } from '../model/search.ts';
 import {
   type FoundScenario,
   isMinimizationObjective,

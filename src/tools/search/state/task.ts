@@ -2,10 +2,10 @@ import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.t
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import type { SearchMethodName } from '../model/methods.ts';
-import type { MinimizationTarget } from '../model/minimize-run.ts';
-import type { ClientVisibleHarm } from '../model/moves.ts';
-import type { SearchProgress } from '../model/search.ts';
+import type { SearchMethodName } from '../../../run/search/methods.ts';
+import type { MinimizationTarget } from '../../../run/search/minimize-run.ts';
+import type { ClientVisibleHarm } from '../../../run/search/moves.ts';
+import type { SearchProgress } from '../../../run/search/search.ts';
 
 /**
  * What a search does: find a run that reaches a goal, or minimise the current run while preserving its last event or

@@ -13,13 +13,13 @@ import { useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { getHostLabel } from '../../../run/scenario/types.ts';
+import { affectsLivenessOnly } from '../../../run/search/methods.ts';
 import {
   describeDecisiveEvent,
   describeExhaustiveCoverage,
   getFoundRunBranchName,
   TWO_LEADERS_PROPERTY,
 } from '../describe.ts';
-import { affectsLivenessOnly } from '../model/methods.ts';
 import { countRandomSearchEvents, findBestFoundScenario, getElapsedSearchMs } from '../state/parallel-search.ts';
 import {
   beginSearch,

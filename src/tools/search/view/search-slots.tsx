@@ -8,13 +8,13 @@ import { useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
+import type { ClientVisibleHarm } from '../../../run/search/moves.ts';
+import { findDecisiveStep, getRolloutHitRate } from '../../../run/search/outcome-probability.ts';
+import type { StepRolloutCounts } from '../../../run/search/search.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 import type { BackgroundJobHandle } from '../../../runner/background-job.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { describeProbabilityJump } from '../describe.ts';
-import type { ClientVisibleHarm } from '../model/moves.ts';
-import { findDecisiveStep, getRolloutHitRate } from '../model/outcome-probability.ts';
-import type { StepRolloutCounts } from '../model/search.ts';
 import { createSearchTask, openSearchPage, startSearchWorker } from '../state/search-store.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 

@@ -1,18 +1,18 @@
-import { at } from '../../../base/assert.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import { findCurrentLeader } from '../../../engine/cluster/leader.ts';
+import { at } from '../../base/assert.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type {
   ClusterPlacedAction,
   ClusterRun,
   ClusterSpec,
   FinishedOperation,
   World,
-} from '../../../engine/cluster/types.ts';
-import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { runActionStep } from '../../../engine/simulation/actions.ts';
-import { membersOf, type ServerId } from '../../../raft/configuration.ts';
-import type { Server } from '../../../raft/server.ts';
+} from '../../engine/cluster/types.ts';
+import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../engine/safety/healing.ts';
+import { RandomStream } from '../../engine/safety/swarm/random-stream.ts';
+import { runActionStep } from '../../engine/simulation/actions.ts';
+import { membersOf, type ServerId } from '../../raft/configuration.ts';
+import type { Server } from '../../raft/server.ts';
 import { SCRIPTED_CLIENT_ADDRESS } from './leader-succession.ts';
 import type { ClientVisibleHarm } from './moves.ts';
 
@@ -33,22 +33,29 @@ export const THOROUGH_STALL_CHECK: Effort = { tries: 16, timeouts: 100 };
 /**
  * Detects that a broken rule has permanently stalled the cluster or excluded servers, although all servers are up and
  * connected and a client sends commands. Null unless every trial ends the same way while correct Raft always recovers,
- * both from this state and after the same faults. Otherwise the cause would be bad luck, not the rule.
+ * both from this state and after the same faults. Otherwise the cause would be bad luck, not the rule. A custom rule
+ * must also cope with servers that stay down, as far as Raft does.
  */
 export function detectPermanentStall(spec: ClusterSpec, world: World, { tries, timeouts }: Effort): LastingHarm | null {
-  if (world.hosts.some(({ up }) => !up) || world.links.some(({ cut }) => cut)) return null;
+  const isDown = world.hosts.some(({ up }) => !up);
+  if ((isDown && spec.rules === undefined) || world.links.some(({ cut }) => cut)) return null;
   const harm = classifyTrial(runTrial(spec, world, 0, timeouts));
   if (harm === null) return null;
   const all = Array.from({ length: tries }, (_, nth) => nth);
   const endsAlike = (nth: number): boolean =>
     JSON.stringify(classifyTrial(runTrial(spec, world, nth, timeouts))) === JSON.stringify(harm);
   if (!all.slice(1).every(endsAlike)) return null;
-  const correctSpec = { ...spec, broken: [] };
+  const { rules: _, ...correctSpec } = { ...spec, broken: [] };
   const correctRun = openClusterRun(correctSpec);
   while (correctRun.step < world.step && correctRun.advance());
   const recovers = (start: World): boolean =>
     all.every((nth) => runTrial(correctSpec, start, nth, 2 * RECOVERY_LIMIT_IN_TIMEOUTS).behind?.length === 0);
   return recovers(world) && recovers(correctRun.world()) ? harm : null;
+}
+
+/** A cheap first test: whether one trial from this state leaves the cluster or a server behind. */
+export function seemsStalled(spec: ClusterSpec, world: World): boolean {
+  return classifyTrial(runTrial(spec, world, 0, QUICK_STALL_CHECK.timeouts)) !== null;
 }
 
 /** Returns client commands that make the stall visible when the run is continued from this state. */
@@ -96,7 +103,7 @@ function runTrial(spec: ClusterSpec, world: World, nth: number, timeouts: number
   for (let atUs = after(run.nowUs); atUs < endUs; atUs = after(atUs)) {
     while (run.advance(atUs - 1));
     confirmed ??= findFirstAcknowledged(run, requestsBefore);
-    if (confirmed !== null && listServersMissingEntry(run, confirmed).length === 0) break;
+    if (confirmed !== null && listServersMissingEntry(run, confirmed, spec).length === 0) break;
     const server = findCurrentLeader(run)?.raft.id ?? dice.between(1, spec.servers);
     const operation = { kind: 'set', key: 'x', value: commands.length + 1 } as const;
     const action = { do: 'tell', address: SCRIPTED_CLIENT_ADDRESS, order: { operation, server } } as const;
@@ -104,7 +111,7 @@ function runTrial(spec: ClusterSpec, world: World, nth: number, timeouts: number
     runActionStep(run, action, atUs);
   }
   const hasCommitted = findMostCommittedServer(run).commitIndex > committed;
-  return { hasCommitted, behind: confirmed && listServersMissingEntry(run, confirmed), commands };
+  return { hasCommitted, behind: confirmed && listServersMissingEntry(run, confirmed, spec), commands };
 }
 
 function listServers({ hosts }: ClusterRun): readonly Server[] {
@@ -121,10 +128,20 @@ function findFirstAcknowledged(run: ClusterRun, requestsBefore: number): Finishe
   return state.finished.toArray().find(({ request, outcome }) => request > requestsBefore && outcome === 'ok') ?? null;
 }
 
-function listServersMissingEntry(run: ClusterRun, { index, term }: FinishedOperation): readonly ServerId[] {
+/** With a custom rule for how far followers commit, storing the entry is not enough: they must also commit it. */
+function listServersMissingEntry(
+  run: ClusterRun,
+  { index, term }: FinishedOperation,
+  { rules }: ClusterSpec,
+): readonly ServerId[] {
   const members = membersOf(findMostCommittedServer(run).configuration);
   return listServers(run)
-    .filter(({ id, log }) => members.includes(id) && log.baseIndex < index && log.termAt(index) !== term)
+    .filter(({ id }) => members.includes(id) && run.host(id).up)
+    .filter(
+      ({ log, commitIndex }) =>
+        (log.baseIndex < index && log.termAt(index) !== term) ||
+        (rules?.followerCommit !== undefined && commitIndex < index),
+    )
     .map(({ id }) => id);
 }
 

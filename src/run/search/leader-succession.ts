@@ -1,19 +1,19 @@
-import { findCurrentLeader, highestTerm } from '../../../engine/cluster/leader.ts';
+import { findCurrentLeader, highestTerm } from '../../engine/cluster/leader.ts';
 import {
   type ClusterAction,
   type ClusterEnvelope,
   type ClusterRun,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
-} from '../../../engine/cluster/types.ts';
-import type { InvariantMonitor } from '../../../engine/safety/monitor.ts';
-import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.ts';
-import type { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { runActionNow } from '../../../engine/simulation/actions.ts';
-import { CLIENT_ADDRESS_BASE, isClient } from '../../../engine/simulation/types.ts';
-import { toMessageRef } from '../../../engine/simulation/world.ts';
-import type { Operation, ReadMode } from '../../../raft/command.ts';
-import type { Server } from '../../../raft/server.ts';
+} from '../../engine/cluster/types.ts';
+import type { InvariantMonitor } from '../../engine/safety/monitor.ts';
+import { sampleConfigurationChange } from '../../engine/safety/swarm/faults.ts';
+import type { RandomStream } from '../../engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../engine/simulation/actions.ts';
+import { CLIENT_ADDRESS_BASE, isClient } from '../../engine/simulation/types.ts';
+import { toMessageRef } from '../../engine/simulation/world.ts';
+import type { Operation, ReadMode } from '../../raft/command.ts';
+import type { Server } from '../../raft/server.ts';
 import { listDeliverableMessages, type SearchGoalPredicate, type SearchStartCheckpoint } from './moves.ts';
 
 /** The address of the client that sends the commands in scripted runs. */

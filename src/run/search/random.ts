@@ -1,7 +1,7 @@
-import { at } from '../../../base/assert.ts';
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import type { ClusterSpec } from '../../../engine/cluster/types.ts';
-import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
+import { at } from '../../base/assert.ts';
+import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import type { ClusterSpec } from '../../engine/cluster/types.ts';
+import { RandomStream } from '../../engine/safety/swarm/random-stream.ts';
 import { CoverageGuidedExplorer } from './explorer.ts';
 import { LeaderSuccessionGenerator } from './leader-succession.ts';
 import {
@@ -14,7 +14,7 @@ import {
 } from './moves.ts';
 import type { IncrementalSearch, SearchProgress } from './search.ts';
 import { type FoundRunWithStart, RunMinimizer } from './shorten.ts';
-import { listStartPointsForBrokenRule } from './starts.ts';
+import { listStartPointsForBrokenRule, withServerCount } from './starts.ts';
 
 /** Creates a search that looks for the goal in random runs from this starting point. */
 export function createRandomSearch(start: SearchStartPoint, wanted: SearchGoalPredicate, seed: number): RandomSearch {
@@ -40,6 +40,23 @@ export function createBrokenRuleSearch(
   // Spend little extra effort on shorter runs: working out which settings each found run needs takes longer than
   // finding it.
   return new RandomSearch({ sources, wanted, seed, ordinary, more: { events: 15_000, runs: 3 } });
+}
+
+/**
+ * Creates a random search for the custom rules of `ordinary`, in clusters of three to five servers: a wrong quorum may
+ * show only in an even or a larger one. A no-op makes each election write an entry, which shortens the runs.
+ */
+export function createCustomRuleSearch(ordinary: ClusterSpec, seed: number, wanted: SearchGoalPredicate): RandomSearch {
+  const sources = [3, 4, 5].flatMap((servers): RunGeneratorConfig[] => {
+    const spec = withServerCount(ordinary, servers);
+    const withNoOp = { ...spec, raft: { ...spec.raft, noOpOnElection: true } };
+    return [
+      [CoverageGuidedExplorer, { spec: servers === 3 ? withNoOp : spec, step: 0 }],
+      [LeaderSuccessionGenerator, { spec, step: 0 }],
+      ...(servers === 3 ? [[CoverageGuidedExplorer, { spec, step: 0 }] as const] : []),
+    ];
+  });
+  return new RandomSearch({ sources, wanted, seed, ordinary, more: { events: 60_000, runs: 10 } });
 }
 
 /** A generator of random runs and its starting point. */

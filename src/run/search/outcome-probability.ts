@@ -1,15 +1,15 @@
-import { at } from '../../../base/assert.ts';
-import { type ClusterEngine, createEngine } from '../../../engine/cluster/cluster.ts';
+import { at } from '../../base/assert.ts';
+import { type ClusterEngine, createEngine } from '../../engine/cluster/cluster.ts';
 import {
   type ClusterAction,
   type ClusterRun,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
   type World,
-} from '../../../engine/cluster/types.ts';
-import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../../engine/safety/monitor.ts';
-import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { runActionNow } from '../../../engine/simulation/actions.ts';
+} from '../../engine/cluster/types.ts';
+import { createInvariantMonitor, type InvariantMonitor, type MonitorMark } from '../../engine/safety/monitor.ts';
+import { RandomStream } from '../../engine/safety/swarm/random-stream.ts';
+import { runActionNow } from '../../engine/simulation/actions.ts';
 import { listDeliverableMessages, type SearchGoalPredicate, type SearchStartPoint } from './moves.ts';
 import type { IncrementalSearch, SearchProgress, StepRolloutCounts } from './search.ts';
 

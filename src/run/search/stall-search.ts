@@ -1,17 +1,18 @@
-import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { openClusterRun } from '../../../engine/cluster/cluster.ts';
-import type { ClusterAction, ClusterRun, ClusterSpec } from '../../../engine/cluster/types.ts';
-import { healAndCheckRecovery } from '../../../engine/safety/healing.ts';
-import { createInvariantMonitor } from '../../../engine/safety/monitor.ts';
-import { sampleConfigurationChange } from '../../../engine/safety/swarm/faults.ts';
-import { RandomStream } from '../../../engine/safety/swarm/random-stream.ts';
-import { runSwarm } from '../../../engine/safety/swarm/swarm.ts';
-import { runActionNow } from '../../../engine/simulation/actions.ts';
-import { NOMINAL_CLOCK_RATE_PPM } from '../../../engine/simulation/clock.ts';
+import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
+import type { ClusterAction, ClusterRun, ClusterSpec } from '../../engine/cluster/types.ts';
+import { healAndCheckRecovery } from '../../engine/safety/healing.ts';
+import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
+import { sampleConfigurationChange } from '../../engine/safety/swarm/faults.ts';
+import { RandomStream } from '../../engine/safety/swarm/random-stream.ts';
+import { runSwarm } from '../../engine/safety/swarm/swarm.ts';
+import { runActionNow } from '../../engine/simulation/actions.ts';
+import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import {
   createCommandsThatShowStall,
   detectPermanentStall,
   QUICK_STALL_CHECK,
+  seemsStalled,
   THOROUGH_STALL_CHECK,
 } from './lasting-harm.ts';
 import {
@@ -35,7 +36,7 @@ import { withServerCount } from './starts.ts';
  * recover.
  */
 export class ClusterStallSearch implements IncrementalSearch {
-  private readonly broken: BrokenRuleName;
+  private readonly broken: BrokenRuleName | null;
   private readonly ordinary: ClusterSpec;
   private readonly seed: number;
   private runs = 0;
@@ -47,7 +48,8 @@ export class ClusterStallSearch implements IncrementalSearch {
   /** After the first find, the search looks for shorter runs until this event count. */
   private eventLimit = Infinity;
 
-  constructor(broken: BrokenRuleName, ordinary: ClusterSpec, seed: number) {
+  /** Without a broken rule, the search tests the custom rules of `ordinary`, under basic Raft's settings. */
+  constructor(broken: BrokenRuleName | null, ordinary: ClusterSpec, seed: number) {
     this.broken = broken;
     this.ordinary = ordinary;
     this.seed = seed;
@@ -90,13 +92,19 @@ export class ClusterStallSearch implements IncrementalSearch {
     const played = runSwarm(
       nth,
       (drawn) => {
-        spec = { ...sampleCluster(drawn, ordinary, dice), broken: [broken] };
+        spec =
+          broken === null
+            ? withServerCount(ordinary, dice.between(3, 5))
+            : { ...sampleCluster(drawn, ordinary, dice), broken: [broken] };
         return dice.chance(30) ? withSlowSender(spec, dice) : spec;
       },
       (run) => {
         if (run.step < nextStep || suspects.length > 0) return;
         nextStep = run.step + dice.between(5, 50);
-        const suspect = this.probeRecovery(run, sampleTimings(spec, dice), dice);
+        const suspect =
+          broken === null
+            ? this.probeCustomRules(run, spec, dice)
+            : this.probeRecovery(run, sampleTimings(spec, dice), dice);
         if (suspect !== null) suspects.push(suspect);
       },
     );
@@ -114,6 +122,20 @@ export class ClusterStallSearch implements IncrementalSearch {
     const healing = healAndCheckRecovery(spec, world, createInvariantMonitor(spec, world));
     this.events += healing.run.step - repaired.step;
     return healing.ok ? null : { spec, step, repairs };
+  }
+
+  /** Like `probeRecovery`, but may leave a minority crashed, which a rule that is too strict does not survive. */
+  private probeCustomRules(run: ClusterRun, spec: ClusterSpec, dice: RandomStream): Suspect | null {
+    const repaired = openClusterRun({ ...spec, actions: [] }, run.world());
+    const crashed = dice.chance(40) ? Math.floor((spec.servers - 1) / 2) : 0;
+    const repairs = spec.configuration.flatMap((server, nth): ClusterAction[] => {
+      const isUp = nth >= crashed;
+      return repaired.host(server).up === isUp ? [] : [{ do: isUp ? 'restart' : 'crash', server }];
+    });
+    repairs.push({ do: 'partition', groups: spec.configuration.map((server) => [server]) }, { do: 'healAll' });
+    for (const action of repairs) runActionNow(repaired, action);
+    this.events += EVENTS_PER_PROBE;
+    return seemsStalled(spec, repaired.world()) ? { spec, step: run.step, repairs } : null;
   }
 
   /** Replays the events as explicit moves. If the cluster still does not recover, starts minimising the run. */
@@ -134,6 +156,9 @@ interface Suspect {
   readonly step: number;
   readonly repairs: readonly ClusterAction[];
 }
+
+/** About as many events as a cluster that recovers needs to show it. */
+const EVENTS_PER_PROBE = 100;
 
 /** The search keeps the shortest of this many found runs. */
 const MAX_FOUND_RUNS = 3;

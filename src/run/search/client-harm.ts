@@ -1,9 +1,9 @@
-import type { ClusterAction, ClusterRun } from '../../../engine/cluster/types.ts';
-import type { InvariantName, Violation } from '../../../engine/safety/invariants.ts';
-import { isKeyOperation } from '../../../engine/safety/linearizability.ts';
-import { isClient } from '../../../engine/simulation/types.ts';
-import type { Value } from '../../../raft/command.ts';
-import type { Entry } from '../../../raft/log.ts';
+import type { ClusterAction, ClusterRun } from '../../engine/cluster/types.ts';
+import type { InvariantName, Violation } from '../../engine/safety/invariants.ts';
+import { isKeyOperation } from '../../engine/safety/linearizability.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import type { Value } from '../../raft/command.ts';
+import type { Entry } from '../../raft/log.ts';
 import { CoverageGuidedExplorer } from './explorer.ts';
 import { LeaderSuccessionGenerator, SCRIPTED_CLIENT_ADDRESS, ScriptedRunBuilder } from './leader-succession.ts';
 import { buildFoundRun, type FoundRun, type SearchGoalPredicate, SearchStartCheckpoint } from './moves.ts';
