@@ -11,6 +11,7 @@ import { parseScenario } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import type { ScheduledActionJson } from '../../run/scenario/types.ts';
 import { listActionsInRunOrder, type PlannedAction } from '../../run/timeline/edit.ts';
+import { toLeftOutLapse } from '../../run/timeline/lapsed-actions.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { ValidationErrorList } from '../dialogs/modal-dialog.tsx';
@@ -18,8 +19,8 @@ import { ariaRoleProps } from '../gestures/pointing.ts';
 import { useLapsedActions } from '../shared/use-lapsed-actions.ts';
 import { useElementSize } from '../shared/use-size.ts';
 import { editActions, isEditable } from '../state/action-edit.ts';
+import { compareWith } from '../state/comparison.ts';
 import { useAppState } from '../state/hooks.ts';
-import { openDialog } from '../state/open-dialog.ts';
 import { toScenarioWithActions } from '../state/scenario-actions.ts';
 import { appStore, currentBranch } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -51,6 +52,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
   const { id, name, parent, forkStep, timeline } = branch;
   const parentName = useAppState((state) => state.branches.find((other) => other.id === parent)?.name);
   const isShown = useAppState((state) => state.branchId === id);
+  const isBeside = useAppState((state) => state.besideId === id);
   const { renameBranch, switchBranch, removeBranch } = appStore.getState();
   return (
     <div className="branch-row">
@@ -75,7 +77,11 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
           >
             {labels.switchTo}
           </Button>
-          <Button aria-label={labels.compareName(name)} onClick={() => openDialog({ kind: 'sideBySide', other: id })}>
+          <Button
+            aria-label={labels.compareName(name)}
+            aria-pressed={isBeside}
+            onClick={() => compareWith(isBeside ? null : id)}
+          >
             {labels.compare}
           </Button>
           <Button
@@ -207,6 +213,12 @@ function ActionList({ branch, onEdited }: ActionListProps) {
           />
         ))}
       </ol>
+      {branch.leftOut?.slice(0, MAX_LISTED_ACTIONS).map((action, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: as above.
+        <p key={index} className="window-note">
+          {text.lapsedText(toLeftOutLapse(action), name)}
+        </p>
+      ))}
     </section>
   );
 }

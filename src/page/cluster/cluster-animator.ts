@@ -1,7 +1,5 @@
-import { formatAddress } from '../../engine/cluster/names.ts';
 import type { ClusterEnvelope, WireMessage } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import { formatMessageName } from '../../engine/simulation/world.ts';
 import { type ClusterDrawContext, getGaugeDashArray, type TimeGauge } from '../../picture/figure/hosts.ts';
 import { roundToTenth } from '../../picture/figure/mark.ts';
 import { getGlyphHalfSize } from '../../picture/figure/message-glyph.ts';
@@ -103,7 +101,6 @@ export class ClusterAnimator {
   private taken: OccupiedAreas | null = null;
   private moment: AnimationFrameState | null = null;
   private focus: StopFocus | null = null;
-  private marked: ReadonlySet<string> | undefined;
   /** True if all messages are drawn as static groups, which do not move until the next event. */
   private isStatic = false;
   /** After a far seek all messages change, so they are drawn in a separate task. */
@@ -137,12 +134,11 @@ export class ClusterAnimator {
     this.updateHighlights();
   }
 
-  /** Renders a frame. `marked` holds the names of the messages to outline. */
-  show(moment: AnimationFrameState, marked?: ReadonlySet<string>): void {
-    const isSame = this.isStatic && moment.world === this.moment?.world && marked === this.marked;
+  /** Renders a frame. */
+  show(moment: AnimationFrameState): void {
+    const isSame = this.isStatic && moment.world === this.moment?.world;
     if (Math.abs(moment.world.step - (this.moment ?? moment).world.step) > FAR_JUMP_STEPS) this.showMessagesLater();
     this.moment = moment;
-    this.marked = marked;
     for (const [element, gauge] of this.gauges) this.updateGauge(element, gauge);
     if (!isSame && !this.isRenderDeferred) this.showMessages();
   }
@@ -220,10 +216,6 @@ export class ClusterAnimator {
       const isDimmed = !envelopes.some((one) => isMessageInFocus(one, this.focus));
       for (const element of [root, trail]) element.classList.toggle('dimmed', isDimmed);
       root.classList.toggle('hovered', isTargeted(hover));
-      root.classList.toggle(
-        'marked',
-        envelopes.some((one) => this.marked?.has(formatMessageName(one, formatAddress))),
-      );
     }
   }
 

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type MouseEvent, type PointerEvent, useEffect, useM
 import type { ClusterEnvelope } from '../../engine/cluster/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
 import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
-import type { Point } from '../../picture/layout/point.ts';
+import type { Point, Size } from '../../picture/layout/point.ts';
 import { SvgCanvas } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
 import type { ServerDrag } from '../gestures/drag-server.ts';
@@ -36,11 +36,15 @@ import { ClusterRing, useClusterLayout } from './ring.tsx';
 /** In a container larger than this, the whole picture is scaled up, including text and messages. */
 const MAX_UNSCALED_SIZE = { width: 640, height: 540 };
 
+export function getClusterZoom({ width, height }: Size): number {
+  return Math.max(1, Math.min(width / MAX_UNSCALED_SIZE.width, height / MAX_UNSCALED_SIZE.height));
+}
+
 /** Draws all servers, clients and in-flight messages at the cursor, sized to the container. */
 export function ClusterView() {
   const text = useText();
   const [box, size] = useElementSize<HTMLDivElement>();
-  const zoom = Math.max(1, Math.min(size.width / MAX_UNSCALED_SIZE.width, size.height / MAX_UNSCALED_SIZE.height));
+  const zoom = getClusterZoom(size);
   const drawn = useDisplayedStep('picture');
   const baseScene = useClusterLayout(drawn, { width: size.width / zoom, height: size.height / zoom });
   const focus = useAppState(getStopFocus);

@@ -20,7 +20,6 @@ const windows: ToolPlugin['windows'] = {
   branches: lazyDialog(() => import('../branches/branches-dialog.tsx')),
   breakpoints: lazyDialog(() => import('./breakpoints-dialog.tsx')),
   watches: lazyDialog(async () => ({ default: (await import('./query-dialogs.tsx')).WatchExpressionsDialog })),
-  sideBySide: lazyDialog(() => import('../branches/side-by-side.tsx')),
   properties: lazyDialog(async () => ({ default: (await import('./query-dialogs.tsx')).RunPropertiesDialog })),
   help: lazyDialog(() => import('./help-dialog.tsx')),
   palette: preload(lazyDialog(() => import('./palette-dialog.tsx'))),

@@ -6,16 +6,18 @@ import {
   getBrokenRule,
 } from '../../engine/broken-rules/broken-rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
-import { parseScenario } from '../../run/scenario/parse.ts';
 import { findMatchingPreset, PRESETS } from '../../run/scenario/presets.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
+import type { Messages } from '../../texts/index.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { parseFormInput, type RawFormInput, toRawFormInput } from '../state/form.ts';
-import { useAppState } from '../state/hooks.ts';
 import { closeDialog } from '../state/open-dialog.ts';
+import { toScenarioWithActions } from '../state/scenario-actions.ts';
 import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from '../state/settings-form.ts';
-import { appStore } from '../state/store.ts';
+import { appStore, currentTimeline } from '../state/store.ts';
 import { useSceneTextLocalizer, useText } from '../state/text.ts';
+import { openVariant } from '../state/variants.ts';
 import { CheckboxField, FormFields, SelectField } from './fields.tsx';
 import { DialogFooter, ModalDialog, ValidationErrorList } from './modal-dialog.tsx';
 
@@ -36,23 +38,26 @@ function useLabels() {
   return { ...settings, ...settings.switches };
 }
 
-/** Dialog for the cluster's size, timing, network and rules. Applying it restarts the run. */
+/** Dialog for the cluster's size, timing, network and rules. Applying it opens a what-if with the same actions. */
 export default function ClusterSettingsDialog() {
   const text = useText();
   const labels = useLabels();
-  const scenario = useAppState((state) => state.scenario);
+  const [scenario] = useState(() =>
+    toScenarioWithActions(appStore.getState().scenario, currentTimeline(appStore.getState())),
+  );
   const [form, setForm] = useState(() => toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario)));
   const [broken, setBroken] = useState(scenario.broken ?? []);
+  const [rules, setRules] = useState(scenario.rules ?? {});
   const [problems, setProblems] = useState<readonly string[]>([]);
   const apply = (event: SubmitEvent): void => {
     event.preventDefault();
     const read = parseFormInput(CLUSTER_SETTINGS_FIELDS, form, labels, text);
     if ('problems' in read) return setProblems(read.problems);
-    const checked = parseScenario(withSettings(scenario, read.values, broken));
-    if (!checked.ok) return setProblems(checked.error.map(formatScenarioProblem));
-    closeDialog();
-    appStore.getState().changeScenario(() => checked.value);
-    appStore.getState().play();
+    const change = (current: Scenario): Scenario => withCustomRules(withSettings(current, read.values, broken), rules);
+    const changes = describeChanges(scenario, change(scenario), labels, text);
+    const refused = changes.length === 0 ? [] : openVariant(change, text.branches.variant.name(changes));
+    if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
+    else closeDialog();
   };
   const formProps: FormProps = { form, onChange: setForm };
   return (
@@ -70,11 +75,73 @@ export default function ClusterSettingsDialog() {
           </div>
         </div>
         {scenario.secret !== true && <BrokenRules broken={broken} onChange={setBroken} />}
+        <CustomRules all={scenario.rules ?? {}} kept={rules} onChange={setRules} />
         <ValidationErrorList problems={problems} />
         <DialogFooter submitLabel={labels.apply} />
       </form>
     </ModalDialog>
   );
+}
+
+/** Names what differs between two scenarios, for the name of the what-if. */
+function describeChanges(
+  before: Scenario,
+  after: Scenario,
+  labels: ReturnType<typeof useLabels>,
+  text: Messages,
+): string[] {
+  const { variant } = text.branches;
+  const old = getScenarioSettings(before);
+  const settings = getScenarioSettings(after);
+  const changed = Object.values(GROUPS)
+    .flat()
+    .filter((name) => String(old[name]) !== String(settings[name]))
+    .map((name) => {
+      const value = settings[name];
+      // A label may go on to explain the setting.
+      const label = labels[name].replace(/\s*[:(：（].*/, '');
+      return typeof value === 'boolean' ? variant.flag(label, value) : variant.value(label, [value].flat().join('–'));
+    });
+  const isBroken = ({ broken = [] }: Scenario, name: BrokenRuleName): boolean => broken.includes(name);
+  const rules = BROKEN_RULE_NAMES.filter((name) => isBroken(before, name) !== isBroken(after, name)).map((name) =>
+    variant.rule(text.ruleTitle(getBrokenRule(name).breaks), isBroken(after, name)),
+  );
+  const custom = Object.keys(before.rules ?? {}).filter((name) => !(name in (after.rules ?? {})));
+  return [...rules, ...custom.map(variant.raftRule), ...changed];
+}
+
+type CustomRuleSources = NonNullable<Scenario['rules']>;
+
+interface CustomRulesProps {
+  readonly all: CustomRuleSources;
+  readonly kept: CustomRuleSources;
+  readonly onChange: (kept: CustomRuleSources) => void;
+}
+
+/** Lists the scenario's custom rules. Clearing one puts Raft's own rule in its place. */
+function CustomRules({ all, kept, onChange }: CustomRulesProps) {
+  const { variant } = useText().branches;
+  const rules = Object.entries(all);
+  if (rules.length === 0) return null;
+  const keep = (name: string, isKept: boolean): void =>
+    onChange(Object.fromEntries(rules.filter(([other]) => (other === name ? isKept : other in kept))));
+  return (
+    <fieldset className="window-group not-raft">
+      <legend>{variant.customRules}</legend>
+      {rules.map(([name, source]) => (
+        <CheckboxField
+          key={name}
+          label={`${name}: ${source}`}
+          checked={name in kept}
+          onChange={(isKept) => keep(name, isKept)}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+function withCustomRules({ rules: _, ...scenario }: Scenario, rules: CustomRuleSources): Scenario {
+  return Object.keys(rules).length === 0 ? scenario : { ...scenario, rules };
 }
 
 function Group({ name, ...formProps }: FormProps & { readonly name: keyof typeof GROUPS }) {

@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import { findLapsedActions, type LapsedAction } from '../../run/timeline/lapsed-actions.ts';
 import { useAppState } from '../state/hooks.ts';
 import type { Branch } from '../state/types.ts';
@@ -9,9 +9,15 @@ const NONE: readonly LapsedAction[] = [];
 /** Returns the actions that a what-if has kept from its parent, but that do something else in it. */
 export function useLapsedActions({ timeline, parent, forkStep }: Branch): readonly LapsedAction[] {
   const original = useAppState((state) => state.branches.find(({ id }) => id === parent)?.timeline);
+  // The timeline grows in place, and each action that it reaches may lapse.
+  const reached = useAppState(() => timeline.appliedActions.length);
+  const isSettled = useAppState((state) => !state.playing);
+  const checked = useRef(reached);
+  if (isSettled) checked.current = reached;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the search reads the timeline's applied actions.
   const start = useMemo(
     () => (original === undefined ? null : () => findLapsedActions(original, timeline, forkStep)),
-    [original, timeline, forkStep],
+    [original, timeline, forkStep, checked.current],
   );
   return useWork(start, { renderSliceMs: 0 }) ?? NONE;
 }

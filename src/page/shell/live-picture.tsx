@@ -8,7 +8,9 @@ import { HeadlineActions, SceneBranchActions } from '../headline/headline-action
 import { InvariantStatus } from '../headline/safety-rules.tsx';
 import { LegendButton } from '../legend/legend-button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
+import { lazyComponent } from '../shared/lazy-component.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
+import { getBesideBranch } from '../state/comparison.ts';
 import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
 import { navigateByArrowKey } from '../state/presenting.ts';
 import { isEmbedded, isPresentationMode } from '../state/store.ts';
@@ -52,6 +54,13 @@ interface Props {
 export default function LivePicture({ layout: given }: Props) {
   const viewportLayout = useSyncExternalStore(onResize, getViewportLayout);
   const layout = given ?? viewportLayout;
+  const isComparing = useAppState((state) => getBesideBranch(state) !== null);
+  return isComparing ? <ComparisonPicture layout={layout} /> : <RunPicture layout={layout} />;
+}
+
+const ComparisonPicture = lazyComponent(() => import('../branches/comparison-picture.tsx'));
+
+function RunPicture({ layout }: Required<Props>) {
   const isTall = useSyncExternalStore(onResize, () => matchesMedia('(min-height: 600px)'));
   const isPresenting = useAppState(isPresentationMode);
   const areViewsGiven = useAppState((state) => isEmbedded(state) && state.view.panels !== undefined);

@@ -107,6 +107,7 @@ function Notice() {
       <span className="notice" role={notice.kind === 'problem' ? 'alert' : 'status'}>
         {notice.text}
       </span>
+      {notice.action && <Button onClick={notice.action.run}>{notice.action.label}</Button>}
       <Button onClick={() => appStore.getState().setNotice(null)}>{dismiss}</Button>
     </p>
   );

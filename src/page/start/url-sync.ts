@@ -1,18 +1,28 @@
 import { isLinkTooLong } from '../../run/scenario/link.ts';
+import type { LinkScreen } from '../../run/scenario/link-screen.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
 import { isFirstRunUnchanged } from '../first-visit/first-run.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../state/debug-queries.ts';
+import { panelOverridesStore } from '../state/panels.ts';
 import { getStorageKey } from '../state/persisted.ts';
 import { getPlaylistLinkView } from '../state/playlist.ts';
 import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../state/resource-loading.ts';
 import { closeRoute, formatRouteHash, parseRouteHash, type RouteLocation, routeStore } from '../state/route.ts';
+import { getScreen, showScreen } from '../state/screen.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../state/session.ts';
-import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash } from '../state/share.ts';
+import {
+  applyLinkLanguage,
+  buildLinkHash,
+  type OpenLinkResult,
+  openUrlHash,
+  waitForSeekToFinish,
+} from '../state/share.ts';
 import { isOpeningLinkStore } from '../state/startup.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppState } from '../state/types.ts';
+import { whyNotStore } from '../why-not/questions.ts';
 import { reloadIfOutdated } from './offline.ts';
 
 /** Delay between a state change and the URL update, in wall-clock milliseconds. */
@@ -25,6 +35,8 @@ interface EntryState {
   readonly language?: string;
   /** Restored only on reload. Going back or forward does not change the breakpoints. */
   readonly questions?: SerializedDebugQueries | undefined;
+  /** The panes, the selection and the open "why not" answer. Restored only on reload, too. */
+  readonly screen?: LinkScreen;
 }
 
 /** A link or history entry that is being opened. */
@@ -58,6 +70,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     isFollowing = true;
     // For a long run, build the link in a separate task from the one that renders the page.
     routeStore.subscribe(() => update(isRunLong(appStore.getState()) ? 1 : 0));
+    for (const store of [panelOverridesStore, whyNotStore]) store.subscribe(() => update(URL_UPDATE_DELAY_MS));
     appStore.subscribe((now, before) => {
       // Close the route page (such as Learn) when the user changes the run behind it, through the menu or with a file.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
@@ -196,7 +209,7 @@ function getEntryState(): EntryState {
 }
 
 function getUnloadState(): EntryState {
-  return { ...getEntryState(), questions: serializeDebugQueries(appStore.getState()) };
+  return { ...getEntryState(), questions: serializeDebugQueries(appStore.getState()), screen: getScreen() };
 }
 
 async function restoreQuestions(questions: SerializedDebugQueries | undefined): Promise<void> {
@@ -214,6 +227,8 @@ async function openEntry(hash: string, state: EntryState | null, startFresh: () 
   if (restored === null) return openFresh(hash, startFresh);
   await applyLinkLanguage(state?.language);
   appStore.getState().openSession(restored);
+  const screen = state?.screen;
+  if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
 }
 
 const UNLOAD_STATE_KEY = getStorageKey('left');
@@ -301,7 +316,7 @@ async function openFresh(hash: string, startFresh: () => void): Promise<void> {
   const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/');
   // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
-  if (!['fine', 'differs', 'written'].includes(outcome.kind)) startFresh();
+  if (!['fine', 'differs', 'written', 'badScreen'].includes(outcome.kind)) startFresh();
   if (outcome.kind !== 'home') await loadMessages(appStore.getState().language);
   const messages = getMessages(appStore.getState().language);
   const notices = [describeLinkProblem(outcome, messages)];
@@ -315,7 +330,7 @@ async function openFresh(hash: string, startFresh: () => void): Promise<void> {
 function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
   if (outcome.kind === 'written') return outcome.slips.length > 0;
   if (outcome.kind === 'badLink') return ['foreign', 'newer', 'noScene'].includes(outcome.problem.kind);
-  return outcome.kind === 'problem';
+  return outcome.kind === 'problem' || outcome.kind === 'badScreen';
 }
 
 /** Returns the notice to show for a link, or null if it opened correctly. */
@@ -330,6 +345,8 @@ function describeLinkProblem(outcome: OpenLinkResult, text: Messages): string | 
       return outcome.problem.kind === 'noScene'
         ? text.links.noScene(outcome.problem.scene, outcome.problem.meant)
         : text.links.problems[outcome.problem.kind];
+    case 'badScreen':
+      return text.links.badScreen;
     case 'written':
       return text.slipsText(outcome.slips);
     case 'differs':

@@ -1,6 +1,6 @@
-import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
+import type { ClusterAction, ClusterPlacedAction } from '../../engine/cluster/types.ts';
 import { type ActionReplacements, replaceActionsInRun } from '../../run/timeline/edit.ts';
-import { findLapsedActions } from '../../run/timeline/lapsed-actions.ts';
+import { findLapsedActions, toLeftOutLapse } from '../../run/timeline/lapsed-actions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { runWork } from '../../runner/run-work.ts';
 import { getMessages } from '../../texts/index.ts';
@@ -45,13 +45,27 @@ export class ActionEdit {
   async reportLapses(): Promise<void> {
     const { original, shown } = this;
     if (shown === original) return;
-    const lapsed = await runWork(findLapsedActions(original, shown, currentBranch(appStore.getState()).forkStep));
+    const sentences = await describeLapses(original, shown, currentBranch(appStore.getState()).forkStep);
     const state = appStore.getState();
-    if (lapsed.length === 0 || currentTimeline(state) !== shown) return;
-    const text = getMessages(state.language);
-    const named = lapsed.slice(0, MAX_NAMED_LAPSES).map((one) => text.lapsedText(one, getHostNamer(state.scenario)));
-    state.setNotice({ kind: 'info', text: [text.pins.lapsed(lapsed.length), ...named].join(text.betweenSentences) });
+    if (sentences.length === 0 || currentTimeline(state) !== shown) return;
+    state.setNotice({ kind: 'info', text: sentences.join(getMessages(state.language).betweenSentences) });
   }
+}
+
+/** Returns the sentences of a notice about the lapsed actions of an edited run. Empty if there are none. */
+export async function describeLapses(
+  original: Timeline,
+  edited: Timeline,
+  sharedStep: number,
+  leftOut: readonly ClusterAction[] = [],
+): Promise<readonly string[]> {
+  const found = await runWork(findLapsedActions(original, edited, sharedStep));
+  const lapsed = [...leftOut.map(toLeftOutLapse), ...found];
+  if (lapsed.length === 0) return [];
+  const { language, scenario } = appStore.getState();
+  const text = getMessages(language);
+  const named = lapsed.slice(0, MAX_NAMED_LAPSES).map((one) => text.lapsedText(one, getHostNamer(scenario)));
+  return [text.pins.lapsed(lapsed.length), ...named];
 }
 
 /** Replaces or removes actions of the current run in a new what-if. */

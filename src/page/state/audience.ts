@@ -84,8 +84,8 @@ export function syncPresentationWindows(): () => void {
 }
 
 /** Returns a string that identifies a session's run. */
-function getRunKey({ scenario, branches, branchId }: SerializedSession): string {
-  return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId]);
+function getRunKey({ scenario, branches, branchId, besideId }: SerializedSession): string {
+  return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId, besideId]);
 }
 
 function show({ session, playing, speed, playUntil, display: shown }: ShowMessage): void {

@@ -2,19 +2,38 @@ import { at } from '../../base/assert.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import type { Variant } from '../../run/timeline/variant.ts';
 import type { Branch, RunCursor, UndoSnapshot } from './types.ts';
 
 /** Returns the snapshot switched to another branch, at that branch's saved cursor. Null if nothing would change. */
 export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnapshot | null {
   const target = snapshot.branches.find((branch) => branch.id === id);
   if (target === undefined || id === snapshot.branchId) return null;
-  const scenario = withStops(snapshot.scenario, target.beats);
-  return { ...snapshot, scenario, branches: saveCurrentBranch(snapshot), branchId: id, cursor: target.cursor };
+  const { scenario, source } = target.setup ?? snapshot;
+  return {
+    scenario: withStops(scenario, target.beats),
+    source,
+    branches: saveCurrentBranch(snapshot),
+    branchId: id,
+    // Switching to the other side of a comparison keeps the comparison.
+    besideId: id === snapshot.besideId ? snapshot.branchId : snapshot.besideId,
+    cursor: target.cursor,
+  };
 }
 
-/** Stores the cursor and the stops in the current branch, so that they can be restored on return. */
-function saveCurrentBranch({ branches, branchId, cursor, scenario: { beats = [] } }: UndoSnapshot): readonly Branch[] {
-  return branches.map((branch) => (branch.id === branchId ? { ...branch, cursor, beats } : branch));
+/** Stores the cursor, the stops and the setup in the current branch, so that they can be restored on return. */
+function saveCurrentBranch({ branches, branchId, cursor, scenario, source }: UndoSnapshot): readonly Branch[] {
+  const { beats = [] } = scenario;
+  return branches.map((branch) =>
+    branch.id === branchId
+      ? { ...branch, cursor, beats, ...(branch.setup && { setup: { scenario, source } }) }
+      : branch,
+  );
+}
+
+/** Returns the scenario of any branch. Its actions are not up to date; the branch's timeline has those. */
+export function getBranchScenario(snapshot: UndoSnapshot, { id, setup, beats }: Branch): Scenario {
+  return id === snapshot.branchId ? snapshot.scenario : withStops((setup ?? snapshot).scenario, beats);
 }
 
 function withStops(scenario: Scenario, beats: readonly StopJson[] | undefined): Scenario {
@@ -102,8 +121,28 @@ export function withNewBranch(
   beats?: readonly StopJson[],
 ): UndoSnapshot {
   const id = Math.max(...snapshot.branches.map((other) => other.id)) + 1;
-  const branches = [...saveCurrentBranch(snapshot), { ...fresh, id, parent: snapshot.branchId }];
+  const { setup } = getSnapshotBranch(snapshot);
+  const branches = [
+    ...saveCurrentBranch(snapshot),
+    { ...(setup && { setup }), ...fresh, id, parent: snapshot.branchId },
+  ];
   return { ...snapshot, scenario: withStops(snapshot.scenario, beats), branches, branchId: id, cursor: fresh.cursor };
+}
+
+/** Adds a child of the current branch that has its own scenario, and switches to it. */
+export function withVariantBranch(
+  snapshot: UndoSnapshot,
+  { scenario, timeline, leftOut }: Variant,
+  name: string,
+  cursor: RunCursor,
+): UndoSnapshot {
+  const shared = { scenario: snapshot.scenario, source: snapshot.source };
+  const branches = snapshot.branches.map((branch) => ({ setup: shared, ...branch }));
+  // A scene or a task with other settings is not that scene or task.
+  const keepsSource = ['file', 'link', 'custom'].includes(snapshot.source.kind);
+  const setup: Branch['setup'] = { scenario, source: keepsSource ? snapshot.source : { kind: 'custom' } };
+  const fresh = { timeline, forkStep: 0, name, cursor, setup, leftOut };
+  return { ...withNewBranch({ ...snapshot, branches }, fresh), ...setup };
 }
 
 /** Removes a branch. Its children are reattached to its parent, forking no later than it did. */

@@ -14,8 +14,6 @@ export interface DialogParams {
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };
   branches: object;
-  /** Compares the current branch with another one. */
-  sideBySide: { readonly other: number };
   breakpoints: object;
   watches: object;
   properties: object;

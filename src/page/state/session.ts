@@ -3,6 +3,7 @@ import { parseScenario } from '../../run/scenario/parse.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario, ScheduledActionJson } from '../../run/scenario/types.ts';
+import { shareActions } from '../../run/timeline/lapsed-actions.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { serializeActions } from './scenario-actions.ts';
 import type { AppState, Branch, GuessesByStop, RestoredSession, RunCursor, ScenarioOrigin } from './types.ts';
@@ -15,6 +16,7 @@ export interface SerializedSession {
   readonly view?: LinkViewOptions;
   readonly branches: readonly SessionBranch[];
   readonly branchId: number;
+  readonly besideId?: number;
   readonly cursor: RunCursor;
   readonly firstVisit: boolean;
   readonly guesses?: GuessesByStop;
@@ -45,7 +47,7 @@ function findRecordedTimeline({ source }: SerializedSession): Timeline | undefin
 }
 
 export function serializeSession(state: AppState, cursor: RunCursor): SerializedSession {
-  const { scenario, source, view, branchId, firstVisit, guesses, told } = state;
+  const { scenario, source, view, branchId, besideId, firstVisit, guesses, told } = state;
   const branches = state.branches.map(({ timeline, ...branch }) => {
     const actions = serializeActions(timeline.spec);
     const matchesScenario =
@@ -56,7 +58,11 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   });
   const recorded = state.branches[0]?.timeline.spec.recorded?.hashAt(cursor.step);
   if (recorded !== undefined) lastRecorded = state;
-  const optional = { ...(told !== null && { told }), ...(recorded !== undefined && { recorded }) };
+  const optional = {
+    ...(besideId !== null && { besideId }),
+    ...(told !== null && { told }),
+    ...(recorded !== undefined && { recorded }),
+  };
   return { session: 1, scenario, source, view, branches, branchId, cursor, firstVisit, guesses, ...optional };
 }
 
@@ -75,13 +81,25 @@ export function restoreSession(stored: unknown): RestoredSession | null {
   const record = findRecordedTimeline(session);
   if (session.recorded !== undefined && !record) return null;
   for (const { actions = session.scenario.actions, ...branch } of session.branches) {
-    const parsed = parseScenario({ ...session.scenario, actions });
+    const own = branch.id === session.branchId ? session : (branch.setup ?? session);
+    const parsed = parseScenario({ ...own.scenario, actions });
     if (!parsed.ok) return null;
-    const spec = scenarioToSpec(parsed.value);
+    const parent = branches.find(({ id }) => id === branch.parent);
+    const spec = shareActions(scenarioToSpec(parsed.value), parent?.timeline.spec.actions ?? []);
     const recorded = record && (branch.parent === null ? record : record.branchWithActionList(0, spec.actions));
     branches.push({ ...branch, timeline: recorded ?? Timeline.of(spec) });
   }
-  const { scenario, source, view = {}, branchId, cursor, firstVisit, guesses = {}, told = null } = session;
+  const {
+    scenario,
+    source,
+    view = {},
+    branchId,
+    cursor,
+    firstVisit,
+    guesses = {},
+    told = null,
+    besideId = null,
+  } = session;
   if (branches.length === 0) return null;
-  return { scenario, source, view, branches, branchId, cursor, firstVisit, guesses, told };
+  return { scenario, source, view, branches, branchId, besideId, cursor, firstVisit, guesses, told };
 }

@@ -79,7 +79,8 @@ export function withSettings(scenario: Scenario, settings: Settings, broken: rea
   const { broken: _, holdMessages: __, ...rest } = withServers(scenario, settings.servers);
   const { seed, clients, election, heartbeat, clientTimeout, frozen, latency, loss, duplicates, write } = settings;
   const others = (scenario.actions ?? []).filter((action) => !isLoad(action));
-  const actions = settings.load === 0 ? others : [{ ...LOAD_ACTION, every: 1000 / settings.load }, ...others];
+  const load = settings.load === 0 ? [] : [{ ...LOAD_ACTION, every: 1000 / settings.load }];
+  const actions = settings.load === getLoadRate(scenario) ? (scenario.actions ?? []) : [...load, ...others];
   const { writeMs } = scenario.disks ?? {};
   return {
     ...rest,

@@ -12,6 +12,7 @@ import type {
 } from '../../run/scenario/handwritten-link.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
 import {
+  appendLinkScreen,
   encodeRunLinkIncrementally,
   isLinkTooLong,
   type PageLink,
@@ -29,13 +30,15 @@ import { deflateCompression } from '../../runner/compression.ts';
 import { runWork } from '../../runner/run-work.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
-import { findOriginalSceneBranch } from './branching.ts';
+import { findOriginalSceneBranch, getBranchScenario } from './branching.ts';
+import { getComparedBranches } from './comparison.ts';
 import { getPlaylistLinkView } from './playlist.ts';
 import { seekToStop } from './presenting.ts';
 import { toScenarioWithActions } from './scenario-actions.ts';
+import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from './screen.ts';
 import { appStore, currentBranch } from './store.ts';
 import { getTools } from './tool.ts';
-import type { AppState } from './types.ts';
+import type { AppState, Branch, RunCursor } from './types.ts';
 
 /** The result of opening a link or file. The caller turns it into a notice. */
 export type OpenLinkResult =
@@ -44,6 +47,8 @@ export type OpenLinkResult =
   | { readonly kind: 'home' }
   | { readonly kind: 'problem'; readonly message: string }
   | { readonly kind: 'badLink'; readonly problem: Exclude<LinkProblem, { readonly kind: 'scenario' }> }
+  /** The run is open, but the part of the link about the screen is damaged. */
+  | { readonly kind: 'badScreen' }
   /** A handwritten link was opened, ignoring the parts listed in `slips`. */
   | { readonly kind: 'written'; readonly slips: readonly LinkParamWarning[]; readonly request: LinkToolRequest | null }
   /** This version of the engine computes a different state at this step than the version that created the link. */
@@ -67,14 +72,25 @@ export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(a
 /** Builds the hash of the current moment as a scene or run link, ignoring any tool-specific link format. */
 export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<string> {
   const state = appStore.getState();
-  const { timeline, name, parent } = currentBranch(state);
   const cursor = appStore.playhead.position();
-  if (timeline.spec.recorded !== undefined)
-    return timeline.spec.recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
+  const { recorded } = currentBranch(state).timeline.spec;
+  if (recorded !== undefined) return recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
+  const { panes, ...rest } = getScreen();
+  const screen = { ...rest, ...(panes && view.mode !== 'embed' && { panes }) };
+  const pair = getComparedBranches(state);
+  const first = pair?.[0] ?? currentBranch(state);
+  const hash = await buildBranchHash(state, first, getCursorIn(state, first, cursor), view);
+  const beside = pair && (await runWork(describeBeside(state, pair, cursor)));
+  return appendLinkScreen(hash, { ...screen, ...(beside && { beside }) }, deflateCompression);
+}
+
+async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCursor, view: LinkViewOptions) {
+  const { id, timeline, name, parent, setup } = branch;
+  const own = getBranchScenario(state, branch);
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
   const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
-  const { source } = state;
-  const isScene = source.kind === 'scene' && parent === null && isUntouched(state.scenario, timeline.spec.actions);
+  const { source } = id === state.branchId ? state : (setup ?? state);
+  const isScene = source.kind === 'scene' && parent === null && isUntouched(own, timeline.spec.actions);
   if (isScene) {
     const atStart = position.step === 0 && position.offsetUs === 0;
     return formatSceneLink({
@@ -85,7 +101,7 @@ export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<stri
       view,
     });
   }
-  const scenario = toScenarioWithActions(state.scenario, timeline);
+  const scenario = toScenarioWithActions(own, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
   return runWork(encodeRunLinkIncrementally(link, deflateCompression));
 }
@@ -120,9 +136,19 @@ async function* parseAndOpenLink(hash: string): AsyncWork<OpenLinkResult> {
     failWithLinkProblem('stopped');
   // Yield between parsing, opening and hashing, since each is slow for a large scenario.
   yield;
-  if (read.ok) return yield* openLink(read.value);
+  if (read.ok) return yield* openLinkScreen(read.value.screen, yield* openLink(read.value));
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
+}
+
+/** Shows what a link says about the screen, once its run is open. */
+async function* openLinkScreen(screen: PageLink['screen'], opened: OpenLinkResult): AsyncWork<OpenLinkResult> {
+  if (screen === undefined || !['fine', 'differs', 'written'].includes(opened.kind)) return opened;
+  if (screen === 'damaged') return { kind: 'badScreen' };
+  await waitForSeekToFinish();
+  const beside = screen.beside === undefined ? 'fine' : yield* openBeside(screen.beside);
+  if (!showScreen(screen) || beside === 'damaged') return { kind: 'badScreen' };
+  return beside === 'differs' ? { kind: 'differs', step: appStore.getState().cursor.step } : opened;
 }
 
 /** Switches to the requested language if it is supported, and loads all texts of the resulting language. */

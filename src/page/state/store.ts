@@ -17,6 +17,7 @@ import {
   withCurrentBranch,
   withNewBranch,
   withoutBranch,
+  withVariantBranch,
 } from './branching.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playhead.ts';
 import { getInitialLanguage, persistedPreferences } from './preferences.ts';
@@ -141,7 +142,7 @@ function createInitialSnapshot(
     forkStep: 0,
     cursor,
   };
-  return { scenario, source, branches: [branch], branchId: 1, cursor };
+  return { scenario, source, branches: [branch], branchId: 1, besideId: null, cursor };
 }
 
 function navigationActions() {
@@ -272,8 +273,8 @@ export function* simulateUntilFound<T>(
 }
 
 function snapshot(): UndoSnapshot {
-  const { scenario, source, branches, branchId } = appStore.getState();
-  return { scenario, source, branches, branchId, cursor: appStore.playhead.settle() };
+  const { scenario, source, branches, branchId, besideId } = appStore.getState();
+  return { scenario, source, branches, branchId, besideId, cursor: appStore.playhead.settle() };
 }
 
 function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
@@ -369,6 +370,16 @@ function editActions() {
     },
     openBranch: (timeline, forkStep, name, beats) =>
       showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, beats)),
+    openVariantBranch: (variant, name) =>
+      showEditedRun(
+        variant.timeline,
+        (next, overrides) => commit(next, { ...overrides, firstVisit: false }),
+        (now, cursor) => withVariantBranch(now, variant, name, cursor),
+      ),
+    addBesideBranch: (variant, name) => {
+      const { branches, branchId } = withVariantBranch(snapshot(), variant, name, { step: 0, atUs: 0 });
+      appStore.setState({ branches, besideId: branchId });
+    },
     reviseBranch: (timeline, forkStep, name) =>
       showEditedRun(timeline, restore, (now, cursor) => ({
         ...now,
@@ -384,7 +395,11 @@ function editActions() {
     removeBranch: (id) => {
       const now = snapshot();
       if (id === now.branchId) return;
-      commit({ ...now, branches: withoutBranch(now.branches, id) });
+      commit({
+        ...now,
+        branches: withoutBranch(now.branches, id),
+        besideId: id === now.besideId ? null : now.besideId,
+      });
     },
     renameBranch: (id, name) =>
       appStore.setState((state) => ({

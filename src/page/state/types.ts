@@ -5,6 +5,7 @@ import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Variant } from '../../run/timeline/variant.ts';
 import type { Language } from '../../texts/index.ts';
 
 /** A position in a run: the last executed step, and a virtual time at or after that step and before the next. */
@@ -36,6 +37,10 @@ export interface Branch {
   readonly cursor: RunCursor;
   /** The scenario's stops at that time. Absent in sessions from older versions, whose branches shared one list. */
   readonly beats?: readonly StopJson[];
+  /** The branch's own settings and rules. Absent as long as all branches share one scenario. */
+  readonly setup?: Pick<UndoSnapshot, 'scenario' | 'source'>;
+  /** The actions of the parent that do not fit this branch's settings. */
+  readonly leftOut?: readonly ClusterAction[];
 }
 
 /**
@@ -76,6 +81,8 @@ type Theme = 'light' | 'dark' | 'system';
 interface Notice {
   readonly kind: 'info' | 'problem';
   readonly text: string;
+  /** A button that offers the obvious next step. */
+  readonly action?: { readonly label: string; readonly run: () => void };
 }
 
 export interface Preferences {
@@ -93,6 +100,8 @@ export interface AppState {
   readonly view: LinkViewOptions;
   readonly branches: readonly Branch[];
   readonly branchId: number;
+  /** The branch that is shown side by side with the current one. Read it with `getBesideBranch`. */
+  readonly besideId: number | null;
   readonly cursor: RunCursor;
   /**
    * Incremented when the current timeline grows in place. Views that show its extent, like the scrubber, subscribe to
@@ -141,13 +150,14 @@ export interface UndoSnapshot {
   readonly source: ScenarioOrigin;
   readonly branches: readonly Branch[];
   readonly branchId: number;
+  readonly besideId: number | null;
   readonly cursor: RunCursor;
 }
 
 /** The app state rebuilt from a stored session. */
 export type RestoredSession = Pick<
   AppState,
-  'scenario' | 'source' | 'view' | 'branches' | 'branchId' | 'cursor' | 'firstVisit' | 'guesses' | 'told'
+  'scenario' | 'source' | 'view' | 'branches' | 'branchId' | 'besideId' | 'cursor' | 'firstVisit' | 'guesses' | 'told'
 >;
 
 export interface AppActions {
@@ -155,7 +165,7 @@ export interface AppActions {
   readonly openScenario: (scenario: Scenario, source: ScenarioOrigin, timeline?: Timeline) => void;
   /** Opens a session returned by `restoreSession`. */
   readonly openSession: (session: RestoredSession) => void;
-  /** Modifies the scenario (servers, seed, timers, switches) and restarts it from the beginning. Undoable. */
+  /** Replaces the scenario and all branches, and starts from the beginning. Undoable. `openVariant` keeps the run. */
   readonly changeScenario: (change: (scenario: Scenario) => Scenario) => void;
   readonly play: () => void;
   readonly pause: () => void;
@@ -184,6 +194,10 @@ export interface AppActions {
    * as the current run. The branch has the same stops unless `beats` is given.
    */
   readonly openBranch: (timeline: Timeline, forkStep: number, name: string, beats?: readonly StopJson[]) => void;
+  /** Like `openBranch`, for a run with its own scenario. */
+  readonly openVariantBranch: (variant: Variant, name: string) => void;
+  /** Adds a run with its own scenario, and shows it beside the current one. */
+  readonly addBesideBranch: (variant: Variant, name: string) => void;
   /** Replaces the run of the branch that `openBranch` has just opened, within the same undo step. */
   readonly reviseBranch: (timeline: Timeline, forkStep: number, name: string) => void;
   readonly undo: () => void;

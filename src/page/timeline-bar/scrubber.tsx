@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
 import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
@@ -11,6 +12,7 @@ import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useElementSize } from '../shared/use-size.ts';
 import { useWork } from '../shared/use-work.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
+import { firstDifferenceUsStore } from '../state/comparison.ts';
 import { subscribeFrame } from '../state/frame.ts';
 import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { getStopFinder } from '../state/scene-stops.ts';
@@ -145,6 +147,7 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
         )}
         <path className="scrub-violation" d={broken.map(({ atUs }) => `M${xOf(atUs)} 2V${HEIGHT - 2}`).join('')} />
         <Forks xOf={xOf} />
+        <FirstDifferenceMark xOf={xOf} />
         <Terms
           run={run}
           endUs={Math.min(shownUs, Math.max(run.endUs, appStore.getState().cursor.atUs))}
@@ -315,4 +318,16 @@ function Forks({ xOf }: Pick<Scale, 'xOf'>) {
         <title>{transport.branchHere(name)}</title>
       </path>
     ));
+}
+
+/** Marks the time at which two compared runs first differ. */
+function FirstDifferenceMark({ xOf }: Pick<Scale, 'xOf'>) {
+  const { side } = useText().branches;
+  const atUs = useStore(firstDifferenceUsStore);
+  if (atUs === null) return null;
+  return (
+    <path className="scrub-difference" d={`M${xOf(atUs)} ${HEIGHT - 2}V18l-5-7h10l-5 7`}>
+      <title>{side.mark}</title>
+    </path>
+  );
 }

@@ -1,11 +1,12 @@
 import * as v from 'valibot';
-import { canonicalJsonChunks, type Json } from '../../base/canonical.ts';
+import { canonicalJson, canonicalJsonChunks, type Json } from '../../base/canonical.ts';
 import { hash64 } from '../../base/hash.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { type AsyncWork, runToCompletionAsync, type Work } from '../../base/work.ts';
 import { canonicalScenario } from './format.ts';
 import { type HandwrittenLink, parseHandwrittenLink } from './handwritten-link.ts';
 import { loadLesson } from './lessons.ts';
+import { type LinkScreen, linkScreenSchema } from './link-screen.ts';
 import {
   decodeMangledLink,
   extractLinkPath,
@@ -68,7 +69,10 @@ export interface RunLink {
   readonly choicesDiffer?: boolean;
 }
 
-export type PageLink = { readonly kind: 'home' } | SceneLink | RunLink | HandwrittenLink;
+export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | HandwrittenLink) & {
+  /** What the link says about the screen. If that part is damaged, the run still opens. */
+  readonly screen?: LinkScreen | 'damaged';
+};
 
 /** Raw deflate (RFC 1951). */
 export interface Compression {
@@ -116,6 +120,47 @@ export async function* encodeRunLinkIncrementally(
   return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
 }
 
+/**
+ * Appends the `show` parameter to the hash of a scene or run link, unless the screen is empty. It comes last and has its
+ * own checksum, so that pages that do not know it open the run without it.
+ */
+export async function appendLinkScreen(hash: string, screen: LinkScreen, compression: Compression): Promise<string> {
+  if (Object.keys(screen).length === 0) return hash;
+  const packed = toBase64url(await compression.deflate(asciiBytes(canonicalJson(screen as Json))));
+  return `${hash}${hash.includes('?') ? '&' : '?'}show=${packed}${computeChecksum(packed)}`;
+}
+
+/** Splits a scene or run link before that parameter. The value keeps its `=`, which mail programs write as `=3D`. */
+function splitOffScreen(hash: string): readonly [run: string, screen: string] | null {
+  const start = hash.search(/[?&]show=/);
+  const run = hash.slice(0, start);
+  return start >= 0 && /scene\/|run\/v/.test(run) ? [run, hash.slice(start + '&show'.length)] : null;
+}
+
+const MAX_TRAILING_CHARACTERS = 200;
+
+async function parseLinkScreen(received: string, compression: Compression): Promise<LinkScreen | 'damaged'> {
+  for (const candidate of runLinkCandidates(received)) {
+    const packed = findCheckedPrefix(candidate);
+    const bytes = packed === null ? null : fromBase64url(packed);
+    if (bytes?.ok !== true) continue;
+    const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
+    const screen = v.safeParse(linkScreenSchema, inflated.ok ? readJson(inflated.value) : null);
+    if (screen.success) return screen.output;
+  }
+  return 'damaged';
+}
+
+/** Returns the start of the text that is followed by its checksum, ignoring the words that may trail a link. */
+function findCheckedPrefix(text: string): string | null {
+  const last = text.length - CHECKSUM_DIGITS;
+  for (let end = last; end > Math.max(0, last - MAX_TRAILING_CHARACTERS); end--) {
+    const checksum = text.slice(end, end + CHECKSUM_DIGITS);
+    if (/^[0-9a-f]+$/.test(checksum) && checksum === computeChecksum(text.slice(0, end))) return text.slice(0, end);
+  }
+  return null;
+}
+
 const ACTIONS_PER_BATCH = 500;
 
 /** Canonicalizes a scenario in batches of actions, because a generated one may have 20,000 of them. */
@@ -131,8 +176,10 @@ function* canonicalizeInBatches(scenario: Scenario): Work<Scenario> {
   return { ...canonicalScenario({ ...scenario, actions: [] }), actions };
 }
 
+const CHECKSUM_DIGITS = 8;
+
 function computeChecksum(packed: string): string {
-  return hash64(packed).slice(0, 8);
+  return hash64(packed).slice(0, CHECKSUM_DIGITS);
 }
 
 /** Encodes JSON as ASCII bytes, escaping all other characters as \uXXXX. */
@@ -154,6 +201,16 @@ export async function* parseLinkIncrementally(
   compression: Compression,
 ): AsyncWork<Result<PageLink, LinkProblem>, number> {
   if (hash.length > MAX_DECODED_LENGTH) return failWithLinkProblem('tooLarge');
+  const [run, shown] = splitOffScreen(hash) ?? splitOffScreen(decodeMangledLink(hash)) ?? [];
+  const link = yield* parseRunAndMoment(run ?? hash, compression);
+  if (!link.ok || shown === undefined) return link;
+  return ok({ ...link.value, screen: await parseLinkScreen(decodeMangledLink(shown), compression) });
+}
+
+async function* parseRunAndMoment(
+  hash: string,
+  compression: Compression,
+): AsyncWork<Result<PageLink, LinkProblem>, number> {
   const written = parseHandwrittenLink(hash);
   if (written !== null) return written;
   const plain = decodeMangledLink(hash);

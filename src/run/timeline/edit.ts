@@ -108,7 +108,7 @@ function getInsertionStep(timeline: Timeline, { place }: ClusterPlacedAction): n
 }
 
 /** Converts "after step n" to that step's time plus one microsecond, since an action at a time precedes its events. */
-function anchorToTime(timeline: Timeline, placed: ClusterPlacedAction, sharedStep: number): ClusterPlacedAction {
+export function anchorToTime(timeline: Timeline, placed: ClusterPlacedAction, sharedStep: number): ClusterPlacedAction {
   const { place } = placed;
   if (!('afterStep' in place) || place.afterStep <= sharedStep || place.afterStep > timeline.steps) return placed;
   return { ...placed, place: { atUs: timeline.index.atUs(place.afterStep) + 1 } };
@@ -151,8 +151,6 @@ export function previewActionEvents(timeline: Timeline, step: number, action: Cl
  * runs that are identical so far can diverge only by an action, or by a step's time, host or kind.
  */
 export function findDivergenceStep(one: Timeline, other: Timeline): number | null {
-  const own = one.index;
-  const facing = other.index;
   const nth = one.appliedActions.findIndex(
     (applied, index) => !isSameAppliedAction(applied, other.appliedActions[index]),
   );
@@ -160,11 +158,17 @@ export function findDivergenceStep(one: Timeline, other: Timeline): number | nul
   const end = Math.min(
     ...[one, other].map(({ appliedActions, steps }) => appliedActions[differing]?.step ?? steps + 1),
   );
-  for (let step = 1; step < end; step++) {
-    const isSame = own.atUs(step) === facing.atUs(step) && own.server(step) === facing.server(step);
-    if (!isSame || own.kind(step) !== facing.kind(step)) return step;
-  }
+  for (let step = 1; step < end; step++) if (!isSameStep(one, other, step)) return step;
   return end > Math.max(one.steps, other.steps) ? null : end;
+}
+
+/** Returns whether a simulated step has the same time, host and kind in both runs. */
+export function isSameStep({ index: one }: Timeline, { index: other }: Timeline, step: number): boolean {
+  return (
+    one.atUs(step) === other.atUs(step) &&
+    one.server(step) === other.server(step) &&
+    one.kind(step) === other.kind(step)
+  );
 }
 
 function isSameAppliedAction({ step, action }: AppliedAction, other: AppliedAction | undefined): boolean {

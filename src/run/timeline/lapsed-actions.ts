@@ -1,5 +1,5 @@
 import type { Work } from '../../base/work.ts';
-import type { ClusterAction, WireMessage } from '../../engine/cluster/types.ts';
+import type { ClusterAction, ClusterPlacedAction, ClusterSpec, WireMessage } from '../../engine/cluster/types.ts';
 import { getFirstStepByAction } from './edit.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -9,14 +9,19 @@ export interface LapsedAction {
   /** The message that the action affected in the original run, if any. */
   readonly message: WireMessage | null;
   /** Why the action does nothing, or the message of another kind that it affects instead. */
-  readonly instead: { readonly ignored: string } | { readonly message: WireMessage };
+  readonly instead:
+    | { readonly ignored: string }
+    | { readonly message: WireMessage }
+    /** The run lacks the event that the action waits for, or the cluster is not the one that it names. */
+    | { readonly lacks: 'event' | 'hosts' };
 }
 
 /** Lists the lapsed actions among those that both runs have reached. The runs share their actions by identity. */
 export function* findLapsedActions(original: Timeline, edited: Timeline, sharedStep = 0): Work<LapsedAction[]> {
   const originalSteps = getFirstStepByAction(original);
+  const editedSteps = getFirstStepByAction(edited);
   const lapsed: LapsedAction[] = [];
-  for (const [action, step] of [...getFirstStepByAction(edited)].sort(([, a], [, b]) => a - b)) {
+  for (const [action, step] of [...editedSteps].sort(([, a], [, b]) => a - b)) {
     const originalStep = originalSteps.get(action);
     if (step <= sharedStep || originalStep === undefined) continue;
     const before = getOutcome(original, originalStep, action);
@@ -29,7 +34,42 @@ export function* findLapsedActions(original: Timeline, edited: Timeline, sharedS
     }
     yield;
   }
+  for (const { place, action, off } of edited.spec.actions) {
+    const originalStep = originalSteps.get(action);
+    if (!('when' in place) || off === true || originalStep === undefined || editedSteps.has(action)) continue;
+    const isOverdue = original.index.atUs(originalStep) < edited.nextAtUs;
+    if (isOverdue) lapsed.push({ action, message: null, instead: { lacks: 'event' } });
+  }
   return lapsed;
+}
+
+/** Describes an action that a variant had to leave out. */
+export function toLeftOutLapse(action: ClusterAction): LapsedAction {
+  return { action, message: null, instead: { lacks: 'hosts' } };
+}
+
+/**
+ * Restores the identity of actions between a run that was read from JSON and its original. Equal actions are paired in
+ * list order, unless the runs have different numbers of them, which leaves open which is which.
+ */
+export function shareActions(spec: ClusterSpec, originals: readonly ClusterPlacedAction[]): ClusterSpec {
+  if (originals.length === 0) return spec;
+  const group = (list: readonly ClusterPlacedAction[]): Map<string, ClusterAction[]> => {
+    const groups = new Map<string, ClusterAction[]>();
+    for (const { action } of list) {
+      const key = JSON.stringify(action);
+      if (groups.get(key)?.push(action) === undefined) groups.set(key, [action]);
+    }
+    return groups;
+  };
+  const theirs = group(originals);
+  const shared = new Map<ClusterAction, ClusterAction | undefined>();
+  for (const [key, own] of group(spec.actions)) {
+    const twins = theirs.get(key);
+    if (twins?.length === own.length) for (const [nth, action] of own.entries()) shared.set(action, twins[nth]);
+  }
+  const actions = spec.actions.map((placed) => ({ ...placed, action: shared.get(placed.action) ?? placed.action }));
+  return { ...spec, actions };
 }
 
 interface ActionOutcome {

@@ -62,6 +62,7 @@ export function describeLapsedAction(
   texts: TextTemplates,
 ): string {
   const original = describeUserAction(action, name, texts, message ?? undefined);
+  if ('lacks' in instead) return texts.branches.variant.lacks[instead.lacks](original);
   return 'ignored' in instead
     ? texts.pins.ignored(original, translateIgnoredReason(instead.ignored, texts))
     : texts.pins.otherMessage(original, describeUserAction(action, name, texts, instead.message));

@@ -83,19 +83,35 @@ export const branches = {
   opened: (branch: string, step: number, old: string) =>
     `The what-if “${branch}” is the same as ${old} up to event ${step}, and was played again from there.`,
 
+  variant: {
+    opened: (old: string) => `This is a what-if with the same actions. The old run is kept as “${old}”.`,
+    name: (changes: readonly string[]) => changes.slice(0, 2).join(', ') + (changes.length > 2 ? ', …' : ''),
+    flag: (setting: string, isOn: boolean) => `${setting} ${isOn ? 'on' : 'off'}`,
+    value: (setting: string, value: string) => `${setting}: ${value}`,
+    rule: (rule: string, isBroken: boolean) => `${isBroken ? 'broken' : 'fixed'}: ${rule}`,
+    raftRule: (rule: string) => `Raft’s own ${rule} rule`,
+    customRules: 'Custom rules (clear one to use Raft’s own)',
+    lacks: {
+      event: (action: string) => `“${action}” has not happened: it still waits for its event.`,
+      hosts: (action: string) => `“${action}” is left out: it does not fit these servers and clients.`,
+    },
+  },
+
   side: {
     title: 'Side by side',
-    part: (step: number, time: string) => `They first differ at event ${step}, ${time} ms`,
-    together: 'They are the same so far.',
-    time: 'Virtual time',
-    previous: 'One event back',
-    next: 'One event forward',
-    moment: (step: number, time: string) => `event ${step}, ${time} ms`,
-    ended: 'not played further',
-    goThere: 'Show this moment',
-    goThereName: (name: string) => `Show this moment of ${name}`,
-    server: (name: string, role: string, term: string, differs: boolean) =>
-      `${name}, ${role}, ${term}${differs ? ', differs' : ''}`,
+    close: 'Stop comparing',
+    part: (step: number, time: string) => `They first differ at event ${step}, ${time} ms.`,
+    value: (host: string, field: string, left: string, right: string) =>
+      `${host}’s ${field} is ${left} on the left and ${right} on the right.`,
+    none: 'not set',
+    event: (side: 0 | 1, sentence: string) => `On the ${side === 0 ? 'left' : 'right'}: ${sentence}`,
+    together: 'The two runs are the same so far.',
+    mark: 'The first difference',
+    notRaft: 'Not Raft',
+    violated: (time: string, finding: string) => `At ${time} ms: ${finding}`,
+    current: 'You act here',
+    goThere: 'Act here',
+    goThereName: (name: string) => `Act here: ${name}`,
     ring: (servers: readonly string[], messages: number) =>
       `${servers.join('; ')}; ${fillTemplate('{messages} {messages:message|messages}', { messages })} on the way`,
     log: (name: string, terms: string, differing: readonly string[]) =>

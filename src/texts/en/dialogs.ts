@@ -64,7 +64,7 @@ export const dialogs = {
 
   settings: {
     title: 'Cluster settings',
-    about: 'The cluster starts again with these settings. Undo brings the present run back.',
+    about: 'Your actions are played again with these settings, as a what-if. The present run is kept.',
     cluster: 'Cluster',
     servers: 'Servers',
     clients: 'Clients',
@@ -142,7 +142,7 @@ export const dialogs = {
     to: 'to',
     ms: 'ms',
     percent: '%',
-    apply: 'Start with these settings',
+    apply: 'Run with these settings',
     whole: (label: string, low: number, high: number) => `${label}: write a whole number from ${low} to ${high}.`,
     number: (label: string, low: number, high: number) => `${label}: write a number from ${low} to ${high}.`,
     order: (label: string) => `${label}: the first number must not be larger than the second.`,
@@ -304,6 +304,8 @@ export const links = {
       'Some characters of this link were changed on its way. Copy it again where it was made, or ask for the scenario as a file.',
     stopped: 'You stopped this link before it was open. To see it, open it again.',
   },
+  badScreen:
+    'The run is open, but the end of this link is damaged, so its comparison, panes or selection are missing. Copy all of the link again.',
   noScene: (name: string, meant: string | null) =>
     `There is no scene “${name}”. ${meant === null ? 'Choose one under “Learn”.' : `Did you mean “${meant}”? You find it under “Learn”.`}`,
   /** For a handwritten link: reports a part that was ignored, and why. */

@@ -60,7 +60,7 @@ export const dialogs: Messages['dialogs'] = {
 
   settings: {
     title: '集群设置',
-    about: '运行将按新设置重新开始。撤销可回到现在这次运行。',
+    about: '您的操作将按新设置重新推演，成为一个假设。现在这次运行仍然保留。',
     cluster: '集群',
     servers: '服务器',
     clients: '客户端',
@@ -136,7 +136,7 @@ export const dialogs: Messages['dialogs'] = {
     to: '到',
     ms: 'ms',
     percent: '%',
-    apply: '用这些设置开始',
+    apply: '用这些设置运行',
     whole: (label, low, high) => `${label}：请填 ${low} 到 ${high} 之间的整数。`,
     number: (label, low, high) => `${label}：请填 ${low} 到 ${high} 之间的数。`,
     order: (label) => `${label}：第一个数不能大于第二个数。`,
@@ -290,6 +290,7 @@ export const links: Messages['links'] = {
     changed: '这个链接的一些字符在传递途中被改动。请从生成它的地方重新复制，或索取剧本文件。',
     stopped: '您在链接打开之前停止了它。要查看它，请重新打开。',
   },
+  badScreen: '运行已打开，但这个链接的末尾已损坏，因此缺少其中的比较、窗格或选中项。请重新完整复制链接。',
   noScene: (name, meant) =>
     `没有名为“${name}”的场景。${meant === null ? '请在“学习”中选择。' : `您是指“${meant}”吗？可在“学习”中找到。`}`,
   leftOut: '链接中的“{written}”无法理解，已被略去。',

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react';
+import { within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { currentBranch } from '../../../src/page/state/store.ts';
@@ -67,21 +67,11 @@ describe('a past action', () => {
   });
 });
 
-it('compares two branches side by side: where they diverge, and every difference in words', async () => {
-  const windowOfBranches = await renderDialog({ kind: 'branches' }, en.branches.title);
-  await userEvent.click(within(windowOfBranches).getByRole('checkbox', { name: 'Do “crash S1”' }));
-  await userEvent.click(within(windowOfBranches).getByRole('button', { name: 'Side by side with main' }));
-  const dialog = await screen.findByRole('dialog', { name: en.branches.side.title });
-  expect(within(dialog).getByRole('region', { name: en.shell.mainBranch })).toHaveTextContent('event');
-  await userEvent.click(within(dialog).getByRole('button', { name: /^They first differ at event \d+, 30\d\.\d+ ms$/ }));
-  const differences = within(dialog).getByRole('table');
-  expect(within(differences).getByRole('row', { name: 'S1 up true false' })).toBeVisible();
-  const before = within(dialog).getByRole('status').textContent;
-  await userEvent.keyboard('{ArrowLeft}');
-  expect(within(dialog).getByRole('status')).toHaveTextContent('0 values differ');
-  expect(before).not.toContain('0 values');
-  await userEvent.click(within(dialog).getByRole('button', { name: 'Show this moment of main' }));
-  expect(currentBranch(app()).name).toBe('main');
+it('puts another branch beside the current one', async () => {
+  const pane = await renderDialog({ kind: 'branches' }, en.branches.title);
+  await userEvent.click(within(pane).getByRole('checkbox', { name: 'Do “crash S1”' }));
+  await userEvent.click(within(pane).getByRole('button', { name: 'Side by side with main' }));
+  expect(app()).toMatchObject({ branchId: 2, besideId: 1 });
 });
 
 it('renames a branch, shows another one and deletes it', async () => {

@@ -57,7 +57,7 @@ it('partitions the network, and previews which group can still elect a leader', 
   expect(cut).toBe(2 * 3 * 2);
 });
 
-it('restarts with other settings, and undo restores the run', async () => {
+it('runs with other settings, and undo restores the run', async () => {
   const dialog = await renderDialog({ kind: 'settings' }, 'Cluster settings');
   const servers = within(dialog).getByRole('textbox', { name: en.dialogs.settings.servers });
   await replaceFieldText(servers, '12');

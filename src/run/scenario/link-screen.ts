@@ -1,0 +1,125 @@
+import * as v from 'valibot';
+import { canonicalJson, type Json } from '../../base/canonical.ts';
+import { canonicalScenario } from './format.ts';
+import { type ParsedScenario, parseScenario } from './parse.ts';
+import { MAX_STEP } from './scene-link.ts';
+import {
+  booleanSchema,
+  eitherSchema,
+  integerSchema,
+  listSchema,
+  objectSchema,
+  plainObjectSchema,
+  taggedUnionSchema,
+  textSchema,
+} from './schema-builders.ts';
+import type { Scenario } from './types.ts';
+
+/** What a link says about the screen, beyond the run and the moment (docs/scenario-format.md, Links). */
+
+const count = integerSchema(0, MAX_STEP);
+const entry = { index: count, term: count };
+const MAX_PATCHED_ACTIONS = 100_000;
+
+const scenarioPatchSchema = objectSchema({
+  /** The members that differ from the first run's scenario. Null removes one. */
+  members: plainObjectSchema,
+  /** Each is an action, the index of one of the first run's, or such an index with a new time. */
+  actions: v.exactOptional(
+    listSchema(
+      MAX_PATCHED_ACTIONS,
+      eitherSchema(Array.isArray, v.tuple([count, v.number()]), v.union([count, plainObjectSchema])),
+    ),
+  ),
+});
+
+export const linkScreenSchema = objectSchema({
+  panes: v.exactOptional(
+    objectSchema({
+      isOpen: booleanSchema,
+      tabs: listSchema(32, textSchema(64)),
+      maximised: v.nullable(textSchema(32)),
+    }),
+  ),
+  selection: v.exactOptional(
+    taggedUnionSchema(
+      'kind',
+      {},
+      {
+        server: { id: count },
+        client: { id: count },
+        link: { from: count, to: count },
+        message: { ref: objectSchema({ from: count, to: count, ordinal: count, copy: count }) },
+        entry,
+        event: { step: count, i: count },
+      },
+    ),
+  ),
+  whyNot: v.exactOptional(
+    taggedUnionSchema(
+      'kind',
+      {},
+      {
+        commit: entry,
+        lead: { server: count },
+        anyLeader: {},
+        stand: { server: count },
+        vote: { voter: count, candidate: count },
+        store: { server: count, ...entry },
+        apply: { server: count, ...entry },
+        answer: { client: count, request: count },
+      },
+    ),
+  ),
+  /** The second run of a comparison. The link's own run is the first. */
+  beside: v.exactOptional(
+    objectSchema({
+      patch: scenarioPatchSchema,
+      names: v.tuple([textSchema(200), textSchema(200)]),
+      step: count,
+      /** The `stateHash` after that step. */
+      fingerprint: textSchema(16),
+      isCurrent: booleanSchema,
+    }),
+  ),
+});
+
+export type LinkScreen = v.InferOutput<typeof linkScreenSchema>;
+type ScenarioPatch = v.InferOutput<typeof scenarioPatchSchema>;
+type Members = { readonly [name: string]: unknown };
+
+const toKey = (value: unknown): string => canonicalJson((value ?? null) as Json);
+const toUntimedKey = ({ at: _, afterStep: __, ...action }: Members): string => toKey(action);
+
+/** Describes a scenario by its differences from another. */
+export function createScenarioPatch(first: Scenario, second: Scenario): ScenarioPatch {
+  const { actions: own = [], ...base } = canonicalScenario(first);
+  const { actions = [], ...changed } = canonicalScenario(second);
+  const names = Object.keys({ ...base, ...changed }) as (keyof typeof base)[];
+  const differing = names.filter((name) => toKey(base[name]) !== toKey(changed[name]));
+  const members = Object.fromEntries(differing.map((name) => [name, changed[name] ?? null]));
+  if (toKey(own) === toKey(actions)) return { members };
+  const same = new Map(own.map((action, index) => [toKey(action), index]));
+  const moved = new Map(own.map((action, index) => [toUntimedKey(action), index]));
+  return {
+    members,
+    actions: actions.map((action) => {
+      const index = moved.get(toUntimedKey(action));
+      return same.get(toKey(action)) ?? (index === undefined || action.at === undefined ? action : [index, action.at]);
+    }),
+  };
+}
+
+/** The inverse of `createScenarioPatch`. The result is validated like a file. */
+export function applyScenarioPatch(first: Scenario, patch: ScenarioPatch): ParsedScenario {
+  const base = canonicalScenario(first);
+  const { actions: own = [] } = base;
+  const actions = patch.actions?.map((item) => {
+    if (typeof item === 'number') return own[item] ?? null;
+    if (!Array.isArray(item)) return item;
+    const { afterStep: _, ...action } = own[item[0]] ?? {};
+    return { ...action, at: item[1] };
+  });
+  const members = Object.entries({ ...base, ...patch.members, ...(actions && { actions }) });
+  return parseScenario(Object.fromEntries(members.filter(([, value]) => value !== null)));
+}

@@ -1,0 +1,83 @@
+import { diffWorlds, type WorldDifference } from '../../engine/cluster/differences.ts';
+import type { World } from '../../engine/cluster/types.ts';
+import { isSameStep } from './edit.ts';
+import type { Timeline } from './timeline.ts';
+
+/**
+ * Returns the step of `other` that belongs to a moment of `run`. Steps that share one instant are paired in order, so
+ * that runs with frozen timers advance together.
+ */
+export function findMatchingStep(run: Timeline, step: number, atUs: number, other: Timeline): number {
+  const last = other.index.stepAt(atUs);
+  const hasMoreNow = step < run.steps ? run.index.atUs(step + 1) <= atUs : run.nextAtUs <= atUs;
+  if (!hasMoreNow) return last;
+  const stepBefore = ({ index }: Timeline): number => (atUs === 0 ? 0 : index.stepAt(atUs - 1));
+  return Math.min(last, stepBefore(other) + Math.max(0, step - stepBefore(run)));
+}
+
+export interface FirstDifference {
+  /** Both runs are the same before this step. */
+  readonly step: number;
+  readonly atUs: number;
+  /** The run in which the step comes first or, at the same time, the one in which it is an action. */
+  readonly side: 0 | 1;
+  /** What differs after the step, if both runs take the same step. Otherwise empty. */
+  readonly values: readonly WorldDifference[];
+}
+
+/** Finds where two runs first differ, in their steps or in their state. Resumes where it stopped as the runs grow. */
+export class DifferenceFinder {
+  found: FirstDifference | null = null;
+  private readonly runs: readonly [Timeline, Timeline];
+  private next: number;
+
+  /** `sharedStep` is a step before which the runs are known to be the same. */
+  constructor(one: Timeline, other: Timeline, sharedStep = 0) {
+    this.runs = [one, other];
+    this.next = Math.min(sharedStep, one.steps, other.steps);
+  }
+
+  /** Compares at most `maxSteps` more steps. Returns whether simulated steps remain to be compared. */
+  advance(maxSteps: number): boolean {
+    if (this.found !== null) return false;
+    const [one, other] = this.runs;
+    const end = Math.min(one.steps, other.steps);
+    const from = this.next;
+    const to = Math.min(end, from + maxSteps - 1);
+    const facing = listWorlds(other, from, to);
+    for (const [nth, world] of listWorlds(one, from, to).entries()) {
+      const step = from + nth;
+      const values = diffWorlds(world, facing[nth] ?? world);
+      const isSame = isSameStep(one, other, step);
+      if (isSame && values.length === 0) continue;
+      this.found = this.describe(step, isSame ? values : []);
+      return false;
+    }
+    this.next = Math.max(from, to + 1);
+    if (to < end) return true;
+    // One run has gone on, past a time at which the other has nothing to do.
+    if (one.steps !== other.steps && getStepTime(one, end + 1) !== getStepTime(other, end + 1))
+      this.found = this.describe(end + 1, []);
+    return false;
+  }
+
+  private describe(step: number, values: readonly WorldDifference[]): FirstDifference {
+    const [one, other] = this.runs;
+    const oneUs = getStepTime(one, step);
+    const otherUs = getStepTime(other, step);
+    const acts = ({ appliedActions }: Timeline): boolean => appliedActions.some((applied) => applied.step === step);
+    const isOther = otherUs < oneUs || (otherUs === oneUs && acts(other) && !acts(one));
+    return { step, atUs: Math.min(oneUs, otherUs), side: isOther ? 1 : 0, values };
+  }
+}
+
+function getStepTime(timeline: Timeline, step: number): number {
+  return step <= timeline.steps ? timeline.index.atUs(step) : timeline.nextAtUs;
+}
+
+/** Replays in one pass, which leaves the timeline's cache of displayed worlds alone. */
+function listWorlds(timeline: Timeline, from: number, to: number): World[] {
+  const worlds = from === 0 ? [timeline.worldAt(0)] : [];
+  timeline.visitRuns(from, to, (run) => void worlds.push(run.world()));
+  return worlds;
+}

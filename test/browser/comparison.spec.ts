@@ -1,0 +1,64 @@
+import type { Page } from '@playwright/test';
+import { en } from '../../src/texts/en/index.ts';
+import { findAxeViolations } from './axe.ts';
+import { expect, test } from './fixture.ts';
+import { runPaletteCommand } from './palette.ts';
+import { getCursorPosition, getStateHash, openPage } from './raftlight.ts';
+
+const { branches, dialogs, menus } = en;
+
+async function compareWithPreVote(page: Page): Promise<void> {
+  await openPage(page, '#/run?servers=3&do=crash:S1@500ms&at=900ms');
+  await runPaletteCommand(page, menus.settings);
+  await page.getByRole('dialog').getByLabel(dialogs.settings.switches.preVote).check();
+  await page.getByRole('button', { name: dialogs.settings.apply }).click();
+  await page.getByRole('button', { name: branches.compare, exact: true }).click();
+  await expect(page.getByRole('button', { name: /^They first differ/ })).toBeVisible();
+}
+
+async function describeScreen(page: Page) {
+  const comparison = page.getByRole('region', { name: branches.side.title });
+  await expect(comparison.getByRole('button', { name: /^They first differ/ })).toBeVisible();
+  return {
+    comparison: await comparison.ariaSnapshot(),
+    cursor: await getCursorPosition(page).then(({ step }) => step),
+    stateHash: await getStateHash(page),
+    tabs: await page.getByRole('tab', { selected: true }).allTextContents(),
+    selected: await page.locator('.cluster-drawing .selected[data-server]').getAttribute('data-server'),
+  };
+}
+
+test('a link to a comparison shows the same runs, moment, panes and selection in a fresh profile', async ({
+  page,
+  browser,
+}) => {
+  await compareWithPreVote(page);
+  expect(await findAxeViolations(page)).toEqual([]);
+  await expect(page.locator('.scrub-difference')).toBeVisible();
+  await page.keyboard.press('p');
+  await page.getByRole('tab', { name: branches.title }).click();
+  await page.locator('.cluster-drawing [data-server="2"]').click();
+  await page.keyboard.press('Escape');
+  const expected = await describeScreen(page);
+  expect(expected).toMatchObject({ selected: '2', tabs: expect.arrayContaining([branches.title]) });
+  await runPaletteCommand(page, menus.share);
+  const field = page.getByRole('dialog').getByLabel(dialogs.share.link, { exact: true });
+  await expect(field).toHaveValue(/show=/);
+  const link = await field.inputValue();
+  await expect.poll(() => new URL(page.url()).hash).toBe(new URL(link).hash);
+
+  const profile = await browser.newContext({ viewport: page.viewportSize() });
+  const other = await profile.newPage();
+  await other.goto(page.url());
+  await expect.poll(() => describeScreen(other)).toEqual(expected);
+  await profile.close();
+});
+
+test('both runs move when the comparison plays', async ({ page }) => {
+  await compareWithPreVote(page);
+  await page.getByRole('button', { name: /^They first differ/ }).click();
+  const ring = page.getByRole('region', { name: 'main', exact: true }).getByRole('img').first();
+  await expect(ring).not.toHaveAccessibleName(/leader/);
+  await page.getByRole('button', { name: en.transport.play, exact: true }).click();
+  await expect(ring).toHaveAccessibleName(/leader/, { timeout: 15_000 });
+});
