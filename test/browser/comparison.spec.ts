@@ -8,7 +8,7 @@ import { getCursorPosition, getStateHash, openPage } from './raftlight.ts';
 const { branches, dialogs, menus } = en;
 
 async function compareWithPreVote(page: Page): Promise<void> {
-  await openPage(page, '#/run?servers=3&do=crash:S1@500ms&at=900ms');
+  await openPage(page, '#/run?servers=3&do=crash-S1@500ms&at=900ms');
   await runPaletteCommand(page, menus.settings);
   await page.getByRole('dialog').getByLabel(dialogs.settings.switches.preVote).check();
   await page.getByRole('button', { name: dialogs.settings.apply }).click();

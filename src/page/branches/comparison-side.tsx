@@ -102,7 +102,7 @@ export function SideTable({ title, drawn, twin, differences }: TableProps) {
         <SvgCanvas {...size} viewBox={`0 0 ${inner.width} ${inner.height}`}>
           <SvgMarks marks={flattenLogsDrawing(picture)} />
           {marked.map((cell) => (
-            <rect key={`${cell.x} ${cell.y}`} className="differs" {...expandBox(cell, 1.5)} rx={6} />
+            <rect key={`${cell.x} ${cell.y}`} className="differs" {...expandBox(cell, 0.5)} rx={4} />
           ))}
         </SvgCanvas>
       )}

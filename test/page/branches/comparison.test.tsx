@@ -41,8 +41,8 @@ const shrink = (): void => act(() => void openVariant((scenario) => ({ ...scenar
 describe('a change of settings', () => {
   it('keeps the actions, the moment and the old run, and offers the comparison', async () => {
     const dialog = await renderDialog({ kind: 'settings' }, en.dialogs.settings.title);
-    await userEvent.click(within(dialog).getByRole('checkbox', { name: en.dialogs.settings.switches.preVote }));
-    await userEvent.click(within(dialog).getByRole('button', { name: en.dialogs.settings.apply }));
+    await userEvent.click(within(dialog).getByLabelText(en.dialogs.settings.switches.preVote));
+    await userEvent.click(within(dialog).getByText(en.dialogs.settings.apply));
     expect(serverUpStates()).toEqual([false, true, true, true, false]);
     expect(app().cursor.atUs).toBe(700_000);
     expect(currentBranch(app()).name).toMatch(/^Pre-?Vote on$/i);

@@ -101,7 +101,7 @@ it('keeps or lists every action of 200 random runs, and changing the setting bac
 });
 
 it('lists an action whose event does not come', () => {
-  const original = play({ actions: [{ when: { event: 'BecameLeader' }, do: 'crash', server: 'S1' }] });
+  const original = play({ actions: [{ when: { type: 'VoteDecided' }, do: 'crash', server: 'S1' }] });
   const { timeline } = vary(original, { network: { lossPercent: 100 } });
   expect(runToCompletion(findLapsedActions(original.timeline, timeline))).toMatchObject([
     { action: { do: 'crash' }, instead: { lacks: 'event' } },
