@@ -51,6 +51,12 @@ HTMLDialogElement.prototype.close = function close() {
   queueMicrotask(() => this.dispatchEvent(new Event('close')));
 };
 Object.assign(Element.prototype, { scrollTo: () => undefined, scrollIntoView: () => undefined });
+// Without layout no size ever changes. Tests that need sizes use stub-element-size.ts.
+window.ResizeObserver = class {
+  observe = () => undefined;
+  unobserve = () => undefined;
+  disconnect = () => undefined;
+};
 // Animations start but never finish.
 Object.assign(Element.prototype, { animate: () => ({ cancel: () => undefined }) });
 Object.assign(SVGElement.prototype, {

@@ -35,9 +35,6 @@ const DIALOGS: readonly (readonly [string, string])[] = [
   ['settings', en.menus.settings],
   ['share', en.menus.share],
   ['picture', en.menus.picture],
-  ['branches', en.menus.branches],
-  ['breakpoints', en.menus.breakpoints],
-  ['watches', en.menus.watches],
   ['keys', en.menus.help],
   ['command', en.menus.sendCommand],
 ];
@@ -54,6 +51,10 @@ test.describe('the page', () => {
     await page.getByRole('tab', { name: en.shell.events }).click();
     await page.getByLabel(en.events.search).waitFor();
     await expectAccessibleInDark(page, 'the current event');
+    for (const name of [en.dialogs.breakpoints.title, en.watches.title, en.workbench.whatIfs]) {
+      await page.getByRole('tab', { name }).click();
+      await expectAccessibleInDark(page, name);
+    }
     const hand = createInputMethod('pointer', page);
     for (const [what, atMs, thing] of TARGETS) {
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));

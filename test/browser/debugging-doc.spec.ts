@@ -12,7 +12,7 @@ import { entryTarget } from './targets.ts';
  * regenerates its screenshots: `npm run more -- manual-pictures`.
  */
 
-const { branches, dialogs, inspector, order, summary, transport, whyNot } = en;
+const { branches, dialogs, inspector, transport, whyNot } = en;
 const NEXT_BROKEN = transport.jumpNext(transport.kinds.violation);
 const text = readFileSync('docs/debugging.md', 'utf8');
 
@@ -42,82 +42,39 @@ async function command(page: Page, words: string): Promise<void> {
 
 async function symptom(page: Page): Promise<void> {
   await openPage(page, quotedInDoc('#/scene/old-term-trap/off'));
-  await page.keyboard.press('p');
-  await page.getByRole('tab', { name: quotedInDoc(en.shell.events) }).click();
-  await page
-    .getByRole('combobox', { name: transport.jumpTo })
-    .selectOption({ label: quotedInDoc(en.events.by(transport.kinds.violation)) });
-  for (const step of [91, 111, 120, 125]) {
-    await page.getByRole('button', { name: NEXT_BROKEN }).click();
-    await expect.poll(() => getCursorStep(page)).toBe(step);
-  }
+  await command(page, 'Breakpoints');
+  await expect(page.getByLabel(dialogs.breakpoints.condition)).toBeFocused();
+  await page.keyboard.type(quotedInDoc('broken(I5)'));
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: dialogs.breakpoints.forward }).click();
+  await expect.poll(() => getCursorStep(page)).toBe(125);
   await expect(headline(page)).toContainText(quotedInDoc('“State Machine Safety” is broken at event 125'));
   await expect(headline(page)).toContainText(quotedInDoc('S5 applies y as entry 2, where S1 has applied x.'));
+  await expect(wrongCommit(page)).toBeVisible();
   await picture(page, '1-symptom');
-  await panel(page)
-    .getByRole('button', { name: quotedInDoc(order.keep) })
-    .click();
 }
 
-async function backwards(page: Page): Promise<void> {
-  await command(page, 'Breakpoints');
-  await page.getByLabel(dialogs.breakpoints.condition).fill(quotedInDoc('S1.lastApplied >= 2'));
-  await dialogButton(page, dialogs.breakpoints.add).click();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await page.keyboard.press(quotedInDoc('Shift F8').replace(' ', '+'));
+const wrongCommit = (page: Page) => panel(page).getByRole('button', { name: /^#91 .*against Raft/ });
+
+async function cause(page: Page): Promise<void> {
+  await wrongCommit(page).click();
   await expect.poll(() => getCursorStep(page)).toBe(91);
-  quotedInDoc('event 91');
   await page.getByRole('button', { name: quotedInDoc(en.beat.skip) }).click();
-  await expect(panel(page)).toContainText(quotedInDoc('#91 and #125 are concurrent'));
-  await panel(page).getByText('are concurrent').scrollIntoViewIfNeeded();
-  await picture(page, '2-concurrent');
-}
-
-async function chain(page: Page): Promise<void> {
-  await panel(page)
-    .getByRole('button', { name: new RegExp(`#84\\s*${quotedInDoc('S3 hears from S1')}`) })
-    .click();
-  await expect.poll(() => getCursorStep(page)).toBe(84);
-  await expect(panel(page)).toContainText(quotedInDoc('#84 happened before #125'));
-  await expect(panel(page)).toContainText(new RegExp(quotedInDoc('the shortest chain: 1 message'), 'i'));
-  await expect(panel(page)).toContainText(order.arrives('S3', 'S5'));
-  await page.keyboard.press('Escape');
-  for (let step = 84; step < 91; step++) await page.keyboard.press('Shift+ArrowRight');
-  await expect.poll(() => getCursorStep(page)).toBe(91);
-}
-
-async function onePage(page: Page): Promise<void> {
-  await expect(panel(page)).toContainText(
-    quotedInDoc('3 of 5 servers store index 2, but the entry is from term 2 and S1 leads term 4.'),
-  );
-  await panel(page)
-    .getByRole('button', { name: quotedInDoc(en.ruleAndSource('commitRule')) })
-    .click();
-  const view = page.getByRole('region', { name: quotedInDoc(summary.title) }).first();
-  await expect(view.locator('.first')).toContainText(quotedInDoc(summary.broken(en.ruleTitle('commitRule'))));
-  const places = view.getByRole('region', { name: summary.where });
-  await expect(places.getByRole('listitem')).toHaveText([/#91/, /#125/]);
-  await picture(page, '3-one-page');
-  await page.keyboard.press('s');
-  await expect(view).toHaveCount(0);
+  await expect(page.locator('.handler-wrong')).toContainText(quotedInDoc('entryTerm 2 < currentTerm 4'));
+  await picture(page, '2-cause');
 }
 
 async function whatIf(page: Page): Promise<void> {
-  await command(page, 'All what-ifs');
+  await page.getByRole('tab', { name: quotedInDoc(en.workbench.whatIfs) }).click();
   const crash = page.getByRole('listitem').filter({ hasText: '330.000 ms' });
   await expect(crash).toContainText(quotedInDoc('crash S1'));
   await crash.getByRole('checkbox').uncheck();
-  await expect(page.getByRole('dialog')).toContainText(branches.without('crash S1'));
+  await expect(page.getByRole('tabpanel')).toContainText(branches.without('crash S1'));
   await picture(page, '4-what-if');
 }
 
 async function sideBySide(page: Page): Promise<void> {
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: branches.compareName('main') })
-    .click();
+  await page.getByRole('button', { name: branches.compareName('main') }).click();
   quotedInDoc(branches.compare);
   const side = page.getByRole('dialog', { name: branches.side.title });
   await side.getByRole('button', { name: new RegExp(quotedInDoc('They first differ at event 94')) }).click();
@@ -155,9 +112,7 @@ async function ruleOn(page: Page): Promise<void> {
 
 test('the bug hunt in docs/debugging.md works as documented', async ({ page }) => {
   await test.step('find the symptom', () => symptom(page));
-  await test.step('step backwards', () => backwards(page));
-  await test.step('follow the shortest causal chain', () => chain(page));
-  await test.step('open the rule summary', () => onePage(page));
+  await test.step('go to the cause', () => cause(page));
   await test.step('create a branch', () => whatIf(page));
   await test.step('compare the branches side by side', () => sideBySide(page));
   await test.step('rerun without the crash', () => noCrash(page));

@@ -74,6 +74,17 @@ function dialogCase(words: string): Moment {
   return { name: `the window of “${words}”`, deed: (user) => user.command(words), shows: DIALOG_SELECTOR, end: close };
 }
 
+/** Creates a case for a tab of the workbench that a command opens. */
+function paneCase(words: string): Moment {
+  const shows = '.lists-pane:not(.region-events) > .region-content :is(form, ul, ol)';
+  return { name: `the pane of “${words}”`, deed: (user) => user.command(words), shows, end: leaveWorkbench };
+}
+
+async function leaveWorkbench(user: User): Promise<void> {
+  await user.press('Escape');
+  await user.press('p');
+}
+
 function titled(title: string): string {
   return `:is(.topbar-title, .shell-embed h1):text-is("${title}")`;
 }
@@ -89,8 +100,9 @@ const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture):
  */
 const MOMENTS: readonly Moment[] = [
   { name: 'the list of commands', deed: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
-  ...[menus.share, menus.settings, menus.branches, menus.breakpoints, menus.watches].map(dialogCase),
-  ...[menus.properties, menus.help, menus.partition, menus.sendCommand, author.title].map(dialogCase),
+  ...[menus.share, menus.settings].map(dialogCase),
+  ...[menus.branches, menus.breakpoints, menus.watches, menus.properties].map(paneCase),
+  ...[menus.help, menus.partition, menus.sendCommand, author.title].map(dialogCase),
   ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(dialogCase),
   { name: 'Practise', deed: (user) => user.command(en.quiz.window), shows: '.place-list' },
   { name: 'Learn', deed: (user) => user.follow('#/learn/elections'), shows: '.learn-scenes' },
@@ -360,18 +372,18 @@ for (const isFramed of [false, true]) {
     const frame = isFramed ? await frameIn(page) : page.mainFrame();
     const user = await branchedIn(page, frame);
     await user.command(menus.breakpoints);
-    const condition = frame.getByRole('dialog').getByRole('textbox');
+    const condition = frame.getByRole('tabpanel').getByRole('textbox');
     await condition.fill('any(role == "leader")');
     await condition.press('Enter');
-    await expect(frame.getByRole('dialog').getByText('any(role == "leader")')).toBeVisible();
-    await close(user);
+    await expect(frame.getByRole('tabpanel').getByText('any(role == "leader")')).toBeVisible();
+    await leaveWorkbench(user);
     const before = await user.kept();
     const expectSame = async (): Promise<void> => {
       await frame.waitForFunction(() => 'raftlight' in window);
       await expect.poll(() => user.kept()).toEqual(before);
       await user.command(menus.breakpoints);
-      await expect(frame.getByRole('dialog')).toContainText('any(role == "leader")');
-      await close(user);
+      await expect(frame.getByRole('tabpanel')).toContainText('any(role == "leader")');
+      await leaveWorkbench(user);
     };
     const reload = frame.getByRole('button', { name: en.missing.reload }).first();
     await test.step('a file of the old version is gone', async () => {

@@ -23,11 +23,6 @@ async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<void> {
   throw new Error('Tab does not lead there');
 }
 
-async function close(page: Page): Promise<void> {
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-}
-
 async function stepsOf(page: Page, type: string, last: number): Promise<number[]> {
   const lines = await getEventsBetween(page, 0, last);
   return lines.filter((line) => line.type === type).map(({ step }) => step);
@@ -51,7 +46,7 @@ test('breakpoints and properties work by keyboard and pass axe', async ({ page }
   await tabTo(page, page.getByRole('spinbutton'));
   await page.keyboard.press('Control+a');
   await page.keyboard.type('3');
-  await expectAccessible(page, 'dialog');
+  await expectAccessible(page, '.lists-pane');
   await tabTo(page, page.getByRole('button', { name: new RegExp(`^#${votes[0]} `) }));
   await page.keyboard.press('Enter');
   await expect.poll(() => getCursorStep(page)).toBe(votes[0]);
@@ -67,9 +62,9 @@ test('breakpoints and properties work by keyboard and pass axe', async ({ page }
     ({ type, to }) => type === 'RoleChanged' && to === 'leader',
   );
   const said = en.verdictText({ type: 'seen', step: seen?.step ?? 0 });
-  const verdict = page.getByRole('dialog').getByRole('button', { name: claims.toVerdict(source, said) });
+  const verdict = page.getByRole('button', { name: claims.toVerdict(source, said) });
   await tabTo(page, verdict);
-  await expectAccessible(page, 'dialog');
+  await expectAccessible(page, '.lists-pane');
   await page.keyboard.press('Enter');
   await expect.poll(() => getCursorStep(page)).toBe(seen?.step);
   await expect(page.getByRole('region', { name: claims.title })).toContainText(said);
@@ -114,8 +109,6 @@ test('events are searched, collapsed and highlighted by keyboard, and pass axe',
   await expect(page.locator('.server-node.in-past').first()).toBeVisible();
   await expect(page.locator('.row-label.in-future').first()).toBeVisible();
   await expect(page.locator('.event-past').first()).toBeVisible();
-  await tabTo(page, page.getByRole('tab', { name: en.shell.events }), 'Shift+Tab');
-  await page.keyboard.press('ArrowLeft');
   await expect(page.locator('.st-cone-future')).toHaveCount(1);
   await expectAccessible(page, '.inspector');
   await tabTo(page, reach.getByRole('button').last());
@@ -125,9 +118,8 @@ test('events are searched, collapsed and highlighted by keyboard, and pass axe',
   await page.keyboard.press('F10');
   await page.keyboard.press('Shift+F11');
   await runPaletteCommand(page, menus.watches);
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await expectAccessible(page, 'dialog');
-  await close(page);
+  await expect(page.getByLabel(en.watches.condition, { exact: true })).toBeFocused();
+  await expectAccessible(page, '.lists-pane');
 });
 
 test('two inputs lead to the first event at which two logs differ', async ({ page }) => {

@@ -93,7 +93,7 @@ testWithEachInputMethod('an event of the list explains itself', async (hand, pag
   await show(page, en.shell.details);
   const panel = page.locator('.region-details');
   await expect(panel).toContainText(inspector.eventNumber(7, '').split(',')[0] ?? '');
-  await expect(panel).toContainText(en.ruleAndSource('electionRule'));
+  await expect(panel).toContainText('Election rule, §5.2');
   await expect(panel).toContainText(inspector.because);
 });
 

@@ -60,7 +60,7 @@ test.describe('on a screen of 1366 by 768', () => {
   test('a rule lists links to its uses, and leads to Details', async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('p');
-    const chip = page.getByRole('button', { name: en.ruleAndSource('commitRule') });
+    const chip = page.getByRole('button', { name: 'Commit rule, §5.3, §5.4.2' });
     await chip.click();
     const places = summaryPanel(page).getByRole('region', { name: summary.where });
     await expect(places).toContainText(summary.places(2, 1, 2));
@@ -72,7 +72,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await expect.poll(() => getCursorStep(page)).toBe(COMMIT_STEP);
     await places.getByRole('button', { name: summary.toInspector }).click();
     await expect(page.getByRole('complementary', { name: inspector.region })).toContainText(
-      en.ruleAndSource('commitRule'),
+      'Commit rule, §5.3, §5.4.2',
     );
     await places.getByRole('button', { name: summary.closePlaces }).click();
     await page.keyboard.press('Enter');
@@ -114,7 +114,7 @@ test.describe('on a phone', () => {
     await page.getByRole('tab', { name: summary.tab }).click();
     await expect(summaryPanel(page)).toBeVisible();
     await page.getByRole('tab', { name: en.shell.details }).click();
-    await page.getByRole('button', { name: en.ruleAndSource('commitRule') }).click();
+    await page.getByRole('button', { name: 'Commit rule, §5.3, §5.4.2' }).click();
     await expect(page.getByRole('tab', { name: summary.tab })).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('Shift+ArrowRight');
     const places = summaryPanel(page).getByRole('region', { name: summary.where });

@@ -4,7 +4,7 @@ import { ELECTION_TIMER, TIMER_NAMES, type World } from '../../engine/cluster/ty
 import { isSameMessage, listStepChoices } from '../../engine/simulation/choice.ts';
 import { type Address, isClient, type StepChoice } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
-import { getMessageAppearance, withoutLabel } from '../../picture/figure/message-appearance.ts';
+import { getMessageAppearance, getMessageName, withoutLabel } from '../../picture/figure/message-appearance.ts';
 import { drawMessageGlyph } from '../../picture/figure/message-glyph.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { previewActionEvents } from '../../run/timeline/edit.ts';
@@ -161,7 +161,8 @@ interface Props {
 
 /** One possible next event. Hovering over it or focusing it highlights its message or host in all views. */
 function ChoiceItem({ choice, index, world, preview, onTake }: Props) {
-  const { choices: labels, nounOf } = useText();
+  const text = useText();
+  const labels = text.choices;
   const name = useHostNamer();
   const target = toSelection(choice);
   const isHighlighted = useAppState(({ selection }) => isSameSelection(selection, target));
@@ -172,7 +173,7 @@ function ChoiceItem({ choice, index, world, preview, onTake }: Props) {
   const what =
     envelope === undefined
       ? describeLocalEvent(choice, labels)
-      : labels.from(nounOf(envelope.message), name(envelope.from));
+      : text.workbench.message(getMessageName(envelope.message, text), name(envelope.from));
   return (
     <li>
       <Button

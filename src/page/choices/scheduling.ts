@@ -13,10 +13,11 @@ let opener: Element | null = null;
 /** Timelines produced by a choice. At the end of one of these, undo reverts exactly that choice. */
 const timelinesAfterChoice = new WeakSet<Timeline>();
 
-/** Pauses playback and lists all possible next events in the Details panel. */
+/** Pauses playback and lists all possible next events in the workbench. */
 export function startManualScheduling(): void {
   const { playing, pause } = appStore.getState();
   if (playing) pause();
+  openPanel('events');
   openPanel('details');
   opener = document.activeElement;
   // Starting playback ends manual scheduling.

@@ -1,13 +1,17 @@
 import { useCallback, useMemo } from 'react';
-import { formatMs } from '../../base/time.ts';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import type { Work } from '../../base/work.ts';
 import { getCitedRule } from '../../engine/cluster/cited-rule.ts';
 import { HEARTBEAT_TIMER, type TraceEvent, type World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
+import { getMessageName } from '../../picture/figure/message-appearance.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
+import { isAgainstRaft } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import { findCauseOfTimeout } from '../../run/why-not/silence-cause.ts';
+import { findStepsAgainstRaft } from '../../run/why-not/violation-causes.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { DecisionExplanation } from '../../texts/types.ts';
 import { getElementCentre } from '../gestures/pointing.ts';
@@ -23,6 +27,7 @@ import { appStore, isRunLong } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import { type ChangedValue, formatPersistentState, formatVolatileState, listServerChanges } from './changes.ts';
 import { ConsistencyViolationNote } from './client-panel.tsx';
+import { citeRule, findReceivedMessage, HandlerView } from './handler-view.tsx';
 import {
   DiskAndMemoryState,
   EventLinkList,
@@ -39,12 +44,28 @@ import {
 } from './order-section.tsx';
 import { explainEvent } from './reason.ts';
 
-/** Details panel for an event: its explanation, the compared values, the state changes, and its causes and effects. */
+/** The event that the pane keeps showing while the cursor moves. */
+export const pinnedEventStore = createStore<TimelineStep | null>()(() => null);
+
+function PinButton({ timeline, step }: TimelineStep) {
+  const { pin, unpin } = useText().workbench;
+  const isPinned = useStore(pinnedEventStore)?.timeline === timeline;
+  return (
+    <Button onClick={() => pinnedEventStore.setState(isPinned ? null : { timeline, step }, true)}>
+      {isPinned ? unpin : pin}
+    </Button>
+  );
+}
+
+/** The event pane: the walk through the handler, then the explanation, the state, and the causes and effects. */
 export function EventPanel({ timeline, step, steps, i }: Omit<DisplayedStep, 'world'> & { readonly i: number | null }) {
   const texts = useTextContext();
   const { text, name } = texts;
-  const isComparing = useAppState(({ compared }) => compared !== null);
   const hidesAnswer = useAppState(isAwaitingAnswer);
+  // The other views keep lighting a selected event's past and future while the cursor moves, so the list stays too.
+  const selectedStep = useAppState(({ selection }) =>
+    selection?.kind === 'event' && selection.step <= steps ? selection.step : null,
+  );
   const headline = useAppState((state) =>
     state.playing ? '' : Object.values(buildHeadline(state, texts, { timeline, step })).join(' '),
   );
@@ -54,19 +75,33 @@ export function EventPanel({ timeline, step, steps, i }: Omit<DisplayedStep, 'wo
     () => ({ before: timeline.worldAt(Math.max(0, step - 1)), after: timeline.worldAt(step) }),
     [timeline, step],
   );
-  if (event === null || (step === 0 && i === null)) return <p className="insp-note">{text.inspector.startHint}</p>;
-  const { title, sentence } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
-  // The title of the current event is hidden, because the headline and the timeline already show it.
-  const isInHeadline = i === null || headline.includes(sentence);
+  if (event === null || (step === 0 && i === null))
+    return (
+      <>
+        <InspectorHeader title={text.workbench.event(step)} />
+        <p className="insp-note">{text.inspector.startHint}</p>
+      </>
+    );
+  const { title } = text.describe(event, name, getGuaranteeCaveatsAt(timeline, event));
+  const received = findReceivedMessage(events);
+  const about =
+    received === undefined || i !== null
+      ? title
+      : text.workbench.receives(
+          name(received.to),
+          getMessageName(received.message, text, hidesAnswer),
+          name(received.from),
+        );
+  const isViolation = timeline.violations.some((violation) => violation.step === step);
+  const chain = !hidesAnswer && <CausalChain {...{ event, timeline, isViolation }} played={steps} />;
   const reason = <Reason event={event} timeline={timeline} headline={headline} />;
   return (
     <>
-      <div className={isInHeadline ? 'visually-hidden' : undefined}>
-        <InspectorHeader title={title} about={text.inspector.eventNumber(step, formatMs(event.atUs))} />
-      </div>
-      {!isComparing && reason}
+      <InspectorHeader title={text.workbench.event(step)} about={about} />
+      <HandlerView timeline={timeline} step={step} />
       <p className="text-buttons">
         <CompareEventButton step={step} />
+        <PinButton timeline={timeline} step={step} />
         <Button
           aria-haspopup="menu"
           onClick={({ currentTarget }) =>
@@ -77,10 +112,11 @@ export function EventPanel({ timeline, step, steps, i }: Omit<DisplayedStep, 'wo
         </Button>
       </p>
       <EventComparisonSection timeline={timeline} step={step} />
-      {isComparing && reason}
+      {isViolation && chain}
+      {reason}
       <StateChanges event={event} worlds={worlds} />
-      {!hidesAnswer && <CausalChain event={event} timeline={timeline} played={steps} />}
-      <CausalConesSection timeline={timeline} step={step} steps={steps} />
+      {!isViolation && chain}
+      <CausalConesSection timeline={timeline} step={selectedStep ?? step} steps={steps} />
       <LogicalClocksSection timeline={timeline} step={step} />
       <OtherStepEvents events={events} shown={event} />
     </>
@@ -124,11 +160,11 @@ function Reason(props: Pick<TimelineStep, 'timeline'> & { readonly event: TraceE
 
 /** Button with a rule's title and source that opens the rule in the list of all rules. */
 function RuleLink({ rule }: { readonly rule: RuleName }) {
-  const { summary, ruleAndSource } = useText();
+  const text = useText();
   return (
     <span className="text-buttons">
-      <Button title={summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
-        {ruleAndSource(rule)}
+      <Button title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
+        {text.workbench.rule(text.ruleTitle(rule), citeRule(rule, text))}
       </Button>
     </span>
   );
@@ -220,8 +256,13 @@ const LOOK_AHEAD_STEPS = 60;
 const MAX_CHAIN_EVENTS = 6;
 
 /** Lists an event's causes, back to the root cause, and its effects so far. Each row seeks to its event. */
-function CausalChain(props: { readonly event: TraceEvent; readonly timeline: Timeline; readonly played: number }) {
-  const { event, timeline, played } = props;
+function CausalChain(props: {
+  readonly event: TraceEvent;
+  readonly timeline: Timeline;
+  readonly played: number;
+  readonly isViolation: boolean;
+}) {
+  const { event, timeline, played, isViolation } = props;
   const { inspector } = useText();
   const isPlaying = useAppState((state) => state.playing);
   // The search range grows as more of the run is simulated.
@@ -229,13 +270,19 @@ function CausalChain(props: { readonly event: TraceEvent; readonly timeline: Tim
   // Explaining dozens of steps takes longer than one frame, so the work is time-sliced.
   const findCauses = useCallback(() => collectCauses(event, timeline), [event, timeline]);
   const findEffects = useCallback(() => collectEffects(event, timeline, steps), [event, timeline, steps]);
-  const causes = useWork(isPlaying ? null : findCauses) ?? [];
+  const findDeviations = useCallback(() => collectDeviations(event.step, timeline), [event.step, timeline]);
+  const deviations = useWork(isPlaying || !isViolation ? null : findDeviations) ?? [];
+  const others = (useWork(isPlaying ? null : findCauses) ?? []).filter(
+    ({ step }) => !deviations.some((other) => other.step === step),
+  );
+  // The deviations come first, where they are seen without scrolling.
+  const causes = [...deviations, ...others];
   const effects = useWork(isPlaying ? null : findEffects) ?? [];
   return (
     <>
       {causes.length > 0 && (
         <InspectorSection title={inspector.because}>
-          <Links events={causes} />
+          <Links events={causes} marked={deviations} />
         </InspectorSection>
       )}
       {effects.length > 0 && (
@@ -247,11 +294,31 @@ function CausalChain(props: { readonly event: TraceEvent; readonly timeline: Tim
   );
 }
 
-function Links({ events }: { readonly events: readonly TraceEvent[] }) {
+function Links({
+  events,
+  marked = [],
+}: {
+  readonly events: readonly TraceEvent[];
+  readonly marked?: readonly TraceEvent[];
+}) {
   const text = useText();
   const name = useHostNamer();
-  const links = events.map((event) => ({ ...event, title: text.describe(event, name).title }));
+  const links = events.map((event) => ({
+    ...event,
+    title: text.describe(event, name).title,
+    warning: marked.includes(event) ? text.workbench.againstRaft : undefined,
+  }));
   return <EventLinkList links={links} />;
+}
+
+/** Returns an event for each step that led to a violation by not following Raft: the wrong decision, if it left one. */
+function* collectDeviations(step: number, timeline: Timeline): Work<TraceEvent[]> {
+  return (yield* findStepsAgainstRaft(timeline, step)).flatMap((found) => {
+    const events = timeline.eventsOf(found);
+    return (
+      events.find(({ fact }) => 'decision' in fact && isAgainstRaft(fact.decision)) ?? pickPrincipalEvent(events) ?? []
+    );
+  });
 }
 
 /**

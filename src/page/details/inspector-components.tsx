@@ -137,6 +137,8 @@ interface EventLink {
   readonly i: number;
   readonly title: string;
   readonly atUs?: number;
+  /** Marks an event at which a server did not follow Raft. */
+  readonly warning?: string | undefined;
 }
 
 /** A list of events. Clicking one seeks to it and selects it. */
@@ -146,7 +148,7 @@ export function EventLinkList({ links, current }: { readonly links: readonly Eve
   return (
     <>
       <ol className="row-buttons">
-        {shown.map(({ step, i, title, atUs }) => (
+        {shown.map(({ step, i, title, atUs, warning }) => (
           <li key={`${step}.${i}`}>
             <Button
               aria-current={step === current || undefined}
@@ -155,7 +157,11 @@ export function EventLinkList({ links, current }: { readonly links: readonly Eve
                 select({ kind: 'event', step, i });
               }}
             >
-              <b>#{step}</b> <span>{title}</span> {atUs !== undefined && <i>{formatMs(atUs)}</i>}
+              <b>#{step}</b>{' '}
+              <span>
+                {title} {warning !== undefined && <strong className="against-raft">{warning}</strong>}
+              </span>{' '}
+              {atUs !== undefined && <i>{formatMs(atUs)}</i>}
             </Button>
           </li>
         ))}

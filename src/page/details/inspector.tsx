@@ -3,19 +3,12 @@ import { useStore } from 'zustand';
 import { assertNever } from '../../base/assert.ts';
 import { formatCommand } from '../../engine/cluster/command-text.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
-import { buildStepPlotPath, timeToPlotX } from '../../picture/layout/plot.ts';
 import { isQuorum } from '../../raft/configuration.ts';
-import type { Query } from '../../run/query/compile.ts';
-import { getWatchScan, type WatchReading } from '../../run/query/scan.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import { manualSchedulingStore } from '../choices/scheduling.ts';
 import { Button } from '../shared/button.tsx';
-import { ClaimStatus } from '../shared/claim-state.tsx';
 import { useDeferredIfRunIsLong, useDisplayedStep } from '../shared/displayed-step.ts';
 import { lazyComponent } from '../shared/lazy-component.ts';
-import { ScanProgressBar, useScans } from '../shared/scan-progress.tsx';
-import { useClaims, useWatches } from '../state/debug-queries.ts';
 import { useAppState, useWorldAtCursor } from '../state/hooks.ts';
 import { isAwaitingAnswer } from '../state/quiz.ts';
 import { appStore } from '../state/store.ts';
@@ -23,8 +16,8 @@ import { useHostNamer, useText } from '../state/text.ts';
 import type { Selection } from '../state/types.ts';
 import { whyNotStore } from '../why-not/questions.ts';
 import { ClientPanel } from './client-panel.tsx';
-import { EventPanel } from './event-panel.tsx';
-import { InspectorHeader, InspectorSection, NameValueSection } from './inspector-components.tsx';
+import { EventPanel, pinnedEventStore } from './event-panel.tsx';
+import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
 
@@ -59,9 +52,7 @@ export default function Inspector() {
     <aside ref={box} className="inspector" aria-label={inspector.region}>
       {overridePanel || (
         <>
-          <Claims />
-          <Watches />
-          {selection !== null && (
+          {selection !== null && selection.kind !== 'event' && (
             <p className="text-buttons insp-back">
               <Button onClick={() => appStore.getState().select(null)}>{inspector.back}</Button>
             </p>
@@ -73,13 +64,19 @@ export default function Inspector() {
   );
 }
 
+/** Follows the cursor, unless the user has pinned an event of this run. */
 function CurrentEvent() {
-  return <EventPanel {...useDisplayedStep()} i={null} />;
+  const { timeline, step, steps } = useDisplayedStep();
+  const pinned = useStore(pinnedEventStore);
+  const shown = pinned?.timeline === timeline ? pinned.step : step;
+  const i = useAppState(({ selection }) =>
+    selection?.kind === 'event' && selection.step === shown ? selection.i : null,
+  );
+  return <EventPanel timeline={timeline} step={shown} steps={steps} i={i} />;
 }
 
 function Selected({ selection }: { readonly selection: Selection }) {
   const { world } = useWorldAtCursor();
-  const { timeline, steps } = useDisplayedStep();
   switch (selection.kind) {
     case 'server':
     case 'client': {
@@ -95,11 +92,7 @@ function Selected({ selection }: { readonly selection: Selection }) {
     case 'entry':
       return <EntryPanel index={selection.index} term={selection.term} />;
     case 'event':
-      return selection.step <= timeline.steps ? (
-        <EventPanel timeline={timeline} step={selection.step} steps={steps} i={selection.i} />
-      ) : (
-        <CurrentEvent />
-      );
+      return <CurrentEvent />;
     default:
       return assertNever(selection);
   }
@@ -166,114 +159,4 @@ function describeEntryStatus(host: ClusterHost, index: number, term: number, { i
   if (raft.lastApplied >= index) return inspector.applied;
   if (raft.commitIndex >= index) return inspector.knows;
   return host.disk?.log.termAt(index) === term ? inspector.onDisk : inspector.ahead;
-}
-
-const PLOT_SIZE = { width: 240, height: 28 };
-
-/** Lists the watch expressions, each with a plot of its value over time. Clicking a plot seeks to that time. */
-function Watches() {
-  const labels = useText().watches;
-  const queries = useWatches();
-  const { timeline, step } = useDisplayedStep();
-  if (queries.length === 0) return null;
-  return (
-    <InspectorSection title={labels.title}>
-      <ul className="watches">
-        {queries.map((query) => (
-          <li key={query.source} className="text-buttons">
-            <WatchRow timeline={timeline} query={query} step={step} />
-          </li>
-        ))}
-      </ul>
-    </InspectorSection>
-  );
-}
-
-function WatchRow({
-  timeline,
-  query,
-  step,
-}: {
-  readonly timeline: Timeline;
-  readonly query: Query;
-  readonly step: number;
-}) {
-  const labels = useText().watches;
-  const watch = getWatchScan(timeline, query);
-  const scanning = useScans([watch], timeline.steps);
-  const all = watch.readings;
-  const past = all.filter((reading) => reading.step <= step);
-  const now = past.at(-1);
-  if (now === undefined) return null;
-  const { seekStep, seekTime } = appStore.getState();
-  return (
-    <>
-      <p className="watch-now">
-        <code>{query.source}</code> <output>{labels.value(now.value)}</output>
-      </p>
-      <Plot
-        readings={all}
-        endUs={timeline.endUs}
-        atUs={timeline.index.atUs(step)}
-        label={labels.history(query.source, past.length - 1, labels.since(now.step))}
-        onSeek={seekTime}
-      />
-      {past.length > 1 && (
-        <Button
-          aria-label={labels.toLast(query.source)}
-          onClick={() => seekStep(now.step === step ? (past.at(-2)?.step ?? 0) : now.step)}
-        >
-          {labels.since(now.step)}
-        </Button>
-      )}
-      <ScanProgressBar scanning={scanning} />
-    </>
-  );
-}
-
-function Plot(props: {
-  readonly readings: readonly WatchReading[];
-  readonly endUs: number;
-  readonly atUs: number;
-  readonly label: string;
-  readonly onSeek: (atUs: number) => void;
-}) {
-  const { readings, endUs, atUs, label, onSeek } = props;
-  const x = timeToPlotX(PLOT_SIZE, endUs, atUs);
-  return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the scrubber and the adjacent button offer keyboard access.
-    <svg
-      className="watch-plot"
-      viewBox={`0 0 ${PLOT_SIZE.width} ${PLOT_SIZE.height}`}
-      preserveAspectRatio="none"
-      role="img"
-      aria-label={label}
-      onClick={(event) => {
-        const box = event.currentTarget.getBoundingClientRect();
-        onSeek(Math.round(((event.clientX - box.left) / Math.max(1, box.width)) * endUs));
-      }}
-    >
-      <path d={buildStepPlotPath(readings, PLOT_SIZE, endUs)} />
-      <line x1={x} x2={x} y1="0" y2={PLOT_SIZE.height} />
-    </svg>
-  );
-}
-
-/** Lists the claims about the run, each with its verdict so far. Renders nothing if there are none. */
-function Claims() {
-  const labels = useText().claims;
-  const claims = useClaims();
-  if (claims.length === 0) return null;
-  return (
-    <InspectorSection title={labels.title}>
-      <ul className="claims">
-        {claims.map((claim) => (
-          <li key={claim.source}>
-            <code>{claim.source}</code>
-            <ClaimStatus claim={claim} />
-          </li>
-        ))}
-      </ul>
-    </InspectorSection>
-  );
 }

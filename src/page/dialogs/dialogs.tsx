@@ -18,9 +18,6 @@ const windows: ToolPlugin['windows'] = {
   share: lazyDialog(() => import('./share-dialog.tsx')),
   code: lazyDialog(() => import('./qr-code.tsx')),
   branches: lazyDialog(() => import('../branches/branches-dialog.tsx')),
-  breakpoints: lazyDialog(() => import('./breakpoints-dialog.tsx')),
-  watches: lazyDialog(async () => ({ default: (await import('./query-dialogs.tsx')).WatchExpressionsDialog })),
-  properties: lazyDialog(async () => ({ default: (await import('./query-dialogs.tsx')).RunPropertiesDialog })),
   help: lazyDialog(() => import('./help-dialog.tsx')),
   palette: preload(lazyDialog(() => import('./palette-dialog.tsx'))),
 };

@@ -15,8 +15,7 @@ import { copyStateToClipboard, JUMP_EVENT_KINDS } from '../menus/commands.ts';
 import { Button } from '../shared/button.tsx';
 import { type ScanProgress, ScanProgressBar } from '../shared/scan-progress.tsx';
 import { createCommandContext } from '../state/command.ts';
-import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
-import { openDialog } from '../state/open-dialog.ts';
+import { getWorldAtCursor } from '../state/hooks.ts';
 import { searchFocusRequestStore } from '../state/panels.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -82,40 +81,37 @@ export function EventListToolbar(filters: Props) {
   const [areAllShown, setAllShown] = useState(false);
   const { events, menus, transport } = useText();
   const [mark, setMark] = useState<(typeof JUMP_EVENT_KINDS)[number] | null>(null);
-  const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
   const { jump, stepBack, stepForward } = appStore.getState();
   const what = mark === null ? events.anyEvent : transport.kinds[mark];
   const copy = (): void =>
     void copyStateToClipboard(createCommandContext(getWorldAtCursor(appStore.getState()), appStore.getState()));
   return (
     <>
-      <span className="events-steps">
-        <Button aria-label={transport.jumpPrevious(what)} onClick={mark === null ? stepBack : () => jump([mark], -1)}>
-          <Icon name="back" size={16} />
-        </Button>
-        <Button aria-label={transport.jumpNext(what)} onClick={mark === null ? stepForward : () => jump([mark], 1)}>
-          <Icon name="forward" size={16} />
-        </Button>
-        <select
-          aria-label={transport.jumpTo}
-          value={mark ?? ''}
-          onChange={({ target }) => setMark(JUMP_EVENT_KINDS.find((kind) => kind === target.value) ?? null)}
-        >
-          <option value="">{events.by(events.anyEvent)}</option>
-          {JUMP_EVENT_KINDS.map((kind) => (
-            <option key={kind} value={kind}>
-              {events.by(transport.kinds[kind])}
-            </option>
-          ))}
-        </select>
-      </span>
       <Button className="events-more" aria-expanded={areAllShown} onClick={() => setAllShown(!areAllShown)}>
         {events.tools}
       </Button>
       <div className="events-rare">
+        <span className="events-steps">
+          <Button aria-label={transport.jumpPrevious(what)} onClick={mark === null ? stepBack : () => jump([mark], -1)}>
+            <Icon name="back" size={16} />
+          </Button>
+          <Button aria-label={transport.jumpNext(what)} onClick={mark === null ? stepForward : () => jump([mark], 1)}>
+            <Icon name="forward" size={16} />
+          </Button>
+          <select
+            aria-label={transport.jumpTo}
+            value={mark ?? ''}
+            onChange={({ target }) => setMark(JUMP_EVENT_KINDS.find((kind) => kind === target.value) ?? null)}
+          >
+            <option value="">{events.by(events.anyEvent)}</option>
+            {JUMP_EVENT_KINDS.map((kind) => (
+              <option key={kind} value={kind}>
+                {events.by(transport.kinds[kind])}
+              </option>
+            ))}
+          </select>
+        </span>
         <EventFilters {...filters} />
-        <Button onClick={() => openDialog({ kind: 'breakpoints' })}>{menus.breakpoints}</Button>
-        {!isLesson && <Button onClick={() => openDialog({ kind: 'watches' })}>{menus.watches}</Button>}
         <Button onClick={startManualScheduling}>{menus.choose}</Button>
         <Button onClick={copy}>{events.copyState}</Button>
       </div>

@@ -2,7 +2,7 @@ import { useWork } from '../shared/use-work.ts';
 import '../dialogs/controls.css';
 import './events.css';
 import { memo, type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { formatMs } from '../../base/time.ts';
+import { US_PER_MS } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { getCausalSide } from '../../run/timeline/cones.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
@@ -87,6 +87,7 @@ export default function EventsView() {
               isInner={line.isInner}
               isSameStep={line.i >= 0 && first + offset > 0 && listed.at(first + offset - 1).from === line.from}
               isCurrent={first + offset === current && line.from <= step && line.to >= step}
+              isLater={line.from > step}
               side={side(line.from)}
               count={line.to > line.from ? listed.stepsIn(line) : 1}
               isOpen={isOpen(line)}
@@ -233,6 +234,7 @@ interface EventRowProps {
   /** True if the previous row belongs to the same step. */
   readonly isSameStep: boolean;
   readonly isCurrent: boolean;
+  readonly isLater: boolean;
   /** Causal relation to the selected event; 'apart' means concurrent. Null if no event is selected. */
   readonly side: 'past' | 'future' | 'apart' | null;
   /** Number of steps that the row represents. */
@@ -249,12 +251,15 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   const name = useHostNamer();
   if (step > timeline.steps) return null;
   const isFold = to > step;
-  const sentence = (): string => {
+  const getSentence = (): string => {
     if (isFold) return text.events.heartbeats(props.count, to);
     return i >= 0 && event !== null
       ? text.describe(event, name).sentence
       : describeStep({ timeline, step }, text, name, event);
   };
+  const sentence = getSentence();
+  // Search results and the events within a step keep their sentences, because a search matches those.
+  const label = isFold || step === 0 || i >= 0 || event === null ? sentence : text.describe(event, name).title;
   const target = event && ({ kind: 'event', step, i: event.i } as const);
   const go = (): void => {
     appStore.getState().seekStep(step);
@@ -264,7 +269,14 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   return (
     <li style={{ top }} className={isInner ? 'event-inner' : undefined}>
       <Button
-        className={['event-row', side && `event-${side}`, isSameStep && 'event-repeated'].filter(Boolean).join(' ')}
+        className={[
+          'event-row',
+          side && `event-${side}`,
+          isSameStep && 'event-repeated',
+          props.isLater && 'event-later',
+        ]
+          .filter(Boolean)
+          .join(' ')}
         aria-current={isCurrent && !isSameStep ? 'step' : undefined}
         aria-expanded={isFold ? isOpen : undefined}
         onKeyDown={(pressed) => {
@@ -275,8 +287,11 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         onClick={isFold ? () => onToggle(step) : go}
         onContextMenu={(click) => openMenuAtPointer(click, target)}
       >
-        <b className="event-step">#{step}</b> <i className="event-time">{formatMs(timeline.index.atUs(step))}</i>{' '}
-        <span className={getSentenceClass(timeline.index.marks(step))}>{sentence()}</span>
+        <b className="event-step">#{step}</b>{' '}
+        <i className="event-time">{Math.floor(timeline.index.atUs(step) / US_PER_MS)}</i>{' '}
+        <span className={getSentenceClass(timeline.index.marks(step))} title={sentence}>
+          {label}
+        </span>
       </Button>
       {!isFold && !isInner && i < 0 && (isCurrent || isOpen) && (
         <Button

@@ -6,7 +6,7 @@ import { COUNT_LINE_HEIGHT, type LogGrid } from '../../picture/layout/log-grid.t
 import type { TableColumn } from '../../run/scenario/types.ts';
 import { Button } from '../shared/button.tsx';
 import { useAppState } from '../state/hooks.ts';
-import { setTableFolded } from '../state/panels.ts';
+import { setTableFolded, useIsWorkbenchOpen } from '../state/panels.ts';
 import { isEmbedded } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 
@@ -29,6 +29,7 @@ export function ColumnsMenu({ grid, zoom, columns }: Props) {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const choices = useStore(columnChoicesStore);
+  const isInWorkbench = useIsWorkbenchOpen();
   const isFrame = useAppState(isEmbedded);
   const width = grid.sideColumns.find((column) => column.id === 'commitIndex')?.width ?? 0;
   const position = { left: (grid.right + width / 2) * zoom, top: (grid.bottom + COUNT_LINE_HEIGHT / 2 + 3) * zoom };
@@ -69,7 +70,7 @@ export function ColumnsMenu({ grid, zoom, columns }: Props) {
         {Object.keys(choices).length > 0 && (
           <Button onClick={() => columnChoicesStore.setState({}, true)}>{table.automatic}</Button>
         )}
-        {!isFrame && <Button onClick={() => setTableFolded(true)}>{table.fold}</Button>}
+        {!isFrame && !isInWorkbench && <Button onClick={() => setTableFolded(true)}>{table.fold}</Button>}
       </fieldset>
     </>
   );

@@ -26,13 +26,20 @@ import {
 import { getSceneDiagram, getTimestampMode, setSceneDiagram, setTimestampMode } from '../state/diagram-options.ts';
 import { openDialog, type ParameterlessDialogKind } from '../state/open-dialog.ts';
 import { isSelection, type MenuTarget } from '../state/open-menu.ts';
-import { DEBUGGER_PANELS, openEventSearch, openPanel } from '../state/panels.ts';
+import {
+  DEBUGGER_PANELS,
+  openEventSearch,
+  openPanel,
+  openQueryList,
+  openWhatIfs,
+  type QueryKind,
+} from '../state/panels.ts';
 import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../state/playback-speed.ts';
 import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../state/playlist.ts';
-import { startPresenting } from '../state/presenting.ts';
+import { exitPresentationMode, startPresenting } from '../state/presenting.ts';
 import { withLoadError } from '../state/resource-loading.ts';
 import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from '../state/stepping.ts';
-import { currentTimeline, isPresentationMode } from '../state/store.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../state/store.ts';
 import { getTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
 import { askWhyNot, closeWhyNotPanel, listWhyNotQuestions } from '../why-not/questions.ts';
@@ -269,6 +276,11 @@ function pictureCommands({ store, text }: CommandContext): readonly MenuCommand[
   return [...pictures, createMenuCommand('picture.none', toLogs, () => setSceneDiagram(store.scenario, 'none'))];
 }
 
+function showQueries(kind: QueryKind): void {
+  if (isPresentationMode(appStore.getState())) exitPresentationMode();
+  openQueryList(kind);
+}
+
 function clusterCommands(context: CommandContext): readonly MenuCommand[] {
   const { world, store, item, why } = context;
   const servers = world.hosts.filter((host) => !isClient(host.address)).length;
@@ -285,7 +297,7 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     open('partition', servers < 2 ? why.alone : null),
     item('healAll', () => store.act({ do: 'healAll' }), world.links.some((link) => link.cut) ? null : why.notCut),
     ...listAddServerCommands(context),
-    open('branches'),
+    item('branches', openWhatIfs),
     item('undo', () => store.undo(), store.undoStack.length > 0 ? null : why.nothingToUndo, 'Ctrl Z'),
     item('redo', () => store.redo(), store.redoStack.length > 0 ? null : why.nothingToRedo, 'Ctrl Y'),
     item('startAgain', () => store.openScenario(store.scenario, store.source), replayBlockedReason(context)),
@@ -308,9 +320,8 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     item('lightCones', () => toggleCurrentEventSelection(store), null, 'L'),
     item('searchEvents', openEventSearch, null, 'E'),
     item('choose', startManualScheduling, null, 'N'),
-    open('breakpoints'),
-    ...(isLesson ? [] : [open('watches')]),
-    ...(isLesson ? [] : [open('properties')]),
+    item('breakpoints', () => showQueries('breakpoints')),
+    ...(isLesson ? [] : (['watches', 'properties'] as const).map((key) => item(key, () => showQueries(key)))),
     ...stampCommands(context),
     ...pictureCommands(context),
     ...jumpCommands(context),

@@ -13,8 +13,6 @@ const STRIP_SIZE = { width: 240, height: 14 };
 
 interface Props {
   readonly claim: Query;
-  /** Called before seeking. */
-  readonly onSeek?: () => void;
 }
 
 /** Returns whether a claim's strip highlights where its condition holds. For `always`, it highlights where it fails. */
@@ -25,17 +23,14 @@ export function highlightsWhereClaimHolds({ claim }: Query): boolean {
 /**
  * Shows a claim's verdict so far, buttons to seek to it, and a strip of where in the run its condition holds or fails.
  */
-export function ClaimStatus({ claim, onSeek = () => undefined }: Props) {
+export function ClaimStatus({ claim }: Props) {
   const { claims: labels, verdictText } = useText();
   const { timeline } = useDisplayedStep();
   const scan = getClaimScan(timeline, claim);
   const scanning = useScans([scan], timeline.steps);
   const { verdict } = scan;
   const verdictLabel = verdictText(verdict);
-  const go = (step: number): void => {
-    onSeek();
-    appStore.getState().seekStep(step);
-  };
+  const go = appStore.getState().seekStep;
   return (
     <div className="claim-state">
       {'step' in verdict ? (

@@ -12,11 +12,20 @@ import { lazyComponent } from '../shared/lazy-component.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { getBesideBranch } from '../state/comparison.ts';
 import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
+import { useIsWorkbenchOpen } from '../state/panels.ts';
 import { navigateByArrowKey } from '../state/presenting.ts';
 import { isEmbedded, isPresentationMode } from '../state/store.ts';
 import { useTools } from '../state/tool.ts';
 import type { AppStore } from '../state/types.ts';
-import { DebuggerButton, PanelSlot, type ScreenLayout, UnfoldTableButton, usePanelSlots, ViewTabs } from './panels.tsx';
+import {
+  DebuggerButton,
+  PanelSlot,
+  type ScreenLayout,
+  UnfoldTableButton,
+  usePanelSlots,
+  ViewTabs,
+  WorkbenchPanels,
+} from './panels.tsx';
 
 const matchesMedia = (query: string): boolean => matchMedia(query).matches;
 
@@ -68,10 +77,26 @@ function RunPicture({ layout }: Required<Props>) {
   const rows = useAppState((state) => listLogRows(getWorldAtCursor(state)).length);
   const areLogsLong = useAppState(hasLongLogs);
   const isSmall = layout === 'phone' || layout === 'sideways';
+  const isWorkbench = useIsWorkbenchOpen() && !isSmall;
+  const asks = (
+    <div className="live-asks">
+      <ErrorBoundary>
+        <AnswersOrTool />
+        <SceneBranchActions />
+        <ToolSlot at="card" />
+        {!isPresenting && isSmall && (
+          <div className="live-more">
+            <InvariantStatus />
+            <HeadlineActions />
+          </div>
+        )}
+      </ErrorBoundary>
+    </div>
+  );
   return (
     <div
-      className={`live live-${layout}`}
-      data-slots={slots.length}
+      className={`live live-${layout}${isWorkbench ? ' live-workbench' : ''}`}
+      data-slots={isWorkbench ? undefined : slots.length}
       data-long-logs={areLogsLong}
       style={{ '--rows': rows } as CSSProperties}
       {...useSwipe()}
@@ -83,27 +108,23 @@ function RunPicture({ layout }: Required<Props>) {
           <ToolSlot at="head" />
         </ErrorBoundary>
       </div>
-      <PanelSlot views={main} isMain />
-      {main.length === 1 && <UnfoldTableButton />}
-      <div className="live-asks">
+      {isWorkbench ? (
         <ErrorBoundary>
-          <AnswersOrTool />
-          <SceneBranchActions />
-          <ToolSlot at="card" />
-          {!isPresenting && isSmall && (
-            <div className="live-more">
-              <InvariantStatus />
-              <HeadlineActions />
+          <WorkbenchPanels asks={asks} />
+        </ErrorBoundary>
+      ) : (
+        <>
+          <PanelSlot views={main} isMain />
+          {main.length === 1 && <UnfoldTableButton />}
+          {asks}
+          {slots.length > 0 && (
+            <div className="live-panels">
+              {slots.map((views) => (
+                <PanelSlot key={views[0]} views={views} />
+              ))}
             </div>
           )}
-        </ErrorBoundary>
-      </div>
-      {slots.length > 0 && (
-        <div className="live-panels">
-          {slots.map((views) => (
-            <PanelSlot key={views[0]} views={views} />
-          ))}
-        </div>
+        </>
       )}
       {isSmall && main.length > 1 && <ViewTabs views={main} isMain />}
       <div className="live-foot">
@@ -141,7 +162,7 @@ function useSwipe() {
   const start = useRef<{ readonly clientX: number; readonly clientY: number } | null>(null);
   return {
     onTouchStartCapture: ({ touches, target }: TouchEvent): void => {
-      const excluded = '[data-server], .tab-list, .region:not(.region-cluster), .region:has(.zoom-reset)';
+      const excluded = '[data-server], .tab-list, .workbench, .region:not(.region-cluster), .region:has(.zoom-reset)';
       const isFree = touches.length === 1 && target instanceof Element && target.closest(excluded) === null;
       start.current = isFree ? (touches[0] ?? null) : null;
     },

@@ -1,4 +1,4 @@
-import { type ComponentType, type KeyboardEvent, useDeferredValue, useId, useSyncExternalStore } from 'react';
+import { type ComponentType, type ReactNode, useDeferredValue, useId, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
@@ -6,18 +6,21 @@ import { LogsView } from '../logs/logs-view.tsx';
 import { Button } from '../shared/button.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
 import { lazyComponent, preload } from '../shared/lazy-component.ts';
+import { TabList } from '../shared/tab-list.tsx';
 import { getSceneDiagram, useSceneDiagram } from '../state/diagram-options.ts';
 import { getTablePlacement } from '../state/focus.ts';
 import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import {
   bringPanelToFront,
   DEBUGGER_PANELS,
+  isWorkbenchOpen,
   PANELS,
   type PanelId,
   panelOverridesStore,
   persistedOpenPanels,
   setPanelsOpen,
   setTableFolded,
+  useIsWorkbenchOpen,
 } from '../state/panels.ts';
 import { getDisplayedQuestion } from '../state/quiz.ts';
 import { getLastReachedStop } from '../state/scene-stops.ts';
@@ -40,12 +43,21 @@ function LogsOrProcesses() {
   return useAppState(isLesson) ? <ProcessesView /> : <LogsView />;
 }
 
+const Workbench = preload(lazyComponent(() => import('../debugger/workbench.tsx')));
+const ListsPane = preload(lazyComponent(() => import('../debugger/lists-pane.tsx')));
+const EventsView = lazyComponent(() => import('../events/events-view.tsx'));
+
+/** A frame that asks for the events gets only those. A phone gets the other lists with them. */
+function EventsOrLists() {
+  return useIsWorkbenchOpen() ? <ListsPane /> : <EventsView />;
+}
+
 const VIEWS: { readonly [V in View]: ComponentType } = {
   cluster: ClusterView,
   picture: lazyComponent(() => import('../protocols/picture-panel.tsx')),
   logs: LogsOrProcesses,
   spaceTime: preload(lazyComponent(() => import('../space-time/space-time-view.tsx'))),
-  events: preload(lazyComponent(() => import('../events/events-view.tsx'))),
+  events: EventsOrLists,
   details: preload(lazyComponent(() => import('../details/inspector.tsx'))),
   rules: lazyComponent(() => import('../rules/summary-view.tsx')),
 };
@@ -103,29 +115,21 @@ function useOpenPanels(): readonly PanelId[] {
   return useAppStateShallow((state) => getOpenPanels(state, persisted));
 }
 
-export function useIsDebuggerOpen(): boolean {
-  const open = useOpenPanels();
-  return DEBUGGER_PANELS.every((panel) => open.includes(panel));
-}
-
 /** Opens the given panels, or closes them if all are open. Closing the debugger keeps the run's primary view open. */
 export function togglePanels(panels: readonly PanelId[]): void {
   const state = appStore.getState();
   const open = getOpenPanels(state);
+  const isOpen = panels === DEBUGGER_PANELS ? isWorkbenchOpen(state) : panels.every((panel) => open.includes(panel));
   appStore.setState({ firstVisit: false });
-  setPanelsOpen(panels, !panels.every((panel) => open.includes(panel)));
+  setPanelsOpen(panels, !isOpen);
   if (panels === DEBUGGER_PANELS && !isEmbedded(state)) panelOverridesStore.setState({ chosen: {} });
 }
 
-/** Panels that share a slot as tabs when more than two are open, by layout. */
-const TAB_GROUPS: { readonly [L in ScreenLayout]?: readonly (readonly PanelId[])[] } = {
-  wide: [['picture', 'logs'], ['details'], ['spaceTime', 'rules'], ['events']],
-  laptop: [['picture', 'logs'], ['details'], ['spaceTime', 'events', 'rules']],
-  tablet: [
-    ['picture', 'logs', 'spaceTime'],
-    ['details', 'events', 'rules'],
-  ],
-};
+/** Panels that share a slot as tabs when more than two are open. */
+const TAB_GROUPS: readonly (readonly PanelId[])[] = [
+  ['picture', 'logs', 'spaceTime'],
+  ['details', 'events', 'rules'],
+];
 
 /**
  * Returns the views in each slot of the layout. The first slot is the main one. With `canStack`, a phone
@@ -150,7 +154,7 @@ export function usePanelSlots(layout: ScreenLayout, canStack: boolean): readonly
     beside.every((panel) => panel === 'logs' || (isPage && panel !== 'picture'));
   if (isStacked) return getStackedSlots(beside, tabs, activeTab);
   if (layout === 'phone' || layout === 'sideways') return [[main, ...(isPage ? offered : beside)]];
-  return getSideBySideSlots(layout, main, beside);
+  return getSideBySideSlots(main, beside);
 }
 
 /** Puts the table below the cluster. Tabs appear once another panel is open, which then takes the space of both. */
@@ -160,11 +164,11 @@ function getStackedSlots(open: readonly PanelId[], tabs: readonly View[], active
   return [hasTabs ? tabs : ['cluster'], ...(hasTable ? [['logs'] as const] : [])];
 }
 
-function getSideBySideSlots(layout: ScreenLayout, main: View, beside: readonly PanelId[]): (readonly View[])[] {
+function getSideBySideSlots(main: View, beside: readonly PanelId[]): (readonly View[])[] {
   // The rules summary needs the full height, so it shares one tabbed slot with the other panel instead of being
   // stacked.
   if (beside.length === 2 && beside.includes('rules')) return [[main], beside];
-  const tabGroups = (beside.length > 2 ? TAB_GROUPS[layout] : undefined) ?? beside.map((panel) => [panel]);
+  const tabGroups = beside.length > 2 ? TAB_GROUPS : beside.map((panel) => [panel]);
   const slots = tabGroups.map((panels) => panels.filter((panel) => beside.includes(panel)));
   return [[main], ...slots.filter((panels) => panels.length > 0)];
 }
@@ -224,7 +228,8 @@ export function PanelSlot({ views, isMain = false }: SlotProps) {
   const isReady = useDeferredValue(true, appStore.getState().playing || !isRunLong());
   const active = useActiveView(views);
   const title = useTitles()[active];
-  const box = useEnterAnimation<HTMLElement>(isMain ? null : 'opened', slideInFromRight);
+  const isInWorkbench = useIsWorkbenchOpen();
+  const box = useEnterAnimation<HTMLElement>(isMain || isInWorkbench ? null : 'opened', slideInFromRight);
   const Content = VIEWS[active];
   return (
     <section ref={box} className={`region region-${active.toLowerCase()}`} aria-label={title}>
@@ -236,51 +241,45 @@ export function PanelSlot({ views, isMain = false }: SlotProps) {
   );
 }
 
-/**
- * Tabs of a slot, with arrow-key navigation. A click does not focus the tab, so the arrow keys keep stepping the run.
- */
 export function ViewTabs({ views, isMain = false }: SlotProps) {
-  const active = useActiveView(views);
   const titles = useTitles(isMain);
-  const onKeyDown = (event: KeyboardEvent): void => {
-    const direction = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-    if (direction === 0 || event.shiftKey) return;
-    event.preventDefault();
-    const next = (views.indexOf(active) + direction + views.length) % views.length;
-    bringPanelToFront(views[next] ?? active);
-    event.currentTarget.querySelectorAll('button')[next]?.focus();
-  };
   return (
-    <div className="tab-list" role="tablist" aria-label={useText().shell.views} onKeyDown={onKeyDown}>
-      {views.map((view) => (
-        <Button
-          key={view}
-          role="tab"
-          aria-selected={view === active}
-          aria-controls={`view-${views[0]}`}
-          tabIndex={view === active ? 0 : -1}
-          onMouseDown={(event) => event.preventDefault()}
-          onClick={() => bringPanelToFront(view)}
-        >
-          {titles[view]}
-        </Button>
-      ))}
-    </div>
+    <TabList
+      label={useText().shell.views}
+      tabs={views.map((id) => ({ id, title: titles[id] }))}
+      active={useActiveView(views)}
+      controls={`view-${views[0]}`}
+      onSelect={bringPanelToFront}
+    />
   );
 }
 
-/** Toggles all debugger panels. Its arrow opens a popover with a toggle for each panel. */
+/** Fills the areas of the workbench. A scene's own diagram and the rules summary are tabs while they are open. */
+export function WorkbenchPanels({ asks }: { readonly asks: ReactNode }) {
+  const open = useOpenPanels();
+  const panes = {
+    cluster: <PanelSlot views={['cluster']} />,
+    servers: <PanelSlot views={open.includes('picture') ? ['picture', 'logs'] : ['logs']} />,
+    time: <PanelSlot views={open.includes('rules') ? ['spaceTime', 'rules'] : ['spaceTime']} />,
+    event: <PanelSlot views={['details']} />,
+    lists: <ListsPane />,
+  };
+  return <Workbench panes={panes} asks={asks} />;
+}
+
+/** Toggles the workbench. Its arrow offers the panels that can also stand beside the cluster on their own. */
 export function DebuggerButton() {
   const { shell, actionBar } = useText();
   const popover = useId();
   const titles = { ...useTitles(), picture: useTitles(true).picture };
   const open = useOpenPanels();
   const offered = useAppStateShallow(offeredPanels);
-  const areAllOpen = DEBUGGER_PANELS.every((panel) => open.includes(panel));
+  const isOpen = useIsWorkbenchOpen();
+  const single = offered.filter((panel) => (isOpen ? panel === 'rules' || panel === 'picture' : panel !== 'events'));
   return (
     <div className="action-group">
       <Button
-        aria-pressed={areAllOpen}
+        aria-pressed={isOpen}
         aria-keyshortcuts="P"
         onMouseDown={(event) => event.preventDefault()}
         onClick={() => togglePanels(DEBUGGER_PANELS)}
@@ -295,7 +294,7 @@ export function DebuggerButton() {
       </Button>
       <fieldset id={popover} popover="auto" className="panel-row" aria-label={shell.panels}>
         <span aria-hidden="true">{shell.panels}</span>
-        {offered.map((panel) => (
+        {single.map((panel) => (
           <Button key={panel} aria-pressed={open.includes(panel)} onClick={() => togglePanels([panel])}>
             {titles[panel]}
           </Button>

@@ -1,5 +1,7 @@
 import './spacetime.css';
 import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
@@ -9,6 +11,7 @@ import {
   drawSpaceTimeDiagram,
   type SpaceTimeDrawing,
 } from '../../picture/figure/diagram.ts';
+import { withoutIdleMessages } from '../../picture/figure/idle-messages.ts';
 import { listLaneAddresses } from '../../picture/figure/subject.ts';
 import { distance, type Point, type Size } from '../../picture/layout/point.ts';
 import {
@@ -41,6 +44,7 @@ import { useClaims } from '../state/debug-queries.ts';
 import { setTimestampMode, useTimestampMode } from '../state/diagram-options.ts';
 import { useAppState } from '../state/hooks.ts';
 import { openMenu } from '../state/open-menu.ts';
+import { useIsWorkbenchOpen } from '../state/panels.ts';
 import { isAwaitingAnswer } from '../state/quiz.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -50,6 +54,8 @@ import { CausalConeArea, CausalOrderVerdict, ClaimRows, DiagramHighlights, TimeC
 /** A click within this many px of a message or event hits it. */
 const HIT_RADIUS = 9;
 const ZOOM_STEP = 1.6;
+/** Whether the workbench shows the heartbeats and retries that change nothing. Elsewhere they are always shown. */
+const idleMessagesStore = createStore<boolean>()(() => false);
 const MemoizedMarks = memo(SvgMarks);
 
 /** The space-time diagram of the run's messages. It shares the cursor with all other views. */
@@ -86,11 +92,19 @@ function useDiagram(size: Size) {
     () => ({ ...createSpaceTimeFrame(size, lanes.split(',').map(Number), window, claims, 12), left, right }),
     [size, lanes, window, claims, left, right],
   );
+  const isInWorkbench = useIsWorkbenchOpen();
+  const hidesIdle = !useStore(idleMessagesStore) && isInWorkbench;
+  // Paused only: during playback, a drawing that depended on the cursor would be redone at every step.
+  const keptStep = useAppState((state) => (hidesIdle && !state.playing ? step : -1));
   const drawn = useMemo(() => {
     const range = getVisibleStepRange(timeline, shown.lastStep, frame);
     const run = { timeline, step: shown.lastStep, atUs: shown.atUs, name, stamps, text };
-    return { stretch: range, picture: drawSpaceTimeDiagram(run, frame, range) };
-  }, [timeline, shown.lastStep, shown.atUs, name, stamps, text, frame]);
+    const passages =
+      hidesIdle && range.passages !== null
+        ? withoutIdleMessages(range.passages, timeline.index, keptStep)
+        : range.passages;
+    return { stretch: range, picture: drawSpaceTimeDiagram(run, frame, { ...range, passages }, isInWorkbench) };
+  }, [timeline, shown.lastStep, shown.atUs, name, stamps, text, frame, hidesIdle, keptStep, isInWorkbench]);
   const showAll = (): void => show({ fromUs: -atUs * 0.02, spanUs: Math.max(1000, atUs * 1.06) });
   return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, showAll } };
 }
@@ -180,8 +194,18 @@ function Toolbar({
     store.pause();
     store.select(event && { kind: 'event', step: event.step, i: event.i });
   };
+  const { workbench } = useText();
+  const showsIdle = useStore(idleMessagesStore);
+  const isInWorkbench = useIsWorkbenchOpen();
+  const isRaft = useAppState((state) => state.scenario.lesson === undefined);
   return (
     <div className="st-tools">
+      {isInWorkbench && isRaft && (
+        <label>
+          <input type="checkbox" checked={showsIdle} onChange={() => idleMessagesStore.setState(!showsIdle, true)} />
+          {workbench.idle}
+        </label>
+      )}
       <Button aria-pressed={showsCones} onClick={toggleCones}>
         {text.causes}
       </Button>

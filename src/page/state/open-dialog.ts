@@ -14,9 +14,6 @@ export interface DialogParams {
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };
   branches: object;
-  breakpoints: object;
-  watches: object;
-  properties: object;
   help: object;
   palette: object;
 }

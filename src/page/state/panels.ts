@@ -1,5 +1,8 @@
+import { useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { RuleName } from '../../raft/rules/catalog.ts';
+import { openDialog } from './open-dialog.ts';
 import { persistedValue } from './persisted.ts';
 import { appStore, isEmbedded, isPresentationMode } from './store.ts';
 import type { AppState } from './types.ts';
@@ -80,10 +83,22 @@ export function isWorkbenchOpen(state: AppState): boolean {
   return panelOverridesStore.getState().chosen.events ?? isPersisted;
 }
 
-/** Opens the workbench at one of the tabs beside the event list. */
+export function useIsWorkbenchOpen(): boolean {
+  useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
+  useStore(panelOverridesStore);
+  return useStore(appStore, (state) => isWorkbenchOpen(state));
+}
+
+/** Opens the workbench at one of the tabs beside the event list. The workbench has no presentation mode. */
 export function openListPane(pane: ListPaneId): void {
   openPanel('events');
   bringPanelToFront(`list-${pane}`);
+}
+
+/** Presentation mode has no workbench, so it shows the what-ifs in a dialog. */
+export function openWhatIfs(): void {
+  if (isPresentationMode(appStore.getState())) openDialog({ kind: 'branches' });
+  else openListPane('whatIfs');
 }
 
 /** What the workbench shows, as JSON. Sizes are left out, because they suit only the user's own screen. */
@@ -126,6 +141,17 @@ export const searchFocusRequestStore = createStore<boolean>()(() => false);
 export function openEventSearch(): void {
   openListPane('events');
   searchFocusRequestStore.setState(true, true);
+}
+
+export type QueryKind = 'breakpoints' | 'watches' | 'properties';
+
+/** The list of queries that the user has asked for, until its input field has taken the focus. */
+export const queryFocusRequestStore = createStore<QueryKind | null>()(() => null);
+
+/** Opens a list of queries and focuses its input field. */
+export function openQueryList(kind: QueryKind): void {
+  openListPane(kind === 'properties' ? 'watches' : kind);
+  queryFocusRequestStore.setState(kind, true);
 }
 
 /** Folds or unfolds the server table for the current scene, without ending the first visit. */

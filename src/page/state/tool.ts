@@ -8,7 +8,9 @@ import type { SearchGoal } from '../../run/query/goal.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import type { Playlist } from '../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { Language } from '../../texts/index.ts';
 import type { CommandContext, MenuCommand } from './command.ts';
 import type { DialogParams, DialogRequest } from './open-dialog.ts';
 import type { MenuTarget } from './open-menu.ts';
@@ -23,6 +25,12 @@ export interface ToolPlugin {
   readonly windows?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
   /** The components that the tool renders in the page's slots. */
   readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
+  /** Tabs beside the workbench's event list. `openListPane('tool-<id>')` brings one to the front. */
+  readonly panes?: readonly {
+    readonly id: string;
+    readonly title: (language: Language) => string;
+    readonly Content: ComponentType;
+  }[];
   /** Returns the tool's commands for the context menu of a target. */
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly MenuCommand[];
   /** Returns additional commands that appear only in the command palette. */
@@ -69,6 +77,8 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   event: { readonly timeline: Timeline; readonly step: number };
   sentence: { readonly timeline: Timeline; readonly step: number };
   violation: { readonly timeline: Timeline; readonly step: number; readonly rule: InvariantName };
+  /** Beside each check in the event pane. */
+  decision: { readonly timeline: Timeline; readonly step: number; readonly decision: StepDecision };
   /** Behind the timeline's marks. `width` and `base` are in pixels, and `span` is its duration in microseconds. */
   timeline: { readonly timeline: Timeline; readonly span: number; readonly width: number; readonly base: number };
   /**

@@ -7,7 +7,7 @@ import { Button } from '../shared/button.tsx';
 import { useLapsedActions } from '../shared/use-lapsed-actions.ts';
 import { isEditable } from '../state/action-edit.ts';
 import { useAppState } from '../state/hooks.ts';
-import { openDialog } from '../state/open-dialog.ts';
+import { openWhatIfs } from '../state/panels.ts';
 import { currentBranch } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Pin } from './pin-list.ts';
@@ -100,7 +100,7 @@ export function Pins({ pins, span, width }: Props) {
         aria-expanded={isFanned}
         onFocus={() => setFocusedId(null)}
         onClick={() => {
-          if (members.length > MAX_FANNED_PINS) openDialog({ kind: 'branches' });
+          if (members.length > MAX_FANNED_PINS) openWhatIfs();
           else setFannedId(isFanned ? null : first.id);
         }}
       >

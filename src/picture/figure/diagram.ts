@@ -1,6 +1,7 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { formatMs } from '../../base/time.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import type { WireMessage } from '../../engine/cluster/types.ts';
 import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
 import { listMessageTransits, type MessageTransit } from '../../run/timeline/message-transits.ts';
 import { type Box, boxAround, boxesOverlap, interpolatePoint, ORIGIN } from '../layout/point.ts';
@@ -21,7 +22,7 @@ import {
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { drawLanes } from './lanes.ts';
 import { type Figure, type FigureMark, groupAt, roundToTenth, type ShapeStyle } from './mark.ts';
-import { getMessageAppearance } from './message-appearance.ts';
+import { getMessageAppearance, getMessageName, getPayloadAppearance } from './message-appearance.ts';
 import { type DiagramEventDot, layOutEventDots } from './stamps.ts';
 import { captionAt, type FigureInput, listLaneAddresses, verticalLine } from './subject.ts';
 
@@ -49,6 +50,7 @@ export function drawSpaceTimeDiagram(
   source: DiagramSource,
   frame: SpaceTimeFrame,
   stretch: VisibleStepRange,
+  labelsRequests = false,
 ): SpaceTimeDrawing {
   const { timeline, step, atUs, name, stamps, text } = source;
   const until = Math.min(frame.right, timeToX(frame, atUs));
@@ -67,7 +69,11 @@ export function drawSpaceTimeDiagram(
     layer('st-slants', stretch.passages === null ? drawDensityBars(frame, source) : drawMessageLines(slants)),
     layer('st-commits', commitMarks(frame, stretch, source)),
   ];
-  const texts = [...signs, ...commandMarks(frame, slants), ...drawLessonMessageLabels(frame, slants, stations)];
+  const texts = [
+    ...signs,
+    ...commandMarks(frame, slants),
+    ...drawMessageLabels(frame, slants, stations, (message) => getLineLabel(message, text, labelsRequests)),
+  ];
   const labels = [layer('st-words', texts), layer('st-stamps', stations.map(drawEventDot))];
   return { marks, labels, slants, stations };
 }
@@ -241,23 +247,37 @@ function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): Fi
 }
 
 /** Candidate positions of a message's label as fractions of its line, best first. */
-const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78];
+const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78, 0.125, 0.875];
 
-/** Labels the messages of a lesson protocol without overlapping other labels. A broadcast is labelled only once. */
-function drawLessonMessageLabels(
+/** Names a lesson's message and, if asked, a request between servers. Entries are named by what they carry. */
+function getLineLabel(message: WireMessage, text: DiagramSource['text'], labelsRequests: boolean): string | null {
+  if (message.type === 'Telling') return message.isQuiet ? null : message.name;
+  const { kind, reply, label } = getPayloadAppearance(message, text);
+  if (!labelsRequests || reply || kind === 'client' || kind === 'heartbeat') return null;
+  return label === '' ? getMessageName(message, text) : label;
+}
+
+/** Labels messages without overlapping other labels. A broadcast is labelled only once. */
+function drawMessageLabels(
   frame: SpaceTimeFrame,
   slants: readonly MessageLine[],
   stations: readonly DiagramEventDot[],
+  getLabel: (message: WireMessage) => string | null,
 ): FigureMark[] {
-  const taken = stations.map(getLabelBox);
+  // Raft's lanes carry terms and roles, which a label must not cover.
+  const lanes = frame.addresses.map((address) =>
+    boxAround({ x: 0, y: getLaneY(frame, address) }, { width: frame.right, height: 2 }),
+  );
+  const taken = stations.length > 0 ? stations.map(getLabelBox) : lanes;
   const labelled = new Set<string>();
   return slants.flatMap(({ passage, start, end }): FigureMark[] => {
     const { message, from, sentAtUs } = passage.envelope;
-    if (message.type !== 'Telling' || message.isQuiet) return [];
-    const broadcastKey = `${from} ${sentAtUs} ${message.name}`;
-    if (labelled.has(broadcastKey) || Math.abs(end.y - start.y) < 24) return [];
+    const label = getLabel(message);
+    if (label === null) return [];
+    const broadcastKey = `${from} ${sentAtUs} ${label}`;
+    if (labelled.has(broadcastKey) || Math.abs(end.y - start.y) < 20) return [];
     // Half the label's size. The factor is above 0.5 because message names are in wide upper-case letters.
-    const half = { width: estimateMaxTextWidth(message.name, 12) * 0.7, height: 8 };
+    const half = { width: estimateMaxTextWidth(label, 12) * 0.7, height: 8 };
     const position = LABEL_FRACTIONS.map((fraction) => interpolatePoint(start, end, fraction)).find(({ x, y }) => {
       const isInside = x - half.width > frame.left && x + half.width < frame.right;
       return isInside && !taken.some((other) => boxesOverlap(boxAround({ x, y }, half), other));
@@ -266,7 +286,7 @@ function drawLessonMessageLabels(
     taken.push(boxAround(position, half));
     labelled.add(broadcastKey);
     const y = position.y + 4;
-    return [{ kind: 'text', x: position.x, y, text: message.name, size: 12, anchor: 'middle', hasHalo: true }];
+    return [{ kind: 'text', x: position.x, y, text: label, size: 12, anchor: 'middle', hasHalo: true }];
   });
 }
 

@@ -258,6 +258,42 @@ export function getPrimaryRuleSource(rule: RuleName): string {
   return getRuleSources(rule).replace(/[,;].*/, '');
 }
 
+/** Where the Raft paper (extended version) states a rule. Most readers know it better than the dissertation. */
+const PAPER_SECTIONS: { readonly [R in RuleName]?: string } = {
+  newerTermRule: '§5.1',
+  staleRequestRule: '§5.1',
+  leaderOnlyRule: '§5.1',
+  initialState: '§5.2',
+  electionTimeoutRule: '§5.2',
+  startElection: '§5.2',
+  randomTimeouts: '§5.2',
+  voteRule: '§5.2, §5.4.1',
+  electionRule: '§5.2',
+  currentLeaderRule: '§5.2',
+  newCommand: '§5.3',
+  logMatchingCheck: '§5.3',
+  conflictRule: '§5.3',
+  followerCommitRule: '§5.3',
+  matchIndexRule: '§5.3',
+  rejectionRule: '§5.3',
+  applyInOrder: '§5.3',
+  commitRule: '§5.3, §5.4.2',
+  olderTermEntries: '§5.4.2',
+  crashAndRestart: '§5.5',
+  latestConfiguration: '§6',
+  removedLeaderRule: '§6',
+  stickinessRule: '§6',
+  snapshotNeededRule: '§7',
+  installSnapshot: '§7',
+  retainedEntriesRule: '§7',
+  clientRetry: '§8',
+};
+
+/** Returns the sections of the Raft paper that state a rule, or null if the paper has nothing on it. */
+export function getPaperSection(rule: RuleName): string | null {
+  return PAPER_SECTIONS[rule] ?? null;
+}
+
 /** Returns the rule with this name or code, or null if there is none. */
 export function findRuleByNameOrCode(word: string): RuleName | null {
   return RULE_NAMES.find((rule) => rule === word || getRuleCode(rule) === word) ?? null;

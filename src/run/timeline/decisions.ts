@@ -8,7 +8,8 @@ import {
   type RuleInputs,
 } from '../../engine/custom-rules/definitions.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import type { Decision } from '../../raft/rules.ts';
+import { type Decision, evaluate } from '../../raft/rules.ts';
+import type { Server } from '../../raft/server.ts';
 import { type EditedRun, insertActionBeforeStep } from './edit.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -16,6 +17,8 @@ import type { Timeline } from './timeline.ts';
 export interface StepDecision {
   readonly server: ServerId;
   readonly decision: Decision;
+  /** The server at the moment of the decision, with the changes that the step has made so far. */
+  readonly state: Server;
   /** The custom rule that can replace this one, and the values as that rule sees them. Null if there is none. */
   readonly custom: { readonly name: CustomRuleName; readonly inputs: RuleInputs } | null;
   readonly canBeFlipped: boolean;
@@ -30,13 +33,18 @@ export function listDecisionsAt(timeline: Timeline, step: number): StepDecision[
     const name = CUSTOM_RULE_NAMES.find((one) => CUSTOM_RULES[one].decides === decision.rule);
     const inputs = name && CUSTOM_RULES[name].read(decision.values as never, turn, index);
     const custom = name === undefined || inputs === undefined ? null : { name, inputs };
-    found.push({ server: turn.server.id, decision, custom, canBeFlipped: canBeFlipped(decision) });
+    found.push({ server: turn.server.id, decision, state: turn.server, custom, canBeFlipped: canBeFlipped(decision) });
   };
   const run = createEngine({ ...spec, onDecision }, plan).open(world, false);
   // Explanations would ask further rules, which decide nothing.
   run.explaining = false;
   run.advance();
   return found;
+}
+
+/** Returns whether Raft's own rule gives the opposite outcome for the same values. */
+export function isAgainstRaft({ rule, values, outcome }: Decision): boolean {
+  return evaluate(rule, values) !== outcome;
 }
 
 /** Returns the run in which one decision of a step has the opposite outcome. It is then made at the step after `step`. */

@@ -19,3 +19,4 @@ export * from './scenes.ts';
 export * from './server-table.ts';
 export * from './summary.ts';
 export * from './words.ts';
+export * from './workbench.ts';

@@ -32,7 +32,7 @@ it('lists the possible steps by server with their effects, and runs the chosen o
   expect(first).toHaveTextContent(/Election timer \d+\.\d{3} ms S1 starts an election1$/);
   await userEvent.click(first);
   expect(appliedActions()).toEqual([{ do: 'takeTimer', server: 1, timer: 0 }]);
-  expect(within(region).getByRole('region', { name: 'S2' })).toHaveTextContent(/S1’s RequestVote .*S2 votes for S1/);
+  expect(within(region).getByRole('region', { name: 'S2' })).toHaveTextContent(/RequestVote from S1 .*S2 votes for S1/);
 });
 
 it('works by keyboard: a number chooses, Backspace undoes, and focus is never lost', async () => {
@@ -57,7 +57,9 @@ it('highlights the row of what is selected elsewhere', async () => {
   const [message] = listStepChoices(timeline().worldAt(1)).filter((choice) => choice.do === 'takeMessage');
   if (message?.do !== 'takeMessage') throw new Error('a candidate asks for votes');
   select({ kind: 'message', ref: message.message });
-  expect(within(region).getByRole('button', { name: /S1’s RequestVote .*S2 votes for S1/ })).toHaveClass('choice-lit');
+  expect(within(region).getByRole('button', { name: /RequestVote from S1 .*S2 votes for S1/ })).toHaveClass(
+    'choice-lit',
+  );
 });
 
 it('offers a client command even when all timers are frozen', async () => {

@@ -16,9 +16,9 @@ const value = (region: HTMLElement, name: string): string => {
 it('explains the current event: why, what was compared, what changed, what led to it', () => {
   render(<Inspector />);
   seekToFirstEvent('VoteDecided');
-  expect(screen.getByRole('heading', { name: /^S\d votes for S1$/ })).toBeInTheDocument();
+  expect(screen.getByText(/^S\d receives “RequestVote” from S1$/)).toBeInTheDocument();
   expect(screen.getByText(/^S\d’s log is empty, so S1 lacks nothing/)).toBeInTheDocument();
-  expect(screen.getByText('Vote rule, §3.6.1')).toBeInTheDocument();
+  expect(screen.getByText('Vote rule, §5.2, §5.4.1')).toBeInTheDocument();
   const decides = screen.getByRole('row', { name: /log is not shorter 0 0 yes$/ });
   expect(decides).toHaveClass('decides');
   const changed = screen.getByRole('region', { name: /^Changed on S\d$/ });
@@ -35,7 +35,7 @@ it('jumps to a cause and highlights it', async () => {
   const { cursor, selection } = app();
   expect(cursor.step).toBeLessThan(before);
   expect(selection).toMatchObject({ kind: 'event', step: cursor.step });
-  expect(screen.getByRole('heading', { name: 'S1 starts an election' })).toBeInTheDocument();
+  expect(screen.getByText('S1 starts an election', { selector: '.insp-head *' })).toBeInTheDocument();
 });
 
 it('shows a server’s persistent and volatile state separately, and a leader’s view of its followers', () => {

@@ -16,6 +16,7 @@ beforeEach(() => {
 });
 
 function show(step: number): void {
+  seekStep(step);
   select({ kind: 'event', step, i: 0 });
 }
 

@@ -27,8 +27,8 @@ it('filters by kind of event', async () => {
   await userEvent.selectOptions(screen.getByRole('combobox', { name: en.events.kind }), 'role changes');
   const rows = screen.getAllByRole('listitem').map((row) => row.textContent);
   expect(rows).toHaveLength(2);
-  expect(rows[0]).toMatch(/S1 has not heard from a leader in time, so it starts an election for term 1\./);
-  expect(rows[1]).toMatch(/S1 has the votes of a majority and leads term 1\./);
+  expect(rows[0]).toMatch(/S1 starts an election/);
+  expect(rows[1]).toMatch(/S1 leads term 1/);
 });
 
 it('shows consecutive heartbeats as one row that can be expanded and collapsed', async () => {

@@ -1,4 +1,4 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
@@ -8,6 +8,7 @@ import { en } from '../../../src/texts/en/index.ts';
 import { openDefaultRun, openSceneAt } from '../page.tsx';
 
 const { cluster, logs, spaceTime, events, details } = en.shell;
+const WORKBENCH = [cluster, logs, spaceTime, details, events];
 const all = en.actionBar.debugger;
 
 const shown = () => [...document.querySelectorAll('.region')].map((region) => region.getAttribute('aria-label'));
@@ -45,7 +46,7 @@ it('opens four panels with one press, keeps them for the next scene, and hides t
   act(() => appStore.setState({ view: { mode: 'stage' } }));
   expect(shown()).toEqual([cluster, logs]);
   act(() => appStore.setState({ view: {} }));
-  expect(shown()).toEqual([cluster, logs, details, spaceTime, events]);
+  await waitFor(() => expect(shown()).toEqual(WORKBENCH));
   await press(all);
   expect(shown()).toEqual([cluster, logs]);
 });
@@ -53,10 +54,18 @@ it('opens four panels with one press, keeps them for the next scene, and hides t
 it('brings a panel to the front of the slot that it shares with another', async () => {
   openDefaultRun();
   render(<LivePicture layout="laptop" />);
-  await press(all);
-  expect(shown()).toEqual([cluster, logs, details, spaceTime]);
-  act(() => openPanel('events'));
-  expect(shown()).toEqual([cluster, logs, details, events]);
+  act(() => openPanel('details'));
+  act(() => openPanel('spaceTime'));
+  expect(shown()).toEqual([cluster, spaceTime, details]);
+  act(() => openPanel('logs'));
+  expect(shown()).toEqual([cluster, logs, details]);
+});
+
+it.each([{ open: ['events'] }, { closed: ['logs'] }])('opens the workbench for the stored choice %j', async (kept) => {
+  localStorage.setItem('raftlight.panels', JSON.stringify(kept));
+  openDefaultRun();
+  render(<LivePicture layout="laptop" />);
+  await waitFor(() => expect(shown()).toEqual(WORKBENCH));
 });
 
 it.each([

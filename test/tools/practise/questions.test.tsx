@@ -1,8 +1,8 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import BreakpointsDialog from '../../../src/page/dialogs/breakpoints-dialog.tsx';
-import { RunPropertiesDialog } from '../../../src/page/dialogs/query-dialogs.tsx';
+import BreakpointsPane from '../../../src/page/debugger/breakpoints-pane.tsx';
+import WatchesPane from '../../../src/page/debugger/watches-pane.tsx';
 import { setClaims } from '../../../src/page/state/debug-queries.ts';
 import { app, factTypesAt, openDefaultRun, replaceFieldText, seekStep, timeline } from '../../page/page.tsx';
 
@@ -16,11 +16,11 @@ beforeEach(() => {
 async function add(label: string, source: string): Promise<void> {
   await userEvent.click(screen.getByLabelText(label));
   await userEvent.paste(source);
-  await userEvent.click(screen.getByRole('button', { name: 'Add' }));
+  await userEvent.keyboard('{Enter}');
 }
 
 it('a breakpoint shows its hit count, lists every hit, and stops from the requested hit on', async () => {
-  render(<BreakpointsDialog />);
+  render(<BreakpointsPane />);
   await add('Stop when', 'event.type == "VoteDecided"');
   const votes = Array.from({ length: 121 }, (_, step) => step).filter((step) =>
     factTypesAt(step).includes('VoteDecided'),
@@ -40,7 +40,7 @@ it('a breakpoint shows its hit count, lists every hit, and stops from the reques
 });
 
 it('an invalid word is marked in place, and nothing is added', async () => {
-  render(<BreakpointsDialog />);
+  render(<BreakpointsPane />);
   await userEvent.click(screen.getByLabelText('Stop when'));
   await userEvent.paste('event.type == "VoteDecied"');
   expect(screen.getByText('"VoteDecied"', { selector: 'mark' })).toBeInTheDocument();
@@ -48,7 +48,7 @@ it('an invalid word is marked in place, and nothing is added', async () => {
 });
 
 it('a property has a textual verdict that links to its event, and a strip', async () => {
-  render(<RunPropertiesDialog />);
+  render(<WatchesPane />);
   await add('Claim', 'sometimes any(role == "leader")');
   const first = Array.from({ length: 121 }, (_, step) => step).find((step) =>
     timeline()

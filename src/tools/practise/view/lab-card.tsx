@@ -5,9 +5,9 @@ import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import { SelectField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
-import { togglePanels, useIsDebuggerOpen } from '../../../page/shell/panels.tsx';
+import { togglePanels } from '../../../page/shell/panels.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
-import { DEBUGGER_PANELS, showRuleInSummary } from '../../../page/state/panels.ts';
+import { DEBUGGER_PANELS, showRuleInSummary, useIsWorkbenchOpen } from '../../../page/state/panels.ts';
 import { persistedValue } from '../../../page/state/persisted.ts';
 import { restoreSession, serializeSession } from '../../../page/state/session.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
@@ -56,7 +56,7 @@ function GuessForm() {
   const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? findLabBrokenRule(scenario) : undefined));
   const [wrong, setWrong] = useState<BrokenRuleName | null>(null);
   const isBroken = useAppState(hasViolation);
-  const isDebuggerOpen = useIsDebuggerOpen();
+  const isDebuggerOpen = useIsWorkbenchOpen();
   const commit = (): void => {
     if (isBrokenRuleGuessCorrect(appStore.getState().scenario, guess)) revealBrokenRule(isBroken ? 'found' : 'guessed');
     else setWrong(guess);

@@ -6,7 +6,7 @@ import { SelectField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useAppState } from '../../../page/state/hooks.ts';
-import { openDialog } from '../../../page/state/open-dialog.ts';
+import { openQueryList } from '../../../page/state/panels.ts';
 import { closeRoute } from '../../../page/state/route.ts';
 import { appStore, currentTimeline } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
@@ -99,7 +99,14 @@ function ObjectiveList() {
           </li>
         ))}
         <li>
-          <Button onClick={() => openDialog({ kind: 'properties' })}>{messages.aims.own}</Button>
+          <Button
+            onClick={() => {
+              closeRoute();
+              openQueryList('properties');
+            }}
+          >
+            {messages.aims.own}
+          </Button>
         </li>
       </ul>
       <SelectField label={messages.breakRule} value={request?.breaking ?? ''} options={rules} onChange={breakRule} />

@@ -1,19 +1,15 @@
-import { type ComponentProps, type ReactNode, type SubmitEvent, useId, useRef, useState } from 'react';
-import { parseClaim, parseQuery, type Query } from '../../run/query/compile.ts';
+import { type ComponentProps, type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { Icon } from '../../picture/marks/icons.tsx';
+import type { parseQuery, Query } from '../../run/query/compile.ts';
 import { getQueryCompletions } from '../../run/query/complete.ts';
-import { claimToSearchGoal } from '../../run/query/goal.ts';
 import { Button } from '../shared/button.tsx';
-import { ClaimStatus } from '../shared/claim-state.tsx';
-import { ToolSlot } from '../shared/tool-slot.tsx';
-import { setClaims, setWatches, useClaims, useWatches } from '../state/debug-queries.ts';
 import { useCurrentTimeline } from '../state/hooks.ts';
-import { closeDialog } from '../state/open-dialog.ts';
-import { openPanel } from '../state/panels.ts';
+import { type QueryKind, queryFocusRequestStore } from '../state/panels.ts';
 import { useHostNamer, useText } from '../state/text.ts';
-import { ModalDialog } from './modal-dialog.tsx';
 
-interface Props extends Pick<ComponentProps<typeof QueryField>, 'parse' | 'claims' | 'refuse'> {
-  readonly labels: Record<'title' | 'about' | 'condition' | 'example', string>;
+interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
+  readonly labels: Record<'about' | 'condition' | 'example', string>;
   readonly queries: readonly Query[];
   readonly onChange: (queries: readonly Query[]) => void;
   /** Render extra content before a query and below it. */
@@ -22,13 +18,12 @@ interface Props extends Pick<ComponentProps<typeof QueryField>, 'parse' | 'claim
   readonly children?: ReactNode;
 }
 
-/** Dialog for managing a list of queries about the run, with an input field for adding one. */
-export function QueryListDialog({ labels, queries, onChange, renderPrefix, renderDetails, children, ...field }: Props) {
+/** A list of queries about the run, with an input field for adding one. */
+export function QueryList({ labels, queries, onChange, renderPrefix, renderDetails, children, ...field }: Props) {
   const { remove, removeThis } = useText().dialogs.breakpoints;
   const { servers } = useCurrentTimeline().spec;
   return (
-    <ModalDialog title={labels.title} wide>
-      <p className="window-note">{labels.about}</p>
+    <>
       <QueryField
         {...field}
         label={labels.condition}
@@ -36,18 +31,20 @@ export function QueryListDialog({ labels, queries, onChange, renderPrefix, rende
         servers={servers}
         onAdd={(query) => onChange([...queries, query])}
       />
-      <ul className="window-list">
+      {queries.length === 0 && <p className="window-note">{labels.about}</p>}
+      <ul>
         {queries.map((query, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two queries can have the same text; only the index differs.
           <li key={index} className="query">
             {renderPrefix?.(query, index)}
             <code>{query.source}</code>
             <Button
-              className="button"
+              className="query-remove"
+              title={remove}
               aria-label={removeThis(query.source)}
               onClick={() => onChange(queries.toSpliced(index, 1))}
             >
-              {remove}
+              <Icon name="close" size={14} />
             </Button>
             {renderDetails !== undefined && (
               <div className="query-beneath text-buttons">{renderDetails(query, index)}</div>
@@ -56,7 +53,7 @@ export function QueryListDialog({ labels, queries, onChange, renderPrefix, rende
         ))}
       </ul>
       {children}
-    </ModalDialog>
+    </>
   );
 }
 
@@ -67,21 +64,26 @@ interface QueryFieldProps {
   readonly example: string;
   readonly servers: number;
   readonly parse: typeof parseQuery;
-  /** Whether the query starts with a temporal operator such as `always`. */
-  readonly claims?: boolean;
+  readonly kind: QueryKind;
   /** Returns why a syntactically valid query is not allowed here, or null if it is. */
   readonly refuse?: (query: Query) => string | null;
   readonly onAdd: (query: Query) => void;
 }
 
 /** Input field for a query, with completions and an error message that highlights the offending text. */
-function QueryField({ label, example, servers, parse, claims = false, refuse, onAdd }: QueryFieldProps) {
+function QueryField({ label, example, servers, parse, kind, refuse, onAdd }: QueryFieldProps) {
   const text = useText();
   const labels = text.dialogs.breakpoints;
   const [source, setSource] = useState('');
   const [caret, setCaret] = useState(0);
   const input = useRef<HTMLInputElement>(null);
   const id = useId();
+  const isRequested = useStore(queryFocusRequestStore) === kind;
+  useEffect(() => {
+    if (!isRequested) return;
+    input.current?.focus();
+    queryFocusRequestStore.setState(null, true);
+  }, [isRequested]);
   const { recorded } = useCurrentTimeline().spec;
   const name = useHostNamer();
   const renamed = Array.from({ length: servers }, (_, nth) => nth + 1).flatMap((one) =>
@@ -90,7 +92,7 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   const parsed = source === '' ? null : parse(source, servers);
   const problem = parsed !== null && 'problem' in parsed ? parsed.problem : null;
   const refusal = parsed !== null && 'query' in parsed ? (refuse?.(parsed.query) ?? null) : null;
-  const completion = getQueryCompletions(source, caret, servers, claims);
+  const completion = getQueryCompletions(source, caret, servers, kind === 'properties');
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
     if (parsed === null || 'problem' in parsed || refusal !== null) return;
@@ -108,12 +110,11 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
   };
   return (
     <form className="query-new" onSubmit={add}>
-      <label htmlFor={id}>{label}</label>
       {recorded && renamed.length > 0 && <p className="window-note">{labels.calledHere(renamed.join(', '))}</p>}
       <div className="field">
         <input
           ref={input}
-          id={id}
+          aria-label={label}
           className="long mono"
           value={source}
           placeholder={example}
@@ -124,6 +125,10 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
           onChange={(event) => {
             setSource(event.target.value);
             setCaret(event.target.selectionStart ?? event.target.value.length);
+          }}
+          onKeyDown={(event) => {
+            // Gives the keys back to the run.
+            if (event.key === 'Escape') event.currentTarget.blur();
           }}
           onSelect={(event) => setCaret(event.currentTarget.selectionStart ?? 0)}
         />
@@ -145,51 +150,12 @@ function QueryField({ label, example, servers, parse, claims = false, refuse, on
         {refusal}
       </p>
       <ul className="text-buttons" aria-label={labels.goesOn}>
-        {completion.words.slice(0, MAX_COMPLETIONS).map((word) => (
+        {(source === '' ? [] : completion.words).slice(0, MAX_COMPLETIONS).map((word) => (
           <li key={word}>
             <Button onClick={() => applyCompletion(word)}>{word}</Button>
           </li>
         ))}
       </ul>
     </form>
-  );
-}
-
-/** Dialog for editing the watch expressions that the Details panel shows at each step. */
-export function WatchExpressionsDialog() {
-  const labels = useText().watches;
-  return (
-    <QueryListDialog
-      labels={labels}
-      parse={parseQuery}
-      refuse={({ usesEvents }) => (usesEvents ? labels.noEvents : null)}
-      queries={useWatches()}
-      onChange={(queries) => {
-        setWatches(queries);
-        openPanel('details');
-      }}
-    />
-  );
-}
-
-/** Dialog for editing claims about the whole run, with their verdicts so far. */
-export function RunPropertiesDialog() {
-  return (
-    <QueryListDialog
-      labels={useText().claims}
-      parse={parseClaim}
-      claims
-      queries={useClaims()}
-      onChange={setClaims}
-      renderDetails={(claim) => {
-        const goal = claimToSearchGoal(claim);
-        return (
-          <>
-            <ClaimStatus claim={claim} onSeek={closeDialog} />
-            {goal !== null && <ToolSlot at="rule" goal={goal} what={claim.source} />}
-          </>
-        );
-      }}
-    />
   );
 }

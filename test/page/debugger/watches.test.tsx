@@ -1,8 +1,7 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import Inspector from '../../../src/page/details/inspector.tsx';
-import { WatchExpressionsDialog } from '../../../src/page/dialogs/query-dialogs.tsx';
+import WatchesPane from '../../../src/page/debugger/watches-pane.tsx';
 import { setWatches } from '../../../src/page/state/debug-queries.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep } from '../page.tsx';
@@ -11,20 +10,15 @@ beforeEach(() => {
   act(() => setWatches([]));
   openDefaultRun();
   seekStep(60);
-  render(
-    <>
-      <WatchExpressionsDialog />
-      <Inspector />
-    </>,
-  );
+  render(<WatchesPane />);
 });
 
 async function watch(source: string): Promise<void> {
   await userEvent.type(screen.getByLabelText(en.watches.condition), source);
-  await userEvent.click(screen.getByRole('button', { name: en.dialogs.breakpoints.add }));
+  await userEvent.click(within(region()).getByRole('button', { name: en.dialogs.breakpoints.add }));
 }
 
-const region = (): HTMLElement => screen.getByRole('region', { name: en.watches.title });
+const region = (): HTMLElement => document.querySelector('.watches') as HTMLElement;
 
 it('shows a value at every moment with its history, and jumps to its last change', async () => {
   await watch('max(currentTerm)');
@@ -41,11 +35,11 @@ it('shows a value at every moment with its history, and jumps to its last change
   await userEvent.click(within(region()).getByRole('button', { name: 'To the last change of max(currentTerm)' }));
   expect(app().cursor.step).toBe(since);
   await userEvent.click(screen.getByRole('button', { name: 'Remove max(currentTerm)' }));
-  expect(screen.queryByRole('region', { name: en.watches.title })).not.toBeInTheDocument();
+  expect(screen.queryByText('max(currentTerm)')).not.toBeInTheDocument();
 });
 
 it('rejects a query about events, with the reason', async () => {
   await userEvent.type(screen.getByLabelText(en.watches.condition), 'event.type == "Crashed"');
-  expect(screen.getByRole('button', { name: en.dialogs.breakpoints.add })).toBeDisabled();
+  expect(within(region()).getByRole('button', { name: en.dialogs.breakpoints.add })).toBeDisabled();
   expect(screen.getByText(en.watches.noEvents)).toBeInTheDocument();
 });

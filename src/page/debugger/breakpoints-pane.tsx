@@ -11,17 +11,16 @@ import { Button } from '../shared/button.tsx';
 import { ScanProgressBar, useScans } from '../shared/scan-progress.tsx';
 import { createBreakpoint } from '../state/breakpoints.ts';
 import { useAppState, useCurrentTimeline } from '../state/hooks.ts';
-import { closeDialog } from '../state/open-dialog.ts';
 import { runToBreakpointHit } from '../state/stepping.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Breakpoint } from '../state/types.ts';
-import { QueryListDialog } from './query-dialogs.tsx';
+import { QueryList } from './query-list.tsx';
 
 const MAX_HIT_COUNT = 999_999;
 
-/** Dialog for editing breakpoints, running to their next or previous hit, and listing all hits so far. */
-export default function BreakpointsDialog() {
+/** Edits breakpoints, runs to their next or previous hit, and lists all hits so far. */
+export default function BreakpointsPane() {
   const labels = useText().dialogs.breakpoints;
   const breakpoints = useAppState((state) => state.breakpoints);
   const currentStep = useAppState((state) => state.cursor.step);
@@ -29,12 +28,9 @@ export default function BreakpointsDialog() {
   const scans = breakpoints.map(({ query }) => getHitScan(timeline, query));
   const scanning = useScans(scans, timeline.steps);
   const { setBreakpoints } = appStore.getState();
-  const run = (direction: 1 | -1): void => {
-    closeDialog();
-    runToBreakpointHit(direction);
-  };
   return (
-    <QueryListDialog
+    <QueryList
+      kind="breakpoints"
       labels={labels}
       parse={parseCondition}
       queries={breakpoints.map(({ query }) => query)}
@@ -72,18 +68,14 @@ export default function BreakpointsDialog() {
       <ScanProgressBar scanning={scanning} />
       {breakpoints.some(({ isOn }) => isOn) && (
         <>
-          <div className="share-row">
-            <Button className="button" onClick={() => run(-1)}>
-              {labels.back}
-            </Button>
-            <Button className="button" onClick={() => run(1)}>
-              {labels.forward}
-            </Button>
+          <div className="text-buttons">
+            <Button onClick={() => runToBreakpointHit(-1)}>{labels.back}</Button>
+            <Button onClick={() => runToBreakpointHit(1)}>{labels.forward}</Button>
           </div>
           <BreakpointHits timeline={timeline} breakpoints={breakpoints} hits={scans.map(({ hits }) => hits)} />
         </>
       )}
-    </QueryListDialog>
+    </QueryList>
   );
 }
 
@@ -144,12 +136,7 @@ function BreakpointHits({ timeline, breakpoints, hits }: Props) {
       <ol className="row-buttons">
         {shown.map(({ step, i, nth, index }) => (
           <li key={`${step}.${i}.${index}`}>
-            <Button
-              onClick={() => {
-                closeDialog();
-                appStore.getState().seekStep(step);
-              }}
-            >
+            <Button onClick={() => appStore.getState().seekStep(step)}>
               <b>#{step}</b> <i>{formatMs(timeline.index.atUs(step))}</i>{' '}
               <span>{describeStep({ timeline, step }, text, name, events.get(step) ?? null)}</span>{' '}
               {labels.hitNumber(nth, index + 1)}

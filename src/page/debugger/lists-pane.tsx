@@ -1,0 +1,64 @@
+import '../dialogs/controls.css';
+import './lists-pane.css';
+import type { ComponentType } from 'react';
+import { useStore } from 'zustand';
+import EventsView from '../events/events-view.tsx';
+import { ErrorBoundary } from '../shared/error-boundary.tsx';
+import { lazyComponent } from '../shared/lazy-component.ts';
+import { TabList } from '../shared/tab-list.tsx';
+import { useAppState } from '../state/hooks.ts';
+import { bringPanelToFront, type ListPaneId, panelOverridesStore } from '../state/panels.ts';
+import { useText } from '../state/text.ts';
+import { useTools } from '../state/tool.ts';
+
+const BreakpointsPane = lazyComponent(() => import('./breakpoints-pane.tsx'));
+const WatchesPane = lazyComponent(() => import('./watches-pane.tsx'));
+const WhatIfsPane = lazyComponent(async () => ({
+  default: (await import('../branches/what-ifs-pane.tsx')).WhatIfsPane,
+}));
+
+interface ListPane {
+  readonly id: ListPaneId;
+  readonly title: string;
+  readonly Content: ComponentType;
+}
+
+function useListPanes(): readonly ListPane[] {
+  const { shell, dialogs, watches, workbench } = useText();
+  const language = useAppState((state) => state.language);
+  const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
+  const ofTools = useTools().flatMap(({ panes = [] }) => panes);
+  return [
+    { id: 'events', title: shell.events, Content: EventsView },
+    { id: 'breakpoints', title: dialogs.breakpoints.title, Content: BreakpointsPane },
+    ...(isLesson ? [] : [{ id: 'watches', title: watches.title, Content: WatchesPane } as const]),
+    { id: 'whatIfs', title: workbench.whatIfs, Content: WhatIfsPane },
+    ...ofTools.map(({ id, title, Content }): ListPane => ({ id: `tool-${id}`, title: title(language), Content })),
+  ];
+}
+
+/** Events, breakpoints, watches, what-ifs and the panes of tools, as the tabs of one pane. */
+export default function ListsPane() {
+  const panes = useListPanes();
+  const latest = useStore(panelOverridesStore, (state) => state.latest);
+  const [active] = [...latest.flatMap((name) => panes.filter(({ id }) => name === `list-${id}`)), ...panes];
+  const { areas } = useText().workbench;
+  if (active === undefined) return null;
+  const { id, title, Content } = active;
+  return (
+    <section className={`region lists-pane region-${id.toLowerCase()}`} aria-label={title}>
+      <TabList
+        label={areas.lists}
+        tabs={panes}
+        active={id}
+        controls="list-pane"
+        onSelect={(pane) => bringPanelToFront(`list-${pane}`)}
+      />
+      <div className="region-content" id="list-pane" role="tabpanel">
+        <ErrorBoundary key={id}>
+          <Content />
+        </ErrorBoundary>
+      </div>
+    </section>
+  );
+}

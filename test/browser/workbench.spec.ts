@@ -1,0 +1,121 @@
+import type { Page } from '@playwright/test';
+import type { Scenario } from '../../src/run/scenario/types.ts';
+import { en } from '../../src/texts/en/index.ts';
+import { expect, test } from './fixture.ts';
+import { createMomentLink } from './moments.ts';
+import { getCursorStep, getEventsBetween, openMoment, openPage, type TraceLine } from './raftlight.ts';
+
+const { workbench } = en;
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+async function getWidth(page: Page, area: string): Promise<number> {
+  return Math.round((await page.locator(`.area-${area}`).boundingBox())?.width ?? 0);
+}
+
+test('five panes are in sight, resize by keyboard and pointer, keep their sizes and can be maximised', async ({
+  page,
+}) => {
+  await openPage(page, '#/scene/two-leaders');
+  await page.keyboard.press('p');
+  for (const area of Object.keys(workbench.areas))
+    await expect(page.locator(`.area-${area}`)).toBeInViewport({ ratio: 0.99 });
+  const initial = await getWidth(page, 'event');
+  const separator = page.getByRole('separator', { name: workbench.splits.columns });
+  await separator.press('ArrowLeft');
+  await expect.poll(() => getWidth(page, 'event')).toBeGreaterThan(initial + 30);
+  await separator.hover();
+  await page.mouse.down();
+  await page.mouse.move(700, 300);
+  await page.mouse.up();
+  const dragged = await getWidth(page, 'event');
+  expect(dragged).toBeGreaterThan(600);
+  await page.reload();
+  await expect.poll(() => getWidth(page, 'event')).toBe(dragged);
+  await page.getByRole('button', { name: workbench.maximise(workbench.areas.time) }).click();
+  await expect(page.locator('.area-event')).toBeHidden();
+  expect(await getWidth(page, 'time')).toBeGreaterThan(1200);
+  await page.getByRole('button', { name: workbench.restore }).click();
+  await expect(page.locator('.area-event')).toBeVisible();
+});
+
+async function openInWorkbench(page: Page, scenario: Scenario, atMs: number): Promise<void> {
+  await openMoment(page, await createMomentLink(scenario, atMs));
+  await page.keyboard.press('p');
+  await page.locator('.handler').waitFor({ state: 'attached' });
+}
+
+/** Steps forward until the event pane shows this outcome of a check, and clicks "Decide otherwise" beside it. */
+async function flipNext(page: Page, outcome: string): Promise<void> {
+  const check = page.locator('.handler li').filter({ hasText: outcome });
+  for (let presses = 0; presses < 40 && (await check.count()) === 0; presses++) await stepForward(page);
+  await check.getByRole('button', { name: workbench.flip }).click();
+  await expect(page.locator('.handler-wrong')).toContainText(workbench.againstRaft);
+}
+
+async function stepForward(page: Page): Promise<void> {
+  const next = (await getCursorStep(page)) + 1;
+  await page.keyboard.press('Shift+ArrowRight');
+  await expect(page.locator('.insp-head h2')).toHaveText(workbench.event(next));
+}
+
+async function listEventsOfNext(page: Page, after: number, steps: number): Promise<TraceLine[]> {
+  for (let step = 0; step < steps; step++) await stepForward(page);
+  return getEventsBetween(page, after, await getCursorStep(page));
+}
+
+const listNewLeaders = (events: readonly TraceLine[]) =>
+  events.filter(({ type, to }) => type === 'RoleChanged' && to === 'leader').map(({ server }) => server);
+
+/** S2 never gets the configuration without S1, and S1 restarts before it is committed. Only S1 can still win. */
+const REMOVED_LEADER_RESTARTS: Scenario = {
+  raftlight: 1,
+  seed: 3,
+  servers: 2,
+  raft: { membership: 'single', noOpOnElection: true },
+  actions: [
+    { at: 600, do: 'cut', from: 'S1', to: 'S2' },
+    { at: 601, do: 'removeServer', server: 'S1', remove: 'S1' },
+    { at: 620, do: 'crash', server: 'S1' },
+    { at: 630, do: 'healAll' },
+    { at: 640, do: 'restart', server: 'S1' },
+  ],
+  timers: { scriptMs: { S1: [150] } },
+};
+
+test('openraft 2091: nobody leads while a removed leader that has restarted starts no election', async ({ page }) => {
+  await openInWorkbench(page, REMOVED_LEADER_RESTARTS, 641);
+  const restart = await getCursorStep(page);
+  await flipNext(page, 'Removed, but still start an election.');
+  const events = await listEventsOfNext(page, restart, 20);
+  expect(listNewLeaders(events)).toEqual([]);
+  const votes = events.filter(({ type }) => type === 'VoteDecided');
+  expect(votes.map(({ candidate, granted }) => [candidate, granted]).slice(0, 3)).toEqual(Array(3).fill(['S2', false]));
+});
+
+/** The target of the transfer is behind, because commands keep coming and its link is slow. */
+const HAND_OVER_UNDER_LOAD: Scenario = {
+  raftlight: 1,
+  seed: 3,
+  servers: 3,
+  raft: { leadershipTransfer: true },
+  actions: [
+    { at: 400, do: 'setLink', from: 'S1', to: 'S2', latencyMs: 50, lossPercent: 0, duplicatePercent: 0 },
+    { at: 400, do: 'submit', client: 'C1', server: 'S1', command: 'add n 1', every: 25, until: 700 },
+    { at: 603, do: 'transfer', server: 'S1', to: 'S2' },
+  ],
+  timers: { scriptMs: { S1: [150] } },
+};
+
+test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fails the transfer', async ({ page }) => {
+  await openInWorkbench(page, HAND_OVER_UNDER_LOAD, 603);
+  const ordered = await getCursorStep(page);
+  await flipNext(page, 'Wait until the target has caught up.');
+  await expect(page.locator('.handler-end')).toContainText(workbench.sends('TimeoutNow', 'S2'));
+  // Raftlight's target compares its log with the leader's before it obeys. That check has to go, too.
+  await flipNext(page, 'The term or the log differs: ignore it.');
+  const events = await listEventsOfNext(page, ordered, 15);
+  const votes = events.filter(({ type, candidate }) => type === 'VoteDecided' && candidate === 'S2');
+  expect(votes.map(({ granted }) => granted)).toEqual([false, false]);
+  expect(listNewLeaders(events)).toEqual([]);
+});

@@ -1,0 +1,113 @@
+import { act, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, onTestFinished } from 'vitest';
+import { runToCompletion } from '../../../src/base/work.ts';
+import ListsPane from '../../../src/page/debugger/lists-pane.tsx';
+import Inspector from '../../../src/page/details/inspector.tsx';
+import { getWorkbenchView, openListPane, setWorkbenchView } from '../../../src/page/state/panels.ts';
+import { getTools, registerTools, type ToolPlugin } from '../../../src/page/state/tool.ts';
+import { withoutIdleMessages } from '../../../src/picture/figure/idle-messages.ts';
+import { listMessageTransits } from '../../../src/run/timeline/message-transits.ts';
+import { findStepsAgainstRaft } from '../../../src/run/why-not/violation-causes.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent, select, timeline } from '../page.tsx';
+
+const { workbench } = en;
+const checks = () => within(screen.getByRole('list', { name: workbench.checks })).getAllByRole('listitem');
+const press = (name: string | RegExp) => userEvent.click(screen.getByRole('button', { name }));
+
+function addTool(tool: ToolPlugin): void {
+  const before = getTools();
+  registerTools([...before, tool]);
+  onTestFinished(() => act(() => registerTools(before)));
+}
+
+function showFirstVote(): number {
+  openDefaultRun();
+  seekToFirstEvent('VoteDecided');
+  render(<Inspector />);
+  return app().cursor.step;
+}
+
+/** Opens the trap of Figure 8 without its questions, at the event at which two servers have applied different entries. */
+async function showOverwrite(changes: object): Promise<void> {
+  const { beats: _, ...scenario } = await openSceneAt('old-term-trap', 'off');
+  act(() => app().openScenario({ ...scenario, ...changes }, { kind: 'custom' }));
+  act(() => app().openAt(125, 0));
+  render(<Inspector />);
+}
+
+it('walks through the handler: the fields, each check with its values and change, and the reply', async () => {
+  showFirstVote();
+  expect(document.querySelector('.handler-fields')).toHaveTextContent(/term1candidateIdS\dlastLogIndex0/);
+  expect(checks().map((line) => line.textContent)).toEqual([
+    expect.stringMatching(/A newer term.*§5\.1.*term 0 → 1.*term 1 > currentTerm 0/),
+    expect.stringMatching(/Grant the vote.*votedFor .* → S\d.*lastLogTerm 0 = myLastLogTerm 0/),
+  ]);
+  expect(screen.getByText(/^Sends “vote granted” to S\d/)).toBeInTheDocument();
+  await press(/routine check/);
+  expect(checks()[1]).toHaveTextContent('requestTerm 1 = currentTerm 1');
+});
+
+it('follows the cursor although an event is selected, and stays only when pinned', async () => {
+  const step = showFirstVote();
+  select({ kind: 'event', step, i: 0 });
+  seekStep(step - 1);
+  await press(workbench.pin);
+  seekStep(step);
+  expect(screen.getByRole('heading', { level: 2 })).toHaveTextContent(workbench.event(step - 1));
+  await press(workbench.unpin);
+  expect(screen.getByRole('heading', { level: 2 })).toHaveTextContent(workbench.event(step));
+});
+
+it('decides otherwise in a what-if, and marks that decision', async () => {
+  showFirstVote();
+  await userEvent.click(within(checks()[1] as HTMLElement).getByRole('button', { name: workbench.flip }));
+  expect(app().branches).toHaveLength(2);
+  expect(checks()[1]).toHaveTextContent(/Refuse the vote.*against Raft/);
+  const { step } = app().cursor;
+  expect(runToCompletion(findStepsAgainstRaft(timeline(), step))).toEqual([step]);
+});
+
+it.each([
+  ['a broken rule', {}],
+  ['a custom rule', { broken: [], rules: { commit: 'copies > servers / 2' } }],
+])('names the wrong commit of %s among the causes of a violation', async (_, changes) => {
+  await showOverwrite(changes);
+  await userEvent.click(await screen.findByRole('button', { name: /^#91 .*against Raft/ }));
+  expect(document.querySelector('.handler-wrong')).toHaveAttribute('data-rule', 'commitRule');
+});
+
+it('leads to the event in a lab, but neither marks the check nor names the broken rule', async () => {
+  await showOverwrite({ secret: true });
+  await userEvent.click(await screen.findByRole('button', { name: /^#91 .*against Raft/ }));
+  expect(document.querySelector('.handler-wrong')).toBeNull();
+  expect(document.body).not.toHaveTextContent(en.brokenRules.commitOldTerm);
+});
+
+it('shows what a tool puts beside a decision', () => {
+  addTool({ parts: { decision: ({ decision }) => <i>rule {decision.custom?.name}</i> } });
+  showFirstVote();
+  expect(checks()[1]).toHaveTextContent('rule vote');
+});
+
+it('shows the pane of a tool as a tab, and restores it from a description', () => {
+  addTool({ panes: [{ id: 'notes', title: () => 'Notes', Content: () => <p>my notes</p> }] });
+  openDefaultRun();
+  render(<ListsPane />);
+  act(() => openListPane('tool-notes'));
+  const view = getWorkbenchView();
+  act(() => openListPane('events'));
+  expect(screen.queryByText('my notes')).toBeNull();
+  act(() => setWorkbenchView(view));
+  expect(screen.getByRole('tabpanel')).toHaveTextContent('my notes');
+});
+
+it('hides idle heartbeats, but not those by which followers learn of the leader', () => {
+  openDefaultRun({}, 1000);
+  const all = listMessageTransits(timeline(), 0, timeline().steps);
+  const heartbeats = (transits: typeof all) =>
+    transits.filter(({ envelope }) => envelope.message.type === 'AppendEntriesRequest').length;
+  expect(heartbeats(all)).toBeGreaterThan(20);
+  expect(heartbeats(withoutIdleMessages(all, timeline().index, -1))).toBe(4);
+});
