@@ -1,16 +1,25 @@
+import { useStore } from 'zustand';
 import { ActionBar } from '../action-bar/action-bar.tsx';
 import { ErrorBoundary } from '../shared/error-boundary.tsx';
-import { DebuggerButton, type ScreenLayout } from '../shell/panels.tsx';
+import { DebuggerButton, PanelSlot, type ScreenLayout, WorkbenchPanels } from '../shell/panels.tsx';
+import { useIsWorkbenchOpen } from '../state/panels.ts';
+import { whyNotStore } from '../why-not/questions.ts';
 import ComparisonView from './comparison-view.tsx';
 
 /** Takes the place of the live picture while two what-ifs are compared. */
 export default function ComparisonPicture({ layout }: { readonly layout: ScreenLayout }) {
   const isSmall = layout === 'phone' || layout === 'sideways';
+  const isWorkbench = useIsWorkbenchOpen() && !isSmall;
+  const hasAnswer = useStore(whyNotStore) !== null && !isWorkbench && layout !== 'room';
+  const comparison = <ComparisonView />;
   return (
-    <div className={`live live-${layout} live-comparison`}>
-      <ErrorBoundary>
-        <ComparisonView />
-      </ErrorBoundary>
+    <div className={`live live-${layout} live-comparison${isWorkbench ? ' live-workbench' : ''}`}>
+      <ErrorBoundary>{isWorkbench ? <WorkbenchPanels asks={null} main={comparison} /> : comparison}</ErrorBoundary>
+      {hasAnswer && (
+        <div className="comparison-answer">
+          <PanelSlot views={['details']} />
+        </div>
+      )}
       {layout !== 'room' && (
         <div className="live-foot">
           <ErrorBoundary>

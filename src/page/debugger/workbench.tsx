@@ -29,10 +29,12 @@ interface Props {
   readonly panes: { readonly [A in WorkbenchArea]: ReactNode };
   /** The answers to a question, and the cards of tools. They take their space from the left column. */
   readonly asks: ReactNode;
+  /** Takes the place of the cluster, the servers and space and time, as a comparison does. */
+  readonly main?: ReactNode;
 }
 
 /** The debugger's layout: five areas that the user can resize and maximise. */
-export default function Workbench({ panes, asks }: Props) {
+export default function Workbench({ panes, asks, main }: Props) {
   const maximised = useStore(panelOverridesStore, (state) => state.maximised);
   const isChoosing = useStore(manualSchedulingStore);
   const area = (name: WorkbenchArea): ReactNode => (
@@ -43,7 +45,7 @@ export default function Workbench({ panes, asks }: Props) {
   const top = <Split name="top" orientation="horizontal" first={area('cluster')} second={area('servers')} />;
   const left = (
     <div className="workbench-left">
-      <Split name="left" orientation="vertical" first={top} second={area('time')} />
+      {main ?? <Split name="left" orientation="vertical" first={top} second={area('time')} />}
       {asks}
     </div>
   );

@@ -255,7 +255,7 @@ export function ViewTabs({ views, isMain = false }: SlotProps) {
 }
 
 /** Fills the areas of the workbench. A scene's own diagram and the rules summary are tabs while they are open. */
-export function WorkbenchPanels({ asks }: { readonly asks: ReactNode }) {
+export function WorkbenchPanels({ asks, main }: { readonly asks: ReactNode; readonly main?: ReactNode }) {
   const open = useOpenPanels();
   const panes = {
     cluster: <PanelSlot views={['cluster']} />,
@@ -264,7 +264,7 @@ export function WorkbenchPanels({ asks }: { readonly asks: ReactNode }) {
     event: <PanelSlot views={['details']} />,
     lists: <ListsPane />,
   };
-  return <Workbench panes={panes} asks={asks} />;
+  return <Workbench panes={panes} asks={asks} main={main} />;
 }
 
 /** Toggles the workbench. Its arrow offers the panels that can also stand beside the cluster on their own. */
