@@ -76,16 +76,17 @@ async function whatIf(page: Page): Promise<void> {
 async function sideBySide(page: Page): Promise<void> {
   await page.getByRole('button', { name: branches.compareName('main') }).click();
   quotedInDoc(branches.compare);
-  const side = page.getByRole('dialog', { name: branches.side.title });
+  const side = page.getByRole('region', { name: branches.side.title });
   await side.getByRole('button', { name: new RegExp(quotedInDoc('They first differ at event 94')) }).click();
   await picture(page, '5-side-by-side');
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await side.getByRole('button', { name: branches.side.close }).click();
+  await expect(side).toHaveCount(0);
 }
 
 /** On the branch without the crash, no invariant is violated after the commit. */
 async function noCrash(page: Page): Promise<void> {
   quotedInDoc('State Machine Safety holds, while the commit rule is still broken at event 91');
+  await command(page, '91');
   await expect.poll(() => getCursorStep(page)).toBe(91);
   await expect(page.locator('.broken-cell')).toHaveCount(1);
   await command(page, NEXT_BROKEN);
@@ -93,6 +94,8 @@ async function noCrash(page: Page): Promise<void> {
 }
 
 async function ruleOn(page: Page): Promise<void> {
+  quotedInDoc('Press O to return to the run with the crash');
+  await page.keyboard.press('o');
   await command(page, 'Cluster settings');
   await page.getByRole('checkbox', { name: new RegExp(quotedInDoc(en.brokenRules.commitOldTerm)) }).uncheck();
   await dialogButton(page, quotedInDoc(dialogs.settings.apply)).click();
