@@ -24,7 +24,7 @@ test('five panes are in sight, resize by keyboard and pointer, keep their sizes 
   const separator = page.getByRole('separator', { name: workbench.splits.columns });
   await separator.press('ArrowLeft');
   await expect.poll(() => getWidth(page, 'event')).toBeGreaterThan(initial + 30);
-  await separator.hover();
+  await page.mouse.move((await separator.boundingBox())?.x ?? 0, 300);
   await page.mouse.down();
   await page.mouse.move(700, 300);
   await page.mouse.up();
@@ -116,6 +116,6 @@ test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fa
   await flipNext(page, 'The term or the log differs: ignore it.');
   const events = await listEventsOfNext(page, ordered, 15);
   const votes = events.filter(({ type, candidate }) => type === 'VoteDecided' && candidate === 'S2');
-  expect(votes.map(({ granted }) => granted)).toEqual([false, false]);
+  expect(new Set(votes.map(({ server, granted }) => `${server} ${granted}`))).toEqual(new Set(['S1 false', 'S3 false']));
   expect(listNewLeaders(events)).toEqual([]);
 });

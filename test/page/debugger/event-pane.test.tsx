@@ -37,6 +37,10 @@ async function showOverwrite(changes: object): Promise<void> {
   render(<Inspector />);
 }
 
+function findMarkedCause(step: number): Promise<HTMLElement> {
+  return screen.findByText(`#${step}`, { selector: 'button:has(.against-raft) > b' });
+}
+
 it('walks through the handler: the fields, each check with its values and change, and the reply', async () => {
   showFirstVote();
   expect(document.querySelector('.handler-fields')).toHaveTextContent(/term1candidateIdS\dlastLogIndex0/);
@@ -74,13 +78,13 @@ it.each([
   ['a custom rule', { broken: [], rules: { commit: 'copies > servers / 2' } }],
 ])('names the wrong commit of %s among the causes of a violation', async (_, changes) => {
   await showOverwrite(changes);
-  await userEvent.click(await screen.findByRole('button', { name: /^#91 .*against Raft/ }));
+  await userEvent.click(await findMarkedCause(91));
   expect(document.querySelector('.handler-wrong')).toHaveAttribute('data-rule', 'commitRule');
 });
 
 it('leads to the event in a lab, but neither marks the check nor names the broken rule', async () => {
   await showOverwrite({ secret: true });
-  await userEvent.click(await screen.findByRole('button', { name: /^#91 .*against Raft/ }));
+  await userEvent.click(await findMarkedCause(91));
   expect(document.querySelector('.handler-wrong')).toBeNull();
   expect(document.body).not.toHaveTextContent(en.brokenRules.commitOldTerm);
 });
