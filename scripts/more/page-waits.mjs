@@ -248,7 +248,7 @@ async function listInteractions(page, run) {
     'on to a breakpoint on the state': () => breakAt('S1.commitIndex > 9000', 'F8'),
     'comparing two moments': () => pressKey(page, '=').then(() => done('#80000')),
     'a crash in the past': () => done('S1: Crash'),
-    'the map of what-ifs': () => done('All what-ifs').then(() => pressKey(page, 'Escape')),
+    'the map of what-ifs': () => done('All what-ifs').then(() => page.getByRole('tab', { name: 'Events' }).click()),
     'to another place and back': () => done('Experiment').then(() => pressKey(page, 'Escape')),
     'another language and back': () => done('中文').then(() => done('English')),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),

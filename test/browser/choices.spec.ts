@@ -31,9 +31,9 @@ test('a split vote is scheduled by keyboard alone, and its link opens at the sam
   await expect(panel(page).getByRole('heading', { name: choices.title })).toBeFocused();
   await expect(panel(page)).toContainText('S1 starts an election');
   for (const server of ['S1', 'S2', 'S5']) await choose(page, server, /Election timer/);
-  await choose(page, 'S3', /S1’s RequestVote .*S3 votes for S1/);
-  await choose(page, 'S4', /S2’s RequestVote .*S4 votes for S2/);
-  await choose(page, 'S3', /S2’s RequestVote .*S3 does not vote for S2/);
+  await choose(page, 'S3', /RequestVote from S1 .*S3 votes for S1/);
+  await choose(page, 'S4', /RequestVote from S2 .*S4 votes for S2/);
+  await choose(page, 'S3', /RequestVote from S2 .*S3 does not vote for S2/);
   await choose(page, 'S1', /S3’s vote .*S1 counts the vote of S3/);
   await choose(page, 'S2', /S4’s vote/);
 

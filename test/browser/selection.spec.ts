@@ -88,11 +88,10 @@ testWithEachInputMethod('whatever is selected shows every field in the inspector
 testWithEachInputMethod('an event of the list explains itself', async (hand, page) => {
   const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);
   await openMoment(page, moment);
-  await show(page, en.shell.events);
+  await page.keyboard.press('p');
   await hand.select({ kind: 'event', step: 7 });
-  await show(page, en.shell.details);
   const panel = page.locator('.region-details');
-  await expect(panel).toContainText(inspector.eventNumber(7, '').split(',')[0] ?? '');
+  await expect(panel).toContainText(en.workbench.event(7));
   await expect(panel).toContainText('Election rule, §5.2');
   await expect(panel).toContainText(inspector.because);
 });

@@ -66,10 +66,10 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   for (const [title, selector] of [
     ['Logs', '.region-logs svg, .region-logs table'],
     ['Space and time', '.st-view svg'],
-    ['Events', '.event-row'],
     ['Details', '.inspector'],
   ] as const)
     await measure(`the panel ${title}`, panel(title), selector, panel(title));
+  await measure('the workbench', key('p'), '.event-row', key('p'));
   const toQuestions = click('.place a[href$="questions"]');
   await measure('Practise', click('.topbar a[href="#/practise"]'), '.place h1', toQuestions);
   await measure('the sign that a question is on its way', click('.place .primary'), '[data-awaited]');

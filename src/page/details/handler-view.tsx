@@ -141,7 +141,11 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
         {changes}
       </div>
       <div className="handler-values">
-        <code>{formatComparedValues(check, text).join(', ')}</code>
+        <code>
+          {formatComparedValues(check, text).map((values) => (
+            <span key={values}>{values} </span>
+          ))}
+        </code>
         {check.canBeFlipped && <Button onClick={flip}>{workbench.flip}</Button>}
         <ToolSlot at="decision" timeline={timeline} step={step} decision={check} />
       </div>

@@ -223,7 +223,6 @@ export const choices = {
   leave: 'Let time run again',
   takeBack: 'Undo the last choice',
   nothing: 'Nothing can happen by itself: no message is on its way, and no timer runs.',
-  from: (noun: string, sender: string) => `${sender}’s ${noun}`,
   election: 'Election timer',
   heartbeat: 'Heartbeat timer',
   timeout: 'Timeout',

@@ -220,7 +220,6 @@ export const choices: Messages['choices'] = {
   leave: '让时间继续',
   takeBack: '收回上一个',
   nothing: '不会自行发生任何事：没有消息在途，也没有定时器在运行。',
-  from: (noun, sender) => normalizeCjkSpacing(`${sender} 的${noun}`),
   election: '选举定时器',
   heartbeat: '心跳定时器',
   timeout: '超时定时器',
