@@ -58,7 +58,7 @@ testWithEachInputMethod('an action in the past keeps the old future on a branch'
   if (input.name === 'keys') await page.keyboard.press('o');
   else {
     await input.choose('cluster', menus.branches);
-    await input.press(inDialog(page, en.branches.switchToName('main')));
+    await input.press(page.getByRole('button', { name: en.branches.switchToName('main'), exact: true }));
     await page.keyboard.press('Escape');
   }
   await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(1);

@@ -145,7 +145,7 @@ const MOMENTS: readonly Moment[] = [
   {
     name: 'two branches side by side',
     deed: async (user) => {
-      if (await user.frame.locator(DIALOG_SELECTOR).isHidden()) await user.command(menus.branches);
+      await user.command(menus.branches);
       await user.frame.getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }).click();
     },
     shows: '.window.full',

@@ -63,6 +63,7 @@ const JUMPS: readonly { kind: keyof typeof transport.kinds; type: FactType }[] =
 testWithEachInputMethod('jumps to the next and previous event of each kind', async (input, page) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 100));
   await runPaletteCommand(page, en.menus.searchEvents);
+  await input.press(page.getByRole('button', { name: en.events.tools, exact: true }));
   const jump = async (name: string): Promise<number> => {
     const before = await getCursorStep(page);
     await input.press(page.getByRole('button', { name, exact: true }));
