@@ -14,6 +14,7 @@ const allowedImporters = {
   'react-dom': ['page', 'tools'],
   'framer-motion': ['page', 'tools'],
   d3: ['picture/layout', 'page/gestures', 'tools'],
+  'react-resizable-panels': ['page/debugger'],
   zustand: ['page', 'tools'],
   valibot: ['run/scenario', 'run/timeline', 'tools/class'],
   'jsonc-parser': ['run/scenario'],

@@ -116,6 +116,8 @@ test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fa
   await flipNext(page, 'The term or the log differs: ignore it.');
   const events = await listEventsOfNext(page, ordered, 15);
   const votes = events.filter(({ type, candidate }) => type === 'VoteDecided' && candidate === 'S2');
-  expect(new Set(votes.map(({ server, granted }) => `${server} ${granted}`))).toEqual(new Set(['S1 false', 'S3 false']));
+  expect(new Set(votes.map(({ server, granted }) => `${server} ${String(granted)}`))).toEqual(
+    new Set(['S1 false', 'S3 false']),
+  );
   expect(listNewLeaders(events)).toEqual([]);
 });

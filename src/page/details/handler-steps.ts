@@ -65,7 +65,7 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
 
 function diffVariables(before: Server, after: Server, { common }: Messages, name: HostNamer): string[] {
   const vote = ({ votedFor }: Server): string => (votedFor === null ? common.none : name(votedFor));
-  const pairs: (readonly [label: string, was: unknown, now: unknown])[] = [
+  const pairs: (readonly [label: string, was: number | string, now: number | string])[] = [
     ['term ', before.currentTerm, after.currentTerm],
     ['', common.roles[before.role], common.roles[after.role]],
     ['votedFor ', vote(before), vote(after)],

@@ -1,3 +1,5 @@
+import type { Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { useWork } from '../shared/use-work.ts';
 import '../dialogs/controls.css';
 import './events.css';
@@ -244,6 +246,16 @@ interface EventRowProps {
   readonly onMove: (direction: 1 | -1) => void;
 }
 
+/** Returns a row's short label, and its full sentence for the tooltip. */
+function describeRow({ timeline, step, to, i, event, count }: EventRowProps, text: Messages, name: HostNamer) {
+  const both = (sentence: string) => ({ label: sentence, sentence });
+  if (to > step) return both(text.events.heartbeats(count, to));
+  // Search results and the events within a step keep their sentences, because a search matches those.
+  if (i >= 0 && event !== null) return both(text.describe(event, name).sentence);
+  const sentence = describeStep({ timeline, step }, text, name, event);
+  return step === 0 || event === null ? both(sentence) : { label: text.describe(event, name).title, sentence };
+}
+
 /** Memoized: a step's events never change, so a row re-renders only when its props do. */
 const EventRow = memo(function EventRow(props: EventRowProps) {
   const { timeline, step, to, i, event, top, side, isInner, isSameStep, isCurrent, isOpen, onToggle, onMove } = props;
@@ -251,15 +263,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   const name = useHostNamer();
   if (step > timeline.steps) return null;
   const isFold = to > step;
-  const getSentence = (): string => {
-    if (isFold) return text.events.heartbeats(props.count, to);
-    return i >= 0 && event !== null
-      ? text.describe(event, name).sentence
-      : describeStep({ timeline, step }, text, name, event);
-  };
-  const sentence = getSentence();
-  // Search results and the events within a step keep their sentences, because a search matches those.
-  const label = isFold || step === 0 || i >= 0 || event === null ? sentence : text.describe(event, name).title;
+  const { label, sentence } = describeRow(props, text, name);
   const target = event && ({ kind: 'event', step, i: event.i } as const);
   const go = (): void => {
     appStore.getState().seekStep(step);

@@ -78,21 +78,7 @@ function RunPicture({ layout }: Required<Props>) {
   const areLogsLong = useAppState(hasLongLogs);
   const isSmall = layout === 'phone' || layout === 'sideways';
   const isWorkbench = useIsWorkbenchOpen() && !isSmall;
-  const asks = (
-    <div className="live-asks">
-      <ErrorBoundary>
-        <AnswersOrTool />
-        <SceneBranchActions />
-        <ToolSlot at="card" />
-        {!isPresenting && isSmall && (
-          <div className="live-more">
-            <InvariantStatus />
-            <HeadlineActions />
-          </div>
-        )}
-      </ErrorBoundary>
-    </div>
-  );
+  const asks = <Asks hasActions={!isPresenting && isSmall} />;
   return (
     <div
       className={`live live-${layout}${isWorkbench ? ' live-workbench' : ''}`}
@@ -139,6 +125,25 @@ function RunPicture({ layout }: Required<Props>) {
           </>
         )}
       </div>
+    </div>
+  );
+}
+
+/** The answers and the cards of tools. On small screens, the headline's buttons go here too. */
+function Asks({ hasActions }: { readonly hasActions: boolean }) {
+  return (
+    <div className="live-asks">
+      <ErrorBoundary>
+        <AnswersOrTool />
+        <SceneBranchActions />
+        <ToolSlot at="card" />
+        {hasActions && (
+          <div className="live-more">
+            <InvariantStatus />
+            <HeadlineActions />
+          </div>
+        )}
+      </ErrorBoundary>
     </div>
   );
 }

@@ -117,7 +117,7 @@ export function getWorkbenchView(): WorkbenchView {
 
 /** Applies a view to the current scenario without changing the user's stored choice. Call it after opening the run. */
 export function setWorkbenchView({ isOpen, tabs, maximised }: WorkbenchView): void {
-  const opened = PANELS.filter((panel) => tabs.includes(panel)).map((panel) => [panel, true]);
+  const opened = PANELS.filter((panel) => tabs.includes(panel)).map((panel) => [panel, true] as const);
   panelOverridesStore.setState(({ chosen }) => ({
     chosen: { ...chosen, ...Object.fromEntries(opened), events: isOpen },
     latest: tabs,

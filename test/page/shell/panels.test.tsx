@@ -51,7 +51,7 @@ it('opens four panels with one press, keeps them for the next scene, and hides t
   expect(shown()).toEqual([cluster, logs]);
 });
 
-it('brings a panel to the front of the slot that it shares with another', async () => {
+it('brings a panel to the front of the slot that it shares with another', () => {
   openDefaultRun();
   render(<LivePicture layout="laptop" />);
   act(() => openPanel('details'));
