@@ -72,7 +72,6 @@ const ComparisonPicture = lazyComponent(() => import('../branches/comparison-pic
 function RunPicture({ layout }: Required<Props>) {
   const isTall = useSyncExternalStore(onResize, () => matchesMedia('(min-height: 600px)'));
   const isPresenting = useAppState(isPresentationMode);
-  const areViewsGiven = useAppState((state) => isEmbedded(state) && state.view.panels !== undefined);
   const [main = [], ...slots] = usePanelSlots(layout, isTall);
   const rows = useAppState((state) => listLogRows(getWorldAtCursor(state)).length);
   const areLogsLong = useAppState(hasLongLogs);
@@ -113,18 +112,7 @@ function RunPicture({ layout }: Required<Props>) {
         </>
       )}
       {isSmall && main.length > 1 && <ViewTabs views={main} isMain />}
-      <div className="live-foot">
-        <ErrorBoundary>
-          <ActionBar isCompact={isPresenting || isSmall} />
-        </ErrorBoundary>
-        {!isPresenting && !isSmall && (
-          <>
-            <InvariantStatus />
-            <LegendButton />
-            {!areViewsGiven && <DebuggerButton />}
-          </>
-        )}
-      </div>
+      <Foot isCompact={isPresenting || isSmall} />
     </div>
   );
 }
@@ -144,6 +132,24 @@ function Asks({ hasActions }: { readonly hasActions: boolean }) {
           </div>
         )}
       </ErrorBoundary>
+    </div>
+  );
+}
+
+function Foot({ isCompact }: { readonly isCompact: boolean }) {
+  const areViewsGiven = useAppState((state) => isEmbedded(state) && state.view.panels !== undefined);
+  return (
+    <div className="live-foot">
+      <ErrorBoundary>
+        <ActionBar isCompact={isCompact} />
+      </ErrorBoundary>
+      {!isCompact && (
+        <>
+          <InvariantStatus />
+          <LegendButton />
+          {!areViewsGiven && <DebuggerButton />}
+        </>
+      )}
     </div>
   );
 }
