@@ -100,14 +100,16 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     );
   };
   const quiet = createContexts(false);
-  const explaining = createContexts(true);
+  // Explanations ask further rules, which decide nothing and must not reach `onDecision`.
+  const mayExplain = spec.onDecision === undefined;
+  const explaining = createContexts(mayExplain);
   // Switches set by an action during the run apply to a single server, so their contexts are cached per switches
   // object.
   const changed = new WeakMap<HostSwitches, { quiet: ServerContext; explaining: ServerContext }>();
   const changedContext = (id: number, explain: boolean, switches: HostSwitches): ServerContext => {
     let contexts = changed.get(switches);
     if (contexts === undefined) {
-      contexts = { quiet: createContext(id, false, switches), explaining: createContext(id, true, switches) };
+      contexts = { quiet: createContext(id, false, switches), explaining: createContext(id, mayExplain, switches) };
       changed.set(switches, contexts);
     }
     return explain ? contexts.explaining : contexts.quiet;

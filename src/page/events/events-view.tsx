@@ -258,7 +258,7 @@ function describeRow({ timeline, step, to, i, event, count }: EventRowProps, tex
 
 /** Memoized: a step's events never change, so a row re-renders only when its props do. */
 const EventRow = memo(function EventRow(props: EventRowProps) {
-  const { timeline, step, to, i, event, top, side, isInner, isSameStep, isCurrent, isOpen, onToggle, onMove } = props;
+  const { timeline, step, to, i, event, top, isInner, isSameStep, isCurrent, isOpen, onToggle, onMove } = props;
   const text = useText();
   const name = useHostNamer();
   if (step > timeline.steps) return null;
@@ -273,14 +273,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   return (
     <li style={{ top }} className={isInner ? 'event-inner' : undefined}>
       <Button
-        className={[
-          'event-row',
-          side && `event-${side}`,
-          isSameStep && 'event-repeated',
-          props.isLater && 'event-later',
-        ]
-          .filter(Boolean)
-          .join(' ')}
+        className={getRowClass(props)}
         aria-current={isCurrent && !isSameStep ? 'step' : undefined}
         aria-expanded={isFold ? isOpen : undefined}
         onKeyDown={(pressed) => {
@@ -310,6 +303,12 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
     </li>
   );
 });
+
+function getRowClass({ side, isSameStep, isLater }: EventRowProps): string {
+  return ['event-row', side && `event-${side}`, isSameStep && 'event-repeated', isLater && 'event-later']
+    .filter(Boolean)
+    .join(' ');
+}
 
 const IMPORTANT_MARKS: readonly StepMarkName[] = [
   'roleChanged',

@@ -36,8 +36,6 @@ export function listDecisionsAt(timeline: Timeline, step: number): StepDecision[
     found.push({ server: turn.server.id, decision, state: turn.server, custom, canBeFlipped: canBeFlipped(decision) });
   };
   const run = createEngine({ ...spec, onDecision }, plan).open(world, false);
-  // Explanations would ask further rules, which decide nothing.
-  run.explaining = false;
   run.advance();
   return found;
 }

@@ -53,6 +53,13 @@ it('walks through the handler: the fields, each check with its values and change
   expect(checks()[1]).toHaveTextContent('requestTerm 1 = currentTerm 1');
 });
 
+it('lists the checks in a scene whose actions wait for events', async () => {
+  await openSceneAt('connected-majority');
+  seekToFirstEvent('VoteDecided');
+  render(<Inspector />);
+  expect(checks().map((line) => line.dataset['rule'])).toEqual(['newerTermRule', 'voteRule']);
+});
+
 it('follows the cursor although an event is selected, and stays only when pinned', async () => {
   const step = showFirstVote();
   select({ kind: 'event', step, i: 0 });
