@@ -145,6 +145,7 @@ function toJsonReport(report: ClusterLogReport, text: LocalizedLogReport) {
       from: formatIsoTimestamp(beginUs),
       to: formatIsoTimestamp(endUs),
       text: text.findings[nth]?.text,
+      ...(text.findings[nth]?.isInferred && { isInferred: true }),
       ...finding,
       evidence: toLocations(evidence),
     })),

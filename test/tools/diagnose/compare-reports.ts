@@ -77,6 +77,9 @@ function checkFinding(finding: LogFinding, truth: AlignedLogReports): string | n
       return clockDifferenceUs(finding, whole) > finding.byUs - 100_000 ? null : 'clocksDiffer';
     // These findings only restate lines of the available logs.
     case 'neverLed':
+    case 'candidacy':
+    case 'silentPeer':
+    case 'initialized':
     case 'complaint':
     case 'clockMeasured':
     case 'counted':

@@ -201,12 +201,12 @@ describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJ
 it.each([
   [
     'hashicorp-cluster',
-    'There was no leader 3 times, for 7 s in all. The longest failure lasted 3.2 s, from 03:45:20.6 on. server-1, the leader, had lost contact with server-2 and server-3.',
+    'There was no leader 3 times, for 7 s in all. The longest of these times lasted 3.2 s, from 03:45:20.6 on. server-1, the leader, had lost contact with server-2 and server-3.',
   ],
   // The final shutdown does not count as an outage.
   [
     'etcd-cluster',
-    'There was no leader 2 times, for 1.9 s in all. The longest failure lasted 1 to 1.9 s, from 03:41:36.0 on. n1, the leader, did nothing: its process was paused, or its machine was. When the logs end, no server leads, because n1, n2, n3 and n6 were told to stop.',
+    'There was no leader 2 times, for 1.9 s in all. The longest of these times lasted 1 to 1.9 s, from 03:41:36.0 on. n1, the leader, did nothing: its process was paused, or its machine was. When the logs end, no server leads, because n1, n2, n3 and n6 were told to stop.',
   ],
   [
     'etcd-shutdown',
@@ -215,15 +215,15 @@ it.each([
   ['etcd-restarts', 'There was no leader for 8.1 s, from 11:38:20.5 on. n1, the leader, had no majority any more,'],
   [
     'etcd-alone',
-    'Elections were started, but these logs show no leader. n2 and n3 are voters of the cluster, but no line shows that they ran. n1 could not reach them.',
+    'Elections were started, but these logs show no leader. The term rose from 1 to 8. n2 and n3 are voters of the cluster, but no line shows that they ran. n1 could not reach them.',
   ],
   [
     'etcd-certificates',
-    'Elections were started, but these logs show no leader. n1, n2 and n3 reported a certificate that has expired, or is not valid yet. n1, n2 and n3 lost contact with all other servers.',
+    'Elections were started, but these logs show no leader. The term rose from 1 to 10. n1, n2 and n3 reported a certificate that has expired, or is not valid yet. n1, n2 and n3 lost contact with all other servers.',
   ],
   [
     'hashicorp-disk',
-    'There was no leader 2 times, for 3 s in all. The longest failure lasted 1.6 s, from 14:48:16.7 on. The disk of server-1, the leader, was full, so it could not write new entries. This was the cause 2 times.',
+    'There was no leader 2 times, for 3 s in all. The longest of these times lasted 1.6 s, from 14:48:16.7 on. The disk of server-1, the leader, was full, so it could not write new entries. This was the cause 2 times.',
   ],
 ] as const)('the report about %s begins with why there was no leader', (cluster, says) => {
   expect(toEnglishReportText(analyzeSampleLogs(loadSampleLogs(cluster))).summary.slice(0, says.length)).toBe(says);
@@ -277,7 +277,7 @@ describe('the Kafka log', () => {
     const failed = 'Election timed out before receiving sufficient vote responses to become candidate.';
     const round = [state('UnattachedState'), missing, state('ProspectiveState'), failed];
     expect(toEnglishReportText(analyzeSampleLogs([logOf([...round, ...round, ...round])])).summary).toBe(
-      'Elections were started, but these logs show no leader. node 2 is a voter of the cluster, but no line shows that it ran. node 1 could not reach it.',
+      'Elections were started, but these logs show no leader. node 2 is a voter of the cluster, but no line shows that it ran. node 1 could not reach it. node 1 asked whether it could win an election.',
     );
   });
 

@@ -7,7 +7,7 @@ import {
   type LogFinding,
   MIN_OUTAGE_US,
 } from '../model/conclusions/report.ts';
-import { isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
+import { isBriefSeal, isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
 import type { LogLineLocation, ServerKey } from '../model/recording.ts';
 import type { DiagnoseTexts } from '../texts/index.ts';
 
@@ -17,6 +17,8 @@ export interface FormattedFinding {
   readonly time: string;
   readonly text: string;
   readonly evidence: readonly LogLineLocation[];
+  /** True if no line states the finding, so that it is concluded from indirect evidence. */
+  readonly isInferred?: boolean;
 }
 
 /** The localised texts, and the formatters for server names and times, that a report's sentences need. */
@@ -36,7 +38,14 @@ export function describeLogFinding(finding: LogFinding, context: ReportFormatCon
     case 'firstLeader':
       return describeWinner(finding.after, context);
     case 'neverLed':
-      return finding.hasElections ? found.neverLed : found.noneKnown;
+      return describeNeverLed(finding, texts);
+    case 'candidacy':
+      return describeCandidacy(finding, context);
+    case 'silentPeer':
+      return fillTemplate(finding.isRefused ? found.peerRefuses : found.peerSilent, {
+        server: name(finding.server),
+        peer: name(finding.peer),
+      });
     case 'leaderChange':
       return describeLeaderChange(finding, context);
     case 'complaint':
@@ -64,6 +73,7 @@ export function describeLogFinding(finding: LogFinding, context: ReportFormatCon
     case 'counted':
       return describeCountedLines(finding, texts);
     case 'startedAgain':
+    case 'initialized':
     case 'outsider':
       return fillTemplate(found[finding.type], { server: name(finding.server) });
     default:
@@ -72,6 +82,32 @@ export function describeLogFinding(finding: LogFinding, context: ReportFormatCon
 }
 
 type FindingOfType<Type extends LogFinding['type']> = Extract<LogFinding, { readonly type: Type }>;
+
+function describeNeverLed({ hasElections, terms }: FindingOfType<'neverLed'>, texts: DiagnoseTexts): string {
+  const { found } = texts.clusterLogs;
+  if (!hasElections) return found.noneKnown;
+  const [term = 0, last = 0] = terms ?? [];
+  return last > term
+    ? found.neverLed + texts.betweenSentences + fillTemplate(found.termRose, { term, last })
+    : found.neverLed;
+}
+
+function describeCandidacy(
+  { server: key, count, terms, isPre, votes, grantedBy, refusedBy, why }: FindingOfType<'candidacy'>,
+  { texts, name, names }: ReportFormatContext,
+): string {
+  const { candidacy, refusals } = texts.clusterLogs;
+  const server = name(key);
+  const [term = 0, last = 0] = terms ?? [];
+  const head = isPre ? candidacy.pre : terms === null ? candidacy.some : term === last ? candidacy.one : candidacy.many;
+  const refusal = { server, voters: names(refusedBy) };
+  return [
+    fillTemplate(head, { server, count, term, last }),
+    ...(votes === null ? [] : [fillTemplate(isPre ? candidacy.preVotes : candidacy.votes, { server, count: votes })]),
+    ...(grantedBy.length > 0 ? [fillTemplate(candidacy.granted, { voters: names(grantedBy) })] : []),
+    ...(refusedBy.length > 0 ? [fillTemplate(refusals[why ?? 'unknown'], refusal)] : []),
+  ].join(texts.betweenSentences);
+}
 
 function describeCountedLines(
   { times, elections, won, starts, longestUs }: FindingOfType<'counted'>,
@@ -96,6 +132,12 @@ function describeFault(finding: FaultFinding, { texts, name, names, clock }: Rep
   const to = toUs === null ? '' : clock(toUs);
   if (type === 'frozen')
     return fillTemplate(found.frozen, { servers, duration: formatReportDuration((toUs ?? fromUs) - fromUs), to });
+  if (type === 'sealed')
+    return fillTemplate(toUs === null ? found.sealed : found.sealedUntil, {
+      servers,
+      count: finding.servers.length,
+      to,
+    });
   if (type === 'cutOff') return describePartition(finding, to, { texts, name, names, clock });
   const [missing] = finding.peers;
   const head =
@@ -202,7 +244,7 @@ export function describeOutageRecovery(change: LeaderChangeFinding, context: Rep
 
 /** Describes what else prevented an election, and how the processes named in the cause exited. */
 export function describeElectionObstacles(
-  { absent, lacksMajority, before, cause }: LeaderChangeFinding,
+  { absent, lacksMajority, before, cause, toUs }: LeaderChangeFinding,
   { texts, name, names }: ReportFormatContext,
 ): string[] {
   const { found } = texts.clusterLogs;
@@ -223,9 +265,13 @@ export function describeElectionObstacles(
       ];
     });
   const areDown = absent.every((one) => !others.includes(one.server) || isProcessExit(one));
+  const seals = absent.filter((one) => lacksMajority && one.kind === 'sealed' && (toUs !== null || one.toUs === null));
+  const sealed = [...new Set(seals.filter((one) => !isBriefSeal(one)).map(({ server }) => server))];
+  const sealText = toUs === null ? found.sealed : found.wereSealed;
   return [
     ...(isMore ? [fillTemplate(areDown ? found.othersDown : found.othersAway, { servers: names(others) })] : []),
     ...new Set(details),
+    ...(sealed.length > 0 ? [fillTemplate(sealText, { servers: names(sealed), count: sealed.length })] : []),
   ];
 }
 

@@ -111,6 +111,7 @@ function attributeOutage({ cause, before, absent }: LeaderChangeFinding): Attrib
 /** The cause labels for each kind of fault or, failing that, for each exit reason. */
 const CAUSE_LABELS: Partial<Record<ServerFault['kind'] | NonNullable<ServerFault['why']>, string[]>> = {
   stopped: ['stopped'],
+  sealed: ['stopped'],
   frozen: ['paused'],
   diskFull: ['disk full'],
   neverSeen: ['never joined', 'network'],

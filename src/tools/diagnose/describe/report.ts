@@ -2,6 +2,7 @@ import { formatListWithAnd } from '../../../texts/describe/event-context.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import {
   type ClusterLogReport,
+  isInferredFinding,
   isPlannedOutage,
   type LogFinding,
   listOutages,
@@ -31,6 +32,8 @@ export interface LocalizedLogReport {
   /** The violations of Raft's invariants. */
   readonly violations: readonly FormattedFinding[];
   readonly findings: readonly FormattedFinding[];
+  /** The words that precede the log lines of an inferred finding. */
+  readonly inferredFrom: string;
 }
 
 const DAY_US = 86_400_000_000;
@@ -47,15 +50,17 @@ export function localizeLogReport(
     time: context.clock(finding.fromUs),
     text: describeLogFinding(finding, context),
     evidence: finding.evidence,
+    isInferred: isInferredFinding(finding),
   }));
   const violations = describeLoggedViolations(report.safety, context);
-  const { title } = texts.clusterLogs.summary;
+  const { title, inferredFrom } = texts.clusterLogs.summary;
   return {
     title,
     summary: formatReportSummary(report, context),
     about: describeLogCoverage(report, context),
     violations,
     findings,
+    inferredFrom,
   };
 }
 
@@ -121,6 +126,8 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     if (finding.type === 'leaderChange')
       return main === undefined && !isPlannedOutage({ finding }) && finding.cause.kind !== 'handOver';
     if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
+    if (finding.type === 'sealed') return finding.toUs === null && main?.finding.toUs !== null;
+    if (finding.type === 'candidacy' || finding.type === 'silentPeer') return true;
     if (finding.type === 'slow')
       return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
     if (['failed', 'diskFull', 'clockMeasured'].includes(finding.type)) return main === undefined;
@@ -129,7 +136,8 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
       return finding.what !== 'removedPeer' || (finding.toUs ?? 0) - finding.fromUs > 5 * report.timeoutUs;
     return finding.type === 'counted' || (finding.type === 'outsider' && report.reigns.length === 0);
   };
-  const getRank = ({ type }: LogFinding): number => (type === 'complaint' ? 0 : type === 'counted' ? -1 : 1);
+  const getRank = ({ type }: LogFinding): number =>
+    type === 'complaint' ? 0 : type === 'counted' ? -1 : type === 'candidacy' ? 2 : 1;
   return report.findings
     .filter(isAlarm)
     .sort((a, b) => getRank(a) - getRank(b))
@@ -166,8 +174,7 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
     return [fillTemplate(summary.leaderlessOnce, time), ...whole, ...(showsEveryGap ? [] : [summary.more])];
   const total = times.reduce((sum, one) => sum + one.toUs - one.fromUs, 0);
   const again = times.filter(({ finding: other }) => describeOutageCause(other, context) === cause).length;
-  const which =
-    finding.toUs === null ? summary.lasting : isPlannedOutage(main) ? summary.longest : summary.longestFailure;
+  const which = finding.toUs === null ? summary.lasting : summary.longest;
   return [
     fillTemplate(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {
       count: times.length,
@@ -217,14 +224,14 @@ const MARKDOWN_SPECIAL_CHARACTERS = /[\\`*_[\]<>#|~&]/g;
 
 /** Formats a report for a terminal: each finding with its time and source lines, and the summary last. */
 export function formatReportAsPlainText(
-  { title, summary, about, violations, findings }: LocalizedLogReport,
+  { title, summary, about, violations, findings, inferredFrom }: LocalizedLogReport,
   files: readonly LogFileInfo[],
 ): string {
   const all = [...findings, ...violations];
   const width = Math.max(0, ...all.map(({ time }) => time.length)) + 2;
-  const paragraphs = all.map(({ time, text, evidence }) => {
+  const paragraphs = all.map(({ time, text, evidence, isInferred }) => {
     const locations = groupLinesByFile(evidence, files).map(([file, lines]) => `${file}:${lines.join(',')}`);
-    return `${time.padEnd(width)}${text}\n${' '.repeat(width)}${locations.join('  ')}`;
+    return `${time.padEnd(width)}${text}\n${' '.repeat(width)}${isInferred ? `${inferredFrom} ` : ''}${locations.join('  ')}`;
   });
   const parts = [title, about, ...paragraphs, summary].filter((text) => text !== '');
   return `${parts.map((text) => text.replace(/[^\n]+/g, replaceControlCharacters)).join('\n\n')}\n`;
@@ -232,17 +239,17 @@ export function formatReportAsPlainText(
 
 /** Formats a report as Markdown for a ticket or wiki. `picture` is the path of an optional diagram. */
 export function formatReportAsMarkdown(
-  { title, summary, about, violations, findings }: LocalizedLogReport,
+  { title, summary, about, violations, findings, inferredFrom }: LocalizedLogReport,
   files: readonly LogFileInfo[],
   picture?: string,
 ): string {
   const escapeMarkdown = (text: string): string =>
     replaceControlCharacters(text).replace(MARKDOWN_SPECIAL_CHARACTERS, '\\$&');
-  const items = [...violations, ...findings].map(({ time, text, evidence }) => {
+  const items = [...violations, ...findings].map(({ time, text, evidence, isInferred }) => {
     const locations = groupLinesByFile(evidence, files).map(
       ([file, lines]) => `\`${replaceControlCharacters(file).replaceAll('`', "'")}:${lines.join(',')}\``,
     );
-    return `- ${time === '' ? '' : `**${time}** `}${escapeMarkdown(text)} (${locations.join(', ')})`;
+    return `- ${time === '' ? '' : `**${time}** `}${escapeMarkdown(text)} (${isInferred ? `${inferredFrom} ` : ''}${locations.join(', ')})`;
   });
   const shown = picture === undefined ? '' : `![${title}](${picture})\n\n`;
   return `# ${title}\n\n${escapeMarkdown(summary)}\n\n${escapeMarkdown(about)}\n\n${shown}${items.join('\n')}\n`;

@@ -71,8 +71,13 @@ export interface LogLineLocation {
 }
 
 export interface LogObservation extends LogLineLocation {
-  /** Microseconds since the Unix epoch, on the server's own clock. Null if the line has no timestamp. */
+  /** Microseconds since the Unix epoch, on the server's own clock. Null if no line from here on has a timestamp. */
   readonly atUs: number | null;
+  /**
+   * Set if the line has no timestamp, but a later line has. `atUs` is then that line's time, and the line was written
+   * at most this much earlier.
+   */
+  readonly slackUs?: number;
   readonly server: ServerKey;
   readonly fact: LogFact;
   /**
@@ -111,6 +116,10 @@ type ProcessFact =
       readonly why?: ProcessExitReason;
       readonly exitCode?: number;
     }
+  /** Vault's process runs, but its Raft does not until it is `unsealed`. `initialized`: it has created a new cluster. */
+  | { readonly type: 'sealed' }
+  | { readonly type: 'unsealed' }
+  | { readonly type: 'initialized' }
   /** The machine has rebooted since the previous line. */
   | { readonly type: 'booted' }
   | { readonly type: 'timeoutSet'; readonly timeoutUs: number }
@@ -151,7 +160,7 @@ export type LoggedErrorKind =
   | 'wrongCluster'
   | 'unknownHost'
   | StateComplaint;
-type StateComplaint = 'quota' | 'corrupt' | 'removedPeer' | 'pendingChange';
+type StateComplaint = 'quota' | 'corrupt' | 'removedPeer' | 'pendingChange' | 'noVoters';
 
 /**
  * The server was slow at writing to disk, applying commands, getting CPU time or sending heartbeats, or a disk write
@@ -199,6 +208,8 @@ type VoteFact =
   /** The server decided on the vote request of `peer`, whose log ended at `lastIndex` and `lastTerm`. */
   | ({ readonly type: 'voteGranted' } & LoggedVoteDecision)
   | ({ readonly type: 'voteRefused'; readonly reason: VoteRefusalReason | null } & LoggedVoteDecision)
+  /** The candidate that logged the line has this many votes so far, including its own. */
+  | { readonly type: 'votesTallied'; readonly votes: number; readonly isPre: boolean }
   /** The candidate that logged the line received this response from `peer`. */
   | {
       readonly type: 'voteCounted';

@@ -1,6 +1,6 @@
 import { type CutChange, getServerPairKey, type LaneChange } from '../../../run/timeline/changes.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
-import { IntervalIndex, type ServerFault } from '../model/conclusions/server-faults.ts';
+import { IntervalIndex, isProcessExit, type ServerFault } from '../model/conclusions/server-faults.ts';
 import { groupEventsByServer } from '../model/evidence/events.ts';
 import type { LogObservation, ParsedClusterLogs, ServerKey } from '../model/recording.ts';
 
@@ -129,7 +129,7 @@ function listLaneChanges({ troubles }: ClusterLogReport, server: ServerKey, log:
     if (fact !== null && now.length === 0 && termAndRole.role === 'follower')
       termAndRole = { ...termAndRole, term: Math.max(termAndRole.term, event.ledTerm ?? 0) };
     const fault = now.find(({ kind }) => kind !== 'cutOff');
-    const state = fault === undefined ? 'up' : fault.kind === 'frozen' ? 'paused' : 'down';
+    const state = fault === undefined ? 'up' : isProcessExit(fault) ? 'down' : 'paused';
     const last = changes.at(-1);
     if (last?.state === state && last.term === termAndRole.term && last.role === termAndRole.role) continue;
     if (last?.atUs === us) changes.pop();
@@ -147,6 +147,7 @@ function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, serve
   const now = { term: own?.term ?? term, role: own?.role ?? role };
   switch (fact.type) {
     case 'started':
+    case 'sealed':
       return { ...now, role: 'follower' };
     case 'role':
       return { term: fact.term ?? now.term, role: fact.role };

@@ -5,7 +5,8 @@ import { drawServerDisc } from '../../../picture/figure/hosts.ts';
 import { SERVER_RADIUS } from '../../../picture/layout/ring.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import type { LaneChange } from '../../../run/timeline/changes.ts';
-import type { ClusterLogReport } from '../model/conclusions/report.ts';
+import { type ClusterLogReport, listLeaderlessPeriods } from '../model/conclusions/report.ts';
+import { isFaultActiveAt } from '../model/conclusions/server-faults.ts';
 import { type ClusterDiagramData, getClusterMembersAt, getCutLinksAt, getLaneStatesAt } from '../state/lanes.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 import { LETTER_WIDTH_PX, layOutServerGrid, splitMembersIntoRows, truncateMiddle } from './layout.ts';
@@ -27,6 +28,10 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
     getCutLinksAt(lanes, atUs),
     members.findLast(({ address }) => laneStates.get(address)?.role === 'leader'),
   );
+  const us = (report.fromUs ?? 0) + atUs;
+  const isLeaderless = listLeaderlessPeriods(report).some(
+    ({ finding, fromUs, toUs }) => fromUs <= us && (us < toUs || us === fromUs || finding.toUs === null),
+  );
   const half = { width: size.width, height: size.height / 2 };
   const cells = rows.map((row) => layOutServerGrid(half, row.length));
   const scale = Math.min(...cells.map((row) => row.scale));
@@ -39,14 +44,22 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
     return state === 'paused' ? common.paused : '';
   };
   const renderServer = ({ key, label, address, hasLog }: (typeof members)[number], row: number, nth: number) => {
-    const laneState = laneStates.get(address);
+    const believed = laneStates.get(address);
+    // A leader that is frozen or cut off still believes that it leads, but the cluster has no leader.
+    const isFormerLeader = isLeaderless && believed?.role === 'leader' && believed.state !== 'down';
+    const laneState: LaneChange | undefined = isFormerLeader ? { ...believed, role: 'follower' } : believed;
+    const isSealed = report.troubles.some(
+      (one) => one.server === key && one.kind === 'sealed' && isFaultActiveAt(one, us),
+    );
     const { x, y } = cells[row]?.centres[nth] ?? { x: 0, y: 0 };
     const terms = laneState?.term ? [cluster.term(laneState.term), String(laneState.term)] : [];
     const maxLength = Math.floor(width / LETTER_WIDTH_PX);
     const isShort = label.length <= MAX_LETTERS_IN_DISC * scale;
-    const status = describeStatus(address, hasLog);
-    const role = laneState && laneState.state !== 'down' ? common.roles[laneState.role] : '';
-    const labelParts = [label, role, terms[0], status, isCut && row === 0 && logsWindow.cutOff];
+    const status = isSealed ? logsWindow.sealed : describeStatus(address, hasLog);
+    const role =
+      laneState && laneState.state !== 'down' && !isFormerLeader && !isSealed ? common.roles[laneState.role] : '';
+    const note = [isFormerLeader && logsWindow.formerLeader, status].filter(Boolean).join(common.signs.name);
+    const labelParts = [label, role, terms[0], note, isCut && row === 0 && logsWindow.cutOff];
     return (
       <g
         key={key}
@@ -57,7 +70,7 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
         <text className="diagnose-name" y={DISC_RADIUS * scale + LINE_HEIGHT}>
           {!isShort && truncateMiddle(label, maxLength)}
           <tspan x="0" dy={isShort ? 0 : LINE_HEIGHT}>
-            {status}
+            {note}
           </tspan>
         </text>
       </g>

@@ -10,7 +10,7 @@ interface Props<T> {
   readonly items: readonly T[];
   /** The number of items shown initially. */
   readonly initialCount: number;
-  readonly describe: (item: T) => readonly [label: string, text: string];
+  readonly describe: (item: T) => readonly [label: string, text: string, note?: string | false];
   readonly chosen?: unknown;
   readonly onChoose: (item: T) => void;
 }
@@ -26,10 +26,13 @@ export function FindingList<T>({ items, initialCount, describe, chosen, onChoose
   return (
     <>
       <ol>
-        {rows.map(({ thing: item, key, words: [label, text] }) => (
+        {rows.map(({ thing: item, key, words: [label, text, note] }) => (
           <li key={key}>
             <Button aria-current={item === chosen} onClick={() => onChoose(item)}>
-              <b>{label}</b> <span>{text}</span>
+              <b>{label}</b>{' '}
+              <span>
+                {text} {note && <i>{note}</i>}
+              </span>
             </Button>
           </li>
         ))}

@@ -27,7 +27,12 @@ import {
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../../picture/marks/patterns.ts';
 import { formatOutageDuration } from '../describe/findings.ts';
-import { type ClusterLogReport, listLeaderlessPeriods, sortOutagesBySeverity } from '../model/conclusions/report.ts';
+import {
+  type ClusterLogReport,
+  type LeaderChangeFinding,
+  listLeaderlessPeriods,
+  sortOutagesBySeverity,
+} from '../model/conclusions/report.ts';
 import type { ClusterDiagramData, LogTimeRange } from '../state/lanes.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 import {
@@ -40,6 +45,8 @@ import {
 
 interface Props extends LogDiagramProps {
   readonly atUs: number;
+  /** The chosen outage, which is marked in the lanes. */
+  readonly outage: LeaderChangeFinding | undefined;
   /** The controls for moving between outages. */
   readonly children: ReactNode;
   readonly onTime: (atUs: number) => void;
@@ -49,7 +56,7 @@ interface Props extends LogDiagramProps {
 const ZOOM_STEP = 2;
 
 /** The diagram with one lane per server. Clicking selects a time, the wheel zooms, and dragging pans. */
-export function InteractiveLogDiagram({ report, lanes, window, atUs, onTime, onWindow, children }: Props) {
+export function InteractiveLogDiagram({ report, lanes, window, atUs, outage, onTime, onWindow, children }: Props) {
   const { logsWindow, spacetime } = useToolTexts(getDiagnoseTexts);
   const [box, size] = useElementSize<HTMLDivElement>();
   const svg = useRef<SVGSVGElement>(null);
@@ -63,6 +70,10 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, onTime, onW
     onTime(Math.min(lanes.endUs, us));
   };
   const x = timeToX(frame, atUs);
+  const startUs = report.fromUs ?? 0;
+  const chosen = outage
+    ? [{ fromUs: outage.fromUs - startUs, toUs: (outage.toUs ?? startUs + lanes.endUs) - startUs }]
+    : [];
   return (
     <section className="diagnose-lanes" aria-label={logsWindow.lanes}>
       <div className="diagnose-steps">
@@ -80,6 +91,7 @@ export function InteractiveLogDiagram({ report, lanes, window, atUs, onTime, onW
       <div ref={box} title={logsWindow.legend} style={{ height: 60 + Math.min(240, 34 * report.servers.length) }}>
         <SvgCanvas ref={svg} {...size} {...ariaRoleProps('img', logsWindow.lanesAbout)} onClick={choose}>
           {isDrawn && <LogDiagramSvg report={report} lanes={lanes} frame={frame} />}
+          <path className="diagnose-chosen" d={buildTimeRangeBarsPath(frame, chosen, 20)} />
           {x >= frame.left && <line className="diagnose-now" x1={x} x2={x} y1={20} y2={frame.bottom} />}
         </SvgCanvas>
       </div>
@@ -149,7 +161,7 @@ export function LogDiagramSvg({
   const counted = useMemo(() => listCountedRanges(report), [report]);
   const widest = gaps.map((gap) => gap.widest);
   const [bands, signs] = useMemo(() => {
-    const marks = drawLanes(frame, lanes, { ...spacetime, down: logsWindow.notRunning });
+    const marks = drawLanes(frame, lanes, { ...spacetime, down: logsWindow.notRunning, paused: '' });
     return [<SvgMarks key="bands" marks={marks[0]} />, <SvgMarks key="signs" marks={marks[1]} />];
   }, [frame, lanes, spacetime, logsWindow]);
   const isWide = ({ fromUs, toUs }: LogTimeRange): boolean =>
@@ -185,6 +197,11 @@ export function LogDiagramSvg({
         {layOutHeadings(frame, counted.filter(isWide), () => logsWindow.counted).map(({ x, text }) => (
           <text key={x} className="diagnose-tick" x={x} y={(frame.bottom + 24) / 2}>
             {text}
+          </text>
+        ))}
+        {locateIdleLabels(frame, report, endUs).map(({ x, y, kind }) => (
+          <text key={`${x} ${y}`} className="diagnose-tick" x={x} y={y}>
+            {kind === 'sealed' ? logsWindow.sealed : spacetime.paused}
           </text>
         ))}
         {locateUnknownCutEnds(frame, report, endUs).map(({ x, y }) => (
@@ -224,6 +241,21 @@ export function LogDiagramSvg({
 function listCountedRanges({ findings, fromUs: startUs }: ClusterLogReport): LogTimeRange[] {
   const times = findings.flatMap((finding) => (finding.type === 'counted' ? finding.times : []));
   return times.map(({ fromUs, toUs }) => ({ fromUs: fromUs - (startUs ?? 0), toUs: toUs - (startUs ?? 0) }));
+}
+
+/** Locates the labels of frozen and sealed servers, whose lanes look alike. Narrow intervals get none. */
+function locateIdleLabels(
+  frame: SpaceTimeFrame,
+  { servers, troubles, fromUs: startUs }: ClusterLogReport,
+  endUs: number,
+) {
+  return troubles.flatMap(({ kind, server, fromUs, toUs }) => {
+    if (kind !== 'frozen' && kind !== 'sealed') return [];
+    const from = Math.max(frame.left, timeToX(frame, fromUs - (startUs ?? 0)));
+    const to = Math.min(frame.right, timeToX(frame, toUs === null ? endUs : toUs - (startUs ?? 0)));
+    if (to - from < LABEL_WIDTH / 2) return [];
+    return [{ kind, x: (from + to) / 2, y: getLaneY(frame, servers.findIndex(({ key }) => key === server) + 1) - 9 }];
+  });
 }
 
 /**

@@ -29,7 +29,7 @@ export function fitTimeWindowToRange(window: TimeWindow, { fromUs, toUs }: LogTi
  * Builds vertical bars for time ranges, each at least 2 px wide. They form a single SVG path, as there may be
  * thousands.
  */
-export function buildTimeRangeBarsPath(frame: SpaceTimeFrame, ranges: readonly LogTimeRange[]): string {
+export function buildTimeRangeBarsPath(frame: SpaceTimeFrame, ranges: readonly LogTimeRange[], top = 0): string {
   const { left, right, bottom } = frame;
   let path = '';
   let end = left;
@@ -37,7 +37,7 @@ export function buildTimeRangeBarsPath(frame: SpaceTimeFrame, ranges: readonly L
     const from = Math.max(end, timeToX(frame, fromUs));
     const to = Math.min(right, Math.max(from + 2, timeToX(frame, toUs)));
     if (to <= from || timeToX(frame, toUs) < end) continue;
-    path += `M${from} 0H${to}V${bottom}H${from}Z`;
+    path += `M${from} ${top}H${to}V${bottom}H${from}Z`;
     end = to;
   }
   return path;

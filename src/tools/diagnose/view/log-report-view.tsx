@@ -22,6 +22,7 @@ import {
 import { describeLoggedViolations } from '../describe/violations.ts';
 import {
   type ClusterLogReport,
+  isInferredFinding,
   type LeaderChangeFinding,
   type LogFinding,
   listOutages,
@@ -80,7 +81,9 @@ export function LogReportView({ incident, quoted, children }: Props) {
   return (
     <>
       <hgroup tabIndex={-1} ref={head} aria-live="polite">
-        <p>{header.time}</p>
+        <p>
+          {header.time} {typeof chosen === 'object' && chosen !== null && <i>{markInferred(chosen, text)}</i>}
+        </p>
         <h1 className={typeof chosen === 'number' ? 'diagnose-violation' : undefined}>
           {header.length}
           {headline}
@@ -90,15 +93,15 @@ export function LogReportView({ incident, quoted, children }: Props) {
       <section className="diagnose-report" aria-label={text.clusterLogs.summary.title}>
         <p>{rest}</p>
         <div className="place-row">
+          <Button className="button primary" aria-pressed={showsLines} onClick={() => showLines(!showsLines)}>
+            {messages.showLines}
+          </Button>
           <Button
-            className="button primary"
+            className="button"
             title={messages.playAbout}
             onClick={() => openAsScenario({ report, lanes }, time.atUs, clock, text)}
           >
             {messages.play}
-          </Button>
-          <Button className="button" aria-pressed={showsLines} onClick={() => showLines(!showsLines)}>
-            {messages.showLines}
           </Button>
           <CopyReportButton report={report} lanes={lanes} window={time.window} />
         </div>
@@ -122,7 +125,7 @@ export function LogReportView({ incident, quoted, children }: Props) {
           <CheckboxField label={messages.neutral} checked={isNeutral} onChange={setNeutral} />
         </div>
       </section>
-      <InteractiveLogDiagram report={report} lanes={lanes} {...time}>
+      <InteractiveLogDiagram report={report} lanes={lanes} outage={inTime[outageIndex]} {...time}>
         <p>
           {outageIndex >= 0 && <b>{messages.outage(outageIndex + 1, inTime.length)}</b>} <time>{clock}</time>
         </p>
@@ -207,18 +210,29 @@ function buildHeader(
   const { evidence } = chosen;
   if (chosen.type !== 'leaderChange' || !inTime.includes(chosen))
     return { time, text: describeLogFinding(chosen, context), evidence };
-  const { found } = texts.clusterLogs;
-  const duration = formatOutageDuration(chosen, report.toUs ?? 0, texts);
   return {
     time: texts.logsWindow.oneOf(inTime.length, time, chosen.latestUs === null ? '' : context.clock(chosen.latestUs)),
-    length:
-      fillTemplate(chosen.toUs === null ? found.noLeaderToTheEnd : found.noLeaderFor, { duration }) +
-      texts.betweenSentences,
+    length: describeOutageLength(chosen, report, texts),
     text: [describeOutageCause(chosen, context), ...describeOutageRecovery(chosen, context)].join(
       texts.betweenSentences,
     ),
     evidence,
   };
+}
+
+function describeOutageLength(outage: LeaderChangeFinding, report: ClusterLogReport, texts: DiagnoseTexts): string {
+  const { found } = texts.clusterLogs;
+  const duration = formatOutageDuration(outage, report.toUs ?? 0, texts);
+  return (
+    fillTemplate(outage.toUs === null ? found.noLeaderToTheEnd : found.noLeaderFor, { duration }) +
+    texts.betweenSentences
+  );
+}
+
+function markInferred(finding: LogFinding, { logsWindow }: DiagnoseTexts): string | false {
+  return (
+    isInferredFinding(finding) && (finding.type === 'leaderChange' ? logsWindow.causeInferred : logsWindow.inferred)
+  );
 }
 
 /** Lists the remaining violations, urgent findings and outages. All other findings are in a collapsed section. */
@@ -239,7 +253,7 @@ function OtherFindings(props: {
   }, [report]);
   const others = longest.filter((one) => one !== chosen);
   const byTime = (finding: LogFinding) =>
-    [context.clock(finding.fromUs), describeLogFinding(finding, context)] as const;
+    [context.clock(finding.fromUs), describeLogFinding(finding, context), markInferred(finding, texts)] as const;
   return (
     <>
       <div className="diagnose-violation">
@@ -260,7 +274,11 @@ function OtherFindings(props: {
       <FindingList
         items={others}
         initialCount={5}
-        describe={(one) => [formatOutageDuration(one, report.toUs ?? 0, texts), describeOutageCause(one, context)]}
+        describe={(one) => [
+          context.clock(one.fromUs),
+          describeOutageLength(one, report, texts) + describeOutageCause(one, context),
+          markInferred(one, texts),
+        ]}
         onChoose={onChoose}
       />
       <details open={longest.length === 0} hidden={rest.length === 0}>

@@ -2,6 +2,7 @@ import { US_PER_SECOND } from '../../../../base/time.ts';
 import {
   findSilenceOnset,
   getElectionTimeoutEstimate,
+  getMaxFollowerWaitUs,
   isConnectionRefused,
   isDelayedLossReport,
   showsLeaderOrQuorumTimeout,
@@ -112,8 +113,9 @@ function splitByProcess(log: LogEventList): LogEventList[] {
 function findLoggedExit(
   processLines: LogEventList,
   next: ClusterLogEvent | undefined,
-  { server, mentions }: ServerEvidence,
+  serverEvidence: ServerEvidence,
 ): ServerFault | null {
+  const { server, mentions } = serverEvidence;
   const lines = processLines.filter((event) => isEventType(event, 'stopped'));
   const [stop] = lines;
   if (stop === undefined) return null;
@@ -138,7 +140,7 @@ function findLoggedExit(
   );
   const kind = ordered ? 'stopped' : how.why === 'diskFull' ? how.why : 'failed';
   const times = {
-    fromUs: (closed ?? stop).us,
+    ...(boundUndatedExit(stop, lines, next, serverEvidence) ?? { fromUs: (closed ?? stop).us }),
     toUs: back?.us ?? null,
     ...(hasRun && { missedUs: stop.us + SHUTDOWN_GRACE_US }),
   };
@@ -151,6 +153,44 @@ function findLoggedExit(
     evidence: toUniqueLineLocations(stop, reasonLine, back),
   } as const;
   return hasRun || back !== start ? { ...fault, isEndUnknown: true } : fault;
+}
+
+/** A starting process logs the start of its Raft within this time of its first line. */
+const STARTUP_US = 30_000_000;
+
+/**
+ * Bounds an exit whose line has no timestamp. Null if the same process wrote the next line, which dates the exit. If
+ * not, it lies anywhere between the neighbouring lines, and only the peers' logs can narrow that down.
+ */
+function boundUndatedExit(
+  stop: ClusterLogEvent,
+  stops: LogEventList,
+  next: ClusterLogEvent | undefined,
+  serverEvidence: ServerEvidence,
+): { readonly fromUs: number; readonly earliestUs: number } | null {
+  const { mentions, events } = serverEvidence;
+  const isDated = stops.some((one) => !one.slackUs && !one.isAfterLog && one.us - stop.us < SHUTDOWN_GRACE_US);
+  if (isDated || (!stop.isAfterLog && (next?.us ?? Infinity) - stop.us > STARTUP_US)) return null;
+  const afterUs = stop.us - (stop.slackUs ?? 0);
+  const latestUs = stop.isAfterLog ? (events.at(-1)?.us ?? stop.us) : stop.us;
+  // After the end of a log, a contact may be one with the next process.
+  const heard = stop.isAfterLog
+    ? undefined
+    : sliceByTime(mentions, afterUs, latestUs - US_PER_SECOND).findLast(showsPeerContact);
+  const aliveUs = heard?.us ?? afterUs;
+  const silence = findSilenceOnset(mentions, aliveUs, latestUs, serverEvidence);
+  return { fromUs: silence?.sinceUs ?? latestUs, earliestUs: silence?.earliestUs ?? aliveUs };
+}
+
+/** Returns the intervals in which a Vault server ran, but was sealed. */
+export function findSealedIntervals({ server, log }: ServerEvidence): ServerFault[] {
+  const steps = log.filter((event) => isEventType(event, 'sealed', 'unsealed', 'started', 'stopped'));
+  return steps.flatMap((event, nth): ServerFault[] => {
+    const end = steps[nth + 1];
+    if (!isEventType(event, 'sealed')) return [];
+    const evidence = toUniqueLineLocations(event, end);
+    return [{ kind: 'sealed', server, fromUs: event.us, toUs: end?.us ?? null, peers: [], evidence }];
+  });
 }
 
 /**
@@ -287,7 +327,7 @@ function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): Ser
     // The server may have lost its network before its process exited.
     const silence = findSilenceOnset(
       lines,
-      Math.max(aliveUs, end.us - SHUTDOWN_GRACE_US - timeoutUs),
+      Math.max(aliveUs, end.us - Math.max(SHUTDOWN_GRACE_US + timeoutUs, getMaxFollowerWaitUs(serverEvidence))),
       end.us + 1,
       serverEvidence,
     );
@@ -355,7 +395,7 @@ export function findProcessFreezes(
   return log.flatMap((after, nth): ServerFault[] => {
     const beforeUs = log[nth - 1]?.us ?? 0;
     const toUs = after.us;
-    if (toUs - beforeUs < MIN_FREEZE_US || isEventType(after, 'started', 'stopped', 'ran')) return [];
+    if (toUs - beforeUs < MIN_FREEZE_US || isEventType(after, 'started', 'stopped', 'ran', 'sealed')) return [];
     const woken = sliceByTime(log, toUs, toUs + US_PER_SECOND);
     const own = findSelfReportedSilence(woken, beforeUs, toUs - 2 * getElectionTimeoutEstimate(server, serverEvidence));
     const heard = sliceByTime(mentions, beforeUs, toUs - US_PER_SECOND).findLast(showsPeerContact);
@@ -388,7 +428,11 @@ export function findProcessFreezes(
  * Whether a hashicorp/raft leader stepped down without first logging the unreachable peers, which a running leader
  * does.
  */
-function isAbruptStepDown(woken: LogEventList, fromUs: number, { followersLogLeader, missing }: LogEvidence): boolean {
+export function isAbruptStepDown(
+  woken: LogEventList,
+  fromUs: number,
+  { followersLogLeader, missing }: LogEvidence,
+): boolean {
   const [first, ...next] = woken.filter((event) => isEventType(event, 'quorumLost', 'newerTerm', 'contactLost'));
   const isDown =
     isEventType(first, 'quorumLost') ||

@@ -11,12 +11,12 @@ import {
 } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type LogLineLocation, type ServerKey, toUniqueLineLocations } from '../recording.ts';
-import { SHUTDOWN_GRACE_US } from './absences.ts';
+import { isAbruptStepDown, SHUTDOWN_GRACE_US } from './absences.ts';
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import type { LeaderSearchInterval, TimeIntervalUs } from './leaderless.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
 import type { LeadershipEndCause } from './report.ts';
-import { type IntervalIndex, isProcessExit, type ServerFault } from './server-faults.ts';
+import { type IntervalIndex, isBriefSeal, isProcessExit, type ServerFault } from './server-faults.ts';
 
 /** Delays shorter than this do not cause other servers to start an election. */
 const SLOW_US = 500_000;
@@ -52,12 +52,13 @@ export function findLeadershipEnd(
 ): LeadershipEnd | null {
   const untilUs = Math.min(leaderPeriod.toUs ?? Infinity, next?.fromUs ?? Infinity);
   const explained =
-    (next && findEndByTransfer(leaderPeriod, next, untilUs, context)) ??
+    (untilUs === Infinity ? null : findEndByTransfer(leaderPeriod, next, untilUs, context)) ??
     findEndByDowntime(leaderPeriod, untilUs, context) ??
     findEndByRemoval(leaderPeriod, untilUs, context);
   if (explained !== null || untilUs === Infinity) return explained;
   return (
     findEndBySlowness(leaderPeriod, untilUs, context) ??
+    findEndByUnnoticedFreeze(leaderPeriod, untilUs, context) ??
     findEndByPartition(leaderPeriod, untilUs, context) ??
     findEndByHigherTerm(leaderPeriod, untilUs, context)
   );
@@ -75,7 +76,9 @@ function findEndByDowntime(
   // Also accept a stop request shortly before the election, because a server that is shutting down can still be
   // elected.
   const died = own.find(
-    (one) => isProcessExit(one) && one.fromUs >= leaderPeriod.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
+    (one) =>
+      (isProcessExit(one) || one.kind === 'sealed') &&
+      one.fromUs >= leaderPeriod.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
   );
   const endUs = Math.min(died?.earliestUs ?? died?.fromUs ?? untilUs, context.endUs);
   const gone = findEndByMajorityDown(leaderPeriod, endUs, context);
@@ -167,7 +170,13 @@ function findEndByMajorityDown(
   const last = gone[Math.ceil(voters.length / 2) - 1];
   // A leader that committed its own removal had a majority until then.
   if (last === undefined || findEndByRemoval(leaderPeriod, endUs, context) !== null) return null;
-  const [peers = [], ended = []] = [gone, gone.filter(isProcessExit)].map((some) => some.map(({ server }) => server));
+  // A Vault server that came back sealed is missing for that reason, not for its brief restart.
+  const isDown = (fault: ServerFault): boolean =>
+    isProcessExit(fault) &&
+    !troubles
+      .at(fault.toUs ?? Infinity)
+      .some((one) => one.server === fault.server && one.kind === 'sealed' && !isBriefSeal(one));
+  const [peers = [], ended = []] = [gone, gone.filter(isDown)].map((some) => some.map(({ server }) => server));
   const evidence = [...gone.flatMap((fault) => fault.evidence.slice(0, 2)), ...(loss?.evidence ?? [])];
   const { fromUs: us, earliestUs = us } = last;
   const isExact = us === earliestUs && us <= endUs && last.kind !== 'neverSeen' && last.why !== undefined;
@@ -176,6 +185,24 @@ function findEndByMajorityDown(
     cause: { kind: 'majorityGone', peers, ended },
     evidence,
   };
+}
+
+/**
+ * Detects a freeze that only the leader's own log shows. It began at some time after the leader's previous line, and
+ * the others may have had a new leader long before this one resumed.
+ */
+function findEndByUnnoticedFreeze(
+  { leader, toUs: us }: LoggedLeaderPeriod,
+  untilUs: number,
+  context: DiagnosisContext,
+): LeadershipEnd | null {
+  if (us !== untilUs) return null;
+  const log = context.logs.get(leader) ?? [];
+  const [before] = findItemsAroundTime(log, us - SLOW_US / 10);
+  const woken = sliceByTime(log, us - SLOW_US / 10, us + SLOW_US / 10);
+  if (!before || us - before.us < 3 * context.timeoutUs || !isAbruptStepDown(woken, us, context)) return null;
+  const evidence = toUniqueLineLocations(before, woken[0]);
+  return { us, earliestUs: before.us, cause: { kind: 'frozen', peers: [] }, evidence };
 }
 
 function findEndByPartition(
@@ -221,7 +248,7 @@ function findEndBySlowness(
 /** Detects a leadership transfer, either requested by an operator or caused by the leader shutting down. */
 function findEndByTransfer(
   leaderPeriod: LoggedLeaderPeriod,
-  next: LoggedLeaderPeriod,
+  next: LoggedLeaderPeriod | undefined,
   us: number,
   context: DiagnosisContext,
 ): LeadershipEnd | null {
@@ -230,28 +257,40 @@ function findEndByTransfer(
     sliceByTime(
       logs.get(server) ?? [],
       Math.max(leaderPeriod.fromUs, us - timeoutUs),
-      Math.min(next.fromUs, us + timeoutUs) + SLOW_US,
+      Math.min(next?.fromUs ?? Infinity, us + timeoutUs) + SLOW_US,
     );
   const start = meanwhile(leaderPeriod.leader).findLast((event) => isEventType(event, 'transferStarted'));
-  const lines = meanwhile(next.leader);
+  const lines = next ? meanwhile(next.leader) : [];
   // hashicorp/raft reveals a leadership transfer only as an election without a preceding timeout. The absence of a
   // timeout line means something only if the new leader's log is complete at that time.
-  const isComplete = missing.noGapsNear(us, us) && hasItemInTimeRange(logs.get(next.leader) ?? [], 0, us - SLOW_US);
+  const isComplete =
+    missing.noGapsNear(us, us) && hasItemInTimeRange(logs.get(next?.leader ?? '') ?? [], 0, us - SLOW_US);
   const isAsked =
     !followersLogLeader &&
-    next.fromUs - us < SLOW_US / 5 &&
+    (next?.fromUs ?? Infinity) - us < SLOW_US / 5 &&
     isComplete &&
     !lines.some((event) => isEventType(event, 'electionTimeout'));
   const taken = lines.find((event) =>
     isEventType(event, 'transferReceived')
       ? (event.fact.peer ?? leaderPeriod.leader) === leaderPeriod.leader
-      : isAsked && entersRole(event, 'candidate') && next.leader !== leaderPeriod.leader,
+      : isAsked &&
+        isEventType(event, 'role') &&
+        event.fact.role.endsWith('candidate') &&
+        next?.leader !== leaderPeriod.leader,
   );
-  if (start === undefined && taken === undefined) return null;
   const own = logs.get(leaderPeriod.leader) ?? [];
   const stop = sliceByTime(own, us - SHUTDOWN_GRACE_US, start?.us ?? us).findLast((event) =>
     isEventType(event, 'stopped'),
   );
+  // Vault hands over when it shuts down, and logs only that it became a follower while it still had its majority.
+  const last = sliceByTime(own, us, us);
+  const isRelieved =
+    last.some(
+      (event) => entersRole(event, 'follower') && context.recording.files[event.file]?.format === 'hashicorp',
+    ) && !last.some((event) => isEventType(event, 'quorumLost'));
+  // A transfer may fail, so it counts only if a successor is known or the leader was relieved.
+  const isTransfer = isRelieved ? (start ?? taken ?? stop?.fact.ordered) : next && (start ?? taken);
+  if (!isTransfer) return null;
   // Tell an operator's transfer from one caused by a shutdown, even if the stop line is missing: a server that was
   // shutting down logs nothing after the grace period until it restarts.
   const [, later] = findItemsAroundTime(own, us + SHUTDOWN_GRACE_US);

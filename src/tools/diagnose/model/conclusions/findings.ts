@@ -1,10 +1,10 @@
 import { getClockSkewBound, NEGLIGIBLE_CLOCK_SKEW_US } from '../evidence/clocks.ts';
-import { type ClusterLogEvent, entersRole, isEventType, sliceByTime } from '../evidence/events.ts';
+import { type ClusterLogEvent, isEventType, sliceByTime } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type ServerKey, sumElectionLineCounts, toUniqueLineLocations } from '../recording.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
 import type { LogFinding, LogFindingDetail } from './report.ts';
-import { isProcessExit, type ServerFault } from './server-faults.ts';
+import { isBriefSeal, isProcessExit, type ServerFault } from './server-faults.ts';
 
 /** Builds the report's list of findings, sorted by time. */
 export function buildLogFindings(
@@ -12,16 +12,17 @@ export function buildLogFindings(
   changes: readonly LogFinding[],
   faults: readonly ServerFault[],
   lost: readonly LostElectionStreak[],
+  isLeaderKnown: boolean,
 ): readonly LogFinding[] {
   const findings = [
-    ...findInitialStarts(evidence),
+    ...findInitialStarts(evidence, faults),
     ...changes,
     ...faults.filter(isBareRestart).map(toRestartFinding),
-    ...groupSimultaneousFaults(faults.filter((one) => !isBareRestart(one))).flatMap((group) =>
+    ...groupSimultaneousFaults(faults.filter((one) => !isBareRestart(one) && !isBriefSeal(one))).flatMap((group) =>
       toFaultFindings(group, changes),
     ),
     ...lost.filter(isDisruptive).map((elections) => toLostElectionsFinding(elections, evidence)),
-    ...findComplaints(evidence),
+    ...findComplaints(evidence, isLeaderKnown),
     ...findCountedRanges(evidence),
     ...evidence.events.flatMap(createSingleLineFinder(evidence)),
     ...findSlowness(evidence),
@@ -72,8 +73,8 @@ function toFaultFindings(group: readonly ServerFault[], changes: readonly LogFin
 }
 
 /** Whether only the restart is known, and not when the previous process exited. */
-function isBareRestart({ fromUs, toUs, why }: ServerFault): boolean {
-  return fromUs === toUs && why !== 'booted';
+function isBareRestart({ kind, fromUs, toUs, why }: ServerFault): boolean {
+  return fromUs === toUs && why !== 'booted' && ['vanished', 'ended'].includes(kind);
 }
 
 function toRestartFinding({ server, fromUs, toUs, evidence }: ServerFault): LogFinding {
@@ -134,6 +135,7 @@ function createSingleLineFinder({ clocksAheadUs }: LogEvidence): (event: Cluster
   return (event) => {
     const { fact, server } = event;
     if (fact.type === 'snapshotSent') return createFinding({ type: fact.type, server, peer: fact.peer }, event);
+    if (fact.type === 'initialized') return createFinding({ type: fact.type, server }, event);
     if (fact.type === 'mayNotElect' && isNew(server)) return createFinding({ type: 'outsider', server }, event);
     if (fact.type !== 'clockDiffers' || clocksAheadUs.has(server) || clocksAheadUs.has(fact.peer)) return [];
     return isNew(server, fact.peer) ? createFinding({ ...fact, type: 'clockMeasured', server }, event) : [];
@@ -146,8 +148,10 @@ function groupByKind<T extends ClusterLogEvent<'complaint' | 'slow'>>(all: reado
   return [...kinds].map((what) => [what, all.filter(({ fact }) => fact.what === what)]);
 }
 
-function findComplaints({ events }: LogEvidence): LogFinding[] {
-  return groupByKind(events.filter((event) => isEventType(event, 'complaint'))).map(([what, lines]) => {
+function findComplaints({ events }: LogEvidence, isLeaderKnown: boolean): LogFinding[] {
+  const all = events.filter((event) => isEventType(event, 'complaint'));
+  // A Kafka node may start without voters and learn them from the leader.
+  return groupByKind(all.filter(({ fact }) => fact.what !== 'noVoters' || !isLeaderKnown)).map(([what, lines]) => {
     const servers = [...new Set(lines.map(({ server }) => server))];
     return createFinding({ type: 'complaint', what, servers }, lines[0], lines.at(-1));
   });
@@ -190,10 +194,12 @@ function findSlowness({ logs, missing }: LogEvidence): LogFinding[] {
 /** Servers that start within this time are reported in one finding. */
 const STARTED_TOGETHER_US = 10_000_000;
 
-/** Reports the starts with which logs begin. Later starts are reported with the exit of the previous process. */
-function findInitialStarts({ logs }: LogEvidence): LogFinding[] {
+/** Reports the starts with which logs begin. Restarts are reported with the exit of the previous process. */
+function findInitialStarts({ logs }: LogEvidence, faults: readonly ServerFault[]): LogFinding[] {
+  const isRestart = ({ server, us }: ClusterLogEvent): boolean =>
+    faults.some((fault) => fault.server === server && fault.toUs === us && isProcessExit(fault));
   const firsts = [...logs.values()].flatMap(([first, next]) =>
-    isEventType(first, 'started') && !isImpliedStart(first, next) ? [first] : [],
+    isEventType(first, 'started') && !isImpliedStart(first, next) && !isRestart(first) ? [first] : [],
   );
   const groups: ClusterLogEvent[][] = [];
   for (const event of firsts.sort((a, b) => a.us - b.us)) {
@@ -211,7 +217,9 @@ function isImpliedStart(start: ClusterLogEvent, next: ClusterLogEvent | undefine
   // Some lines are always logged right at startup and so date the start exactly: a full configuration, the timeout
   // setting, or Kafka's stored state (recognisable because it has a term but no last index).
   const isReported =
-    isFull || isEventType(next, 'timeoutSet') || (isEventType(next, 'stateRead') && next.own?.lastIndex === undefined);
+    isFull ||
+    isEventType(next, 'timeoutSet', 'sealed', 'stateTold') ||
+    (isEventType(next, 'stateRead') && next.own?.lastIndex === undefined);
   return next?.file === start.file && next.line === start.line && !isReported;
 }
 
@@ -238,32 +246,4 @@ function findClockSkew({ clockBounds: bounds, logs, clocksAheadUs, areClocksKnow
       ? createFinding({ type: 'clocksDiffer', server, peer: largest.peer, byUs: largest.byUs }, first)
       : [];
   });
-}
-
-/**
- * Reports that no leader was ever elected. This needs repeated elections, because a single one may have been won after
- * the last line.
- */
-export function findNeverHadLeader({ recording: { files }, logs, events }: LogEvidence): LogFinding[] {
-  const tries = [...logs.values()].flatMap((log) => {
-    const format = files[log[0]?.file ?? 0]?.format;
-    // Two timeouts in a row show a failed election. A hashicorp/raft follower may have a leader without logging it, so
-    // its becoming a follower interrupts the sequence.
-    const ends = log.filter(
-      (event) => isEventType(event, 'electionTimeout') || (format === 'hashicorp' && entersRole(event, 'follower')),
-    );
-    // With Kafka one timeout is enough, because it logs only the timeout that ends a failed election, not the one that
-    // starts it.
-    return ends.filter(
-      (event, nth) =>
-        !isEventType(event, 'role') && (format === 'kafka' || isEventType(ends[nth - 1], 'electionTimeout')),
-    );
-  });
-  const evidence = toUniqueLineLocations(
-    ...tries.slice(0, 3),
-    events.find((event) => isEventType(event, 'noLeader')),
-  );
-  const fromUs = events[0]?.us ?? 0;
-  const hasElections = tries.length > 0;
-  return evidence.length === 0 ? [] : [{ type: 'neverLed', hasElections, fromUs, toUs: null, evidence }];
 }

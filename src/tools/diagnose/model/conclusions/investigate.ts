@@ -6,9 +6,11 @@ import {
   findNeverSeenFaults,
   findProcessDowntimes,
   findProcessFreezes,
+  findSealedIntervals,
   type ServerEvidence,
 } from './absences.ts';
-import { buildLogFindings, findNeverHadLeader } from './findings.ts';
+import { findExcerptFindings } from './excerpts.ts';
+import { buildLogFindings } from './findings.ts';
 import {
   findClusterShutdownStart,
   findLeaderAtEndOfLogs,
@@ -79,7 +81,7 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
   const changes = findLeaderChanges(leaderPeriods, context);
   const lastLeader = findLeaderAtEndOfLogs(changes.at(-1), context);
   const changeFindings = [
-    ...(leaderPeriods.length === 0 ? findNeverHadLeader(evidence) : changes),
+    ...(leaderPeriods.length === 0 ? findExcerptFindings(evidence, troubles, lost) : changes),
     ...members.changes,
   ].sort((a, b) => a.fromUs - b.fromUs);
   return {
@@ -96,7 +98,7 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
     troubles,
     clocksAheadUs,
     areClocksKnown,
-    findings: buildLogFindings(evidence, changeFindings, troubles, lost),
+    findings: buildLogFindings(evidence, changeFindings, troubles, lost, leaderPeriods.length > 0),
     safety: checkLogsForViolations(recording),
   };
 }
@@ -111,7 +113,7 @@ function findServerFaults(
     // out, report no faults for it.
     const others = [...one.logs.keys()].filter((other) => !one.mentions.some(({ server }) => server === other));
     if (one.log.length === 0 && others.some((other) => !one.areDistinct(one.server, other))) return [];
-    const stops = findProcessDowntimes(one);
+    const stops = [...findProcessDowntimes(one), ...findSealedIntervals(one)];
     return [...stops, ...findProcessFreezes(one, new IntervalIndex(stops), leaderPeriods), ...findNeverSeenFaults(one)];
   });
   const times = new IntervalIndex(absences);

@@ -1,6 +1,7 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
 import {
   findSilenceOnset,
+  getMaxFollowerWaitUs,
   showsLeaderOrQuorumTimeout,
   showsPeerContact,
   showsPeerExit,
@@ -12,6 +13,7 @@ import { SHUTDOWN_GRACE_US } from './absences.ts';
 import { type DiagnosisContext, findLeadershipEnd, type LeadershipEnd } from './causes.ts';
 import { getImpliedLeader, type LoggedLeaderPeriod } from './leader-periods.ts';
 import { type LeaderSearchInterval, mergeTimeIntervals, type TimeIntervalUs } from './leaderless.ts';
+import { checkAgainstLeadership } from './outage-check.ts';
 import {
   type ClusterLogReport,
   type ElectionWinner,
@@ -131,7 +133,9 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
   // because the old leader was in office until then.
   const timeouts = end?.cause.kind === 'handOver' ? 0 : context.missing.noGapsNear(fromUs, toUs) ? 2 : 1.5;
   const all = mergeTimeIntervals(found.map(clipped), timeouts * timeoutUs);
-  return all.filter((one) => one.toUs > one.fromUs || one.toUs === toUs || one.fromUs === end?.us);
+  return all
+    .flatMap((one) => checkAgainstLeadership(one, reign, end, context))
+    .filter((one) => one.toUs > one.fromUs || one.toUs === toUs || one.fromUs === end?.us);
 }
 
 /**
@@ -150,6 +154,8 @@ function earliestNextLeaderUs(
       .filter((one) => one.kind === kind && (one.earliestUs ?? us) < us);
     return ended.map((one) => one.toUs ?? us).sort((a, b) => b - a)[Math.ceil(voters(us).length / 2) - 1] ?? us;
   }
+  // If the end is known only vaguely, the followers may have timed out long before it.
+  if (us - earliestUs > getMaxFollowerWaitUs(context)) return us;
   const isExplained =
     ['handOver', 'challenged', 'unknown'].includes(kind) || (kind === 'stopped' && !missing.noGapsNear(us, us));
   return isExplained ? us : Math.max(us, Math.min(us, earliestUs + timeoutUs) + timeoutUs);
@@ -267,7 +273,10 @@ function buildLeaderChange(
   const { next } = succession;
   const { before, ...end } = attributeEnd(interval, succession, context);
   const beginUs = end.cause.kind === 'handOver' ? interval.toUs : interval.fromUs;
-  const fromUs = Math.max(succession.fromUs, Math.min(beginUs, end.us));
+  const [checked] = succession.reign
+    ? checkAgainstLeadership({ fromUs: end.us, toUs: beginUs + US_PER_SECOND }, succession.reign, end, context)
+    : [];
+  const fromUs = Math.max(succession.fromUs, Math.min(beginUs, checked?.fromUs ?? end.us));
   const isOpen = isLast && next === undefined && isLeaderlessAtEnd(fromUs, succession, context);
   const { after, evidence } = isLast && next ? summarizeElection(next, context) : { after: null, evidence: [] };
   const found = context.searches
@@ -289,24 +298,40 @@ function buildLeaderChange(
     after: latestUs === succession.toUs ? after : null,
     fromUs,
     toUs: isOpen ? null : interval.toUs,
-    earliestUs: Math.max(succession.fromUs, Math.min(fromUs, end.earliestUs)),
+    earliestUs: findEarliestStartUs(Math.min(fromUs, end.earliestUs), succession, context),
     latestUs: isOpen || latestUs === Infinity ? null : latestUs,
     ...obstacles,
     evidence: toUniqueLineLocations(...end.evidence, ...evidence),
   };
 }
 
+/**
+ * Limits how early an outage may have begun: not before the last leader took office. If that leader is known only from
+ * a server that had just restarted, it may have lacked a majority for as long as that server was down.
+ */
+function findEarliestStartUs(us: number, { reign, fromUs }: Succession, { troubles }: DiagnosisContext): number {
+  if (us > fromUs || !reign?.isHearsay || fromUs !== reign.fromUs) return Math.max(us, fromUs);
+  const restarts = troubles
+    .during(fromUs - US_PER_SECOND, fromUs)
+    .filter((one) => isProcessExit(one) && (one.toUs ?? Infinity) <= fromUs);
+  return Math.min(fromUs, ...restarts.map((one) => one.earliestUs ?? one.fromUs));
+}
+
 /** Determines which leader's loss began this leaderless interval, and its cause. */
 function attributeEnd(interval: TimeIntervalUs, succession: Succession, context: DiagnosisContext) {
   const { reign, end, fromUs, toUs } = succession;
   const heard = inferEndFromFollowers(interval, succession, context);
-  const before = reign?.leader ?? null;
+  // A hashicorp/raft follower does not log who hands over to it, and its leader may have changed without a line.
+  const isUnnamed =
+    end?.cause.kind === 'handOver' && !context.followersLogLeader && !context.logs.has(reign?.leader ?? '');
+  const before = isUnnamed ? null : (reign?.leader ?? null);
   const isUnheard = ['unheard', 'ended'].includes(heard.cause.kind);
   const isFirst = fromUs === reign?.fromUs;
   if (end === null || Math.min(end.us, toUs) > interval.toUs || (end.us <= fromUs && !isFirst))
     return { ...heard, before: isUnheard || isFirst ? before : null };
   // If the leader sees a higher term long after its followers lost contact, that term was not the cause.
-  const isLate = isUnheard && !('peers' in end.cause) && end.us > interval.fromUs + 3 * MIN_OUTAGE_US;
+  const isStopping = end.cause.kind === 'handOver' && end.cause.isOrdered === false;
+  const isLate = isUnheard && !isStopping && !('peers' in end.cause) && end.us > interval.fromUs + 3 * MIN_OUTAGE_US;
   return { ...(isLate ? heard : end), before };
 }
 
@@ -377,7 +402,8 @@ function inferEndFromFollowers(
   const missed = sliceByTime(mentions, fromUs - 2 * timeoutUs, toUs + SHUTDOWN_GRACE_US).find(
     (event) => getImpliedLeader(event) !== null,
   );
-  const silence = missed && findSilenceOnset(mentions, Math.max(afterUs, fromUs - 3 * timeoutUs), toUs + 1, context);
+  const silence =
+    missed && findSilenceOnset(mentions, Math.max(afterUs, fromUs - getMaxFollowerWaitUs(context)), toUs + 1, context);
   const back = troubles
     .during(fromUs - 3 * timeoutUs, toUs)
     .find(

@@ -1,5 +1,5 @@
 import { US_PER_SECOND } from '../../../../base/time.ts';
-import { isLeaderOnlyFact, showsLeaderOrQuorumTimeout } from '../evidence/contact-signals.ts';
+import { getMaxFollowerWaitUs, isLeaderOnlyFact, showsLeaderOrQuorumTimeout } from '../evidence/contact-signals.ts';
 import {
   type ClusterLogEvent,
   entersRole,
@@ -36,7 +36,7 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
   const roles = new Map(
     [...logs].map(([server, log]) => [
       server,
-      log.filter((event) => isEventType(event, 'role', 'started', 'quorumLost')),
+      log.filter((event) => isEventType(event, 'role', 'started', 'sealed', 'quorumLost')),
     ]),
   );
   const createPeriod = (
@@ -96,6 +96,7 @@ export function findLoggedLeaderPeriods(evidence: LogEvidence): LoggedLeaderPeri
     const own = roles.get(line.server) ?? [];
     if (
       leader === null ||
+      isSoonTimedOut(line, evidence) ||
       !revealsUnknownLeader(event, findItemsAroundTime(own, event.us - MIN_ELECTION_GAP_US)[0], sorted, evidence)
     )
       continue;
@@ -146,6 +147,17 @@ export function getImpliedLeader({ fact, server }: ClusterLogEvent): ServerKey |
 }
 
 /**
+ * Whether a follower names its leader shortly before timing out on it. That leader may have failed already, so only the
+ * timeout tells when it was in office.
+ */
+function isSoonTimedOut(event: ClusterLogEvent, evidence: LogEvidence): boolean {
+  if (!isEventType(event, 'hasLed') || event.fact.peer === null) return false;
+  return sliceByTime(evidence.logs.get(event.server) ?? [], event.us, event.us + getMaxFollowerWaitUs(evidence)).some(
+    (one) => isEventType(one, 'electionTimeout') && one.fact.lastLeader === event.fact.peer,
+  );
+}
+
+/**
  * Whether the line names a leader that none of the known periods accounts for. `since` is the logging server's last
  * role change.
  */
@@ -160,8 +172,10 @@ function revealsUnknownLeader(
   const [last, next] = findItemsAroundTime(periods, showsLeaderOrQuorumTimeout(event) ? us - 1 : us);
   const isNews = isEventType(event, 'leaderKnown');
   // A server's own leader-only line is no sign of another period as leader: such lines may trail the one in which it
-  // steps down.
-  if (server === leader && (since ? !entersRole(since, 'candidate') : last)) return false;
+  // steps down. If the log has no role line, that holds only shortly after another leader was seen.
+  const mayTrail =
+    last && (!evidence.areDistinct(last.leader, leader) || us - last.fromUs < getMaxFollowerWaitUs(evidence));
+  if (server === leader && (since ? !entersRole(since, 'candidate') : mayTrail)) return false;
   // Just after a leader change, lines still name the previous leader, both on servers that know the new one and on
   // those that do not.
   if (
@@ -203,13 +217,17 @@ function estimateLeadershipStart(
   const [since] = findItemsAroundTime(roles, event.us - MIN_ELECTION_GAP_US);
   const sinceUs = since ? since.us : -Infinity;
   const lastUs = last ? last.fromUs : -Infinity;
-  const hasFound = entersRole(findItemsAroundTime(roles, sinceUs - 1)[0], 'candidate') && entersRole(since, 'follower');
+  const [before] = findItemsAroundTime(roles, sinceUs - 1);
+  const hasFound =
+    (entersRole(before, 'candidate') || entersRole(before, 'pre-candidate')) && entersRole(since, 'follower');
   if (isEventType(event, 'leaderKnown')) return event.us;
   if (hasFound && lastUs < sinceUs && missing.noGapsNear(sinceUs, event.us)) return sinceUs;
   // A late-heartbeat warning says how long the leader has sent no heartbeat, so it was in office at least that long
   // before.
   const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
-  const latestStartUs = event.us - lateUs - (showsLeaderOrQuorumTimeout(event) ? 2.5 : Number(!last)) * timeoutUs;
+  const silentUs = isEventType(event, 'contactLost') ? (event.fact.silentUs ?? 0) : 0;
+  const waitUs = isEventType(event, 'electionTimeout') ? getMaxFollowerWaitUs(evidence) : 2.5 * timeoutUs;
+  const latestStartUs = event.us - lateUs - (showsLeaderOrQuorumTimeout(event) ? waitUs : last ? silentUs : timeoutUs);
   // etcd followers log every leader change. If this complete log names no earlier leader, this one has led since the
   // log began.
   const lines = followersLogLeader && !last && missing.noGapsNear(0, event.us) ? logs.get(event.server) : undefined;

@@ -24,14 +24,23 @@ export class MembershipHistory {
   /** For each removed server, the time of the first line that reports its removal. */
   readonly removedUs = new Map<ServerKey, number>();
   private readonly evidence: LogEvidence;
+  /** The times from which the configuration of the same index may have changed without a line in these logs. */
+  private readonly staleFromUs: number[] = [];
 
   constructor(evidence: LogEvidence) {
     this.evidence = evidence;
     const { events, logs } = evidence;
     const hasLists = events.some((event) => isEventType(event, 'configuration'));
     const replaysUntilUs = new Map<ServerKey, number>();
+    let change: ClusterLogEvent<'memberChanged'> | undefined;
     for (const event of events) {
       const { server, us } = event;
+      if (isEventType(event, 'memberChanged')) change = event;
+      // A hashicorp/raft leader logs a change and its result in one line, and never replays it.
+      if (isEventType(event, 'configuration') && change?.file === event.file && change.line === event.line) {
+        this.recordLeadersChange(event, change.fact);
+        continue;
+      }
       const untilUs = replaysUntilUs.get(server) ?? Infinity;
       if (isEventType(event, 'started', 'stateRead')) replaysUntilUs.delete(server);
       if (isEventType(event, 'leaderKnown') || entersRole(event, 'leader'))
@@ -53,7 +62,36 @@ export class MembershipHistory {
   at(us: number): LoggedMembership | null {
     const [last] = findItemsAroundTime(this.configurations, us);
     const isWatched = last && this.evidence.spans.some((span) => span.fromUs <= last.us && span.toUs >= us);
-    return isWatched ? last.now : null;
+    return isWatched && us < (this.staleFromUs[this.configurations.indexOf(last)] ?? Infinity) ? last.now : null;
+  }
+
+  /** Autopilot removes a failed server and adds it again when it is back, so a configuration may well recur. */
+  private recordLeadersChange(
+    event: ClusterLogEvent<'configuration'>,
+    { change, peer }: ClusterLogEvent<'memberChanged'>['fact'],
+  ): void {
+    const { us, fact } = event;
+    const before = this.configurations.at(-1)?.now;
+    if (change !== 'removed') this.removedUs.delete(peer);
+    if (before !== undefined && changesBetween(before, fact).length === 0) return;
+    const stepDown = sliceByTime(this.evidence.logs.get(event.server) ?? [], us + 1, Infinity).find((one) =>
+      isEventType(one, 'role', 'started', 'stopped'),
+    );
+    this.push(fact, event, stepDown?.us ?? Infinity);
+    const kind = change === 'added' && before?.learners.includes(peer) ? 'promoted' : change;
+    const evidence = toUniqueLineLocations(event);
+    this.changes.push({ type: 'memberChanged', change: kind, peer, fromUs: us, toUs: us, evidence });
+  }
+
+  /**
+   * In hashicorp/raft only the leader logs a change. If a log is missing, a configuration in which some server has no
+   * vote is therefore known only until `knownUntilUs`: another leader may have given it one since.
+   */
+  private push(now: LoggedMembership, { us, file }: Pick<ClusterLogEvent, 'us' | 'file'>, knownUntilUs: number): void {
+    const { files, servers } = this.evidence.recording;
+    const mayGrow = files[file]?.format === 'hashicorp' && now.voters.length < servers.length;
+    this.configurations.push({ us, now });
+    this.staleFromUs.push(mayGrow && servers.some(({ hasLog }) => !hasLog) ? knownUntilUs : Infinity);
   }
 
   private recordConfiguration(next: LoggedMembership, event: ClusterLogEvent, isReplaying: boolean): void {
@@ -70,7 +108,7 @@ export class MembershipHistory {
     // Skip a configuration that was seen before: a server that has fallen behind reports old ones late.
     const isOld = this.configurations.some((before) => changesBetween(before.now, next).length === 0);
     if (next.voters.length === 0 || isReplayed || isOld || (isReplaying && !isLargest)) return;
-    this.configurations.push({ us, now: next });
+    this.push(next, event, us);
     // Membership changes one server at a time, so a larger difference means that lines are missing.
     const [change, more] = isReplaying ? [] : changesBetween(now, next);
     if (change === undefined || more !== undefined) return;

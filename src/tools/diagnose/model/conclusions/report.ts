@@ -8,6 +8,7 @@ import type {
   MembershipChangeKind,
   ServerKey,
   SlownessFact,
+  VoteRefusalReason,
 } from '../recording.ts';
 import type { LogSafetyReport } from '../safety/violations.ts';
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
@@ -54,12 +55,31 @@ export type LogFinding = LogFindingDetail & {
   readonly evidence: readonly LogLineLocation[];
 };
 
+type TermRange = readonly [first: number, last: number];
+
 export type LogFindingDetail =
   | { readonly type: 'started'; readonly servers: readonly ServerKey[] }
   /** A leader that appears without a known preceding outage, such as the first one in the logs. */
   | { readonly type: 'firstLeader'; readonly after: ElectionWinner }
   /** Servers started elections or rejected clients, and no leader was ever elected. */
-  | { readonly type: 'neverLed'; readonly hasElections: boolean }
+  | { readonly type: 'neverLed'; readonly hasElections: boolean; readonly terms: TermRange | null }
+  /** In logs that name no leader: a server asked for votes at least `count` times, and what it got. */
+  | {
+      readonly type: 'candidacy';
+      readonly server: ServerKey;
+      readonly count: number;
+      readonly terms: TermRange | null;
+      readonly isPre: boolean;
+      /** The candidate's own last tally, if it logged one. */
+      readonly votes: number | null;
+      readonly grantedBy: readonly ServerKey[];
+      readonly refusedBy: readonly ServerKey[];
+      readonly why: VoteRefusalReason | null;
+    }
+  /** In logs that name no leader: the server failed to reach the peer. */
+  | { readonly type: 'silentPeer'; readonly server: ServerKey; readonly peer: ServerKey; readonly isRefused: boolean }
+  /** The Vault server created a new cluster. */
+  | { readonly type: 'initialized'; readonly server: ServerKey }
   /**
    * There was certainly no leader from `fromUs` to `toUs`, and possibly none from `earliestUs` to `latestUs` (null if
    * unknown).
@@ -172,12 +192,9 @@ export const listLeaderlessPeriods = weakMemoize(
       .filter(({ finding, toUs }) => isReportableOutage(finding, toUs)),
 );
 
-/**
- * Sorts by severity: an ongoing outage first, then the longest. Planned outages come last, because their cause is
- * already known.
- */
+/** Sorts by severity: an ongoing outage first, then the longest. */
 export function sortOutagesBySeverity(times: readonly LeaderlessPeriod[]): LeaderlessPeriod[] {
-  const getRank = (time: LeaderlessPeriod): number => (time.finding.toUs === null ? 0 : isPlannedOutage(time) ? 2 : 1);
+  const getRank = (time: LeaderlessPeriod): number => (time.finding.toUs === null ? 0 : 1);
   // If several servers exited together, nobody was left to log the outage and only a small part of it is proven. Count
   // it from halfway between its earliest possible and its proven start.
   const lengthOf = ({ finding: { cause, earliestUs }, fromUs, toUs }: LeaderlessPeriod): number =>
@@ -195,6 +212,16 @@ export function listOutages(report: ClusterLogReport): readonly LeaderlessPeriod
 export const listOutagesBySeverity = weakMemoize((report: ClusterLogReport): readonly LeaderlessPeriod[] =>
   sortOutagesBySeverity(listOutages(report)),
 );
+
+/** The faults and causes that no line states. They are concluded from silence, or from the logs of other servers. */
+const INFERRED_KINDS: readonly string[] = ['vanished', 'ended', 'frozen', 'neverSeen', 'unheard', 'unknown'];
+
+/** Whether the finding is concluded from indirect evidence, rather than stated by the server that it is about. */
+export function isInferredFinding(finding: LogFinding): boolean {
+  if (finding.type === 'firstLeader') return !finding.after.isElected;
+  if (finding.type !== 'leaderChange') return INFERRED_KINDS.includes(finding.type);
+  return INFERRED_KINDS.includes(finding.cause.kind) || 'isHearsay' in finding.cause;
+}
 
 export function isPlannedOutage({ finding }: Pick<LeaderlessPeriod, 'finding'>): boolean {
   const { cause } = finding;

@@ -41,6 +41,7 @@ export interface ServerFault {
  * - `vanished`: it exited without logging why (`kill -9`, out of memory, power loss). A truncated log looks the same.
  * - `ended`: it exited at or before this time, and the lines that say when and why may be missing.
  * - `frozen`: the process existed but did nothing.
+ * - `sealed`: Vault's process ran, but its Raft did not.
  * - `cutOff`: it was running, but could not reach its leader or enough peers.
  * - `neverSeen`: peers cannot reach it, and no line shows that it ever ran.
  */
@@ -51,12 +52,20 @@ export type ServerFaultKind =
   | 'vanished'
   | 'ended'
   | 'frozen'
+  | 'sealed'
   | 'cutOff'
   | 'neverSeen';
 
 /** Whether the fault means that the server's process had exited. */
 export function isProcessExit({ kind }: ServerFault): boolean {
-  return kind !== 'frozen' && kind !== 'cutOff' && kind !== 'neverSeen';
+  return kind !== 'frozen' && kind !== 'sealed' && kind !== 'cutOff' && kind !== 'neverSeen';
+}
+
+const AUTO_UNSEAL_US = 5_000_000;
+
+/** Vault always starts sealed, which is not worth reporting if it is unsealed at once. */
+export function isBriefSeal({ kind, fromUs, toUs }: ServerFault): boolean {
+  return kind === 'sealed' && (toUs ?? Infinity) - fromUs < AUTO_UNSEAL_US;
 }
 
 /** Whether the time lies within the fault's interval. */

@@ -30,6 +30,8 @@ export interface ElectionTimeoutEstimates {
   readonly timeoutUs: number;
   /** The election timeouts of the servers whose logs reveal them. */
   readonly timeoutsUs: ReadonlyMap<ServerKey, number>;
+  /** The range of the cluster's election timeout, if no line states it and `timeoutUs` is only a guess. */
+  readonly timeoutRangeUs: readonly [minUs: number, maxUs: number] | null;
 }
 
 /**
@@ -42,6 +44,11 @@ export function getElectionTimeoutEstimate(
 ): number {
   const ownUs = timeoutsUs.get(server) ?? timeoutUs;
   return 3 * ownUs < timeoutUs || ownUs > 3 * timeoutUs ? ownUs : timeoutUs;
+}
+
+/** Returns the longest time for which a follower may have missed its leader when it starts an election. */
+export function getMaxFollowerWaitUs({ timeoutUs, timeoutRangeUs }: ElectionTimeoutEstimates): number {
+  return 3 * (timeoutRangeUs?.[1] ?? timeoutUs);
 }
 
 /**
@@ -63,9 +70,10 @@ export function findSilenceOnset(
   const isHeardLater = (missed ? missed.us : 0) > fromUs + 4 * timeoutUs;
   for (const event of lines) {
     if (event.us > (found[0]?.sinceUs ?? Infinity) + 2 * CONNECTION_TIMEOUT_US + 3 * timeoutUs) break;
+    const ownUs = getElectionTimeoutEstimate(event.server, timeouts);
     const [minUs = Infinity, maxUs = minUs] = getSilenceDurationBounds(
       event,
-      getElectionTimeoutEstimate(event.server, timeouts),
+      timeouts.timeoutRangeUs ?? [ownUs, ownUs],
     );
     const sinceUs = event.us - minUs;
     // If the line does not say how long the peer was silent, the failed attempt may have begun long ago, during an
@@ -85,9 +93,9 @@ export function findSilenceOnset(
 /**
  * Returns the minimum and maximum time for which the peer had been silent when this line was logged. Empty if unknown.
  */
-function getSilenceDurationBounds(event: ClusterLogEvent, timeoutUs: number): number[] {
+function getSilenceDurationBounds(event: ClusterLogEvent, [minUs, maxUs]: readonly [number, number]): number[] {
   if (isEventType(event, 'leaderLost', 'electionTimeout'))
-    return [timeoutUs, (isEventType(event, 'leaderLost') ? 2 : 3) * timeoutUs];
+    return [minUs, (isEventType(event, 'leaderLost') ? 2 : 3) * maxUs];
   if (!isEventType(event, 'contactLost')) return [];
   const { why, silentUs, isRead, isAtLeast } = event.fact;
   if (silentUs !== undefined) return [silentUs, isAtLeast ? event.us : silentUs];

@@ -4,6 +4,8 @@ import type { LogFact, LoggedRaftRole, LogObservation, ParsedClusterLogs, Server
 export interface ClusterLogEvent<Type extends LogFact['type'] = LogFact['type']>
   extends Omit<LogObservation, 'atUs' | 'fact'> {
   readonly us: number;
+  /** Set if neither this line nor a later one has a timestamp. It was written at `us` or at any time afterwards. */
+  readonly isAfterLog?: true;
   readonly fact: Extract<LogFact, { readonly type: Type }>;
 }
 
@@ -38,9 +40,8 @@ const SIMULTANEOUS_US = 50_000;
 const ELECTION_US = 1_000_000;
 
 /**
- * Groups the observations by server and corrects their times for clock skew. A line without a timestamp inherits the
- * previous one. Lines before the first timestamp are dropped, as are delayed reports of a connection that is already
- * restored.
+ * Groups the observations by server and corrects their times for clock skew. Drops the logs without any
+ * timestamp, and delayed reports of a connection that is already restored.
  */
 export function groupEventsByServer(
   recording: ParsedClusterLogs,
@@ -48,14 +49,25 @@ export function groupEventsByServer(
 ): LogEventsByServer {
   const logs = new Map<ServerKey, ClusterLogEvent[]>();
   const restored = new Map<string, number>();
-  for (const { file, line, atUs, server, fact, own } of ensureTimestamps(recording.observations)) {
+  const endsUs = new Map(recording.servers.map(({ key, logSpanUs }) => [key, logSpanUs?.[1]]));
+  for (const { file, line, atUs, slackUs, server, fact, own } of ensureTimestamps(recording.observations)) {
     const log = logs.get(server) ?? [];
-    const us = atUs === null ? log.at(-1)?.us : atUs - (aheadUs.get(server) ?? 0);
-    if (us === undefined) continue;
+    const writtenUs = atUs ?? endsUs.get(server);
+    if (writtenUs === undefined) continue;
+    const us = writtenUs - (aheadUs.get(server) ?? 0);
     if (fact.type === 'contactRestored') restored.set(`${server} ${fact.peer}`, us);
     const isLate = fact.type === 'contactLost' && fact.isLate === true;
     if (isLate && us - (restored.get(`${server} ${fact.peer}`) ?? -Infinity) < ETCD_PROBE_DELAY_US) continue;
-    log.push({ file, line, us, server, fact, ...(own && { own }) });
+    log.push({
+      file,
+      line,
+      us,
+      server,
+      fact,
+      ...(own && { own }),
+      ...(slackUs && { slackUs }),
+      ...(atUs === null && { isAfterLog: true }),
+    });
     if (log.length === 1) logs.set(server, log);
   }
   return reclassifyHandOvers(new Map([...logs].map(([server, log]) => [server, markUnboundedSilences(log)])));

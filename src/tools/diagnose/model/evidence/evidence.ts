@@ -70,11 +70,7 @@ export function collectLogEvidence(recording: ParsedClusterLogs): LogEvidence {
     doClocksDiffer: isDifferent && !isKnown && !(isMeasured && missing.noGapsNear(0, Infinity)),
     followersLogLeader: events.some(({ fact }) => fact.type === 'leaderKnown' && fact.term !== null),
     areDistinct: createDistinctnessCheck(recording.servers),
-    ...estimateElectionTimeouts(
-      logs,
-      missing,
-      recording.files.some(({ isCoarse }) => isCoarse),
-    ),
+    ...estimateElectionTimeouts(logs, missing, recording.files),
   };
 }
 
@@ -89,6 +85,8 @@ function computeLogSpans({ servers }: ParsedClusterLogs, clocks: ReadonlyMap<Ser
 
 /** The default election timeout of etcd and hashicorp/raft. */
 export const DEFAULT_ELECTION_TIMEOUT_US = 1_000_000;
+/** The default of Consul and Vault, whose followers do not log it. */
+const CONSUL_ELECTION_TIMEOUT_US = 5_000_000;
 const MAX_ELECTION_TIMEOUT_US = 50_000_000;
 
 /**
@@ -99,8 +97,10 @@ const MAX_ELECTION_TIMEOUT_US = 50_000_000;
 function estimateElectionTimeouts(
   logs: LogEventsByServer,
   missing: LogGapDetector,
-  isCoarse: boolean,
+  files: ParsedClusterLogs['files'],
 ): ElectionTimeoutEstimates {
+  const isCoarse = files.some((file) => file.isCoarse);
+  let isStated = false;
   const timeoutsUs = new Map<ServerKey, number>();
   for (const [server, log] of logs) {
     const steps = log.filter((event) =>
@@ -135,8 +135,14 @@ function estimateElectionTimeouts(
       Math.floor(minUs / DEFAULT_ELECTION_TIMEOUT_US + (isCoarse ? 0.5 : 0.01)) * DEFAULT_ELECTION_TIMEOUT_US || minUs;
     const us = log.findLast((event) => isEventType(event, 'timeoutSet'))?.fact.timeoutUs ?? roundUs;
     if (us < MAX_ELECTION_TIMEOUT_US) timeoutsUs.set(server, us);
+    isStated ||= leases.length > 0 || log.some((event) => isEventType(event, 'timeoutSet'));
   }
-  return { timeoutsUs, timeoutUs: findRobustMinimum([...timeoutsUs.values()]) ?? DEFAULT_ELECTION_TIMEOUT_US };
+  const measuredUs = findRobustMinimum([...timeoutsUs.values()]);
+  const timeoutUs = measuredUs ?? DEFAULT_ELECTION_TIMEOUT_US;
+  const isGuess = !isStated && files.some(({ format }) => format === 'hashicorp');
+  // A measured wait is between one and two timeouts long.
+  const minUs = Math.max(timeoutUs / 2, Math.min(timeoutUs, DEFAULT_ELECTION_TIMEOUT_US));
+  return { timeoutsUs, timeoutUs, timeoutRangeUs: isGuess ? [minUs, measuredUs ?? CONSUL_ELECTION_TIMEOUT_US] : null };
 }
 
 /** Returns the shortest time, ignoring outliers below half the median. */

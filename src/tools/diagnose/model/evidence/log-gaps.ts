@@ -60,7 +60,7 @@ function findGaps(log: LogEventList, isEtcd: boolean): ClusterLogEvent[] {
   return log.filter((event) => {
     const before = role;
     const lines = since;
-    if (isEventType(event, 'role', 'started', 'stateRead', 'stopped')) {
+    if (isEventType(event, 'role', 'started', 'stateRead', 'stopped', 'sealed')) {
       role = isEventType(event, 'role') ? event : undefined;
       since = [];
     } else since.push(event);

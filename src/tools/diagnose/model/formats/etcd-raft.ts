@@ -7,7 +7,7 @@ import type { LoggedRaftRole, LoggedVoteDecision, SelfReportedState, VoteRefusal
  */
 
 export const ETCD_RAFT_MESSAGE_PATTERN =
-  /newRaft |found conflict at|[0-9a-f]{1,16} (?:\[[^\]]{0,200}\] )?(?:became|is [su]|sent|received|cast|voted|rejected|ignored|switched|\w+ leader|stepped|starts|abort|A tick|cannot camp)/;
+  /newRaft |found conflict at|[0-9a-f]{1,16} (?:\[[^\]]{0,200}\] )?(?:became|is [su]|sent|(?:has )?received|cast|voted|rejected|ignored|switched|\w+ leader|stepped|starts|abort|A tick|cannot camp)/;
 
 const WRITER = /^([0-9a-f]{1,16}) (?:\[([^\]]{0,200})\] )?(.+)$/;
 
@@ -43,6 +43,10 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
         isPre: pre !== undefined,
         isGranted: rejection === undefined,
       }),
+  ],
+  [
+    new RegExp(`^has received (\\d+) (?:${VOTE} )?votes and`),
+    ([, votes, pre], notes) => notes.record({ type: 'votesTallied', votes: Number(votes), isPre: pre !== undefined }),
   ],
   [
     new RegExp(`^(cast|voted|rejected|ignored) (?:${VOTE} )?(?:for|from) ([0-9a-f]+) \\[([^\\]]+)\\] at term (\\d+)`),

@@ -3,6 +3,14 @@ import { parseGoDurationUs } from '../read/time.ts';
 import type { LogFact, LogFileFormat, LoggedErrorKind, LoggedRaftRole, MembershipChangeKind } from '../recording.ts';
 import { CONNECTION_ERROR_PATTERNS, DISK_FULL_PATTERN, parseKnownError, parseProcessExit } from './errors.ts';
 import { ETCD_RAFT_MESSAGE_PATTERN, recordEtcdRaftMessage } from './etcd-raft.ts';
+import {
+  recordRaftStart,
+  recordVaultInitialized,
+  recordVaultSealed,
+  recordVaultShutdown,
+  recordVaultStart,
+  recordVaultUninitialized,
+} from './vault.ts';
 
 /**
  * Returns the first of the named values that a line has, as a regex group or a structured field. Empty if it has none.
@@ -107,7 +115,7 @@ const HASHICORP_RULES: readonly MessageRule[] = [
   [
     /initial configuration(?: \(index=\d+\): (?<servers>.*)|: |$)/,
     (value, notes) => {
-      notes.startProcess();
+      recordRaftStart(notes);
       return parseConfiguration(value, notes);
     },
   ],
@@ -205,10 +213,9 @@ const HASHICORP_RULES: readonly MessageRule[] = [
       names.registerAddress(address ?? value('addr'), name ?? value('name'));
     },
   ],
-  [
-    /new leader elected(?:: (?!payload=)(?<payload>[^\s"]+))?|node \S+ at (?<at>\S+) is now Leader/,
-    (value) => ({ type: 'leaderKnown', peer: value('payload', 'at'), term: null }),
-  ],
+  // Consul spreads this by gossip, which repeats it to servers that join long after that leader has gone.
+  [/new leader elected/, () => SIGN_OF_LIFE],
+  [/node \S+ at (?<at>\S+) is now Leader/, (value) => ({ type: 'leaderKnown', peer: value('at'), term: null })],
   [
     /cluster leadership (?:acquired|lost)|acquired lock, enabling active operation/,
     () => ({ type: 'hasLed', peer: null }),
@@ -219,8 +226,24 @@ const HASHICORP_RULES: readonly MessageRule[] = [
     /caught(?: signal: +(?<signal>\w+)|: |$)/,
     (value) => /^(?:terminated|interrupt|15|2)$/.test(value('signal')) && STOP_REQUESTED,
   ],
-  [/Vault shutdown triggered|marked as sealed/, () => STOP_REQUESTED],
-  [/^shutting down server$/, () => ({ type: 'stopped', ordered: false, why: 'shutDown' })],
+  [
+    /(?<banner>Vault server started)|proxy environment(?=: +http_proxy|$)/,
+    (value, notes) => recordVaultStart(value('banner'), notes),
+  ],
+  [/Vault shutdown triggered/, (_, notes) => recordVaultShutdown(notes)],
+  [/marked as sealed/, (_, notes) => recordVaultSealed(notes)],
+  [/security barrier not initialized/, (_, notes) => recordVaultUninitialized(notes)],
+  [/security barrier initialized/, (_, notes) => recordVaultInitialized(notes)],
+  [/stepping down from active operation to standby/, () => ({ type: 'transferStarted', peer: null })],
+  [
+    /creating Raft/,
+    (value) => {
+      // Vault triples its election timeout until it has started, but the lease is always half of the normal one.
+      const [, leaseNs] = /LeaderLeaseTimeout:(\d+)/.exec(value('config')) ?? [];
+      return leaseNs !== undefined && { type: 'timeoutSet', timeoutUs: Number(leaseNs) / 500 };
+    },
+  ],
+  [/^(?:shutting down server|requesting shutdown)$/, () => ({ type: 'stopped', ordered: false, why: 'shutDown' })],
   [
     /failed to start(?! etcd)|error (?:starting|initializing)/,
     (value, notes, text) => {
@@ -237,6 +260,11 @@ const KAFKA_RULES: readonly MessageRule[] = [
   [/Election (?:has )?timed out|.{0,40}due to fetch timeout/, () => ({ type: 'electionTimeout', lastLeader: null })],
   [/Did not receive fetch request from the majority/, () => ({ type: 'quorumLost' })],
   [/Reading KRaft snapshot and log as part of the initialization/, (_, notes) => notes.startProcess()],
+  [/Starting voters are VoterSet\(voters=\{\}\)/, complaint('noVoters')],
+  [
+    /Insufficient remaining votes to (?:become leader|win election) \(rejected by \[(?<by>[\d, ]+)\]/,
+    (value, notes) => recordKafkaRefusals(value('by').split(', '), null, notes),
+  ],
   [/Beginning graceful shutdown/, () => STOP_REQUESTED],
   [/Received user request to resign/, () => ({ type: 'transferStarted', peer: null })],
   [/Becoming the active controller/, () => ({ type: 'hasLed', peer: null })],
@@ -374,6 +402,11 @@ function registerKafkaNode(id: string, { names }: LogObservationCollector): stri
   return id;
 }
 
+function recordKafkaRefusals(ids: readonly string[], term: number | null, notes: LogObservationCollector): void {
+  for (const id of ids)
+    notes.record({ type: 'voteCounted', peer: registerKafkaNode(id, notes), term, isPre: false, isGranted: false });
+}
+
 const KAFKA_ROLES = new Map<string, LoggedRaftRole>([
   ['Prospective', 'pre-candidate'],
   ['Candidate', 'candidate'],
@@ -387,6 +420,9 @@ const KAFKA_ROLES = new Map<string, LoggedRaftRole>([
 function recordKafkaTransition(value: LogFieldGetter, notes: LogObservationCollector, text: string): void {
   const [state = text, old = ''] = text.split(') from ');
   if (old.startsWith('Leader(')) notes.record({ type: 'hasLed', peer: null });
+  if (old.startsWith('Candidate'))
+    recordKafkaRefusals(old.match(/\b\d+(?==REJECTED)/g) ?? [], parseNumber(/\bepoch=(\d+)/.exec(old)?.[1]), notes);
+  if (old.startsWith('null') && /\bvoters=\[\]/.test(state)) notes.record({ type: 'complaint', what: 'noVoters' });
   const role = KAFKA_ROLES.get(value('state')) ?? 'follower';
   const term = parseNumber(/\bepoch=(\d+)/.exec(state)?.[1]);
   if (old.startsWith('null')) notes.recordInitialState(term === null ? {} : { term });

@@ -125,7 +125,8 @@ export class ClusterLogReader {
       notes.record(parseProcessExit(source.endsWith('kernel') ? 'out of memory' : text));
       return 'systemd';
     }
-    notes.beginLine(serverLine, location, label);
+    const isBannerDate = time?.isInText === true && findKnownLogMessage(text) === null;
+    notes.beginLine(isBannerDate ? { time: null, source } : serverLine, location, label);
     return fields?.['tag'] === 'trace' && this.etcdTrace.parseEvent(fields)
       ? 'etcdRaftTrace'
       : recordKnownLogMessage(serverLine, notes);
@@ -134,6 +135,8 @@ export class ClusterLogReader {
 
 /** Matches the start of a log line: a timestamp or JSON. */
 const LINE_START = /^.{0,200}?\d\d:\d\d:\d\d|^[^"]{0,200}\{"|^-- /;
+/** Matches what a program prints past its logger, without a timestamp. It never continues the line before. */
+const UNDATED_LINE_START = /^\s*(?:==> |panic: |fatal error: )/;
 /** No terminal or mail program wraps at a smaller width. */
 const MIN_WRAP_WIDTH = 50;
 /** Maximum number of fragments into which one line is assumed to be wrapped. */
@@ -160,7 +163,8 @@ class LineUnwrapper {
     }
     const isOpen =
       first.length >= MIN_WRAP_WIDTH && this.parts.length < MAX_FRAGMENTS && !this.parts.at(-1)?.endsWith('"}');
-    const isContinuation = isOpen && text !== '' && !LINE_START.test(text) && LINE_START.test(first);
+    const isContinuation =
+      isOpen && text !== '' && !LINE_START.test(text) && !UNDATED_LINE_START.test(text) && LINE_START.test(first);
     if (!isContinuation || (findKnownLogMessage(text) !== null && findKnownLogMessage(first) !== null))
       this.flush(false);
     if (this.parts.push(text) === 1) this.line = line;

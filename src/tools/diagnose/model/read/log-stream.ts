@@ -12,6 +12,16 @@ export interface LoggedProcess {
   /** The server's configured name, held until a line reveals its ID. */
   name: string | null;
   readonly before: LoggedProcess | null;
+  /** Set once a line shows that the process is Vault, whose Raft starts and stops while the process runs. */
+  vault?: VaultProcess;
+}
+
+export interface VaultProcess {
+  /** The kinds of start line seen. A process writes each once, so a repeated one belongs to the next process. */
+  readonly startLines: Set<string>;
+  /** The observation that sealed the server. Null while it is unsealed. */
+  seal: PendingObservation | null;
+  isStopping: boolean;
 }
 
 /** The lines from one origin in one file: a whole plain log, or one machine's or pod's part of a shared log. */
@@ -36,6 +46,8 @@ export interface LogStream {
   readonly slow: Map<string, { readonly draft: PendingObservation; readonly lines: Set<string> }>;
   /** The observations before the first line with sub-second precision. Null once there is such a line. */
   early: PendingObservation[] | null;
+  /** The observations without a timestamp since the last line that had one. */
+  undated: PendingObservation[];
   rising: number;
   falling: number;
   /**
@@ -63,6 +75,7 @@ export interface PendingObservation {
   readonly file: number;
   readonly line: number;
   atUs: number | null;
+  slackUs?: number;
   fact: LogFact;
   readonly own: SelfReportedState | undefined;
   process: LoggedProcess;
@@ -88,6 +101,7 @@ export function createLogStream(fallback: string): LogStream {
     shiftUs: null,
     hasPreVote: false,
     early: [],
+    undated: [],
     slow: new Map(),
     rising: 0,
     falling: 0,
@@ -126,6 +140,7 @@ export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
   }
   const isSameSecond = isCoarse && stream.lastUs >= us && stream.lastUs < us + US_PER_SECOND;
   const preciseUs = isSameSecond ? stream.lastUs : us;
+  if (stream.undated.length > 0) placeUndatedLines(stream, preciseUs);
   if (preciseUs > stream.lastUs) stream.rising++;
   else if (preciseUs < stream.lastUs) stream.falling++;
   const lengthUs = preciseUs - stream.lastUs;
@@ -135,6 +150,22 @@ export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
   stream.fromUs = Math.min(stream.fromUs, preciseUs);
   stream.toUs = Math.max(stream.toUs, preciseUs);
   return preciseUs;
+}
+
+/**
+ * Places the lines without a timestamp between their neighbours. They take the later time, because whatever they report
+ * has certainly happened by then.
+ */
+function placeUndatedLines(stream: LogStream, nextUs: number): void {
+  const lastUs = stream.lastUs === -Infinity ? nextUs : stream.lastUs;
+  // Where the time jumps back, another server's log begins, and only its start belongs to the next line.
+  const isNextLog = nextUs < lastUs - US_PER_SECOND && stream.rising > stream.falling;
+  let hasStarted = false;
+  for (const draft of stream.undated.splice(0)) {
+    hasStarted ||= draft.fact.type === 'started';
+    if (!isNextLog) Object.assign(draft, { atUs: Math.max(lastUs, nextUs), slackUs: Math.abs(nextUs - lastUs) });
+    else if (hasStarted) draft.atUs = nextUs;
+  }
 }
 
 /** Adds the year, which journald omits, from other lines of the log if they have one. */

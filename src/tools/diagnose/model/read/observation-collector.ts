@@ -15,6 +15,7 @@ import {
   createLogStream,
   getProcessServer,
   hasInterleavedServers,
+  type LoggedProcess,
   type LogLineAuthor,
   type LogStream,
   type PendingObservation,
@@ -76,6 +77,7 @@ export class LogObservationCollector {
     const draft = this.createDraft(fact, own);
     this.drafts.push(draft);
     this.stream.early?.push(draft);
+    if (draft.atUs === null) this.stream.undated.push(draft);
     this.stream.pause = null;
   }
 
@@ -84,7 +86,10 @@ export class LogObservationCollector {
     if (this.drafts.length < (this.sampler === null ? maxUnsampled : 2 * MUTABLE_TAIL_LENGTH)) return;
     this.sampler ??= new LongLogSampler(maxRetained);
     this.sampler.add(this.drafts.splice(0, this.drafts.length - MUTABLE_TAIL_LENGTH));
-    for (const stream of this.streams.values()) stream.early = stream.early?.slice(-MUTABLE_TAIL_LENGTH) ?? null;
+    for (const stream of this.streams.values()) {
+      stream.early = stream.early?.slice(-MUTABLE_TAIL_LENGTH) ?? null;
+      stream.undated = stream.undated.slice(-MUTABLE_TAIL_LENGTH);
+    }
   }
 
   private createDraft(fact: LogFact, own?: SelfReportedState): PendingObservation {
@@ -163,6 +168,23 @@ export class LogObservationCollector {
     this.record({ type: 'started' });
   }
 
+  /** The process that logged the current line. */
+  get process(): LoggedProcess {
+    return this.stream.process;
+  }
+
+  /** The most recent observation, which a later line may still correct. */
+  get lastDraft(): PendingObservation | null {
+    return this.drafts.at(-1) ?? null;
+  }
+
+  /** Discards what the current process has logged, except its start. */
+  discardSinceStart(): void {
+    const { stream } = this;
+    const start = this.drafts.findLastIndex((draft) => draft.stream === stream && draft.fact.type === 'started');
+    this.drafts.push(...this.drafts.splice(start + 1).filter((draft) => draft.stream !== stream));
+  }
+
   /** Records the state that a process logs at startup. It implies a start, which some programs do not log. */
   recordInitialState(own: SelfReportedState): void {
     if (!this.stream.process.isWhole || this.stream.process.hasState) {
@@ -184,7 +206,7 @@ export class LogObservationCollector {
     stream.signedUs = this.atUs ?? stream.signedUs;
     if (process.server === server) return;
     if (process.server === null) process.server = server;
-    else stream.process = { ...createLoggedProcess(process), server };
+    else stream.process = { ...createLoggedProcess(process), server, ...(process.vault && { vault: process.vault }) };
     stream.writers.set(server, server);
     if (process.name !== null) this.recordName(server, process.name, false);
   }
@@ -229,12 +251,20 @@ export class LogObservationCollector {
     const copies = new DuplicateFilter();
     const observations: LogObservation[] = [];
     for (const draft of sortObservationsByTime(this.drafts)) {
-      const { file, line, atUs } = draft;
+      const { file, line, atUs, slackUs } = draft;
       const { fact, own } = withPreVote(draft);
       const server = getWriter(draft);
       if (hasInterleavedServers(draft.stream)) this.mixedFiles.add(file);
       if (server === null || (fact.type === 'ran' && hasInterleavedServers(draft.stream))) continue;
-      const written = { file, line, atUs, server, fact, ...(own !== undefined && { own }) };
+      const written = {
+        file,
+        line,
+        atUs,
+        server,
+        fact,
+        ...(own !== undefined && { own }),
+        ...(slackUs && { slackUs }),
+      };
       const observation = mapServerKeys(written, (name) => this.names.resolveKey(name));
       if (!copies.isDuplicate(observation, draft.isImplied)) observations.push(observation);
     }

@@ -126,7 +126,8 @@ function readText(raw: string, outer: Wrapping, onLine: LineCallback): void {
   if (isWrapper) return readValue(fields, { ...outer, times, source }, onLine);
   const anywhere = times.length === 0 ? parseLogTimestamp(ANY_TIME.exec(text)?.[0]) : null;
   const isFatal = / C \| |\t(?:fatal|panic)\t/.test(line.slice(0, head.end));
-  onLine({ text, isFatal, fields: fields ?? outer.fields, time: anywhere ?? pickBestTimestamp(times), source });
+  const time = anywhere === null ? pickBestTimestamp(times) : { ...anywhere, isInText: true as const };
+  onLine({ text, isFatal, fields: fields ?? outer.fields, time, source });
 }
 
 /** Parses a JSON object. If it is truncated or followed by other text, recovers its complete string properties. */

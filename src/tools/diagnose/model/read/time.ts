@@ -10,6 +10,8 @@ export interface LogTimestamp {
   readonly isCoarse: boolean;
   /** The offset to add to journald's timestamp prefix, which has neither year nor time zone. */
   readonly shiftUs?: number;
+  /** Set if the timestamp stands somewhere in the text rather than before it, so it may be just a date in a banner. */
+  readonly isInText?: true;
 }
 
 /** Time zone offsets are multiples of 15 minutes. */

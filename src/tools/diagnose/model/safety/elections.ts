@@ -14,7 +14,7 @@ type Vote = readonly [voter: ServerKey, term: number, candidate: ServerKey, isCo
 
 /** Yields the votes that a line reveals. */
 function* extractVotes({ server, fact, own }: LogObservation): Generator<Vote> {
-  if ('isPre' in fact && !fact.isPre && fact.term !== null && fact.peer !== null) {
+  if ('isPre' in fact && 'peer' in fact && !fact.isPre && fact.term !== null && fact.peer !== null) {
     if (fact.type === 'voteGranted') yield [server, fact.term, fact.peer];
     if (fact.type === 'voteCounted' && fact.isGranted) yield [fact.peer, fact.term, server, true];
   }

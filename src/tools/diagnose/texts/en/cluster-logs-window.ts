@@ -55,6 +55,11 @@ export const logsWindow = {
   endUnknown: 'end unknown',
   counted: 'only counted',
   unknown: 'unknown',
+  sealed: 'sealed',
+  formerLeader: 'former leader',
+  /** Marks what no log line states. */
+  inferred: '(inferred)',
+  causeInferred: '(cause inferred)',
   noLog: 'no log',
   cutOff: 'cut off',
   /**

@@ -18,6 +18,14 @@ const found = {
   othersAway: 'No other server could win, because {servers} could not take part either.',
   noLeaderToTheEnd: 'No leader until the logs end.',
   neverLed: 'Elections were started, but these logs show no leader.',
+  termRose: 'The term rose from {term} to {last}.',
+  peerSilent: '{server} got no answer from {peer}.',
+  peerRefuses: '{server} could not connect to {peer}: connections were refused, so no process listened there.',
+  initialized: '{server} initialized a new Vault cluster.',
+  sealed:
+    '{servers} {count:is|are} sealed, and {count:waits|wait} to be unsealed. A sealed server runs, but does not vote.',
+  sealedUntil: '{servers} {count:was|were} sealed until {to}. A sealed server runs, but does not vote.',
+  wereSealed: '{servers} ran, but {count:was|were} sealed and could not vote.',
   stopped: 'The {count:process|processes} of {servers} {count:was|were} told to stop.',
   failed: 'The {count:process|processes} of {servers} ended with an error.',
   diskFull: 'The {count:process|processes} of {servers} ended, because the disk was full.',
@@ -82,6 +90,8 @@ const complaints = {
   corrupt: '{servers} reported that the data of the servers differs. Writes are refused until the alarm is disarmed.',
   removedPeer: '{servers} refused a server that was removed from the cluster and still ran.',
   pendingChange: '{servers} could not start an election, because a change of the configuration was not applied yet.',
+  noVoters:
+    '{servers} started with an empty set of voters, so no election was possible there. Check controller.quorum.voters, or how the storage was formatted.',
 } as const;
 
 const members = {
@@ -102,6 +112,7 @@ const causes = {
   endedTogether:
     'The processes of {leader}, the leader, and of {peers} ended together. None of them wrote that it missed another, as when all machines lose their power.',
   frozen: '{leader}, the leader, did nothing: its process was paused, or its machine was.',
+  sealed: '{leader}, the leader, was sealed.',
   cutOff: '{leader}, the leader, had lost contact with {peers}.',
   quorumLost: '{leader}, the leader, stepped down, because it no longer heard from a majority.',
   endedFor: 'The process of {leader}, the leader, ended: {reason}.',
@@ -137,6 +148,26 @@ const elections = {
   many: '{server} started {count} elections, from term {term} to term {last}, and lost all of them.',
   some: '{server} started {count:an election|elections} and did not win.',
   pre: '{server} asked {count} {count:time|times} whether it could win an election, and never had a majority.',
+} as const;
+
+/** What logs that name no leader show about a server's elections. */
+const candidacy = {
+  pre: '{server} asked whether it could win an election.',
+  some: '{server} asked for votes {count:once|several times}.',
+  one: '{server} started an election for term {term}.',
+  many: '{server} started at least {count} elections, from term {term} to term {last}.',
+  votes: 'At its last count, {server} had {count} {count:vote|votes}, including its own.',
+  preVotes: 'At its last count, {server} had {count} {count:pre-vote|pre-votes}, including its own.',
+  granted: '{voters} agreed.',
+} as const;
+
+const refusals = {
+  unknown: '{voters} refused.',
+  olderLog: '{voters} refused, because the log of {server} was behind.',
+  votedForOther: '{voters} refused, having already voted for another candidate.',
+  hasLeader: '{voters} refused, having heard from a leader shortly before.',
+  olderTerm: '{voters} refused, because the term of {server} was too old.',
+  notMember: '{voters} refused, because {server} was not known as a voter.',
 } as const;
 
 const losses = {
@@ -200,6 +231,7 @@ const violations = {
 const summary = {
   title: 'What happened to the cluster',
   span: 'The logs of {servers} go from {from} to {to}.',
+  inferredFrom: 'inferred from',
   utc: 'Times are in UTC.',
   asWritten: 'Times are as the logs have them. Some do not tell their time zone.',
   undated: 'Times are as the logs have them, without a date.',
@@ -215,7 +247,6 @@ const summary = {
   leaderlessOnce: 'There was no leader for {duration}, from {from} on.',
   more: 'There may have been more such times.',
   longest: 'The longest of these times lasted {duration}, from {from} on.',
-  longestFailure: 'The longest failure lasted {duration}, from {from} on.',
   lasting: 'The last failure began at {from}, and had not ended when the logs end.',
   sameCause: 'This was the cause {count} times.',
   leads: 'When the logs end, {leader} leads.',
@@ -249,6 +280,8 @@ export const clusterLogs = {
   members,
   causes,
   elections,
+  candidacy,
+  refusals,
   losses,
   slow,
   counted,

@@ -18,6 +18,13 @@ const found = {
   othersAway: '其他服务器都无法当选，因为 {servers} 也无法参与。',
   noLeaderToTheEnd: '直到日志结束都没有领导者。',
   neverLed: '有服务器参选，但这些日志中没有出现领导者。',
+  termRose: '任期从 {term} 升到了 {last}。',
+  peerSilent: '{server} 没有得到 {peer} 的应答。',
+  peerRefuses: '{server} 无法连接 {peer}：连接被拒绝，可见那里没有进程在监听。',
+  initialized: '{server} 初始化了一个新的 Vault 集群。',
+  sealed: '{servers} 处于封印状态，正在等待解封。封印的服务器仍在运行，但不投票。',
+  sealedUntil: '{servers} 处于封印状态，直到 {to}。封印的服务器仍在运行，但不投票。',
+  wereSealed: '{servers} 在运行，但处于封印状态，无法投票。',
   stopped: '{servers} 的进程接到停止的指令。',
   failed: '{servers} 的进程因错误而结束。',
   diskFull: '{servers} 的进程因磁盘已满而结束。',
@@ -74,6 +81,7 @@ const complaints = {
   corrupt: '{servers} 报告各服务器的数据不一致。解除告警之前，写入都会被拒绝。',
   removedPeer: '{servers} 拒绝了一台已被移出集群却仍在运行的服务器。',
   pendingChange: '{servers} 无法参选，因为有配置变更尚未应用。',
+  noVoters: '{servers} 启动时投票者集合为空，所以无法进行选举。请检查 controller.quorum.voters，或存储的格式化方式。',
 } as const;
 
 const members = {
@@ -94,6 +102,7 @@ const causes = {
   endedTogether:
     '领导者 {leader} 和 {peers} 的进程同时结束。它们都没有记录与其他服务器失去联系，就像所有机器同时断电一样。',
   frozen: '领导者 {leader} 停顿了：进程或机器处于暂停状态。',
+  sealed: '领导者 {leader} 被封印了。',
   cutOff: '领导者 {leader} 与 {peers} 失去联系。',
   quorumLost: '领导者 {leader} 退位了，因为它不再收到多数派的消息。',
   endedFor: '领导者 {leader} 的进程结束了：{reason}。',
@@ -128,6 +137,25 @@ const elections = {
   many: '{server} 从任期 {term} 到任期 {last} 共参选 {count} 次，都没有当选。',
   some: '{server} {count:参选|多次参选}，没有当选。',
   pre: '{server} 询问了 {count} 次自己能否当选，始终没有得到多数派的支持。',
+} as const;
+
+const candidacy = {
+  pre: '{server} 询问了自己能否当选。',
+  some: '{server} {count:请求过一次投票|多次请求投票}。',
+  one: '{server} 在任期 {term} 参选。',
+  many: '{server} 从任期 {term} 到任期 {last} 至少参选 {count} 次。',
+  votes: '最后一次计票时，{server} 有 {count} 票，包括自己的一票。',
+  preVotes: '最后一次计票时，{server} 有 {count} 张预投票，包括自己的一票。',
+  granted: '{voters} 表示同意。',
+} as const;
+
+const refusals = {
+  unknown: '{voters} 拒绝了。',
+  olderLog: '{voters} 拒绝了，因为 {server} 的日志落后。',
+  votedForOther: '{voters} 拒绝了，因为已经投票给另一个候选人。',
+  hasLeader: '{voters} 拒绝了，因为不久前还收到过领导者的消息。',
+  olderTerm: '{voters} 拒绝了，因为 {server} 的任期太旧。',
+  notMember: '{voters} 拒绝了，因为不知道 {server} 是投票者。',
 } as const;
 
 const losses = {
@@ -185,6 +213,7 @@ const violations = {
 const summary = {
   title: '集群发生了什么',
   span: '{servers} 的日志从 {from} 到 {to}。',
+  inferredFrom: '推断自',
   utc: '时刻均为 UTC。',
   asWritten: '时刻与日志中所写的相同。有些日志没有注明时区。',
   undated: '时刻与日志中所写的相同，没有日期。',
@@ -199,7 +228,6 @@ const summary = {
   leaderlessOnce: '从 {from} 开始，有 {duration} 没有领导者。',
   more: '这样的时段可能不止一个。',
   longest: '其中最长的一次从 {from} 开始，持续 {duration}。',
-  longestFailure: '最长的一次故障从 {from} 开始，持续 {duration}。',
   lasting: '最后一次故障从 {from} 开始，到日志结束时仍未结束。',
   sameCause: '共有 {count} 次是这个原因。',
   leads: '日志结束时，{leader} 是领导者。',
@@ -225,6 +253,8 @@ export const clusterLogs = {
   members,
   causes,
   elections,
+  candidacy,
+  refusals,
   losses,
   slow,
   counted: {

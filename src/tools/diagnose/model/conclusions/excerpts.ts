@@ -1,0 +1,133 @@
+import { isConnectionRefused, showsPeerUnreachable } from '../evidence/contact-signals.ts';
+import { type ClusterLogEvent, entersRole, isEventType, type LogEventList } from '../evidence/events.ts';
+import type { LogEvidence } from '../evidence/evidence.ts';
+import { getOrCreate, type ServerKey, toUniqueLineLocations } from '../recording.ts';
+import type { LostElectionStreak } from './lost-elections.ts';
+import type { LogFinding } from './report.ts';
+import type { ServerFault } from './server-faults.ts';
+
+type Candidacy = Extract<LogFinding, { readonly type: 'candidacy' }>;
+
+/**
+ * Reports what logs that name no leader do show: who asked for votes, who refused and why, and which peers are silent.
+ * Such logs are mostly short excerpts, so these findings only repeat what lines state.
+ */
+export function findExcerptFindings(
+  evidence: LogEvidence,
+  faults: readonly ServerFault[],
+  lost: readonly LostElectionStreak[],
+): LogFinding[] {
+  const candidacies = findCandidacies(evidence.events);
+  const addsToLosses = ({ server, refusedBy, grantedBy }: Candidacy): boolean =>
+    refusedBy.length + grantedBy.length > 0 || !lost.some((streak) => streak.server === server);
+  return [
+    ...findNeverHadLeader(evidence, candidacies),
+    ...candidacies.filter(addsToLosses),
+    ...findSilentPeers(evidence.events, faults),
+  ];
+}
+
+/** Returns the server whose election the line is about, or null. */
+function getCandidate(event: ClusterLogEvent): ServerKey | null {
+  if (isEventType(event, 'voteGranted', 'voteRefused')) return event.fact.peer;
+  const isOwn = isEventType(event, 'voteCounted', 'votesTallied');
+  return isOwn || entersRole(event, 'candidate') || entersRole(event, 'pre-candidate') ? event.server : null;
+}
+
+function findCandidacies(events: LogEventList): Candidacy[] {
+  const byCandidate = new Map<ServerKey, ClusterLogEvent[]>();
+  for (const event of events) {
+    const candidate = getCandidate(event);
+    if (candidate !== null) getOrCreate(byCandidate, candidate, () => []).push(event);
+  }
+  return [...byCandidate].map(([server, lines]): Candidacy => {
+    const listVoters = (isGranted: boolean): ServerKey[] => {
+      const voters = lines.flatMap(({ fact, server: writer }) => {
+        if (fact.type === 'voteCounted') return fact.isGranted === isGranted ? fact.peer : [];
+        return fact.type === (isGranted ? 'voteGranted' : 'voteRefused') ? writer : [];
+      });
+      // A candidate's own vote may be logged under another of its names, so only a voter's own line proves a grant.
+      const others = voters.filter((voter) => !isGranted || lines.some((line) => line.server === voter));
+      return [...new Set(others)].filter((voter) => voter !== server);
+    };
+    const isPreVote = ({ fact }: ClusterLogEvent): boolean =>
+      'isPre' in fact ? fact.isPre : fact.type === 'role' && fact.role === 'pre-candidate';
+    const terms = lines.flatMap((line) => ('term' in line.fact && !isPreVote(line) ? (line.fact.term ?? []) : []));
+    const refusals = lines.filter((line) => isEventType(line, 'voteRefused'));
+    const reasons = new Set(refusals.map(({ fact }) => fact.reason));
+    // Without terms, each refusal by the same voter belongs to another attempt.
+    const repeats = refusals.filter((line) => line.fact.term === null && line.server === refusals[0]?.server).length;
+    return {
+      type: 'candidacy',
+      server,
+      count: Math.max(1, new Set(terms).size, repeats),
+      terms: getRange(terms),
+      isPre: lines.every(isPreVote),
+      votes: lines.findLast((line) => isEventType(line, 'votesTallied'))?.fact.votes ?? null,
+      grantedBy: listVoters(true),
+      refusedBy: listVoters(false),
+      why: reasons.size === 1 ? ([...reasons][0] ?? null) : null,
+      fromUs: lines[0]?.us ?? 0,
+      toUs: lines.at(-1)?.us ?? 0,
+      evidence: toUniqueLineLocations(...lines.slice(0, 3), lines.at(-1)),
+    };
+  });
+}
+
+/** Reports the peers that a server failed to reach, unless a fault already tells of them. */
+function findSilentPeers(events: LogEventList, faults: readonly ServerFault[]): LogFinding[] {
+  const explained = new Set(faults.flatMap(({ server, peers }) => [server, ...peers]));
+  const byPair = new Map<string, ClusterLogEvent<'contactLost'>[]>();
+  for (const event of events) {
+    const isSilent = isConnectionRefused(event) || showsPeerUnreachable(event);
+    if (isSilent && isEventType(event, 'contactLost') && !explained.has(event.fact.peer))
+      getOrCreate(byPair, `${event.server} ${event.fact.peer}`, () => []).push(event);
+  }
+  return [...byPair.values()].flatMap((lines): LogFinding[] => {
+    const [first] = lines;
+    const last = lines.at(-1);
+    if (first === undefined || last === undefined) return [];
+    const detail = { server: first.server, peer: first.fact.peer, isRefused: last.fact.why === 'refused' };
+    return [
+      { type: 'silentPeer', ...detail, fromUs: first.us, toUs: last.us, evidence: toUniqueLineLocations(first, last) },
+    ];
+  });
+}
+
+function getRange(terms: readonly number[]): readonly [first: number, last: number] | null {
+  return terms.length === 0 ? null : [terms.reduce((a, b) => Math.min(a, b)), terms.reduce((a, b) => Math.max(a, b))];
+}
+
+/**
+ * Reports that no leader was ever elected. This needs repeated elections, because a single one may have been won after
+ * the last line.
+ */
+function findNeverHadLeader(
+  { recording: { files }, logs, events }: LogEvidence,
+  candidacies: readonly Candidacy[],
+): LogFinding[] {
+  const tries = [...logs.values()].flatMap((log) => {
+    const format = files[log[0]?.file ?? 0]?.format;
+    // Two timeouts in a row show a failed election. A hashicorp/raft follower may have a leader without logging it, so
+    // its becoming a follower interrupts the sequence.
+    const ends = log.filter(
+      (event) => isEventType(event, 'electionTimeout') || (format === 'hashicorp' && entersRole(event, 'follower')),
+    );
+    // With Kafka one timeout is enough, because it logs only the timeout that ends a failed election, not the one that
+    // starts it.
+    return ends.filter(
+      (event, nth) =>
+        !isEventType(event, 'role') && (format === 'kafka' || isEventType(ends[nth - 1], 'electionTimeout')),
+    );
+  });
+  const isRepeated = candidacies.some(({ count, why }) => count > 1 && why !== 'hasLeader');
+  const evidence = toUniqueLineLocations(
+    ...tries.slice(0, 3),
+    ...(tries.length === 0 && isRepeated ? candidacies.flatMap((one) => one.evidence.slice(0, 1)) : []),
+    events.find((event) => isEventType(event, 'noLeader')),
+  );
+  const fromUs = events[0]?.us ?? 0;
+  const hasElections = tries.length > 0 || isRepeated;
+  const terms = getRange(events.flatMap(({ fact }) => (fact.type === 'role' && fact.term ? fact.term : [])));
+  return evidence.length === 0 ? [] : [{ type: 'neverLed', hasElections, terms, fromUs, toUs: null, evidence }];
+}
