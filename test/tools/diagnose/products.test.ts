@@ -140,14 +140,14 @@ describe('Vault', () => {
     ...[...shutsDown(second), ...banner(second + 1)],
   ];
   const lonely = [...leader, misses(52.5, 2, '2.5s'), misses(62.5, 3, '2.5s'), ...losesQuorum(62.5, 1)];
-  const tries = [timesOut(70, null), stands(70, 1, 3)];
+  const tries = [timesOut(70, null), stands(70, 1, 3), refusedBy(70, 2), refusedBy(70, 3), timesOut(77, null)];
 
   it('runs while it waits to be unsealed', () => {
     const logs = [logOf(1, lonely, tries), logOf(2, backSealed(2, 50)), logOf(3, backSealed(3, 60))];
     expect(summaryOf(...logs)).toContain('s2 and s3 are sealed, and wait to be unsealed.');
     expect(summaryOf(...logs)).not.toContain('had ended');
     const lanes = buildClusterDiagramData(parseSampleLogs(logs), analyzeSampleLogs(logs));
-    expect([...getLaneStatesAt(lanes, 69e6).values()].map(({ state }) => state)).toEqual(['up', 'paused', 'paused']);
+    expect([...getLaneStatesAt(lanes, 75e6).values()].map(({ state }) => state)).toEqual(['up', 'paused', 'paused']);
   });
 
   it('runs on when an operator seals it', () => {
@@ -221,6 +221,14 @@ describe('Nomad', () => {
     const log = logOf(1, startsRaft(0, 1), timesOut(1, null), wins(1, 1, 2), reaches(1.1, 2), losesQuorum(80, 1));
     expect(listBounds(log)).toEqual([{ from: 80, least: 0, most: Infinity }]);
     expect(toEnglishReportText(analyzeSampleLogs([log])).findings.at(-1)?.isInferred).toBe(true);
+  });
+
+  it('blames no peer when a leader resumes and learns of a newer term', () => {
+    const lines = [misses(30, 2, '500ms'), reaches(31, 2)];
+    const woken = [at(38, `raft: peer has newer term, stopping replication: peer=${voter(2)}`), follows(38, 1)];
+    const log = logOf(1, startsRaft(0, 1), timesOut(1, null), wins(1, 1, 2), lines, woken);
+    expect(listBounds(log).filter(({ least }) => least > 0)).toEqual([]);
+    expect(textOf(log)).not.toContain('came back');
   });
 
   it('tells of a step-down although an earlier line names another leader', () => {

@@ -28,6 +28,7 @@ import {
   listOutages,
   listOutagesBySeverity,
 } from '../model/conclusions/report.ts';
+import { isBriefSeal } from '../model/conclusions/server-faults.ts';
 import { anonymizeReport } from '../model/recording.ts';
 import type { LogAnalysisResult, LogLineTextByLocation } from '../state/analyze-logs.ts';
 import { getClusterMembersAt } from '../state/lanes.ts';
@@ -93,7 +94,11 @@ export function LogReportView({ incident, quoted, children }: Props) {
       <section className="diagnose-report" aria-label={text.clusterLogs.summary.title}>
         <p>{rest}</p>
         <div className="place-row">
-          <Button className="button primary" aria-pressed={showsLines} onClick={() => showLines(!showsLines)}>
+          <Button
+            className={showsLines ? 'button' : 'button primary'}
+            aria-pressed={showsLines}
+            onClick={() => showLines(!showsLines)}
+          >
             {messages.showLines}
           </Button>
           <Button
@@ -156,10 +161,16 @@ function useReportSelection({ report, lanes }: LogAnalysisResult) {
     // Show the cluster slightly after the finding starts, because servers that fail together do so slightly apart. If
     // the exits were not logged, show the start itself, because the first server restarts right after it.
     const isUnseen = typeof chosen === 'object' && chosen?.type === 'leaderChange' && chosen.cause.kind === 'ended';
+    // Servers that came back sealed are shown as such, rather than during their brief restart.
+    const absent = typeof chosen === 'object' && chosen?.type === 'leaderChange' ? chosen.absent : [];
+    const sealsUs = absent.flatMap((one) => (one.kind === 'sealed' && !isBriefSeal(one) ? one.fromUs - startUs : []));
     return {
       chosen,
       window: fitTimeWindowToRange(window, { fromUs, toUs }),
-      atUs: fromUs + Math.min(isUnseen ? 0 : 300_000, (toUs - fromUs) / 2),
+      atUs: Math.max(
+        fromUs + Math.min(isUnseen ? 0 : 300_000, (toUs - fromUs) / 2),
+        ...sealsUs.filter((us) => us < toUs),
+      ),
     };
   };
   const [view, setView] = useState(() =>

@@ -182,6 +182,14 @@ function boundUndatedExit(
   return { fromUs: silence?.sinceUs ?? latestUs, earliestUs: silence?.earliestUs ?? aliveUs };
 }
 
+/** Whether the lines end with a sealed Vault. It refuses connections, which then says nothing about its process. */
+function endsSealed(lines: LogEventList): boolean {
+  return isEventType(
+    lines.findLast((event) => isEventType(event, 'sealed', 'unsealed', 'started')),
+    'sealed',
+  );
+}
+
 /** Returns the intervals in which a Vault server ran, but was sealed. */
 export function findSealedIntervals({ server, log }: ServerEvidence): ServerFault[] {
   const steps = log.filter((event) => isEventType(event, 'sealed', 'unsealed', 'started', 'stopped'));
@@ -213,7 +221,7 @@ function inferSilentExit(
   serverEvidence: ServerEvidence,
 ): ServerFault {
   const mentions = sliceByTime(
-    serverEvidence.mentions,
+    endsSealed(processLines) ? [] : serverEvidence.mentions,
     processLines[0]?.us ?? 0,
     next.us + CONNECTION_TIMEOUT_US,
   ).filter((event) => !showsPeerExit(event) || isConnectionRefused(event) || !isReopened(event, serverEvidence));
@@ -309,7 +317,7 @@ export function correlateSimultaneousExits(
 /** Infers exits and restarts from peers' logs, for the time after the server's own log ends or if it has no log. */
 function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): ServerFault[] {
   const { log, mentions, timeoutUs } = serverEvidence;
-  if (log.length === 0 && !mentions.some(showsLife)) return [];
+  if ((log.length === 0 && !mentions.some(showsLife)) || endsSealed(log)) return [];
   const absences: { readonly aliveUs: number; readonly lines: ClusterLogEvent[] }[] = [{ aliveUs: lastUs, lines: [] }];
   for (const event of sliceByTime(mentions, lastUs, Infinity)) {
     if (showsPeerContact(event)) absences.push({ aliveUs: event.us, lines: [] });

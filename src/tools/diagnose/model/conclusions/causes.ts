@@ -200,9 +200,15 @@ function findEndByUnnoticedFreeze(
   const log = context.logs.get(leader) ?? [];
   const [before] = findItemsAroundTime(log, us - SLOW_US / 10);
   const woken = sliceByTime(log, us - SLOW_US / 10, us + SLOW_US / 10);
-  if (!before || us - before.us < 3 * context.timeoutUs || !isAbruptStepDown(woken, us, context)) return null;
-  const evidence = toUniqueLineLocations(before, woken[0]);
-  return { us, earliestUs: before.us, cause: { kind: 'frozen', peers: [] }, evidence };
+  if (!before || us - before.us < 3 * context.timeoutUs) return null;
+  const end = { us, earliestUs: before.us, evidence: toUniqueLineLocations(before, woken[0]) };
+  if (isAbruptStepDown(woken, us, context)) return { ...end, cause: { kind: 'frozen', peers: [] } };
+  // A hashicorp/raft leader may also resume with a higher term from a peer that it never missed. Without that peer's
+  // log, this looks the same as an unlogged leadership transfer.
+  const peer = woken.find((event) => isEventType(event, 'newerTerm'))?.fact.peer;
+  if (!peer || context.followersLogLeader || context.logs.has(peer)) return null;
+  const last = sliceByTime(context.allMentions.get(peer) ?? [], 0, before.us).at(-1);
+  return isEventType(last, 'contactRestored') ? { ...end, cause: { kind: 'unknown' } } : null;
 }
 
 function findEndByPartition(
@@ -287,7 +293,7 @@ function findEndByTransfer(
   const isRelieved =
     last.some(
       (event) => entersRole(event, 'follower') && context.recording.files[event.file]?.format === 'hashicorp',
-    ) && !last.some((event) => isEventType(event, 'quorumLost'));
+    ) && !sliceByTime(own, stop?.us ?? us, us).some((event) => isEventType(event, 'quorumLost', 'started'));
   // A transfer may fail, so it counts only if a successor is known or the leader was relieved.
   const isTransfer = isRelieved ? (start ?? taken ?? stop?.fact.ordered) : next && (start ?? taken);
   if (!isTransfer) return null;
