@@ -89,6 +89,17 @@ describe('a line without a timestamp', () => {
   });
 });
 
+it('an outage does not span lines in which the leader replicates to a majority', () => {
+  // By their own logs both followers were down, but these logs lack the run in between.
+  const isAway = (server: number): SampleLogFile =>
+    logOf(server, startsRaft(0, server), at(10, 'agent: Caught: signal=terminated'), startsRaft(200, server));
+  const elected = [...startsRaft(0, 1), timesOut(1, null), ...wins(1, 1, 2)];
+  const leader = logOf(1, elected, reaches(10.4, 2), reaches(150, 2), misses(180.5, 2, '500ms'), losesQuorum(180.5, 1));
+  const outages = listBounds(leader, isAway(2), isAway(3));
+  expect(outages).toHaveLength(1);
+  expect(outages[0]?.from).toBeGreaterThanOrEqual(150);
+});
+
 describe('Vault', () => {
   const banner = (second: number): string[] => [
     '==> Vault server configuration:',
