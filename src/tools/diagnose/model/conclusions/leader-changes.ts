@@ -11,7 +11,7 @@ import type { ServerLogTimeSpan } from '../evidence/evidence.ts';
 import { toUniqueLineLocations } from '../recording.ts';
 import { SHUTDOWN_GRACE_US } from './absences.ts';
 import { type DiagnosisContext, findLeadershipEnd, type LeadershipEnd } from './causes.ts';
-import { getImpliedLeader, type LoggedLeaderPeriod } from './leader-periods.ts';
+import { getImpliedLeader, type LoggedLeaderPeriod, TYPICAL_WAIT_TIMEOUTS } from './leader-periods.ts';
 import { type LeaderSearchInterval, mergeTimeIntervals, type TimeIntervalUs } from './leaderless.ts';
 import { checkAgainstLeadership } from './outage-check.ts';
 import {
@@ -305,16 +305,26 @@ function buildLeaderChange(
   };
 }
 
+/** Returns when the last leader may have taken office. If only a follower's timeout names it, that is an estimate. */
+function getEarliestOfficeUs({ reign, fromUs }: Succession, context: DiagnosisContext): number {
+  const isEstimated = reign?.isHearsay && fromUs === reign.fromUs && !context.followersLogLeader;
+  return isEstimated ? fromUs + TYPICAL_WAIT_TIMEOUTS * context.timeoutUs - getMaxFollowerWaitUs(context) : fromUs;
+}
+
 /**
  * Limits how early an outage may have begun: not before the last leader took office. If that leader is known only from
  * a server that had just restarted, it may have lacked a majority for as long as that server was down.
  */
-function findEarliestStartUs(us: number, { reign, fromUs }: Succession, { troubles }: DiagnosisContext): number {
+function findEarliestStartUs(us: number, succession: Succession, context: DiagnosisContext): number {
+  const { reign, fromUs } = succession;
   if (us > fromUs || !reign?.isHearsay || fromUs !== reign.fromUs) return Math.max(us, fromUs);
-  const restarts = troubles
+  const restarts = context.troubles
     .during(fromUs - US_PER_SECOND, fromUs)
     .filter((one) => isProcessExit(one) && (one.toUs ?? Infinity) <= fromUs);
-  return Math.min(fromUs, ...restarts.map((one) => one.earliestUs ?? one.fromUs));
+  return Math.min(
+    Math.max(us, getEarliestOfficeUs(succession, context)),
+    ...restarts.map((one) => one.earliestUs ?? one.fromUs),
+  );
 }
 
 /** Determines which leader's loss began this leaderless interval, and its cause. */
@@ -382,9 +392,10 @@ function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: Diag
 /** Infers the end of a leadership from the followers' logs, when the leader's own log does not show it. */
 function inferEndFromFollowers(
   { fromUs, toUs }: TimeIntervalUs,
-  { reign, fromUs: afterUs }: Succession,
+  succession: Succession,
   context: DiagnosisContext,
 ): LeadershipEnd {
+  const { reign, fromUs: afterUs } = succession;
   const { allMentions, timeoutUs, searches, events, troubles } = context;
   const mentions = allMentions.get(reign?.leader ?? '') ?? [];
   const [search] = searches.during(fromUs, toUs);
@@ -403,7 +414,13 @@ function inferEndFromFollowers(
     (event) => getImpliedLeader(event) !== null,
   );
   const silence =
-    missed && findSilenceOnset(mentions, Math.max(afterUs, fromUs - getMaxFollowerWaitUs(context)), toUs + 1, context);
+    missed &&
+    findSilenceOnset(
+      mentions,
+      Math.max(getEarliestOfficeUs(succession, context), fromUs - getMaxFollowerWaitUs(context)),
+      toUs + 1,
+      context,
+    );
   const back = troubles
     .during(fromUs - 3 * timeoutUs, toUs)
     .find(

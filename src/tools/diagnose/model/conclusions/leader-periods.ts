@@ -14,6 +14,9 @@ import { type LogLineLocation, type ServerKey, toLineLocation, toUniqueLineLocat
 /** No server starts a new election within this time of the previous one. */
 const MIN_ELECTION_GAP_US = 500_000;
 
+/** A follower that times out is taken to have heard from its leader this many election timeouts before. */
+export const TYPICAL_WAIT_TIMEOUTS = 2.5;
+
 /** The interval in which one server was leader, as reconstructed from log files. */
 export interface LoggedLeaderPeriod {
   readonly leader: ServerKey;
@@ -226,7 +229,7 @@ function estimateLeadershipStart(
   // before.
   const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
   const silentUs = isEventType(event, 'contactLost') ? (event.fact.silentUs ?? 0) : 0;
-  const waitUs = isEventType(event, 'electionTimeout') ? getMaxFollowerWaitUs(evidence) : 2.5 * timeoutUs;
+  const waitUs = TYPICAL_WAIT_TIMEOUTS * timeoutUs;
   const latestStartUs = event.us - lateUs - (showsLeaderOrQuorumTimeout(event) ? waitUs : last ? silentUs : timeoutUs);
   // etcd followers log every leader change. If this complete log names no earlier leader, this one has led since the
   // log began.
