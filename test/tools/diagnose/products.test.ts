@@ -264,6 +264,26 @@ describe('Nomad', () => {
   });
 });
 
+it('a vote that etcd answers after a freeze does not date the election', () => {
+  const lines: readonly (readonly [second: number, text: string])[] = [
+    [1, 'raft: aa became leader at term 2'],
+    [1, 'raft: aa elected leader aa at term 2'],
+    [50, 'etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 29.8s, to bb)'],
+    [50.01, 'raft: aa [term: 2] received a MsgVote message with higher term from bb [term: 3]'],
+    [50.01, 'raft: aa became follower at term 3'],
+    [50.01, 'raft: aa [logterm: 2, index: 9, vote: 0] cast MsgVote for bb [logterm: 2, index: 9] at term 3'],
+    [50.02, 'raft: aa elected leader bb at term 3'],
+  ];
+  const [outage] = listBounds(
+    logOf(
+      1,
+      lines.map(([second, text]) => `${stamp(second)} I | ${text}`),
+    ),
+  );
+  expect(outage?.from).toBe(20);
+  expect(outage?.least).toBeLessThanOrEqual(2);
+});
+
 describe('an excerpt without a leader', () => {
   const etcd = (second: number, text: string): string => `${stamp(second)} I | ${text}`;
   const kafka = (second: number, text: string): string => `[${stamp(second)}] INFO [RaftManager id=7] ${text}`;

@@ -163,15 +163,21 @@ function earliestNextLeaderUs(
 
 /**
  * Whether the time of the election is known. Other servers may notice a leader long after its election, unless they
- * have just voted.
+ * have just voted. A server that resumes from a freeze answers old vote requests, so its votes date nothing.
  */
-function isElectionSeen({ isHearsay, fromUs, term }: LoggedLeaderPeriod, { events }: DiagnosisContext): boolean {
+function isElectionSeen(
+  { isHearsay, fromUs, term }: LoggedLeaderPeriod,
+  { events, troubles }: DiagnosisContext,
+): boolean {
+  const hasResumed = ({ server, us }: ClusterLogEvent): boolean =>
+    troubles.during(us - US_PER_SECOND, us).some((one) => one.server === server && one.kind === 'frozen');
   const isVote = (event: ClusterLogEvent): boolean =>
     isEventType(event, 'voteGranted', 'voteRefused') || entersRole(event, 'candidate');
   return (
     !isHearsay ||
     sliceByTime(events, fromUs - US_PER_SECOND, fromUs).some(
-      (event) => isVote(event) && 'term' in event.fact && term !== null && event.fact.term === term,
+      (event) =>
+        isVote(event) && !hasResumed(event) && 'term' in event.fact && term !== null && event.fact.term === term,
     )
   );
 }
