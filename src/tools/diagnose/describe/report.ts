@@ -126,8 +126,6 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     if (finding.type === 'leaderChange')
       return main === undefined && !isPlannedOutage({ finding }) && finding.cause.kind !== 'handOver';
     if (['neverSeen', 'cutOff'].includes(finding.type)) return main === undefined && finding.toUs === null;
-    if (finding.type === 'sealed') return finding.toUs === null && main?.finding.toUs !== null;
-    if (finding.type === 'candidacy' || finding.type === 'silentPeer') return true;
     if (finding.type === 'slow')
       return isOpen && finding.what !== 'apply' && (finding.worstUs ?? Infinity) > report.timeoutUs / 2;
     if (['failed', 'diskFull', 'clockMeasured'].includes(finding.type)) return main === undefined;
@@ -136,10 +134,15 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
       return finding.what !== 'removedPeer' || (finding.toUs ?? 0) - finding.fromUs > 5 * report.timeoutUs;
     return finding.type === 'counted' || (finding.type === 'outsider' && report.reigns.length === 0);
   };
+  // An outage that has not ended names the sealed servers itself.
+  const isStillSealed = ({ type, toUs }: LogFinding): boolean =>
+    type === 'sealed' && toUs === null && main?.finding.toUs !== null;
   const getRank = ({ type }: LogFinding): number =>
     type === 'complaint' ? 0 : type === 'counted' ? -1 : type === 'candidacy' ? 2 : 1;
   return report.findings
-    .filter(isAlarm)
+    .filter(
+      (finding) => isAlarm(finding) || isStillSealed(finding) || ['candidacy', 'silentPeer'].includes(finding.type),
+    )
     .sort((a, b) => getRank(a) - getRank(b))
     .slice(0, 3);
 }

@@ -43,7 +43,7 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
     if (state === undefined) return logsWindow.unknown;
     return state === 'paused' ? common.paused : '';
   };
-  const renderServer = ({ key, label, address, hasLog }: (typeof members)[number], row: number, nth: number) => {
+  const describeServer = (key: string, address: number, hasLog: boolean) => {
     const believed = laneStates.get(address);
     // A leader that is frozen or cut off still believes that it leads, but the cluster has no leader.
     const isFormerLeader = isLeaderless && believed?.role === 'leader' && believed.state !== 'down';
@@ -51,14 +51,18 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
     const isSealed = report.troubles.some(
       (one) => one.server === key && one.kind === 'sealed' && isFaultActiveAt(one, us),
     );
-    const { x, y } = cells[row]?.centres[nth] ?? { x: 0, y: 0 };
-    const terms = laneState?.term ? [cluster.term(laneState.term), String(laneState.term)] : [];
-    const maxLength = Math.floor(width / LETTER_WIDTH_PX);
-    const isShort = label.length <= MAX_LETTERS_IN_DISC * scale;
     const status = isSealed ? logsWindow.sealed : describeStatus(address, hasLog);
     const role =
       laneState && laneState.state !== 'down' && !isFormerLeader && !isSealed ? common.roles[laneState.role] : '';
     const note = [isFormerLeader && logsWindow.formerLeader, status].filter(Boolean).join(common.signs.name);
+    return { laneState, role, note };
+  };
+  const renderServer = ({ key, label, address, hasLog }: (typeof members)[number], row: number, nth: number) => {
+    const { laneState, role, note } = describeServer(key, address, hasLog);
+    const { x, y } = cells[row]?.centres[nth] ?? { x: 0, y: 0 };
+    const terms = laneState?.term ? [cluster.term(laneState.term), String(laneState.term)] : [];
+    const maxLength = Math.floor(width / LETTER_WIDTH_PX);
+    const isShort = label.length <= MAX_LETTERS_IN_DISC * scale;
     const labelParts = [label, role, terms[0], note, isCut && row === 0 && logsWindow.cutOff];
     return (
       <g

@@ -158,20 +158,8 @@ function useReportSelection({ report, lanes }: LogAnalysisResult) {
     if (us === undefined || us === null) return { chosen, window, atUs: lanes.endUs };
     const fromUs = us - startUs;
     const toUs = (typeof chosen === 'number' ? us : (chosen?.toUs ?? report.toUs ?? us)) - startUs;
-    // Show the cluster slightly after the finding starts, because servers that fail together do so slightly apart. If
-    // the exits were not logged, show the start itself, because the first server restarts right after it.
-    const isUnseen = typeof chosen === 'object' && chosen?.type === 'leaderChange' && chosen.cause.kind === 'ended';
-    // Servers that came back sealed are shown as such, rather than during their brief restart.
-    const absent = typeof chosen === 'object' && chosen?.type === 'leaderChange' ? chosen.absent : [];
-    const sealsUs = absent.flatMap((one) => (one.kind === 'sealed' && !isBriefSeal(one) ? one.fromUs - startUs : []));
-    return {
-      chosen,
-      window: fitTimeWindowToRange(window, { fromUs, toUs }),
-      atUs: Math.max(
-        fromUs + Math.min(isUnseen ? 0 : 300_000, (toUs - fromUs) / 2),
-        ...sealsUs.filter((us) => us < toUs),
-      ),
-    };
+    const atUs = pickMomentToShow(chosen, us, toUs + startUs) - startUs;
+    return { chosen, window: fitTimeWindowToRange(window, { fromUs, toUs }), atUs };
   };
   const [view, setView] = useState(() =>
     createView(report.safety.violations.length > 0 ? 0 : (listOutagesBySeverity(report)[0]?.finding ?? null)),
@@ -195,6 +183,16 @@ function useReportSelection({ report, lanes }: LogAnalysisResult) {
   };
   const onWindow = useCallback((window: typeof view.window) => setView((before) => ({ ...before, window })), []);
   return { ...view, inTime, choose, step, onTime, onWindow };
+}
+
+/** Shows the cluster slightly after a finding starts, because servers that fail together do so slightly apart. */
+function pickMomentToShow(chosen: ReportSelection, fromUs: number, toUs: number): number {
+  const soonUs = fromUs + Math.min(300_000, (toUs - fromUs) / 2);
+  if (typeof chosen !== 'object' || chosen?.type !== 'leaderChange') return soonUs;
+  // Servers that came back sealed are shown as such, rather than during their brief restart.
+  const seals = chosen.absent.filter((one) => one.kind === 'sealed' && !isBriefSeal(one) && one.fromUs < toUs);
+  // If the exits were not logged, show the start itself, because the first server restarts right after it.
+  return Math.max(chosen.cause.kind === 'ended' ? fromUs : soonUs, ...seals.map((one) => one.fromUs));
 }
 
 function buildHeader(

@@ -158,6 +158,11 @@ function findLoggedExit(
 /** A starting process logs the start of its Raft within this time of its first line. */
 const STARTUP_US = 30_000_000;
 
+function isDatedByOwnProcess(stop: ClusterLogEvent, stops: LogEventList, next: ClusterLogEvent | undefined): boolean {
+  const hasDatedStop = stops.some((one) => !one.slackUs && !one.isAfterLog && one.us - stop.us < SHUTDOWN_GRACE_US);
+  return hasDatedStop || (!stop.isAfterLog && (next?.us ?? Infinity) - stop.us > STARTUP_US);
+}
+
 /**
  * Bounds an exit whose line has no timestamp. Null if the same process wrote the next line, which dates the exit. If
  * not, it lies anywhere between the neighbouring lines, and only the peers' logs can narrow that down.
@@ -169,8 +174,7 @@ function boundUndatedExit(
   serverEvidence: ServerEvidence,
 ): { readonly fromUs: number; readonly earliestUs: number } | null {
   const { mentions, events } = serverEvidence;
-  const isDated = stops.some((one) => !one.slackUs && !one.isAfterLog && one.us - stop.us < SHUTDOWN_GRACE_US);
-  if (isDated || (!stop.isAfterLog && (next?.us ?? Infinity) - stop.us > STARTUP_US)) return null;
+  if (isDatedByOwnProcess(stop, stops, next)) return null;
   const afterUs = stop.us - (stop.slackUs ?? 0);
   const latestUs = stop.isAfterLog ? (events.at(-1)?.us ?? stop.us) : stop.us;
   // After the end of a log, a contact may be one with the next process.
@@ -214,17 +218,26 @@ function createUnexplainedExit(
   return { kind: isKnown ? 'vanished' : 'ended', server, fromUs, earliestUs, peers: [] } as const;
 }
 
+/** Returns the peers' lines that can reveal when this process exited. */
+function listMentionsOfProcess(
+  processLines: LogEventList,
+  next: ClusterLogEvent,
+  serverEvidence: ServerEvidence,
+): LogEventList {
+  return sliceByTime(
+    endsSealed(processLines) ? [] : serverEvidence.mentions,
+    processLines[0]?.us ?? 0,
+    next.us + CONNECTION_TIMEOUT_US,
+  ).filter((event) => !showsPeerExit(event) || isConnectionRefused(event) || !isReopened(event, serverEvidence));
+}
+
 /** Infers an exit that was not logged. It lies between the last sign of life and the time when peers lost contact. */
 function inferSilentExit(
   processLines: LogEventList,
   next: ClusterLogEvent,
   serverEvidence: ServerEvidence,
 ): ServerFault {
-  const mentions = sliceByTime(
-    endsSealed(processLines) ? [] : serverEvidence.mentions,
-    processLines[0]?.us ?? 0,
-    next.us + CONNECTION_TIMEOUT_US,
-  ).filter((event) => !showsPeerExit(event) || isConnectionRefused(event) || !isReopened(event, serverEvidence));
+  const mentions = listMentionsOfProcess(processLines, next, serverEvidence);
   const last = processLines.findLast((event) => !isEventType(event, 'ran')) ?? next;
   // Whether a peer's line proves that this server was still alive. A plain "connection restored" does not: etcd would
   // have logged the new connection on this side too, and a peer that was frozen mistakes old connections for new ones.

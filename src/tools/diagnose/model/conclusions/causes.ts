@@ -251,6 +251,47 @@ function findEndBySlowness(
   return null;
 }
 
+/** Finds the line in which the next leader starts its election at the old leader's request. */
+function findTakeOver(
+  leader: ServerKey,
+  next: LoggedLeaderPeriod,
+  lines: LogEventList,
+  us: number,
+  { logs, missing, followersLogLeader }: DiagnosisContext,
+): ClusterLogEvent | undefined {
+  // hashicorp/raft reveals a leadership transfer only as an election without a preceding timeout. The absence of a
+  // timeout line means something only if the new leader's log is complete at that time.
+  const isComplete = missing.noGapsNear(us, us) && hasItemInTimeRange(logs.get(next.leader) ?? [], 0, us - SLOW_US);
+  const isAsked =
+    !followersLogLeader &&
+    next.leader !== leader &&
+    next.fromUs - us < SLOW_US / 5 &&
+    isComplete &&
+    !lines.some((event) => isEventType(event, 'electionTimeout'));
+  return lines.find((event) =>
+    isEventType(event, 'transferReceived')
+      ? (event.fact.peer ?? leader) === leader
+      : isAsked && isEventType(event, 'role') && event.fact.role.endsWith('candidate'),
+  );
+}
+
+/**
+ * Whether a hashicorp/raft leader became a follower while it still had its majority. Vault hands over when it shuts
+ * down, and logs no more than that.
+ */
+function wasRelieved(
+  own: LogEventList,
+  stop: { readonly us: number } | undefined,
+  us: number,
+  { recording }: DiagnosisContext,
+): boolean {
+  return (
+    sliceByTime(own, us, us).some(
+      (event) => entersRole(event, 'follower') && recording.files[event.file]?.format === 'hashicorp',
+    ) && !sliceByTime(own, stop?.us ?? us, us).some((event) => isEventType(event, 'quorumLost', 'started'))
+  );
+}
+
 /** Detects a leadership transfer, either requested by an operator or caused by the leader shutting down. */
 function findEndByTransfer(
   leaderPeriod: LoggedLeaderPeriod,
@@ -258,7 +299,7 @@ function findEndByTransfer(
   us: number,
   context: DiagnosisContext,
 ): LeadershipEnd | null {
-  const { logs, missing, timeoutUs, followersLogLeader } = context;
+  const { logs, missing, timeoutUs } = context;
   const meanwhile = (server: ServerKey): LogEventList =>
     sliceByTime(
       logs.get(server) ?? [],
@@ -266,37 +307,14 @@ function findEndByTransfer(
       Math.min(next?.fromUs ?? Infinity, us + timeoutUs) + SLOW_US,
     );
   const start = meanwhile(leaderPeriod.leader).findLast((event) => isEventType(event, 'transferStarted'));
-  const lines = next ? meanwhile(next.leader) : [];
-  // hashicorp/raft reveals a leadership transfer only as an election without a preceding timeout. The absence of a
-  // timeout line means something only if the new leader's log is complete at that time.
-  const isComplete =
-    missing.noGapsNear(us, us) && hasItemInTimeRange(logs.get(next?.leader ?? '') ?? [], 0, us - SLOW_US);
-  const isAsked =
-    !followersLogLeader &&
-    (next?.fromUs ?? Infinity) - us < SLOW_US / 5 &&
-    isComplete &&
-    !lines.some((event) => isEventType(event, 'electionTimeout'));
-  const taken = lines.find((event) =>
-    isEventType(event, 'transferReceived')
-      ? (event.fact.peer ?? leaderPeriod.leader) === leaderPeriod.leader
-      : isAsked &&
-        isEventType(event, 'role') &&
-        event.fact.role.endsWith('candidate') &&
-        next?.leader !== leaderPeriod.leader,
-  );
+  const taken = next && findTakeOver(leaderPeriod.leader, next, meanwhile(next.leader), us, context);
   const own = logs.get(leaderPeriod.leader) ?? [];
   const stop = sliceByTime(own, us - SHUTDOWN_GRACE_US, start?.us ?? us).findLast((event) =>
     isEventType(event, 'stopped'),
   );
-  // Vault hands over when it shuts down, and logs only that it became a follower while it still had its majority.
-  const last = sliceByTime(own, us, us);
-  const isRelieved =
-    last.some(
-      (event) => entersRole(event, 'follower') && context.recording.files[event.file]?.format === 'hashicorp',
-    ) && !sliceByTime(own, stop?.us ?? us, us).some((event) => isEventType(event, 'quorumLost', 'started'));
   // A transfer may fail, so it counts only if a successor is known or the leader was relieved.
-  const isTransfer = isRelieved ? (start ?? taken ?? stop?.fact.ordered) : next && (start ?? taken);
-  if (!isTransfer) return null;
+  const sign = start ?? taken;
+  if (!(wasRelieved(own, stop, us, context) ? (sign ?? stop?.fact.ordered) : next && sign)) return null;
   // Tell an operator's transfer from one caused by a shutdown, even if the stop line is missing: a server that was
   // shutting down logs nothing after the grace period until it restarts.
   const [, later] = findItemsAroundTime(own, us + SHUTDOWN_GRACE_US);

@@ -333,14 +333,17 @@ function findEarliestStartUs(us: number, succession: Succession, context: Diagno
   );
 }
 
+/** A hashicorp/raft follower does not log who hands over to it, and its leader may have changed without a line. */
+function nameLastLeader({ reign, end }: Succession, { followersLogLeader, logs }: DiagnosisContext): string | null {
+  if (reign === undefined) return null;
+  return end?.cause.kind === 'handOver' && !followersLogLeader && !logs.has(reign.leader) ? null : reign.leader;
+}
+
 /** Determines which leader's loss began this leaderless interval, and its cause. */
 function attributeEnd(interval: TimeIntervalUs, succession: Succession, context: DiagnosisContext) {
   const { reign, end, fromUs, toUs } = succession;
   const heard = inferEndFromFollowers(interval, succession, context);
-  // A hashicorp/raft follower does not log who hands over to it, and its leader may have changed without a line.
-  const isUnnamed =
-    end?.cause.kind === 'handOver' && !context.followersLogLeader && !context.logs.has(reign?.leader ?? '');
-  const before = isUnnamed ? null : (reign?.leader ?? null);
+  const before = nameLastLeader(succession, context);
   const isUnheard = ['unheard', 'ended'].includes(heard.cause.kind);
   const isFirst = fromUs === reign?.fromUs;
   if (end === null || Math.min(end.us, toUs) > interval.toUs || (end.us <= fromUs && !isFirst))

@@ -225,14 +225,18 @@ function estimateLeadershipStart(
     (entersRole(before, 'candidate') || entersRole(before, 'pre-candidate')) && entersRole(since, 'follower');
   if (isEventType(event, 'leaderKnown')) return event.us;
   if (hasFound && lastUs < sinceUs && missing.noGapsNear(sinceUs, event.us)) return sinceUs;
-  // A late-heartbeat warning says how long the leader has sent no heartbeat, so it was in office at least that long
-  // before.
-  const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
-  const silentUs = isEventType(event, 'contactLost') ? (event.fact.silentUs ?? 0) : 0;
-  const waitUs = TYPICAL_WAIT_TIMEOUTS * timeoutUs;
-  const latestStartUs = event.us - lateUs - (showsLeaderOrQuorumTimeout(event) ? waitUs : last ? silentUs : timeoutUs);
+  const latestStartUs = event.us - estimateTimeInOfficeUs(event, last === undefined, timeoutUs);
   // etcd followers log every leader change. If this complete log names no earlier leader, this one has led since the
   // log began.
   const lines = followersLogLeader && !last && missing.noGapsNear(0, event.us) ? logs.get(event.server) : undefined;
   return Math.max(lastUs + 1, sinceUs, Math.min(latestStartUs, lines?.[0]?.us ?? latestStartUs));
+}
+
+/** Estimates for how long the leader that a line implies had been in office when the line was written. */
+function estimateTimeInOfficeUs(event: ClusterLogEvent, isFirstLeader: boolean, timeoutUs: number): number {
+  if (showsLeaderOrQuorumTimeout(event)) return TYPICAL_WAIT_TIMEOUTS * timeoutUs;
+  // A leader that reports a late heartbeat or a silent follower was in office for at least the time that it gives.
+  const lateUs = isEventType(event, 'slow') ? Number(event.fact.worstUs) : 0;
+  const silentUs = isEventType(event, 'contactLost') ? (event.fact.silentUs ?? 0) : 0;
+  return lateUs + (isFirstLeader ? timeoutUs : silentUs);
 }

@@ -29,7 +29,7 @@ export class MembershipHistory {
 
   constructor(evidence: LogEvidence) {
     this.evidence = evidence;
-    const { events, logs } = evidence;
+    const { events } = evidence;
     const hasLists = events.some((event) => isEventType(event, 'configuration'));
     const replaysUntilUs = new Map<ServerKey, number>();
     let change: ClusterLogEvent<'memberChanged'> | undefined;
@@ -46,13 +46,7 @@ export class MembershipHistory {
       if (isEventType(event, 'leaderKnown') || entersRole(event, 'leader'))
         replaysUntilUs.set(server, Math.min(untilUs, us + REPLAY_WINDOW_US));
       if (isEventType(event, 'configuration')) this.recordConfiguration(event.fact, event, us <= untilUs);
-      if (isEventType(event, 'memberChanged') && event.fact.change === 'removed')
-        getOrCreate(this.removedUs, event.fact.peer, () => us);
-      // Old etcd versions log only the changes, so the configuration is accumulated from the server's start.
-      if (hasLists || !isEventType(event, 'memberChanged') || !isEventType(logs.get(server)?.[0], 'started')) continue;
-      const others = (this.configurations.at(-1)?.now.voters ?? []).filter((peer) => peer !== event.fact.peer);
-      const voters = event.fact.change === 'added' ? [...others, event.fact.peer] : others;
-      this.recordConfiguration({ voters, learners: [] }, event, us <= untilUs);
+      if (isEventType(event, 'memberChanged')) this.recordMemberChange(event, !hasLists, us <= untilUs);
     }
   }
 
@@ -63,6 +57,23 @@ export class MembershipHistory {
     const [last] = findItemsAroundTime(this.configurations, us);
     const isWatched = last && this.evidence.spans.some((span) => span.fromUs <= last.us && span.toUs >= us);
     return isWatched && us < (this.staleFromUs[this.configurations.indexOf(last)] ?? Infinity) ? last.now : null;
+  }
+
+  /** Old etcd versions log only the changes. With `accumulates`, the configuration is built from the server's start. */
+  private recordMemberChange(
+    event: ClusterLogEvent & ClusterLogEvent<'memberChanged'>,
+    accumulates: boolean,
+    isReplaying: boolean,
+  ): void {
+    const { change, peer } = event.fact;
+    if (change === 'removed') getOrCreate(this.removedUs, peer, () => event.us);
+    if (!accumulates || !isEventType(this.evidence.logs.get(event.server)?.[0], 'started')) return;
+    const others = (this.configurations.at(-1)?.now.voters ?? []).filter((voter) => voter !== peer);
+    this.recordConfiguration(
+      { voters: change === 'added' ? [...others, peer] : others, learners: [] },
+      event,
+      isReplaying,
+    );
   }
 
   /** Autopilot removes a failed server and adds it again when it is back, so a configuration may well recur. */

@@ -70,11 +70,7 @@ export function findSilenceOnset(
   const isHeardLater = (missed ? missed.us : 0) > fromUs + 4 * timeoutUs;
   for (const event of lines) {
     if (event.us > (found[0]?.sinceUs ?? Infinity) + 2 * CONNECTION_TIMEOUT_US + 3 * timeoutUs) break;
-    const ownUs = getElectionTimeoutEstimate(event.server, timeouts);
-    const [minUs = Infinity, maxUs = minUs] = getSilenceDurationBounds(
-      event,
-      timeouts.timeoutRangeUs ?? [ownUs, ownUs],
-    );
+    const [minUs = Infinity, maxUs = minUs] = getSilenceDurationBounds(event, timeouts);
     const sinceUs = event.us - minUs;
     // If the line does not say how long the peer was silent, the failed attempt may have begun long ago, during an
     // earlier silence. Estimate that start, so that such lines can be skipped.
@@ -93,7 +89,9 @@ export function findSilenceOnset(
 /**
  * Returns the minimum and maximum time for which the peer had been silent when this line was logged. Empty if unknown.
  */
-function getSilenceDurationBounds(event: ClusterLogEvent, [minUs, maxUs]: readonly [number, number]): number[] {
+function getSilenceDurationBounds(event: ClusterLogEvent, timeouts: ElectionTimeoutEstimates): number[] {
+  const ownUs = getElectionTimeoutEstimate(event.server, timeouts);
+  const [minUs, maxUs] = timeouts.timeoutRangeUs ?? [ownUs, ownUs];
   if (isEventType(event, 'leaderLost', 'electionTimeout'))
     return [minUs, (isEventType(event, 'leaderLost') ? 2 : 3) * maxUs];
   if (!isEventType(event, 'contactLost')) return [];

@@ -413,16 +413,21 @@ const KAFKA_ROLES = new Map<string, LoggedRaftRole>([
   ['Leader', 'leader'],
 ]);
 
+/** Records what the state that a Kafka node leaves reveals: that it led, who refused it, or that it has just started. */
+function recordKafkaOldState(old: string, state: string, notes: LogObservationCollector): void {
+  if (old.startsWith('Leader(')) notes.record({ type: 'hasLed', peer: null });
+  if (old.startsWith('Candidate'))
+    recordKafkaRefusals(old.match(/\b\d+(?==REJECTED)/g) ?? [], parseNumber(/\bepoch=(\d+)/.exec(old)?.[1]), notes);
+  if (old.startsWith('null') && /\bvoters=\[\]/.test(state)) notes.record({ type: 'complaint', what: 'noVoters' });
+}
+
 /**
  * Handles a Kafka state transition, which logs the new state and then the old one. Without an old state, the new one
  * was read from disk.
  */
 function recordKafkaTransition(value: LogFieldGetter, notes: LogObservationCollector, text: string): void {
   const [state = text, old = ''] = text.split(') from ');
-  if (old.startsWith('Leader(')) notes.record({ type: 'hasLed', peer: null });
-  if (old.startsWith('Candidate'))
-    recordKafkaRefusals(old.match(/\b\d+(?==REJECTED)/g) ?? [], parseNumber(/\bepoch=(\d+)/.exec(old)?.[1]), notes);
-  if (old.startsWith('null') && /\bvoters=\[\]/.test(state)) notes.record({ type: 'complaint', what: 'noVoters' });
+  recordKafkaOldState(old, state, notes);
   const role = KAFKA_ROLES.get(value('state')) ?? 'follower';
   const term = parseNumber(/\bepoch=(\d+)/.exec(state)?.[1]);
   if (old.startsWith('null')) notes.recordInitialState(term === null ? {} : { term });

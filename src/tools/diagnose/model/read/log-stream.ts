@@ -140,7 +140,7 @@ export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
   }
   const isSameSecond = isCoarse && stream.lastUs >= us && stream.lastUs < us + US_PER_SECOND;
   const preciseUs = isSameSecond ? stream.lastUs : us;
-  if (stream.undated.length > 0) placeUndatedLines(stream, preciseUs);
+  placeUndatedLines(stream, preciseUs);
   if (preciseUs > stream.lastUs) stream.rising++;
   else if (preciseUs < stream.lastUs) stream.falling++;
   const lengthUs = preciseUs - stream.lastUs;
@@ -157,6 +157,7 @@ export function resolveLineTime(stream: LogStream, time: LogTimestamp): number {
  * has certainly happened by then.
  */
 function placeUndatedLines(stream: LogStream, nextUs: number): void {
+  if (stream.undated.length === 0) return;
   const lastUs = stream.lastUs === -Infinity ? nextUs : stream.lastUs;
   // Where the time jumps back, another server's log begins, and only its start belongs to the next line.
   const isNextLog = nextUs < lastUs - US_PER_SECOND && stream.rising > stream.falling;
