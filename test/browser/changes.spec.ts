@@ -81,13 +81,14 @@ test('a past action is disabled by keyboard, and the two runs are compared side 
   await expect(page.getByRole('textbox', { name: en.branches.name('without: crash S1') })).toBeVisible();
   await page.getByRole('button', { name: en.branches.compareName('main') }).focus();
   await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: en.branches.side.title });
-  await dialog.getByRole('button', { name: /^They first differ at event/ }).focus();
+  const comparison = page.getByRole('region', { name: en.branches.side.title });
+  await comparison.getByRole('button', { name: /^They first differ at event/ }).focus();
   await page.keyboard.press('Enter');
-  await expect(dialog.getByRole('row', { name: 'S1 up true false' })).toBeVisible();
+  await comparison.getByText(/^[1-9]\d* values? differs?$/).press('Enter');
+  await expect(comparison.getByRole('row', { name: 'S1 up false true' })).toBeVisible();
   expect(await findAxeViolations(page)).toEqual([]);
   await page.keyboard.press('ArrowLeft');
-  await expect(dialog.getByText(en.branches.side.differences(0))).toBeVisible();
+  await expect(comparison.getByText(en.branches.side.differences(0))).toBeVisible();
 });
 
 testWithEachInputMethod('number of servers, seed, timer ranges and switches', async (input, page) => {

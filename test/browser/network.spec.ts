@@ -148,8 +148,11 @@ const MOMENTS: readonly Moment[] = [
       await user.command(menus.branches);
       await user.frame.getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }).click();
     },
-    shows: '.window.full',
-    end: close,
+    shows: '.comparison',
+    end: async (user) => {
+      await user.frame.getByRole('button', { name: en.branches.side.close }).click();
+      await leaveWorkbench(user);
+    },
   },
   {
     name: 'a scene by its name',
