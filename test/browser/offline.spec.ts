@@ -136,6 +136,8 @@ test('a hosted page updates itself for a link that it does not understand, and l
   await page.goto(link);
   await expect(page).toHaveTitle('Next Raftlight');
   await expectControlled(page);
+  // The title is there before the document has finished loading. The error shows that the link was opened again.
+  await expect(page.getByText(en.links.problems.foreign)).toBeVisible();
   expect(loaded).toEqual([link, link]);
   await expect(lecture).toHaveTitle('Raftlight');
   await context.close();

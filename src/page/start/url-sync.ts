@@ -118,6 +118,8 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     stopWaiting();
   });
   const saved = loadUnloadState();
+  // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
+  if (saved === null) clearUnloadState();
   const state = saved ?? parseEntryState(history.state);
   if (isStarted && !hasUserProgress(saved)) entry.shown = currentTimeline(appStore.getState());
   else await open(location.hash, state);
@@ -278,7 +280,7 @@ function getHistoryPosition(): string {
   return `${history.length} ${location.href}`;
 }
 
-/** Call only after the session has been opened, since another reload may be needed until then. */
+/** If the saved session is being restored, call this only afterwards, since another reload may be needed until then. */
 function clearUnloadState(): void {
   try {
     sessionStorage.removeItem(UNLOAD_STATE_KEY);
