@@ -15,7 +15,8 @@ test('the same build works from a sub-path of a host, as a separate app', async 
   await expect(page.locator('#root main')).toBeVisible();
   const browser = await context.newCDPSession(page);
   expect(await browser.send('Page.getAppId')).toMatchObject({ appId: elsewhere });
-  // The page keeps preloading in the background.
+  // The page keeps preloading in the background, so leave it before its files stop being served.
+  await page.goto('about:blank');
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
