@@ -34,8 +34,8 @@ test('a split vote is scheduled by keyboard alone, and its link opens at the sam
   await choose(page, 'S3', /RequestVote from S1 .*S3 votes for S1/);
   await choose(page, 'S4', /RequestVote from S2 .*S4 votes for S2/);
   await choose(page, 'S3', /RequestVote from S2 .*S3 does not vote for S2/);
-  await choose(page, 'S1', /S3’s vote .*S1 counts the vote of S3/);
-  await choose(page, 'S2', /S4’s vote/);
+  await choose(page, 'S1', /vote granted from S3 .*S1 counts the vote of S3/);
+  await choose(page, 'S2', /vote granted from S4/);
 
   const roles = () => page.locator('.cluster-drawing [data-server]').allTextContents();
   expect((await roles()).filter((text) => text.includes('term 1')).length).toBe(5);
@@ -50,7 +50,7 @@ test('a split vote is scheduled by keyboard alone, and its link opens at the sam
   // Undo one choice, then make it again.
   await page.keyboard.press('Backspace');
   await expect.poll(() => getCursorStep(page)).toBe(step - 1);
-  await choose(page, 'S2', /S4’s vote/);
+  await choose(page, 'S2', /vote granted from S4/);
   expect(await getStateHash(page)).toBe(hash);
 
   await page.keyboard.press('Control+k');

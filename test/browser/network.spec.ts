@@ -406,7 +406,11 @@ for (const isFramed of [false, true]) {
       await expectSame();
     });
     await test.step('the page is unreachable for a while, and the run is too long for a link', async () => {
-      await page.evaluate(() => history.replaceState(null, '', '#/'));
+      await page.evaluate(() => {
+        history.replaceState(null, '', '#/');
+        // Closing the workbench has scheduled a URL update, which would put the link back.
+        history.replaceState = () => undefined;
+      });
       await context.setOffline(true);
       await expect(page.reload()).rejects.toThrow('ERR_INTERNET_DISCONNECTED');
       await context.setOffline(false);

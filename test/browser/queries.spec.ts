@@ -111,7 +111,7 @@ test('events are searched, collapsed and highlighted by keyboard, and pass axe',
   await expect(page.locator('.event-past').first()).toBeVisible();
   await expect(page.locator('.st-cone-future')).toHaveCount(1);
   await expectAccessible(page, '.inspector');
-  await tabTo(page, reach.getByRole('button').last());
+  await tabTo(page, reach.getByRole('button').last(), 'Shift+Tab');
   await page.keyboard.press('Enter');
   await expect.poll(() => getCursorStep(page)).not.toBe(votes[0]);
   await expect(page.getByRole('complementary', { name: inspector.region })).toContainText(order.future);
