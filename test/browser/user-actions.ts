@@ -183,11 +183,11 @@ const onMessages: UserActionSequence = {
   ],
 };
 
-/** Drags S5 to the left edge of the drawing, away from all other servers. */
+/** Drags S5 to the top left corner of the drawing, away from all other servers. */
 async function dragAway(input: InputMethod, page: Page): Promise<void> {
   const box = await page.locator('.cluster-drawing').boundingBox();
   if (box === null) throw new Error('the ring is not on the screen');
-  await input.drag(serverTarget(5), { x: box.x + 30, y: box.y + box.height * 0.86 });
+  await input.drag(serverTarget(5), { x: box.x + 30, y: box.y + 30 });
 }
 
 /** Drags S5 back onto S4. */
