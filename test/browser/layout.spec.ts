@@ -33,7 +33,7 @@ function findOverflows(): string[] {
     `${element.tagName} ${element.getAttribute('class') ?? ''} “${(element.getAttribute('aria-label') ?? element.textContent).trim().slice(0, 40)}”`;
   const isClippedOnPurpose = (element: Element): boolean =>
     element.closest(
-      '.visually-hidden, [popover]:not(:popover-open), .events-scroll, .events-filters, .inspector, .summary-page, .roles-corner',
+      '.visually-hidden, [popover]:not(:popover-open), .events-scroll, .events-filters, .inspector, .summary-page, .what-ifs, .roles-corner',
     ) !== null;
   for (const element of document.querySelectorAll(
     'button, [role="button"], [role="tab"], h1, h2, p, [data-server], [data-client]',
@@ -155,17 +155,23 @@ for (const { width, height, touch } of SIZES) {
       const released = new Promise<void>((resolve) => {
         release = resolve;
       });
-      const panels = /\/(cluster-annotations|panels)-[^/]*\.js$/;
+      const panels = /\/panels-[^/]*\.js$/;
+      const requested = page.waitForRequest(panels);
       await page.route(panels, async (route) => {
         await released;
         await route.continue();
       });
+      // The cluster and the table are drawn together, so open a panel that loads later.
+      await page.addInitScript(() => localStorage.setItem('raftlight.panels', JSON.stringify({ open: ['details'] })));
       const { hash } = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
       await page.goto(`./${hash}`);
       await expect(page.locator('.cluster-drawing [data-server]')).toHaveCount(5);
-      await expect(page.locator('[data-coming]'), 'what has not come yet').not.toHaveCount(0);
+      await requested;
+      // On a phone, that panel is behind a tab.
+      if (width > 1000) await expect(page.locator('[data-coming]'), 'what has not come yet').not.toHaveCount(0);
       const before = await getServerCentres(page);
       release();
+      await page.waitForLoadState('networkidle');
       await expect(page.locator('[data-coming]')).toHaveCount(0);
       await expect(page.locator('.headline')).toBeVisible();
       expect(await getServerCentres(page)).toEqual(before);
