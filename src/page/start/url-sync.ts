@@ -160,7 +160,8 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const needsLink = urlRoute === null ? !isWritten : routeStore.getState() === null;
   if (needsLink && progress === null && entry.opening === null) {
     const hash = await buildCursorHash();
-    if (location.hash !== before) return;
+    // If the run has changed meanwhile, writing would overwrite the old run's entry. Another update is scheduled.
+    if (location.hash !== before || currentTimeline(appStore.getState()) !== timeline) return;
     // A new run or branch pushes an entry, so that "back" undoes it. Seeking only replaces the entry.
     write(urlRoute !== null || timeline !== entry.shown, hash);
     entry.shown = timeline;
