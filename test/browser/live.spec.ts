@@ -22,12 +22,11 @@ test.use({ viewport: { width: 1366, height: 768 } });
 const SCENE = '#/scene/two-leaders';
 const headline = (page: Page) => page.locator('.headline-main');
 
-/** Returns the outer ring of each server, in whole px. */
+/** Returns the disc of each server, in whole px. */
 function servers(page: Page) {
   return page.locator('.cluster-drawing [data-server]').evaluateAll((all) =>
     all.map((one) => {
-      const rings = [...one.querySelectorAll('circle')].filter((ring) => getComputedStyle(ring).stroke !== 'none');
-      const [outer] = rings.map((ring) => ring.getBoundingClientRect()).sort((a, b) => b.width - a.width);
+      const outer = one.querySelector('.server-disc')?.getBoundingClientRect();
       return { x: Math.round(outer?.x ?? 0), y: Math.round(outer?.y ?? 0), width: Math.round(outer?.width ?? 0) };
     }),
   );
@@ -35,7 +34,7 @@ function servers(page: Page) {
 
 async function openDebugger(page: Page): Promise<void> {
   await page.keyboard.press('p');
-  await expect(page.locator('.region')).toHaveCount(4);
+  await expect(page.locator('.region')).toHaveCount(5);
   await expect(page.locator('[data-coming]')).toHaveCount(0);
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
 }
@@ -49,7 +48,7 @@ test('pressing F twice restores the same server positions and state', async ({ p
   await page.keyboard.press('f');
   await expect(page.locator('.stage .region')).toHaveCount(2);
   await page.keyboard.press('f');
-  await expect(page.locator('.region')).toHaveCount(4);
+  await expect(page.locator('.region')).toHaveCount(5);
   await expect.poll(shown).toEqual(before);
 });
 
@@ -58,10 +57,16 @@ test('with all panels open, servers are at least 90 px wide, and the panels are 
 }) => {
   await openScenePage(page, SCENE);
   await advanceToQuestion(page);
-  await openDebugger(page);
+  const arrow = page.getByRole('button', { name: en.actionBar.panels });
+  await arrow.click();
+  const closed = page.locator('.panel-row [aria-pressed="false"]');
+  while ((await closed.count()) > 0) await closed.first().click();
+  await arrow.click();
+  await expect(page.locator('.region')).toHaveCount(3);
+  await expect(page.locator('[data-coming]')).toHaveCount(0);
   expect(Math.min(...(await servers(page)).map(({ width }) => width))).toBeGreaterThanOrEqual(90);
   await page.reload();
-  await expect(page.locator('.region')).toHaveCount(4);
+  await expect(page.locator('.region')).toHaveCount(3);
 });
 
 test('"what if S3 crashes?" takes two clicks in presentation mode, and suspends the narration until R is pressed', async ({

@@ -47,5 +47,5 @@ test('in presentation mode, an entry, a name and a message of the diagram open t
   }
   await openScenePage(page, '#/scene/vector-clocks?m=stage&s=5');
   await page.locator('.st-words text', { hasText: 'm1' }).click();
-  await expect(page.getByRole('menuitem', { name: en.menus.drop })).toBeVisible();
+  await expect(page.locator('.message-card').getByRole('button', { name: en.menus.drop })).toBeVisible();
 });
