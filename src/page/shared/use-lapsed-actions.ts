@@ -1,4 +1,4 @@
-import { useMemo, useRef } from 'react';
+import { useMemo, useState } from 'react';
 import { findLapsedActions, type LapsedAction } from '../../run/timeline/lapsed-actions.ts';
 import { useAppState } from '../state/hooks.ts';
 import type { Branch } from '../state/types.ts';
@@ -12,12 +12,11 @@ export function useLapsedActions({ timeline, parent, forkStep }: Branch): readon
   // The timeline grows in place, and each action that it reaches may lapse.
   const reached = useAppState(() => timeline.appliedActions.length);
   const isSettled = useAppState((state) => !state.playing);
-  const checked = useRef(reached);
-  if (isSettled) checked.current = reached;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the search reads the timeline's applied actions.
+  const [checked, setChecked] = useState(reached);
+  if (isSettled && checked !== reached) setChecked(reached);
   const start = useMemo(
-    () => (original === undefined ? null : () => findLapsedActions(original, timeline, forkStep)),
-    [original, timeline, forkStep, checked.current],
+    () => (original === undefined || checked === 0 ? null : () => findLapsedActions(original, timeline, forkStep)),
+    [original, timeline, forkStep, checked],
   );
   return useWork(start, { renderSliceMs: 0 }) ?? NONE;
 }

@@ -1,4 +1,4 @@
-import type { AsyncWork } from '../../base/work.ts';
+import type { AsyncWork, Work } from '../../base/work.ts';
 import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
@@ -43,11 +43,11 @@ export function getCursorIn(state: AppState, { id, timeline }: Branch, cursor: R
 }
 
 /** Describes the second run of a comparison by its differences from the first. */
-export async function* describeBeside(
+export function* describeBeside(
   state: AppState,
   [first, second]: readonly [Branch, Branch],
   cursor: RunCursor,
-): AsyncWork<Beside> {
+): Work<Beside> {
   const scenarioOf = (branch: Branch) => toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
   const { step } = getCursorIn(state, second, cursor);
   return {

@@ -72,11 +72,7 @@ export async function loadSessionDependencies(stored: unknown): Promise<void> {
   if (scenario !== undefined) await loadLesson(scenario);
 }
 
-/** Rebuilds the state from a stored session, or returns null if it is invalid. Branches are replayed when visited. */
-export function restoreSession(stored: unknown): RestoredSession | null {
-  if (typeof stored !== 'object' || stored === null || (stored as Partial<SerializedSession>).session !== 1)
-    return null;
-  const session = stored as SerializedSession;
+function restoreBranches(session: SerializedSession): Branch[] | null {
   const branches: Branch[] = [];
   const record = findRecordedTimeline(session);
   if (session.recorded !== undefined && !record) return null;
@@ -89,6 +85,16 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     const recorded = record && (branch.parent === null ? record : record.branchWithActionList(0, spec.actions));
     branches.push({ ...branch, timeline: recorded ?? Timeline.of(spec) });
   }
+  return branches.length === 0 ? null : branches;
+}
+
+/** Rebuilds the state from a stored session, or returns null if it is invalid. Branches are replayed when visited. */
+export function restoreSession(stored: unknown): RestoredSession | null {
+  if (typeof stored !== 'object' || stored === null || (stored as Partial<SerializedSession>).session !== 1)
+    return null;
+  const session = stored as SerializedSession;
+  const branches = restoreBranches(session);
+  if (branches === null) return null;
   const {
     scenario,
     source,
@@ -100,6 +106,5 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     told = null,
     besideId = null,
   } = session;
-  if (branches.length === 0) return null;
   return { scenario, source, view, branches, branchId, besideId, cursor, firstVisit, guesses, told };
 }

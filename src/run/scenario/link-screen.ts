@@ -120,6 +120,6 @@ export function applyScenarioPatch(first: Scenario, patch: ScenarioPatch): Parse
     const { afterStep: _, ...action } = own[item[0]] ?? {};
     return { ...action, at: item[1] };
   });
-  const members = Object.entries({ ...base, ...patch.members, ...(actions && { actions }) });
+  const members = Object.entries<unknown>({ ...base, ...patch.members, ...(actions && { actions }) });
   return parseScenario(Object.fromEntries(members.filter(([, value]) => value !== null)));
 }

@@ -107,7 +107,7 @@ export const branches: Messages['branches'] = {
     together: '到目前为止，两次运行相同。',
     mark: '第一处不同',
     notRaft: '不是 Raft',
-    violated: (time, finding) => `${time} ms：${finding}`,
+    violated: (time, finding) => `在 ${time} ms 时：${finding}`,
     current: '操作作用于这边',
     goThere: '在这边操作',
     goThereName: (name) => `在这边操作：${name}`,
