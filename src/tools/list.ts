@@ -6,12 +6,14 @@ import { learnTool } from './learn/tool.tsx';
 import { lectureTool } from './lecture/tool.tsx';
 import { picturesTool } from './pictures/tool.tsx';
 import { practiseTool } from './practise/tool.tsx';
+import { rulesTool } from './rules/tool.tsx';
 import { searchTool } from './search/tool.tsx';
 
 /** All tools, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */
 export const TOOLS: readonly ToolPlugin[] = [
   learnTool,
   practiseTool,
+  rulesTool,
   diagnoseTool,
   experimentTool,
   searchTool,

@@ -4,6 +4,7 @@ import { Icon } from '../../picture/marks/icons.tsx';
 import type { parseQuery, Query } from '../../run/query/compile.ts';
 import { getQueryCompletions } from '../../run/query/complete.ts';
 import { Button } from '../shared/button.tsx';
+import { QueryEditor } from '../shared/query-editor.tsx';
 import { useCurrentTimeline } from '../state/hooks.ts';
 import { type QueryKind, queryFocusRequestStore } from '../state/panels.ts';
 import { useHostNamer, useText } from '../state/text.ts';
@@ -57,8 +58,6 @@ export function QueryList({ labels, queries, onChange, renderPrefix, renderDetai
   );
 }
 
-const MAX_COMPLETIONS = 12;
-
 interface QueryFieldProps {
   readonly label: string;
   readonly example: string;
@@ -75,8 +74,7 @@ function QueryField({ label, example, servers, parse, kind, refuse, onAdd }: Que
   const text = useText();
   const labels = text.dialogs.breakpoints;
   const [source, setSource] = useState('');
-  const [caret, setCaret] = useState(0);
-  const input = useRef<HTMLInputElement>(null);
+  const input = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const isRequested = useStore(queryFocusRequestStore) === kind;
   useEffect(() => {
@@ -92,7 +90,6 @@ function QueryField({ label, example, servers, parse, kind, refuse, onAdd }: Que
   const parsed = source === '' ? null : parse(source, servers);
   const problem = parsed !== null && 'problem' in parsed ? parsed.problem : null;
   const refusal = parsed !== null && 'query' in parsed ? (refuse?.(parsed.query) ?? null) : null;
-  const completion = getQueryCompletions(source, caret, servers, kind === 'properties');
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
     if (parsed === null || 'problem' in parsed || refusal !== null) return;
@@ -102,60 +99,26 @@ function QueryField({ label, example, servers, parse, kind, refuse, onAdd }: Que
     // presses, including Escape.
     input.current?.focus();
   };
-  const applyCompletion = (word: string): void => {
-    const next = source.slice(0, completion.from) + word + source.slice(caret);
-    setSource(next);
-    setCaret(completion.from + word.length);
-    input.current?.focus();
-  };
   return (
     <form className="query-new" onSubmit={add}>
       {recorded && renamed.length > 0 && <p className="window-note">{labels.calledHere(renamed.join(', '))}</p>}
-      <div className="field">
-        <input
-          ref={input}
-          aria-label={label}
-          className="long mono"
-          value={source}
-          placeholder={example}
-          autoComplete="off"
-          spellCheck={false}
-          aria-invalid={problem !== null}
-          aria-describedby={`${id}-problem`}
-          onChange={(event) => {
-            setSource(event.target.value);
-            setCaret(event.target.selectionStart ?? event.target.value.length);
-          }}
-          onKeyDown={(event) => {
-            // Gives the keys back to the run.
-            if (event.key === 'Escape') event.currentTarget.blur();
-          }}
-          onSelect={(event) => setCaret(event.currentTarget.selectionStart ?? 0)}
-        />
+      <QueryEditor
+        ref={input}
+        id={id}
+        label={label}
+        source={source}
+        placeholder={example}
+        problem={problem}
+        refusal={refusal}
+        complete={(typed, caret) =>
+          typed === '' ? null : getQueryCompletions(typed, caret, servers, kind === 'properties')
+        }
+        onChange={setSource}
+      >
         <button type="submit" className="button" disabled={source === '' || problem !== null || refusal !== null}>
           {labels.add}
         </button>
-      </div>
-      <p id={`${id}-problem`} className="query-problem" role="status">
-        {problem !== null && (
-          <>
-            <code>
-              {source.slice(0, problem.at)}
-              <mark>{source.slice(problem.at, problem.at + Math.max(1, problem.length)) || ' '}</mark>
-              {source.slice(problem.at + Math.max(1, problem.length))}
-            </code>{' '}
-            {text.queryProblem(problem)}
-          </>
-        )}
-        {refusal}
-      </p>
-      <ul className="text-buttons" aria-label={labels.goesOn}>
-        {(source === '' ? [] : completion.words).slice(0, MAX_COMPLETIONS).map((word) => (
-          <li key={word}>
-            <Button onClick={() => applyCompletion(word)}>{word}</Button>
-          </li>
-        ))}
-      </ul>
+      </QueryEditor>
     </form>
   );
 }

@@ -258,6 +258,7 @@ function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProp
         {broken !== undefined && (
           <ToolSlot at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(getBrokenRule(broken).breaks)} />
         )}
+        <ToolSlot at="clause" rules={CLAUSES[clause].rules} />
         <Button onClick={() => openPanel('details')}>{labels.toInspector}</Button>
         <Button onClick={onClose}>{labels.closePlaces}</Button>
       </div>

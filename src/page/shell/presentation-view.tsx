@@ -1,5 +1,6 @@
 import { type PointerEvent, useEffect, useRef } from 'react';
 import { Button } from '../shared/button.tsx';
+import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useElementSize } from '../shared/use-size.ts';
 import { syncPresentationWindows } from '../state/audience.ts';
 import { useAppState } from '../state/hooks.ts';
@@ -21,6 +22,7 @@ export default function PresentationView() {
   return (
     <main className="stage" inert={isFrozen}>
       <h1 className="visually-hidden">{useScenarioTitle()}</h1>
+      <ToolSlot at="side" />
       <PresentationPicture />
       <PlaybackBar />
       <div className="ways stage-foot">

@@ -53,6 +53,7 @@ export function AppShell() {
       {(kind === 'desk' || kind === 'embed') && (
         <>
           <main className="work">
+            <ToolSlot at="side" />
             <LivePicture />
           </main>
           <ErrorBoundary>

@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { InvariantName } from '../../engine/safety/invariants.ts';
+import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import type { Playlist } from '../../run/scenario/playlist.ts';
@@ -64,6 +65,12 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   title: object;
   /** In the column beside the cluster. */
   card: object;
+  /** A pane beside the whole picture, on the desk and in the room. */
+  side: object;
+  /** Among the kinds of exercise on the Practise page. */
+  exercises: object;
+  /** Beside a clause of Raft on one page, with the rules that it states. */
+  clause: { readonly rules: readonly RuleName[] };
   /** Beside the headline. */
   head: object;
   /**

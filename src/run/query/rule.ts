@@ -7,6 +7,7 @@ import {
   type RuleInputs,
 } from '../../engine/custom-rules/definitions.ts';
 import { type InputTypes, QueryCompiler } from './compile.ts';
+import type { QueryCompletion } from './complete.ts';
 import { findQueryField } from './fields.ts';
 import type { QueryScope } from './scope.ts';
 import { parseQuerySyntax, QueryError, type QueryNode, type QueryProblem } from './syntax.ts';
@@ -52,6 +53,15 @@ export function parseRule(name: CustomRuleName, source: string): Result<ParsedRu
     if (error instanceof QueryError) return fail(error.problem);
     throw error;
   }
+}
+
+/** Returns the names that the rule sees and that begin with the word at the caret. None before a letter is typed. */
+export function getRuleCompletions(name: CustomRuleName, source: string, caret: number): QueryCompletion {
+  const word = /[A-Za-z]*$/.exec(source.slice(0, caret))?.[0] ?? '';
+  const names = [...Object.keys(CUSTOM_RULES[name].inputs), 'none', 'true', 'false', 'min(', 'max('];
+  const matches = (one: string): boolean =>
+    word !== '' && one !== word && one.toLowerCase().startsWith(word.toLowerCase());
+  return { from: caret - word.length, words: names.filter(matches) };
 }
 
 function getInputTypes(name: CustomRuleName): InputTypes {

@@ -19,6 +19,8 @@ export interface LinkViewOptions {
   readonly experiment?: string;
   /** The task that the run's actions attempt to solve. Only in run links. */
   readonly task?: string;
+  /** The custom rule whose editor is open. Only in run links. */
+  readonly rule?: string;
 }
 
 /** A position in a run: a step, plus a time offset after it. */
@@ -171,4 +173,5 @@ export const linkViewSchema = objectSchema({
   theme: v.exactOptional(enumSchema('light', 'dark')),
   experiment: v.exactOptional(textSchema(2000)),
   task: v.exactOptional(textSchema(100)),
+  rule: v.exactOptional(textSchema(32)),
 });

@@ -48,8 +48,8 @@ const POSSIBLE_INPUTS: { readonly [N in CustomRuleName]: () => Generator<RuleInp
           yield { prevLogIndex, prevLogTerm, myPrevLogTerm, myLastLogIndex, myLastLogTerm };
   },
   *truncate() {
+    // A committed entry never conflicts with the leader's.
     for (const [index, myTerm] of LOG_ENDS.slice(1))
-      // A committed entry never conflicts with the leader's.
       for (const newTerm of range(1))
         for (const commitIndex of range(0, myTerm === newTerm ? MAX_COMPARED_NUMBER : index - 1))
           yield { index, newTerm, myTerm, commitIndex };

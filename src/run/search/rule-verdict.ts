@@ -50,7 +50,7 @@ const GUARANTEES: readonly InvariantName[] = [
 const findBrokenGuarantee = (violations: readonly Violation[]): Violation | undefined =>
   violations.findLast(({ invariant }) => GUARANTEES.includes(invariant));
 
-export const SEARCHED_CLUSTER_SIZES = [3, 4, 5] as const;
+const SEARCHED_CLUSTER_SIZES = [3, 4, 5] as const;
 /** Without a counterexample, the search gives up after this many events. */
 export const RULE_SEARCH_EVENTS = 2_000_000;
 /** A rule that gets stuck may also be unsafe, which matters more. That is searched for this much longer. */
@@ -99,14 +99,13 @@ function toVerdict(base: Scenario, unsafe: FoundRun | null, stuck: FoundRun | nu
   return stuck?.harm === undefined ? null : { kind: 'stuck', harm: stuck.harm, ...toCounterexample(stuck) };
 }
 
+export type RuleDeviation = StepDecision & { readonly step: number };
+
 /** A stuck cluster may make its first wrong decision only after the counterexample's last event. */
 const STEPS_SEARCHED_AFTER = 300;
 
 /** Returns the first decision of a counterexample in which a custom rule differs from Raft's, or null. */
-export function findFirstDeviation({
-  scenario,
-  step: last,
-}: RuleCounterexample): (StepDecision & { readonly step: number }) | null {
+export function findFirstDeviation({ scenario, step: last }: RuleCounterexample): RuleDeviation | null {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: last + STEPS_SEARCHED_AFTER });
   for (let step = 1; step <= timeline.steps; step++) {

@@ -16,6 +16,7 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import { startJob } from '../../runner/background-job.ts';
 import { describeQueryError } from '../../texts/describe/problems.ts';
 import { describeDecisiveEvent, describeExhaustiveCoverage } from './describe.ts';
+import { runJudgeCommand } from './judge-command.ts';
 import { buildNarrationStops, describeNarratedStep, narrateSteps } from './narration.ts';
 import {
   countRandomSearchEvents,
@@ -93,10 +94,28 @@ export const searchCliCommand: Subcommand = {
       out,
       json,
     };
-    return { file, strict, execute: (io, scenario) => runSearchCommand(scenario, args, io) };
+    return {
+      file,
+      strict,
+      execute: (io, scenario) =>
+        asksForVerdict(scenario, args)
+          ? runJudgeCommand(scenario.rules ?? {}, args, io)
+          : runSearchCommand(scenario, args, io),
+    };
   },
   runInWorker: (task, onReport) => void startJob(searchJob, task as Parameters<SearchStrategyLauncher>[0], onReport),
 };
+
+/** Custom rules get a verdict of their own, unless the options or a broken rule ask about the file's cluster. */
+function asksForVerdict({ rules = {}, broken = [] }: Scenario, { goal, breaking, atUs }: SearchArguments): boolean {
+  return (
+    Object.keys(rules).length > 0 &&
+    broken.length === 0 &&
+    goal.kind === 'anyRule' &&
+    breaking === null &&
+    atUs === null
+  );
+}
 
 const MAX_SEED = 999;
 

@@ -2,6 +2,7 @@ import './practise.css';
 import { LIBRARY, type ListedScene } from 'virtual:library';
 import { useMemo, useSyncExternalStore } from 'react';
 import { Button } from '../../../page/shared/button.tsx';
+import { ToolSlot } from '../../../page/shared/tool-slot.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { RouteLink } from '../../../page/shell/top-bar.tsx';
 import { persistedAnswers } from '../../../page/state/answers.ts';
@@ -129,6 +130,7 @@ function OtherExercises() {
   ];
   return (
     <section className="practise-other">
+      <ToolSlot at="exercises" />
       {exercises.map(({ title, about, start, open }) => (
         <div key={title}>
           <div>

@@ -40,7 +40,7 @@ function chooseStrategies({ aim, scenario, breaking }: SearchTask): readonly Sea
   if (isMinimizationObjective(aim)) return ['needed'];
   // The exhaustive search ends each run at its first violation. With a broken rule that may not be the requested one,
   // so it is then used only if any violation will do.
-  const isRaft = breaking === null && (scenario.broken ?? []).length === 0;
+  const isRaft = breaking === null && (scenario.broken ?? []).length === 0 && scenario.rules === undefined;
   const triesAll =
     !affectsLivenessOnly(breaking) && createGoalChecker(aim).isAmongServers && (isRaft || aim.kind === 'anyRule');
   return ['random', triesAll ? 'exhaustive' : 'otherRandom'];

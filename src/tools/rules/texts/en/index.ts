@@ -1,0 +1,123 @@
+import { fillTemplate } from '../../../../texts/text.ts';
+
+const rules = {
+  title: 'Write the rule',
+  pitch: 'Write one of Raft’s rules yourself, and Raftlight looks for a run in which it fails.',
+  start: 'Write a rule',
+  exercise: (number: number, all: number) => `Write the rule: ${number} of ${all}`,
+  solved: (question: string) => `${question} Solved.`,
+  close: 'Close',
+  questions: {
+    stepDown: 'When does a server adopt the term of a message and step down?',
+    vote: 'When may a server give its vote?',
+    win: 'When has a candidate won?',
+    accept: 'When does a follower accept new entries?',
+    truncate: 'When does a follower delete an entry, and all after it?',
+    commit: 'When may a leader commit an entry?',
+    followerCommit: 'How far does a follower commit?',
+  },
+  about: 'Write the condition. All servers will use it, and Raftlight looks for a run in which that goes wrong.',
+  aboutNumber: 'Write the index. All followers will use it, and Raftlight looks for a run in which that goes wrong.',
+  tryIt: 'Try to break it',
+  useHere: 'Use it in this run',
+  hint: 'Hint',
+  raft: 'Show Raft’s rule',
+  noHint: 'Try to break the rule first. The hint comes from the run in which it fails.',
+  hintAt: (step: number, values: string) => `At event ${step}, Raft would have decided by these values: ${values}.`,
+  canUse: 'What the server can use',
+  valuesAt: (step: number, answer: string) => `and the values at event ${step}, where your rule gives ${answer}`,
+  inputs: {
+    term: 'the term in the message',
+    isRequest: 'whether it is a request, not a reply',
+    currentTerm: 'my term',
+    role: '"follower", "candidate" or "leader"',
+    candidateId: 'who asks',
+    lastLogIndex: 'where the candidate’s log ends',
+    lastLogTerm: 'the term of that entry',
+    votedFor: 'who got my vote in this term, or none',
+    myLastLogIndex: 'where my log ends',
+    myLastLogTerm: 'the term of my last entry',
+    votes: 'the votes that I have, with my own',
+    servers: 'how many servers vote; / rounds down',
+    prevLogIndex: 'the index just before the new entries',
+    prevLogTerm: 'the term of the leader’s entry there',
+    myPrevLogTerm: 'the term of my entry there, or none',
+    index: 'the index of the entry',
+    newTerm: 'the term of the leader’s entry there',
+    myTerm: 'the term of my entry there',
+    commitIndex: 'how far I have committed',
+    entryTerm: 'the term of that entry',
+    copies: 'how many servers store it, with me',
+    leaderCommit: 'how far the leader has committed',
+    lastNewIndex: 'the last index that this request covers',
+  },
+  searching: 'Searching…',
+  shortening: 'Looking for a shorter run…',
+  stop: 'Stop',
+  predict: 'What do you think: is this rule unsafe, does it get stuck, or does it work?',
+  reveal: 'Show what happens',
+  edited: 'You have edited the rule since.',
+  events: 'Events of the run',
+  yours: 'Your rule',
+  raftName: 'Raft',
+  beside: 'Show Raft beside it',
+  next: 'Next rule',
+  share: 'Send your solution',
+  atEvent: (step: number, what: string) => `At event ${step}, ${what}`,
+  verdicts: {
+    unsafe: (harm: string, events: number) =>
+      `Your rule ${harm}, after ${fillTemplate('{events} {events:event|events}', { events })}.`,
+    harms: {
+      electionSafety: 'elects two leaders in one term',
+      leaderAppendOnly: 'makes a leader overwrite its own log',
+      logMatching: 'lets logs differ before an entry that they share',
+      leaderCompleteness: 'loses a committed entry',
+      stateMachineSafety: 'lets servers apply different commands',
+      linearizability: 'gives a client a wrong answer',
+    },
+    standstill: 'Your rule gets stuck: the cluster never commits again, and Raft would.',
+    leftOut: 'Your rule gets stuck: a server is left behind for good, and Raft would bring it back.',
+    playOn: 'Press play to watch it.',
+    sameAsRaft: 'Your rule is the same as Raft’s.',
+    compared: (numbers: number, servers: number) =>
+      `Both agree for all terms and indexes up to ${numbers}, and up to ${servers} servers.`,
+    nothingFound: 'Nothing was found, which is no proof.',
+    searched: (events: number) =>
+      `The search tried ${events.toLocaleString('en')} events on three, four and five servers.`,
+    differs: (values: string, answer: string, raft: string) =>
+      `Your rule is not Raft’s: for ${values} it gives ${answer}, and Raft’s gives ${raft}.`,
+  },
+  /** What a server does when the rule says yes or no against Raft. */
+  deviations: {
+    stepDown: {
+      yes: (who: string) => `${who} adopts a term by your rule. Raft would not.`,
+      no: (who: string) => `${who} keeps its term by your rule. Raft would adopt the newer one.`,
+    },
+    vote: {
+      yes: (who: string) => `${who} gives its vote by your rule. Raft would refuse.`,
+      no: (who: string) => `${who} refuses its vote by your rule. Raft would give it.`,
+    },
+    win: {
+      yes: (who: string) => `${who} wins by your rule. Raft would wait for more votes.`,
+      no: (who: string) => `${who} does not win by your rule. In Raft it would lead.`,
+    },
+    accept: {
+      yes: (who: string) => `${who} accepts a request by your rule. Raft would reject it.`,
+      no: (who: string) => `${who} rejects a request by your rule. Raft would accept it.`,
+    },
+    truncate: {
+      yes: (who: string) => `${who} deletes entries by your rule. Raft would keep them.`,
+      no: (who: string) => `${who} keeps an entry by your rule. Raft would delete it.`,
+    },
+    commit: {
+      yes: (who: string) => `${who} commits by your rule. Raft would wait.`,
+      no: (who: string) => `${who} does not commit by your rule. Raft would.`,
+    },
+    followerCommit: {
+      yes: (who: string) => `${who} commits up to another index by your rule than Raft would.`,
+      no: (who: string) => `${who} commits nothing more by your rule. Raft would.`,
+    },
+  },
+};
+
+export const messages = { rules };

@@ -1,0 +1,14 @@
+/** The texts that the tool shows before its chunks have loaded. */
+export const labels = {
+  change: 'Change this rule…',
+  changeThis: (rule: string) => `Change the rule for ${rule}…`,
+  rules: {
+    stepDown: 'stepping down',
+    vote: 'voting',
+    win: 'winning an election',
+    accept: 'accepting entries',
+    truncate: 'deleting entries',
+    commit: 'committing',
+    followerCommit: 'a follower’s commitIndex',
+  },
+};

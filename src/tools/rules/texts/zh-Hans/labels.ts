@@ -1,0 +1,15 @@
+import type { labels as english } from '../en/labels.ts';
+
+export const labels: typeof english = {
+  change: '修改这条规则…',
+  changeThis: (rule) => `修改规则：${rule}…`,
+  rules: {
+    stepDown: '卸任',
+    vote: '投票',
+    win: '赢得选举',
+    accept: '接受条目',
+    truncate: '删除条目',
+    commit: '提交',
+    followerCommit: '跟随者的 commitIndex',
+  },
+};

@@ -1,0 +1,69 @@
+import { useStore } from 'zustand';
+import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
+import { Button } from '../../page/shared/button.tsx';
+import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { lazyModule } from '../../page/shared/lazy-module.ts';
+import { createMenuCommand } from '../../page/state/command.ts';
+import { buildScenarioLinkHash } from '../../page/state/share.ts';
+import { appStore } from '../../page/state/store.ts';
+import { useToolTexts } from '../../page/state/text.ts';
+import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
+import { ruleEditorStore } from './state/editor-store.ts';
+import { getRuleLabels } from './texts/labels.ts';
+
+declare module '../../page/state/types.ts' {
+  interface ScenarioOriginParams {
+    /** A counterexample to a custom rule, or a plain cluster that uses the rule. */
+    rule: object;
+  }
+}
+
+const importEditor = () => import('./state/editor.ts');
+const descriptions = lazyModule(() => import('./describe.ts'));
+const RulePane = lazyComponent(
+  async () => (await Promise.all([import('./view/rule-pane.tsx'), descriptions.load()]))[0],
+);
+
+function changeRule(name: CustomRuleName): void {
+  void importEditor().then((editor) => editor.changeRule(name));
+}
+
+/** The rules tool: the user writes one of Raft's rules, and the search looks for a run in which it fails. */
+export const rulesTool: ToolPlugin = {
+  parts: {
+    side: RulePaneSlot,
+    exercises: lazyComponent(() => import('./view/exercise-card.tsx')),
+    decision: ({ decision }) => decision.custom !== null && <ChangeRuleButton name={decision.custom.name} />,
+    clause: ClauseSlot,
+  },
+  paletteCommands: ({ store }) => {
+    const labels = getRuleLabels(store.language);
+    if (store.scenario.lesson !== undefined) return [];
+    return CUSTOM_RULE_NAMES.map((name) =>
+      createMenuCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name)),
+    );
+  },
+  headline: (state, content) => descriptions.peek()?.getVerdictHeadline(state, content) ?? null,
+  openLink: async ({ rule }) => {
+    if (rule !== undefined) (await importEditor()).openLinkedRule(rule);
+    return null;
+  },
+  getLinkHash: (view) => {
+    const rule = ruleEditorStore.getState()?.name;
+    const isUsed = rule !== undefined && appStore.getState().scenario.rules?.[rule] !== undefined;
+    return isUsed ? buildScenarioLinkHash({ ...view, rule }) : null;
+  },
+};
+
+function RulePaneSlot() {
+  return useStore(ruleEditorStore, (editor) => editor !== null) && <RulePane />;
+}
+
+function ClauseSlot({ rules }: ToolSlotProps['clause']) {
+  const name = CUSTOM_RULE_NAMES.find((one) => rules.includes(CUSTOM_RULES[one].decides));
+  return name !== undefined && <ChangeRuleButton name={name} />;
+}
+
+function ChangeRuleButton({ name }: { readonly name: CustomRuleName }) {
+  return <Button onClick={() => changeRule(name)}>{useToolTexts(getRuleLabels).change}</Button>;
+}

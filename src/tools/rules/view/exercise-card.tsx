@@ -1,0 +1,38 @@
+import './rules.css';
+import { useSyncExternalStore } from 'react';
+import { Button } from '../../../page/shared/button.tsx';
+import { useToolTexts } from '../../../page/state/text.ts';
+import { EXERCISES } from '../model/exercises.ts';
+import { openExercise, solvedRules } from '../state/editor.ts';
+import { getRuleTexts } from '../texts/index.ts';
+
+/** The seven exercises on the Practise page. */
+export default function ExerciseCard() {
+  const { rules } = useToolTexts(getRuleTexts);
+  const solved = useSyncExternalStore(solvedRules.subscribe, solvedRules.get);
+  return (
+    <div>
+      <div>
+        <h2>{rules.title}</h2>
+        <p>{rules.pitch}</p>
+        <ol className="rule-exercises">
+          {EXERCISES.map((name, nth) => (
+            <li key={name}>
+              <Button
+                className={solved[name] === undefined ? undefined : 'done'}
+                title={rules.questions[name]}
+                aria-label={solved[name] === undefined ? rules.questions[name] : rules.solved(rules.questions[name])}
+                onClick={() => openExercise(name)}
+              >
+                {nth + 1}
+              </Button>
+            </li>
+          ))}
+        </ol>
+      </div>
+      <Button className="button" onClick={() => openExercise()}>
+        {rules.start}
+      </Button>
+    </div>
+  );
+}

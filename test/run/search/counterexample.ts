@@ -1,0 +1,40 @@
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { judgeRules, type RuleSources, type RuleVerdict } from '../../../src/run/search/rule-verdict.ts';
+import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
+
+type Counterexample = Extract<RuleVerdict, { step: number }>;
+
+export function findFirstCounterexample(rules: RuleSources): Counterexample {
+  for (const report of judgeRules(rules)) {
+    const { verdict } = report();
+    if ('step' in verdict) return verdict;
+  }
+  throw new Error(`No counterexample for ${JSON.stringify(rules)}`);
+}
+
+function play(scenario: Scenario, steps: number): Timeline {
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ steps });
+  return timeline;
+}
+
+/** Replays a counterexample from its link, and under Raft's own rules for 200 more events. */
+export async function replayCounterexample(found: Counterexample) {
+  const { scenario, step } = found;
+  const fingerprint = stateHash(play(scenario, step).worldAt(step));
+  const position = { step, offsetUs: 0 };
+  const hash = await encodeRunLink({ scenario, position, fingerprint, branch: null, view: {} }, deflateCompression);
+  const link = await parseLink(hash, deflateCompression);
+  if (!link.ok || link.value.kind !== 'run') throw new Error(`Unreadable link: ${hash}`);
+  const replayed = play(link.value.scenario, step);
+  const isViolated = replayed.violations.some((violation) => violation.step === step);
+  const { rules: _, ...underRaft } = link.value.scenario;
+  return {
+    failsFromLink: stateHash(replayed.worldAt(step)) === fingerprint && (found.kind === 'stuck' || isViolated),
+    isHarmlessUnderRaft: play(underRaft, step + 200).violations.length === 0,
+  };
+}
