@@ -60,7 +60,10 @@ test('the top bar shows five items and Share from the first render, and replays 
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
-  await page.route(/assets\/(?!index|first|rolldown).*\.js/, (route) => released.then(() => route.continue()));
+  // The files of the first render are those that index.html names.
+  const html = await (await page.request.get('./')).text();
+  const isLazy = ({ pathname }: URL) => pathname.endsWith('.js') && !html.includes(pathname);
+  await page.route(isLazy, (route) => released.then(() => route.continue()));
   await page.goto('./', { waitUntil: 'commit' });
   const ways = page.getByRole('navigation', { name: topbar.region }).locator('> *');
   await expect(ways.filter({ hasText: /\w/ })).toHaveText([...Object.values(topbar.places), topbar.more]);
