@@ -66,7 +66,10 @@ test('the top bar shows five items and Share from the first render, and replays 
   await page.route(isLazy, (route) => released.then(() => route.continue()));
   await page.goto('./', { waitUntil: 'commit' });
   const ways = page.getByRole('navigation', { name: topbar.region }).locator('> *');
-  await expect(ways.filter({ hasText: /\w/ })).toHaveText([...Object.values(topbar.places), topbar.more]);
+  await expect(ways.filter({ hasText: /\w/, visible: true })).toHaveText([
+    ...Object.values(topbar.places),
+    topbar.more,
+  ]);
   await expect(page.getByRole('button', { name: topbar.share })).toBeVisible();
   await page.evaluate(() => document.fonts.load('500 15px "IBM Plex Sans Variable"'));
   const edges = () => ways.evaluateAll((all) => all.map((way) => way.getBoundingClientRect().left));
