@@ -72,7 +72,8 @@ test('the top bar shows five items and Share from the first render, and replays 
   ]);
   await expect(page.getByRole('button', { name: topbar.share })).toBeVisible();
   await page.evaluate(() => document.fonts.load('500 15px "IBM Plex Sans Variable"'));
-  const edges = () => ways.evaluateAll((all) => all.map((way) => way.getBoundingClientRect().left));
+  const edges = () =>
+    ways.filter({ visible: true }).evaluateAll((all) => all.map((way) => way.getBoundingClientRect().left));
   const before = await edges();
   await linkTo(page, 'learn').click();
   release();
