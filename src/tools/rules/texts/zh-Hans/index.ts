@@ -5,7 +5,7 @@ const rules: (typeof english)['rules'] = {
   pitch: '自己写一条 Raft 规则，Raftlight 会寻找让它失效的运行。',
   start: '写一条规则',
   exercise: (number, all) => `自己写规则：第 ${number} 条，共 ${all} 条`,
-  solved: (question) => `${question}已解决。`,
+  solved: (question) => `已解决：“${question}”`,
   close: '关闭',
   questions: {
     stepDown: '服务器什么时候采用消息中的任期并卸任？',
