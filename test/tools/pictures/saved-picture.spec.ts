@@ -64,7 +64,8 @@ test('the presentation view is saved with its headline, as SVG and on a slide, a
   expect(svg).toContain('width="1920" height="1080"');
   expect(svg).not.toMatch(/var\(--|class=|foreignObject/);
   const lines = [...svg.matchAll(/<text[^>]*>([^<]*)/g)].map(([, line]) => line);
-  expect(lines.join(' ')).toContain(headline);
+  // A server's name is a text element of its own, and positions stand for the spaces around it.
+  expect(lines.join('').replace(/\s/g, '')).toContain(headline.replace(/\s/g, ''));
   expect(lines).toContain('S5');
   await expect(page.locator('.stage')).toHaveCount(0);
   await page.getByRole('button', { name: 'PDF' }).click();
