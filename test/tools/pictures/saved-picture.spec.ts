@@ -94,8 +94,16 @@ test('a lecture is exported for a course: its questions, a handout without answe
   expect(reasons.filter((reason) => reason !== '' && handout.includes(reason))).toEqual([]);
   expect(handout, 'a link that others cannot open').not.toContain('127.0.0.1');
   await page.emulateMedia({ media: 'print' });
-  // The page's styles must not darken the text in dark cells.
-  await expect(page.locator('.printed-logs text[fill="#ffffff"]').first()).toHaveCSS('fill', 'rgb(255, 255, 255)');
+  // The page's styles must not override the colours of the text in the cells.
+  const fills = await page.locator('.printed-logs text[fill]').evaluateAll((all) =>
+    all.map((one) => {
+      const { style } = document.createElement('span');
+      style.color = one.getAttribute('fill') ?? '';
+      return { own: style.color, shown: getComputedStyle(one).fill };
+    }),
+  );
+  expect(fills.length).toBeGreaterThan(0);
+  expect(fills.filter(({ own, shown }) => own !== shown)).toEqual([]);
   const heights = await page.locator('.printed-stops > li').evaluateAll((all) => all.map((one) => one.clientHeight));
   // A US Letter page is 940 px high inside its margins, so nothing is clipped.
   expect(Math.max(...heights)).toBeLessThan(940);

@@ -62,8 +62,7 @@ test('a property: the run that breaks it is a branch from the displayed moment',
   const from = await getCursorPosition(page);
   await runPaletteCommand(page, menus.properties);
   const source = 'always all(currentTerm < 3)';
-  // The dialog may still be loading and would miss the first keystrokes.
-  await page.getByRole('dialog').getByRole('textbox').fill(source);
+  await page.getByRole('textbox', { name: en.claims.condition }).fill(source);
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: words.buttonFor(source) }).click();
   await page.getByRole('button', { name: words.show }).click();
@@ -93,7 +92,7 @@ test('two processors look for a run that breaks a property', async ({ page }) =>
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 400));
   await runPaletteCommand(page, menus.properties);
   const source = 'always all(currentTerm < 1000)';
-  await page.getByRole('dialog').getByRole('textbox').fill(source);
+  await page.getByRole('textbox', { name: en.claims.condition }).fill(source);
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: words.buttonFor(source) }).click();
   await expect.poll(() => page.workers().length).toBe(2);
