@@ -136,16 +136,21 @@ function canKeepRun(route: RouteLocation | null, state: EntryState | null): bool
   return isSame && (route ?? routeStore.getState()) !== null;
 }
 
+/**
+ * Gives up on a link that failed to load once the user has changed the run. The next write pushes a new history entry,
+ * so that "back" returns to the link.
+ */
+function abandonFailedLink(entry: CurrentEntry): void {
+  const fallbackBranches = entry.opening?.fallbackBranches ?? null;
+  if (fallbackBranches === null || fallbackBranches === appStore.getState().branches) return;
+  entry.opening = null;
+  entry.shown = 'nothing';
+  retryFailedLoads();
+}
+
 /** Writes the current moment to the history, followed by the open route, so that "back" returns to the moment. */
 async function sync(entry: CurrentEntry): Promise<void> {
-  const fallbackBranches = entry.opening?.fallbackBranches ?? null;
-  if (fallbackBranches !== null && fallbackBranches !== appStore.getState().branches) {
-    // The user has changed the run since a link failed to load. Give up on that link and push a new history entry, so
-    // that "back" returns to it.
-    entry.opening = null;
-    entry.shown = 'nothing';
-    retryFailedLoads();
-  }
+  abandonFailedLink(entry);
   const write = (isNew: boolean, hash: string): void => {
     if (entry.opening !== null) return;
     // When embedded, do not push entries: the back button belongs to the host page.

@@ -79,6 +79,14 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
     /has not yet heard/,
     (id, _, term) => leads(id, term) && near(id).some((one) => getRaftState(one).currentTerm > term),
   ],
+  [
+    /^The configuration is joint/,
+    (id, others) =>
+      all().some((one) => {
+        const { voters, old } = getRaftState(one).configuration;
+        return old !== null && [...old, ...voters].join() === [id, ...others].join();
+      }),
+  ],
   [/^No server leads/, () => leaders().length === 0],
   [/asks? for votes/, each((id) => isUp(id) && getRaftState(id).role === 'candidate')],
   [/(has|have) crashed|never started/, each((id) => !isUp(id))],
