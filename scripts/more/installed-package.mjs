@@ -174,7 +174,10 @@ async function checkInstallFrom(name, installInto) {
       await page.goto(address);
       await expect(leaderButton(page)).toBeVisible();
       await expect(
-        page.frameLocator('raft-light iframe').getByRole('button', { name: /^S2, .*crashed/ }),
+        page
+          .frameLocator('raft-light iframe')
+          .getByRole('button', { name: /^S2, .*crashed/ })
+          .first(),
       ).toBeVisible();
       const opened =
         "import('/node_modules/raftlight/lib/index.js').then((engine) => engine.openRun('scene:first-election'))";
@@ -207,7 +210,7 @@ async function checkElement(page, address) {
 
   await show('scenario="mine.json" at="500 ms"');
   await expect.poll(async () => (await told('moment')).at(-1)?.ms).toBe(500);
-  await expect(page.frameLocator('raft-light iframe').locator('[data-server]')).toHaveCount(3);
+  await expect(page.frameLocator('raft-light iframe').locator('.server-node')).toHaveCount(3);
   await call('act', { do: 'crash', server: 'S1' });
   await call('act', { do: 'crash', server: 'S1' });
   await expectProblem(/crash.*S1/);

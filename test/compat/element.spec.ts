@@ -30,8 +30,8 @@ for (const [failure, attribute] of Object.entries(FAILURES)) {
       });
       await page.goto(host.url);
       const frame = page.frameLocator('raft-light iframe');
-      await expect(frame.getByRole('button', { name: /^S2, .*crashed/ })).toBeVisible();
-      await expect(frame.locator('[data-server]')).toHaveCount(2);
+      await expect(frame.getByRole('button', { name: /^S2, .*crashed/ }).first()).toBeVisible();
+      await expect(frame.locator('.server-node')).toHaveCount(2);
       await expect(page.locator('raft-light iframe')).toHaveCSS('opacity', '1');
       await expect(page.getByRole('alert')).toHaveCount(0);
       host.close();

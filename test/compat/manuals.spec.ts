@@ -137,7 +137,7 @@ for (const release of RELEASES) {
         const moment = page.waitForEvent('console', (message) => /^\d+ [\d.]+$/.test(message.text()));
         await page.goto(host.url);
         const frame = page.frameLocator('raft-light iframe');
-        await expect(frame.getByRole('button', { name: /^S\d, .*crashed/ })).toBeVisible();
+        await expect(frame.getByRole('button', { name: /^S\d, .*crashed/ }).first()).toBeVisible();
         await moment;
         host.close();
       }
