@@ -102,7 +102,11 @@ async function withNpxServer(cwd, command, work) {
   }
 }
 
-const leaderButton = (page) => page.frameLocator('raft-light iframe').getByRole('button', { name: /^S\d, leader/ });
+const leaderButton = (page) =>
+  page
+    .frameLocator('raft-light iframe')
+    .getByRole('button', { name: /^S\d, leader/ })
+    .first();
 
 const npx = (folder, ...args) => run(folder, 'npx', '--yes', ...args);
 
