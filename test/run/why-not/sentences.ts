@@ -155,6 +155,9 @@ function deposes(truth: AnswerGroundTruth, id: number, isApart: (leader: Server)
 
 const isOutside = (id: number) => (leader: Server) => !JSON.stringify(leader.configuration).includes(String(id));
 
+const listJointHalves = (truth: AnswerGroundTruth) =>
+  truth.servers.flatMap(({ configuration: { old, voters } }) => (old === null ? [] : [{ old, voters }]));
+
 /** Returns the loss rates in percent on one link, or on all links between running servers. */
 function listLossPercents(truth: AnswerGroundTruth, pair?: string): number[] {
   const running = truth.servers
@@ -257,6 +260,34 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
       truth.servers
         .flatMap(({ configuration: { voters, old } }) => [voters, old ?? voters])
         .some((half) => half.length === all && half.filter((id) => truth.isOperational(id)).length < needed),
+  ],
+  [
+    /^The configuration is joint, so/,
+    (truth, { id, others }) =>
+      listJointHalves(truth).some(({ old, voters }) => [...old, ...voters].join() === [id, ...others].join()),
+  ],
+  [
+    /half has no majority/,
+    (truth, { sentence, id, others, numbers: [needed = 0] }) => {
+      const half = [id, ...others];
+      const key = sentence.includes('old half') ? 'old' : 'voters';
+      return (
+        truth.isStalled &&
+        needed === Math.floor(half.length / 2) + 1 &&
+        half.filter((one) => truth.isOperational(one)).length < needed &&
+        listJointHalves(truth).some((halves) => halves[key].join() === half.join())
+      );
+    },
+  ],
+  [
+    /^With all servers running there would be no majority/,
+    (truth) =>
+      !truth.servers.some((server) => {
+        const peers = truth.servers
+          .map(({ id }) => id)
+          .filter((id) => truth.reaches(server.id, id) && truth.reaches(id, server.id));
+        return !isOutside(server.id)(server) && isMajorityOfVoters(server, [server.id, ...peers]);
+      }),
   ],
   [/(has|have) crashed|never started/, forAllNamedServers((truth, id) => truth.host(id)?.up === false)],
   [/(is|are) frozen/, forAllNamedServers((truth, id) => truth.host(id)?.paused === true)],
