@@ -3,7 +3,8 @@ import type { Scenario } from '../../src/run/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink } from './moments.ts';
-import { getCursorStep, getEventsBetween, openMoment, openPage, type TraceLine } from './raftlight.ts';
+import { runPaletteCommand } from './palette.ts';
+import { getCursorStep, getEventsBetween, getStateHash, openMoment, openPage, type TraceLine } from './raftlight.ts';
 
 const { workbench } = en;
 
@@ -64,6 +65,23 @@ async function listEventsOfNext(page: Page, after: number, steps: number): Promi
   return getEventsBetween(page, after, await getCursorStep(page));
 }
 
+/** Puts the original run, which follows Raft, beside the bug, and opens the page's link in a fresh profile. */
+async function expectLinkShowsFixBeside(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: en.branches.title }).click();
+  await page.getByRole('button', { name: en.branches.compareName('main') }).click();
+  const difference = (on: Page) => on.getByRole('button', { name: /^They first differ/ });
+  const expected = await difference(page).innerText();
+  await runPaletteCommand(page, en.menus.share);
+  const field = page.getByRole('dialog').getByLabel(en.dialogs.share.link, { exact: true });
+  await expect(field).toHaveValue(/show=/);
+  const other = await page.context().browser()?.newPage({ viewport: page.viewportSize() });
+  if (other === undefined) throw new Error('The page has no browser.');
+  await other.goto(await field.inputValue());
+  await expect(difference(other)).toHaveText(expected);
+  expect(await getStateHash(other)).toBe(await getStateHash(page));
+  await other.close();
+}
+
 const listNewLeaders = (events: readonly TraceLine[]) =>
   events.filter(({ type, to }) => type === 'RoleChanged' && to === 'leader').map(({ server }) => server);
 
@@ -91,6 +109,7 @@ test('openraft 2091: nobody leads while a removed leader that has restarted star
   expect(listNewLeaders(events)).toEqual([]);
   const votes = events.filter(({ type }) => type === 'VoteDecided');
   expect(votes.map(({ candidate, granted }) => [candidate, granted]).slice(0, 3)).toEqual(Array(3).fill(['S2', false]));
+  await expectLinkShowsFixBeside(page);
 });
 
 /** The target of the transfer is behind, because commands keep coming and its link is slow. */
@@ -120,4 +139,5 @@ test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fa
     new Set(['S1 false', 'S3 false']),
   );
   expect(listNewLeaders(events)).toEqual([]);
+  await expectLinkShowsFixBeside(page);
 });
