@@ -56,6 +56,12 @@ export function getVoteTally(server: Server): VoteTally | null {
   return { isPre: true, granted: server.preVotesGranted, refused: server.preVotesRefused };
 }
 
+/** Returns the fewest votes that win: a majority, unless a custom rule decides. */
+function countVotesNeeded({ rules }: ClusterDrawContext['spec'], servers: number): number {
+  const counts = Array.from({ length: servers }, (_, nth) => nth + 1);
+  return counts.find((votes) => rules?.win?.({ votes, servers }) === true) ?? majorityOf(servers);
+}
+
 /** Adds the votes beside a candidate, as a phrase or, if space is short, as two numbers. */
 export function addVoteAnnotations(
   notes: AnnotationLayout,
@@ -72,7 +78,7 @@ export function addVoteAnnotations(
   for (const half of old === null ? (['all'] as const) : (['old', 'new'] as const)) {
     const votes = listVotes(candidate, messagesInFlight(world), (half === 'old' && old) || voters);
     const granted = votes.filter(({ state }) => state === 'granted').length;
-    const needed = majorityOf(votes.length);
+    const needed = countVotesNeeded(context.spec, votes.length);
     const title = marks.voters[half] + (poll.isPre ? marks.preVotes : marks.votes)(granted, needed);
     const forms = [
       ...buildTextAnnotationVariants(title, STRONG_TEXT).slice(0, -2),

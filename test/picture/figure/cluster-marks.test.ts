@@ -37,6 +37,12 @@ function layOutAt(scenario: Scenario, atMs: number, hidesCommitment = false) {
 }
 
 describe('servers', () => {
+  it('counts the votes that a custom rule needs', () => {
+    const scenario: Scenario = { raftlight: 1, servers: 5, timers: { scriptMs: { S1: [20] } } };
+    expect(readAt(scenario, 25, 'tally').join(' ')).toBe('1 vote, needs 3');
+    expect(readAt({ ...scenario, rules: { win: 'votes >= 4' } }, 25, 'tally').join(' ')).toBe('1 vote, needs 4');
+  });
+
   it.each([
     ['a desk', DESK],
     ['a phone', { width: 374, height: 300 }],
