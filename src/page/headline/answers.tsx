@@ -1,6 +1,7 @@
 import { type MouseEvent, useEffect, useState } from 'react';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { getChoiceText } from '../../run/scenario/types.ts';
+import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { interceptSelectionClicks } from '../gestures/pointing.ts';
 import { Button } from '../shared/button.tsx';
 import { useAppState, useAppStateShallow, useWorldAtCursor } from '../state/hooks.ts';
@@ -14,7 +15,7 @@ import {
   submitGuess,
 } from '../state/quiz.ts';
 import { appStore } from '../state/store.ts';
-import { formatGuess, listWrongGuessFeedback, toCorrectGuess, useTextContext } from './headline-content.ts';
+import { listWrongGuessFeedback, useTextContext } from './headline-content.ts';
 
 /** Answer options for the headline's question. One click submits a guess, and the run then reveals the answer. */
 export function QuestionAnswers() {

@@ -2,8 +2,8 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
-import { type CorrectAnswer, isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
-import { getChoiceText, isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
+import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
+import { isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import { detectStallAt, getLeadershipStatus, type LeadershipStatus } from '../../run/why-not/stall.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -35,24 +35,6 @@ export interface TextContext {
 
 export function useTextContext(): TextContext {
   return { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
-}
-
-export function formatGuess(
-  { text: { quiz, common }, localize, name }: TextContext,
-  json: StopJson,
-  guessed: QuestionGuess,
-): string {
-  if (typeof guessed !== 'number')
-    return guessed.length === 0 ? quiz.noServer : guessed.map(name).join(common.signs.name);
-  const choice = json.choices?.[guessed];
-  return choice === undefined ? quiz.index(guessed) : localize(getChoiceText(choice));
-}
-
-/** Converts the correct answer to the guess that matches it. Null if the run does not determine an answer. */
-export function toCorrectGuess(answer: CorrectAnswer | null): QuestionGuess | null {
-  if (answer === null) return null;
-  if (answer.kind === 'choice') return answer.right;
-  return answer.kind === 'index' ? answer.index : answer.servers;
 }
 
 /** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */

@@ -5,6 +5,7 @@ import { isClient } from '../../engine/simulation/types.ts';
 import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
 import { ViolationIcon } from '../../picture/marks/icons.tsx';
 import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
+import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { FirstSteps } from '../first-visit/first-steps.tsx';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
@@ -15,14 +16,7 @@ import { getStopAtCursor } from '../state/scene-stops.ts';
 import { appStore } from '../state/store.ts';
 import { useTools } from '../state/tool.ts';
 import type { AppStore, Selection } from '../state/types.ts';
-import {
-  buildHeadline,
-  formatGuess,
-  type HeadlineContent,
-  type TextContext,
-  toCorrectGuess,
-  useTextContext,
-} from './headline-content.ts';
+import { buildHeadline, type HeadlineContent, type TextContext, useTextContext } from './headline-content.ts';
 import { Sentence } from './sentence.tsx';
 
 /** Number of characters that fill two lines in the large font. */

@@ -1,3 +1,5 @@
+import { escapeHtml } from '../../base/escape-html.ts';
+
 /** The page's URL without the hash, used as the base of share links. */
 export interface PageBaseUrl {
   readonly url: string;
@@ -49,9 +51,4 @@ export function buildIframeHtml(url: string, title: string): string {
   // Learning management systems keep width and height attributes, but often strip styles.
   const size = 'width="100%" height="480" style="border: 0"';
   return `<iframe src="${escapeHtml(url)}" title="${escapeHtml(title)}" ${size} allow="fullscreen; clipboard-write" loading="lazy"></iframe>`;
-}
-
-/** Escapes text for use in HTML content and in double-quoted attributes. */
-export function escapeHtml(text: string): string {
-  return text.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;');
 }

@@ -3,7 +3,7 @@ import { US_PER_SECOND } from '../../base/time.ts';
 import { buildClusterFigure } from '../../picture/figure/cluster.ts';
 import { buildSpaceTimeFigure } from '../../picture/figure/diagram.ts';
 import { drawLogs, flattenLogsDrawing } from '../../picture/figure/logs.ts';
-import type { FigureMark } from '../../picture/figure/mark.ts';
+import { type FigureMark, omitMarks } from '../../picture/figure/mark.ts';
 import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
@@ -65,19 +65,17 @@ function drawThumbnail(subject: FigureInput): FigureMark[] {
   const isText = ({ kind }: FigureMark): boolean => kind === 'text';
   // Small lessons all look alike as a cluster, so draw their space-time diagram instead.
   if (subject.name.isLesson && world.hosts.length <= 5 && subject.step > 2)
-    return omitMarks(buildSpaceTimeFigure({ ...subject, room: 380 }).marks, isText);
+    return omitSmallMarks(buildSpaceTimeFigure({ ...subject, room: 380 }).marks, isText);
   const hasLogs = world.hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex >= 3);
-  if (!hasLogs) return omitMarks(buildClusterFigure(subject, { width: 520, height: 290 }).marks, isText);
+  if (!hasLogs) return omitSmallMarks(buildClusterFigure(subject, { width: 520, height: 290 }).marks, isText);
   const logs = drawLogs({ ...subject, world, isWhole: true, isCommitmentHidden: true }, { width: 460, height: 260 });
   const cells = flattenLogsDrawing({ ...logs, marks: [], rows: logs.rows.map((row) => ({ ...row, head: [] })) });
-  return omitMarks(cells, (mark) => mark.kind === 'text' && !/^\d+$/.test(mark.text));
+  return omitSmallMarks(cells, (mark) => mark.kind === 'text' && !/^\d+$/.test(mark.text));
 }
 
 /** Removes marks that would be too small to read. */
-function omitMarks(marks: readonly FigureMark[], isSmall: (mark: FigureMark) => boolean): FigureMark[] {
-  return marks
-    .filter((mark) => !isSmall(mark) && !/ring-note|callout/.test(mark.className ?? ''))
-    .map((mark) => (mark.kind === 'group' ? { ...mark, marks: omitMarks(mark.marks, isSmall) } : mark));
+function omitSmallMarks(marks: readonly FigureMark[], isSmall: (mark: FigureMark) => boolean): FigureMark[] {
+  return omitMarks(marks, (mark) => isSmall(mark) || /ring-note|callout/.test(mark.className ?? ''));
 }
 
 /** Sets the viewBox to the bounding box of the content. */

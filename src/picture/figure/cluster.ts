@@ -52,14 +52,14 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
  * Draws the cluster at a moment. The live view draws the same layers in the same order, updating each as it changes.
  */
 export function buildClusterFigure(
-  { timeline, step, atUs, name, text, isCommitmentHidden = false }: FigureInput,
+  { timeline, step, atUs, name, text, isCommitmentHidden = false, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
 ): Figure {
   const world = timeline.worldAt(step);
   const { spec } = timeline;
   const addresses = world.hosts.map(({ address }) => address);
   const scene = layOutCluster(addresses, world.links, size);
-  const setting = { scene, spec, name, text, hidesCommitment: isCommitmentHidden };
+  const setting = { scene, spec, name, text, hidesCommitment: isCommitmentHidden, omits };
   const network = buildNetworkFigure(world.links, setting);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     timeline,

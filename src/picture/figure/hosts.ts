@@ -26,6 +26,7 @@ import {
   roundToTenth,
   type ShapeStyle,
 } from './mark.ts';
+import type { FigureInput } from './subject.ts';
 import { type DisplayRole, getTermPatternStyle, isPaleTerm } from './term-pattern.ts';
 
 /** The inputs for drawing a cluster that stay the same from one event to the next. */
@@ -36,6 +37,7 @@ export interface ClusterDrawContext {
   readonly text: Messages;
   /** True while a question is open that a reply to a client would give away. */
   readonly hidesCommitment?: boolean;
+  readonly omits?: FigureInput['omits'];
 }
 
 /** A path that is drawn partially to show progress over time: a timer, a lease or a disk write. */
@@ -101,7 +103,7 @@ export function buildHostFigure(host: ClusterHost, context: ClusterDrawContext):
   const { currentTerm: term } = state.raft;
   const disc = up ? getDiscStyle(state.raft) : 'down';
   const role = getRoleWord(disc, text);
-  const below = up ? [text.cluster.term(term), String(term)] : [];
+  const below = up && context.omits?.includes('terms') !== true ? [text.cluster.term(term), String(term)] : [];
   const appearance = { disc, term, name, role, below };
   // A plain ring means follower, so a small cluster is not crowded with that word.
   const beside = disc === 'follower' || chooseDiscLines(appearance, scale).role !== undefined ? '' : role;

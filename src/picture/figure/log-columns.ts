@@ -131,6 +131,7 @@ export function drawSideHeadings(grid: LogGrid, y: number, context: ColumnContex
     const heading = getHeading(id, context);
     if (heading === '') return [];
     const isText = id === 'state' || id === 'disk';
-    return isText ? captionAt(x + 6, y, heading) : captionAt(x + width / 2, y, heading, { anchor: 'middle' });
+    const anchor = isText ? 'start' : 'middle';
+    return captionAt(x + (isText ? 6 : width / 2), y, heading, { anchor, className: `heading-${id}` });
   });
 }

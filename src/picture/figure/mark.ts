@@ -115,6 +115,13 @@ export function groupAt({ x, y }: Point, marks: readonly FigureMark[], overrides
   return { kind: 'group', x, y, marks, ...overrides };
 }
 
+/** Removes the marks that match, also from groups. */
+export function omitMarks(marks: readonly FigureMark[], matches: (mark: FigureMark) => boolean): FigureMark[] {
+  return marks
+    .filter((mark) => !matches(mark))
+    .map((mark) => (mark.kind === 'group' ? { ...mark, marks: omitMarks(mark.marks, matches) } : mark));
+}
+
 /** Creates bold text centred on a point. */
 export function labelAt({ x, y }: Point, text: string, size: number, overrides: Partial<TextMark> = {}): TextMark {
   return { kind: 'text', x, y: y + size * 0.36, text, size, anchor: 'middle', isStrong: true, ...overrides };

@@ -300,7 +300,11 @@ export function layOutMessages(
   taken: OccupiedAreas,
 ): PlacedMessage[] {
   const { scene } = context;
-  const messages = messagesInFlight(world).filter(({ from, to }) => scene.places.has(from) && scene.places.has(to));
+  const omitsVotes = context.omits?.includes('votes') === true;
+  const messages = messagesInFlight(world).filter(
+    ({ from, to, message }) =>
+      scene.places.has(from) && scene.places.has(to) && !(omitsVotes && message.type.startsWith('RequestVote')),
+  );
   const ideal = messages.map((envelope) =>
     placeAtIdealPosition(envelope, world, context, taken, messages.length >= CROWD_THRESHOLD ? null : atUs),
   );

@@ -26,6 +26,8 @@ export interface FigureInput {
   readonly room?: number;
   /** True while a question is open, in which case the logs do not reveal which entries are committed. */
   readonly isCommitmentHidden?: boolean;
+  /** What the cluster leaves out, for readers who have not met it yet: terms, or the messages of an election. */
+  readonly omits?: readonly ('terms' | 'votes')[];
   /** The columns and the look of cells that the scene asks for. */
   readonly table?: Pick<FocusJson, 'columns' | 'cells'>;
   readonly name: HostNamer;

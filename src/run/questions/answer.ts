@@ -32,7 +32,7 @@ export function evaluateQuestion(
   asked: number,
   resolved: number,
 ): CorrectAnswer | null {
-  const scope = createScope(timeline, asked, resolved);
+  const scope = createSceneScope(timeline, asked, resolved);
   switch (question.kind) {
     case 'open':
       return null;
@@ -67,7 +67,8 @@ function listMatchingServers(holds: Query, scope: QueryScope): Address[] {
   return servers.filter((server) => holds.read(scope, server) === true).map(({ address }) => address);
 }
 
-function createScope(timeline: Timeline, asked: number, resolved: number): QueryScope {
+/** Returns the scope of a scene query after step `resolved`. `times` counts the events since step `asked`. */
+export function createSceneScope(timeline: Timeline, asked: number, resolved: number): QueryScope {
   const world = timeline.worldAt(resolved);
   const { nowUs, hosts } = world;
   const view = new ClusterView(timeline.spec, world);

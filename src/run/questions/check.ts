@@ -1,9 +1,8 @@
 import type { InvariantName } from '../../engine/safety/invariants.ts';
-import { triggerFromJson } from '../scenario/action-json.ts';
 import type { Scenario } from '../scenario/types.ts';
-import { StopFinder } from '../timeline/stop-finder.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { evaluateQuestion } from './answer.ts';
+import { locateStops } from './locate-stops.ts';
 import { listQuestionParseErrors, parseQuestionOfStop } from './question.ts';
 
 /** A problem that makes a scene unfit to be shown. */
@@ -38,16 +37,9 @@ export function validateScene(timeline: Timeline, scenario: Scenario): SceneProb
   const { servers } = timeline.spec;
   const unreadable = listQuestionParseErrors(scenario, servers);
   found.push(...unreadable.map(({ beat, member }) => ({ kind: 'unreadable' as const, beat, member })));
-  // Locate the stops as the page does: each comes after the crashes, cuts and elections scheduled for the same time.
-  const asked = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
-  const decided = new StopFinder(
-    timeline,
-    beats.map((beat) => triggerFromJson(beat.reveal ?? beat)),
-    (beat) => beats[beat]?.reveal === undefined,
-  ).all();
+  const positions = locateStops(timeline, beats);
   beats.forEach((json, beat) => {
-    const from = asked.find((stop) => stop.beat === beat);
-    const to = decided.find((stop) => stop.beat === beat);
+    const { asked: from, decided: to } = positions[beat] ?? {};
     if (json.text.en.trim() === '') found.push({ kind: 'silent', beat });
     if (from === undefined || to === undefined) found.push({ kind: 'unreached', beat });
     else if (!unreadable.some((problem) => problem.beat === beat)) {

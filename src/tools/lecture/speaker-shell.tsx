@@ -1,7 +1,7 @@
 import './speaker.css';
 import { useEffect, useMemo, useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { formatGuess, toCorrectGuess, useTextContext } from '../../page/headline/headline-content.ts';
+import { useTextContext } from '../../page/headline/headline-content.ts';
 import { listServerAddresses } from '../../page/menus/topology.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { getPageBaseUrl } from '../../page/shared/page-url.ts';
@@ -30,6 +30,7 @@ import { appStore } from '../../page/state/store.ts';
 import { useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
+import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { getLectureTexts } from './texts/index.ts';
 

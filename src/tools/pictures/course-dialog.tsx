@@ -1,11 +1,12 @@
 import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { escapeHtml } from '../../base/escape-html.ts';
 import type { AsyncWork } from '../../base/work.ts';
 import { ModalDialog, SandboxWarning } from '../../page/dialogs/modal-dialog.tsx';
 import { downloadFile } from '../../page/dialogs/save-file.ts';
 import { type TextContext, useTextContext } from '../../page/headline/headline-content.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { buildIframeHtml, escapeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
+import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
 import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
 import type { DialogRequest } from '../../page/state/open-dialog.ts';
 import { withReplacedScenario } from '../../page/state/quiz.ts';

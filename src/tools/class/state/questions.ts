@@ -1,7 +1,6 @@
 import { hash64 } from '../../../base/hash.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { World } from '../../../engine/cluster/types.ts';
-import { toCorrectGuess } from '../../../page/headline/headline-content.ts';
 import { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../../../page/state/quiz.ts';
 import { findStopByIndex, getStopFinder } from '../../../page/state/scene-stops.ts';
 import { currentTimeline } from '../../../page/state/store.ts';
@@ -9,6 +8,7 @@ import { createSceneTextLocalizer, getHostNamer } from '../../../page/state/text
 import type { AppState } from '../../../page/state/types.ts';
 import type { Server } from '../../../raft/server.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
+import { toCorrectGuess } from '../../../texts/describe/guess.ts';
 import {
   computePercentCorrect,
   encodeGuessAsPhoneAnswer,

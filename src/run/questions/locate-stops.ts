@@ -1,0 +1,27 @@
+import { triggerFromJson } from '../scenario/action-json.ts';
+import type { StopJson } from '../scenario/types.ts';
+import { type SceneStop, StopFinder } from '../timeline/stop-finder.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+
+/** Where a stop lies in a run, and where its question is decided. Undefined if the run does not get there. */
+export interface StopPositions {
+  readonly asked: SceneStop | undefined;
+  readonly decided: SceneStop | undefined;
+}
+
+/**
+ * Locates each stop in the simulated part of a run as the page does: it comes after the crashes, cuts and elections
+ * scheduled for the same time.
+ */
+export function locateStops(timeline: Timeline, beats: readonly StopJson[]): StopPositions[] {
+  const asked = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
+  const decided = new StopFinder(
+    timeline,
+    beats.map((beat) => triggerFromJson(beat.reveal ?? beat)),
+    (beat) => beats[beat]?.reveal === undefined,
+  ).all();
+  return beats.map((_, beat) => ({
+    asked: asked.find((stop) => stop.beat === beat),
+    decided: decided.find((stop) => stop.beat === beat),
+  }));
+}
