@@ -98,7 +98,7 @@ test('a new version waits until the lecture is over', async ({ browser }) => {
     await expect(page.locator('.topbar-title')).toHaveText('Figure 6.3: a lease');
     expect(await page.locator('[data-untouched]').count(), 'reloaded by itself?').toBe(1);
     await page.reload();
-    await expect(page).toHaveTitle('Raftlight');
+    await expect(page).toHaveTitle('Figure 6.3: a lease · Raftlight');
     await expect(page.locator('[data-server]').first()).toBeVisible();
   });
   await page.close();
@@ -109,7 +109,7 @@ test('a new version waits until the lecture is over', async ({ browser }) => {
     await later.goto(host.url);
     const title = await later.title();
     await later.close();
-    expect(title).toBe('Next Raftlight');
+    expect(title).toMatch(/Next Raftlight$/);
   }).toPass();
   await context.close();
   host.close();
@@ -139,7 +139,7 @@ test('a hosted page updates itself for a link that it does not understand, and l
   // The title is there before the document has finished loading. The error shows that the link was opened again.
   await expect(page.getByText(en.links.problems.foreign)).toBeVisible();
   expect(loaded).toEqual([link, link]);
-  await expect(lecture).toHaveTitle('Raftlight');
+  await expect(lecture).toHaveTitle('The first election · Raftlight');
   await context.close();
   host.close();
 });
@@ -152,7 +152,7 @@ test('a locally served page switches to the installed version immediately', asyn
   await expectControlled(page);
   publishNextVersion(host.changed);
   await page.reload();
-  await expect(page).toHaveTitle('Next Raftlight');
+  await expect(page).toHaveTitle(/Next Raftlight$/);
   await context.close();
   host.close();
 });

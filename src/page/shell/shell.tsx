@@ -16,6 +16,7 @@ import { appStore } from '../state/store.ts';
 import { useText } from '../state/text.ts';
 import type { AppState } from '../state/types.ts';
 import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
+import { useDocumentTitle } from './document-title.ts';
 import LivePicture from './live-picture.tsx';
 import { TopBar } from './top-bar.tsx';
 
@@ -35,6 +36,7 @@ function getShellKind({ view: { mode } }: AppState) {
 
 /** Root component. Shows the picture in desktop, presentation or embedded mode, or one of the four route pages. */
 export function AppShell() {
+  useDocumentTitle();
   const pictureKind = useAppState(getShellKind);
   const isOpening = useStore(isOpeningLinkStore);
   const kind = useRoute() !== null ? 'place' : isOpening ? 'opening' : pictureKind;

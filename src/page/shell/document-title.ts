@@ -1,0 +1,22 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { useAppState } from '../state/hooks.ts';
+import { useRoute } from '../state/route.ts';
+import { isOpeningLinkStore } from '../state/startup.ts';
+import { useScenarioTitle, useText } from '../state/text.ts';
+
+/** The title of index.html. */
+const APP_NAME = document.title;
+
+/** Names what is open in the tab's title, and so in bookmarks and the history. */
+export function useDocumentTitle(): void {
+  const { topbar } = useText();
+  const route = useRoute();
+  const title = useScenarioTitle();
+  const isOpening = useStore(isOpeningLinkStore);
+  const hasName = !useAppState((state) => state.firstVisit) && !isOpening;
+  const name = route === null ? hasName && title : topbar.places[route.place];
+  useEffect(() => {
+    document.title = name === false ? APP_NAME : `${name} · ${APP_NAME}`;
+  }, [name]);
+}
