@@ -11,6 +11,10 @@ import { scenarioSchemaPlugin } from './scripts/vite/json-schema.ts';
 import { offlinePlugin } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy } from './scripts/vite/policy.ts';
 import { singleFilePlugin } from './scripts/vite/single-file.ts';
+import { staticPagesPlugin } from './scripts/vite/static-pages.ts';
+
+/** The address at which the page is published, if it is known. */
+const ADDRESS = process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage;
 
 interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
@@ -93,7 +97,7 @@ export default defineConfig(({ mode }) => ({
     react(),
     scenes(),
     notLoadedNoticePlugin(),
-    linkPreviewPlugin(process.env['RAFTLIGHT_URL'] ?? (manifest as { readonly homepage?: string }).homepage),
+    linkPreviewPlugin(ADDRESS),
     ...(mode === 'single'
       ? [singleFilePlugin()]
       : [
@@ -102,6 +106,7 @@ export default defineConfig(({ mode }) => ({
           notFoundPagePlugin(),
           scenarioSchemaPlugin(),
           offlinePlugin(),
+          staticPagesPlugin(ADDRESS),
         ]),
   ],
   build: {

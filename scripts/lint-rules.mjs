@@ -21,6 +21,7 @@ const allowedImporters = {
   fflate: ['tools/diagnose'],
   uqr: ['page'],
   gifenc: ['tools/pictures'],
+  marked: ['tools/article'],
   mediabunny: ['tools/pictures'],
   '@fontsource': ['page'],
   '@fontsource-variable': ['page'],

@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { build, type Plugin, type PluginOption, type Rolldown } from 'vite';
 import { BROWSER_CHECK } from './browsers.ts';
 import { buildLanguageMatcher } from './html-texts.ts';
+import { THEME_SCRIPT } from './theme-script.ts';
 
 type Size = readonly [width: number, height: number];
 
@@ -61,14 +62,11 @@ const SCREENS: readonly Screen[] = [
  * the app. ES5, as it ships with the browser check.
  */
 const EARLY_SCRIPT = `(function () {
-  var data = document.documentElement.dataset, stored = {};
-  try { stored = JSON.parse(localStorage.getItem('raftlight.preferences')) || {}; } catch (blocked) {}
+  ${THEME_SCRIPT}
   var tags = [(/[?&]l=([\\w-]+)/.exec(location.href) || [])[1], stored.language].concat(navigator.languages);
   var language = tags.reduce(function (found, tag) {
     return found || (typeof tag === 'string' && ${buildLanguageMatcher('tag', null)});
   }, null);
-  var isDark = stored.theme === 'dark' || (stored.theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches);
-  data.theme = isDark ? 'dark' : 'light';
   function decide() {
     if (location.hash.length <= 2 && history.state === null && (language || 'en') === 'en') data.firstFrame = '';
     else delete data.firstFrame;

@@ -37,7 +37,7 @@ export function linkPreviewPlugin(address: string | undefined): Plugin {
 }
 
 /** Validates the page's URL and returns it with a trailing slash. */
-function toBaseUrl(address: string): string {
+export function toBaseUrl(address: string): string {
   if (!/^https?:\/\/[^?#\s]+$/.test(address)) {
     throw new Error(
       `RAFTLIGHT_URL: expected the address of the page, as in https://example.org/raftlight/: ${address}`,

@@ -23,6 +23,11 @@ const SERVED_PAGE_DIRECTIVES = [
   "base-uri 'none'",
 ];
 
+/** Returns the policy of a static page, which may also run one inline script. */
+export function staticPagePolicy(script: string): string {
+  return [...SERVED_PAGE_DIRECTIVES, `script-src 'self' ${scriptHash(script)}`].join('; ');
+}
+
 /**
  * Returns the content security policy of the single-file page: it may run these scripts and use inline resources, but
  * make no requests.

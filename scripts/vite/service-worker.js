@@ -23,6 +23,9 @@ addEventListener('fetch', (event) => {
   else if (request.method !== 'GET') return;
   else if (url.startsWith(`${PAGE}assets/`)) event.respondWith(fromAnyCache(request, url));
   else if (KNOWN.has(url)) event.respondWith(IS_LOCAL ? networkFirst(request, url) : cacheFirst(request, url));
+  // The static pages of scenes are not cached. The redirect keeps the link after the #, which opens the scene.
+  else if (url.startsWith(`${PAGE}scene/`) && request.mode === 'navigate')
+    event.respondWith(fetch(request).catch(() => Response.redirect(PAGE)));
   if (request.mode === 'navigate') event.waitUntil(deleteUnusedCaches(event.resultingClientId));
 });
 

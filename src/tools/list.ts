@@ -1,4 +1,5 @@
 import type { ToolPlugin } from '../page/state/tool.ts';
+import { articleTool } from './article/tool.tsx';
 import { classTool } from './class/tool.tsx';
 import { diagnoseTool } from './diagnose/tool.tsx';
 import { experimentTool } from './experiment/tool.tsx';
@@ -12,6 +13,7 @@ import { searchTool } from './search/tool.tsx';
 /** All tools, in menu order. To remove one, delete its folder, its tests, and its entries here and in commands.ts. */
 export const TOOLS: readonly ToolPlugin[] = [
   learnTool,
+  articleTool,
   practiseTool,
   rulesTool,
   diagnoseTool,

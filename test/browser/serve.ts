@@ -34,7 +34,7 @@ export async function serveStaticFiles(
   };
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://host');
-    const path = pathname === '/' ? 'index.html' : pathname.slice(1);
+    const path = pathname.slice(1) + (pathname.endsWith('/') ? 'index.html' : '');
     void Promise.resolve(read(path)).then((content) => {
       response.writeHead(content === null ? 404 : 200, {
         'content-type': CONTENT_TYPES[extname(path)] ?? 'application/octet-stream',

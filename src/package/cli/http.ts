@@ -39,6 +39,7 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.json': 'application/json',
   '.webmanifest': 'application/manifest+json',
+  '.xml': 'application/xml',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
   '.woff': 'font/woff',
@@ -58,7 +59,7 @@ export async function sendFile(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const name = path === '/' ? '/index.html' : path;
+  const name = path.endsWith('/') ? `${path}index.html` : path;
   const file = join(folder, name);
   const stats = SAFE_PATH.test(name) ? await stat(file).catch(() => null) : null;
   if (stats?.isFile() !== true) {

@@ -8,6 +8,7 @@ import { closeDialog, openDialog } from '../state/open-dialog.ts';
 import { buildShareUrl, openScenarioFile, type ShareUrl } from '../state/share.ts';
 import { appStore } from '../state/store.ts';
 import { useScenarioTitle, useText } from '../state/text.ts';
+import { getTools } from '../state/tool.ts';
 import { CheckboxField, SelectField } from './fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from './modal-dialog.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
@@ -28,7 +29,7 @@ export default function ShareDialog() {
       {isLocalUrl(getPageBaseUrl().url) && <p className="window-note">{embed.onlyHere}</p>}
       <CopyField
         label={labels.link}
-        text={shareUrl?.url ?? labels.making}
+        text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
         isReady={shareUrl !== null}
         button={labels.copy}
         copied={labels.copied}
@@ -52,6 +53,11 @@ export default function ShareDialog() {
       <SingleFileDownload />
     </ModalDialog>
   );
+}
+
+/** Frames and QR codes need no link preview, so they keep the plain link. */
+function getBestAddress(link: string): string {
+  return getTools().reduce((best, { toShareUrl }) => toShareUrl?.(link) ?? best, link);
 }
 
 function OpenFileButton({ onProblem }: { readonly onProblem: (problem: string) => void }) {

@@ -51,6 +51,8 @@ export interface ToolPlugin {
   readonly openLink?: (view: LinkViewOptions, request: LinkToolRequest | null) => Promise<string | null> | undefined;
   /** Returns the link hash of the current moment if the tool created the run and has its own link format, else null. */
   readonly getLinkHash?: (view: LinkViewOptions) => Promise<string> | null;
+  /** Returns a better address under which to share a link, or null if the tool has none. */
+  readonly toShareUrl?: (link: string) => string | null;
   /** Returns a function that opens the next scene if this tool generated the given one, else null. */
   readonly next?: (source: ScenarioOrigin) => (() => Promise<void>) | null;
   /** Called when the user answers a question of the current scene. */
@@ -100,6 +102,8 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   };
   /** Below a question that the tool generated, for the score so far and a button to the next question. */
   nextQuestion: object;
+  /** On the Learn page, above the path. */
+  learnIntro: object;
   /** Below the name of a scene or a list of scenes on the Learn page. */
   scenes: { readonly name: string; readonly list: Playlist };
   /** In the share dialog. */

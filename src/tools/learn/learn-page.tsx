@@ -59,6 +59,7 @@ export default function LearnPage({ part }: ToolSlotProps['learn']) {
           }}
         />
       </RoutePageHeader>
+      {subject === undefined && <ToolSlot at="learnIntro" />}
       {subject === undefined ? <LearningPath done={done} /> : <SubjectScenes {...subject} />}
       <h2>{messages.subjects(LIBRARY.length)}</h2>
       <ul className="place-grid place-list learn-subjects">

@@ -1,0 +1,150 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build, type Plugin } from 'vite';
+import { escapeHtml } from '../../src/base/escape-html.ts';
+import { bundleForNode } from '../lib/bundle.mjs';
+import { scenes } from '../lib/scenes.mjs';
+import { BUILD_TARGET } from './browsers.ts';
+import { toBaseUrl } from './hosting.ts';
+import { staticPagePolicy } from './policy.ts';
+import { createRasterizer } from './rasterize.ts';
+import { THEME_SCRIPT } from './theme-script.ts';
+
+const TOOL = 'src/tools/article';
+
+/** What the tool's `renderPages` returns for each page. Declared here, because the tool can be removed. */
+interface Page {
+  readonly path: string;
+  readonly title: string;
+  readonly description: string;
+  readonly body: string;
+  readonly isLive: boolean;
+  readonly preview: string;
+}
+
+interface Assets {
+  readonly script: string;
+  readonly styles: string;
+}
+
+/** An address with a link of the app after its `#` shows the page only to link previews, and people go on to the app. */
+function buildInlineScript(root: string): string {
+  return `(function () {
+  if (location.hash.slice(0, 2) === '#/') location.replace('${root}' + location.hash);
+  ${THEME_SCRIPT}
+})();`;
+}
+
+/** `base` is the public address of the app, without which the tags that need absolute URLs are left out. */
+export function renderDocument(page: Page, assets: Assets, base: string | null): string {
+  const root = page.path.replace(/[^/]+/g, '..');
+  const script = buildInlineScript(root);
+  const meta = (key: string, name: string, content: string): string =>
+    `<meta ${key}="${name}" content="${escapeHtml(content)}">`;
+  const addressTags = (url: string): string[] => [
+    `<link rel="canonical" href="${escapeHtml(url)}">`,
+    meta('property', 'og:url', url),
+    meta('property', 'og:image', `${url}preview.png`),
+    meta('property', 'og:image:alt', `A picture of the cluster in “${page.title}”`),
+    meta('name', 'twitter:card', 'summary_large_image'),
+  ];
+  return [
+    '<!doctype html>',
+    '<html lang="en">',
+    '<head>',
+    '<meta charset="utf-8">',
+    meta('http-equiv', 'Content-Security-Policy', staticPagePolicy(script)),
+    meta('name', 'viewport', 'width=device-width, initial-scale=1'),
+    `<title>${escapeHtml(page.title)} · Raftlight</title>`,
+    meta('name', 'description', page.description),
+    meta('property', 'og:type', 'article'),
+    meta('property', 'og:site_name', 'Raftlight'),
+    meta('property', 'og:title', page.title),
+    meta('property', 'og:description', page.description),
+    ...(base === null ? [] : addressTags(base + page.path)),
+    `<script>${script}</script>`,
+    `<link rel="icon" type="image/svg+xml" href="${root}favicon.svg">`,
+    `<link rel="stylesheet" href="${root}${assets.styles}">`,
+    ...(page.isLive ? [`<script type="module" src="${root}${assets.script}"></script>`] : []),
+    '</head>',
+    `<body>${page.body}</body>`,
+    '</html>\n',
+  ].join('\n');
+}
+
+/** The format is that of https://www.sitemaps.org/protocol.html. */
+export function renderSitemap(base: string, paths: readonly string[]): string {
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    '<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">',
+    ...['', ...paths].map((path) => `<url><loc>${escapeHtml(base + path)}</loc></url>`),
+    '</urlset>\n',
+  ].join('\n');
+}
+
+/** The link module imports the list of scenes. The article opens none, so they need not be bundled a second time. */
+const WITHOUT_SCENES: Plugin = {
+  name: 'without-scenes',
+  load: (id) => (id === '\0virtual:scenes' ? 'export const SCENES = [];' : undefined),
+};
+
+function emitPages(base: string | null): Plugin {
+  return {
+    name: 'emit-pages',
+    enforce: 'post', // after Vite has emitted the styles
+    async generateBundle(_, bundle) {
+      const files = Object.values(bundle);
+      const assets = {
+        script: files.find((file) => file.type === 'chunk' && file.isEntry)?.fileName ?? '',
+        styles: files.find(({ fileName }) => fileName.endsWith('.css'))?.fileName ?? '',
+      };
+      const program = pathToFileURL(resolve(await bundleForNode(`${TOOL}/build/pages.ts`))).href;
+      const pages = await ((await import(program)) as { renderPages: () => Promise<Page[]> }).renderPages();
+      const emit = (fileName: string, source: string | Uint8Array): string =>
+        this.emitFile({ type: 'asset', fileName, source });
+      for (const page of pages) emit(`${page.path}index.html`, renderDocument(page, assets, base));
+      if (base === null) return;
+      const rasterize = await createRasterizer();
+      for (const { path, preview } of pages) emit(`${path}preview.png`, rasterize(preview));
+      const paths = pages.map(({ path }) => path);
+      emit('sitemap.xml', renderSitemap(base, paths));
+    },
+  };
+}
+
+/**
+ * Writes the article and the pages of the scenes. They are a build of their own, because their script needs the engine
+ * but nothing of the app, whose first chunk has both.
+ */
+export function staticPagesPlugin(address: string | undefined): Plugin {
+  return {
+    name: 'static-pages',
+    apply: (_, { command }) => command === 'build' && existsSync(TOOL),
+    writeBundle: {
+      // After the service worker has listed the app's files: it does not cache these pages.
+      order: 'post',
+      sequential: true,
+      async handler({ dir = 'dist' }) {
+        await build({
+          configFile: false,
+          base: './',
+          logLevel: 'warn',
+          publicDir: false,
+          plugins: [WITHOUT_SCENES, scenes(), emitPages(address === undefined ? null : toBaseUrl(address))],
+          build: {
+            outDir: dir,
+            emptyOutDir: false,
+            assetsDir: 'article/assets',
+            target: BUILD_TARGET,
+            chunkSizeWarningLimit: 1100,
+            rolldownOptions: {
+              input: `${TOOL}/live/main.ts`,
+              checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
+            },
+          },
+        });
+      },
+    },
+  };
+}

@@ -1,0 +1,90 @@
+import { Marked, type Token, type TokenizerAndRendererExtension, type Tokens } from 'marked';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
+import source from '../article.md?raw';
+import { getMoment, loadFigure } from '../figure-run.ts';
+import { getInitialTimeMs, runFigure } from '../model/figure.ts';
+import { drawPanels } from '../panels.ts';
+import { renderFigure } from './figure.tsx';
+import { renderBody, type StaticPage } from './layout.tsx';
+import { drawPreview } from './preview.ts';
+
+const PREVIEW_FIGURE = 'two-leaders';
+
+/** `{S1 leader 2}` and `{x=7 committed 1}` are words that look like their thing in the picture, in a term's colour. */
+const mentions: TokenizerAndRendererExtension = {
+  name: 'mention',
+  level: 'inline',
+  start: (text) => text.indexOf('{'),
+  tokenizer: (text) => {
+    const [raw, word, look, term] = /^\{(\S+) (\w+) (\d+)\}/.exec(text) ?? [];
+    return raw === undefined ? undefined : { type: 'mention', raw, word, look, term };
+  },
+  renderer: (token) => {
+    const { word, look, term } = token as Token & Record<'word' | 'look' | 'term', string>;
+    const kind = word.includes('=') ? 'entry' : 'server';
+    return renderToStaticMarkup(
+      <span className={`mention mention-${kind}`} data-look={look} style={getTermCssVariables(Number(term))}>
+        {word}
+      </span>,
+    );
+  },
+};
+
+function toAnchor(heading: string): string {
+  return (heading.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-');
+}
+
+const markdown = new Marked({
+  extensions: [mentions],
+  renderer: {
+    heading({ depth, text, tokens }) {
+      const id = toAnchor(text);
+      return `<h${depth} id="${id}"><a href="#${id}">${this.parser.parseInline(tokens)}</a></h${depth}>`;
+    },
+  },
+});
+
+/** A paragraph that consists of `![description](figures/NAME.json)` is a figure. */
+async function expandFigure(token: Token): Promise<Token> {
+  const [, description = '', name] = /^!\[(.+)\]\(figures\/([\w-]+)\.json\)\s*$/.exec(token.raw) ?? [];
+  if (name === undefined) return token;
+  return { type: 'html', raw: token.raw, block: true, pre: false, text: await renderFigure(name, description) };
+}
+
+function Contents({ headings }: { readonly headings: readonly string[] }) {
+  return (
+    <nav className="contents" aria-label="Contents">
+      <ol>
+        {headings.map((heading) => (
+          <li key={heading}>
+            <a href={`#${toAnchor(heading)}`}>{heading}</a>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  );
+}
+
+/** article.md begins with its title and a summary. The table of contents comes before the first section. */
+export async function renderArticlePage(): Promise<StaticPage> {
+  const tokens = markdown.lexer(source).filter(({ type }) => type !== 'space');
+  const [{ text: title }, { text: description }] = tokens as [Tokens.Heading, Tokens.Paragraph];
+  const sections = tokens.filter((token): token is Tokens.Heading => token.type === 'heading' && token.depth === 2);
+  const blocks = await Promise.all(tokens.map(expandFigure));
+  const first = blocks.indexOf(sections[0] as Token);
+  const html = [
+    markdown.parser(blocks.slice(0, first)),
+    renderToStaticMarkup(<Contents headings={sections.map(({ text }) => text)} />),
+    markdown.parser(blocks.slice(first)),
+  ].join('');
+  // biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the project's own Markdown
+  const body = renderBody('../', <main className="prose article" dangerouslySetInnerHTML={{ __html: html }} />);
+  return { path: 'article/', title, description, body, isLive: true, preview: await drawArticlePreview(title) };
+}
+
+async function drawArticlePreview(title: string): Promise<string> {
+  const file = await loadFigure(PREVIEW_FIGURE);
+  const run = runFigure(file, '');
+  return drawPreview(title, run.ok ? drawPanels(file, run.value, getMoment(run.value, getInitialTimeMs(file))) : []);
+}

@@ -1,0 +1,53 @@
+import type { ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import type { Figure } from '../../../picture/figure/mark.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
+import { Logo } from '../../../picture/marks/icons.tsx';
+import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
+
+/** A page that is written at build time. scripts/vite/static-pages.ts adds the head. */
+export interface StaticPage {
+  /** Its folder, relative to the app, with a trailing slash. */
+  readonly path: string;
+  readonly title: string;
+  readonly description: string;
+  /** The HTML of the body. */
+  readonly body: string;
+  /** Whether it needs the script of the live figures. */
+  readonly isLive: boolean;
+  /** The standalone SVG from which its link preview is made. */
+  readonly preview: string;
+}
+
+/** Renders a page's body around its content. `root` is the relative address of the app. */
+export function renderBody(root: string, content: ReactNode): string {
+  const patterns = `<svg class="patterns" aria-hidden="true">${SVG_PATTERN_DEFS}</svg>`;
+  const html = renderToStaticMarkup(
+    <>
+      <header className="site-head">
+        <a href={root}>
+          <Logo /> Raftlight
+        </a>
+        <nav aria-label="Site">
+          <a href={`${root}article/`}>Article</a>
+          <a href={`${root}#/learn`}>Learn</a>
+          <a href={`${root}#/practise`}>Practise</a>
+        </nav>
+      </header>
+      {content}
+    </>,
+  );
+  return html + patterns;
+}
+
+export function Panels({ panels }: { readonly panels: readonly Figure[] }) {
+  return (
+    <div className="panels">
+      {panels.map(({ title, width, height, marks }) => (
+        <SvgCanvas key={title} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={title}>
+          <SvgMarks marks={marks} />
+        </SvgCanvas>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,133 @@
+import { LIBRARY, type ListedScene } from 'virtual:library';
+import { US_PER_SECOND } from '../../../base/time.ts';
+import type { Figure } from '../../../picture/figure/mark.ts';
+import { createFigureInput, type FigureInput } from '../../../picture/figure/subject.ts';
+import { evaluateQuestion } from '../../../run/questions/answer.ts';
+import { locateStops, type StopPositions } from '../../../run/questions/locate-stops.ts';
+import { parseQuestionOfStop } from '../../../run/questions/question.ts';
+import { loadSceneScenario } from '../../../run/scenario/scene.ts';
+import { scenarioToSpec } from '../../../run/scenario/spec.ts';
+import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
+import { Timeline } from '../../../run/timeline/timeline.ts';
+import { formatGuess, toCorrectGuess } from '../../../texts/describe/guess.ts';
+import { getMessages } from '../../../texts/index.ts';
+import { drawClusterPanel, drawTablePanel } from '../panels.ts';
+import { Panels, renderBody, type StaticPage } from './layout.tsx';
+import { drawPreview } from './preview.ts';
+
+const ROOT = '../../';
+/** Every scene ends within this time. */
+const MAX_SCENE_US = 64 * US_PER_SECOND;
+
+type Stop = StopJson & StopPositions;
+
+function simulateToLastStop(timeline: Timeline, beats: readonly StopJson[]): Stop[] {
+  for (let atUs = US_PER_SECOND; ; atUs *= 4) {
+    timeline.extendTo({ atUs });
+    const positions = locateStops(timeline, beats);
+    if (atUs >= MAX_SCENE_US || positions.every(({ asked, decided }) => asked && decided))
+      return positions.map((position, beat) => ({ ...(beats[beat] as StopJson), ...position }));
+  }
+}
+
+function drawScene(input: FigureInput): Figure[] {
+  const { hosts } = input.timeline.worldAt(input.step);
+  const hasLogs = hosts.some(({ state }) => state.kind === 'server' && state.raft.log.lastIndex > 0);
+  return [drawClusterPanel(input), ...(hasLogs ? [drawTablePanel(input)] : [])];
+}
+
+export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
+  const { id, title, goal, minutes, variants } = scene;
+  const parsed = await loadSceneScenario(id);
+  if (!parsed.ok) throw new Error(`The scene "${id}" is invalid: ${parsed.error[0]?.message ?? ''}`);
+  const { beats = [], about } = parsed.value;
+  const timeline = Timeline.of(scenarioToSpec(parsed.value));
+  const stops = simulateToLastStop(timeline, beats);
+  // The picture shows the moment of the first question, without what would answer it.
+  const shown = stops.find(({ question }) => question !== undefined) ?? stops.at(-1);
+  const input = {
+    ...createFigureInput(parsed.value, timeline, shown?.asked ?? { step: 0, atUs: 0 }, 0, getMessages('en')),
+    isCommitmentHidden: shown?.question !== undefined,
+  };
+  const panels = drawScene(input);
+  const position = LIBRARY.indexOf(scene);
+  const body = renderBody(
+    ROOT,
+    <main className="prose scene">
+      <h1>{title}</h1>
+      <p>{goal}</p>
+      <p className="scene-start">
+        <a href={`${ROOT}#/scene/${id}`}>Open it live</a> About {minutes} minutes
+      </p>
+      <figure aria-label={shown?.text.en}>
+        <Panels panels={panels} />
+        <figcaption>{shown?.text.en}</figcaption>
+      </figure>
+      <h2>Step by step</h2>
+      <ol className="scene-stops">
+        {stops.map((stop, beat) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its position
+          <li key={beat}>
+            {stop.text.en} <Question stop={stop} input={input} />
+          </li>
+        ))}
+      </ol>
+      {about !== undefined && (
+        <>
+          <h2>In short</h2>
+          <p>{about}</p>
+        </>
+      )}
+      {variants.length > 0 && (
+        <>
+          <h2>Other ways it can go</h2>
+          <ul>
+            {variants.map((variant) => (
+              <li key={variant.id}>
+                <a href={`${ROOT}#/scene/${id}/${variant.id}`}>{variant.title}</a>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <nav className="scene-neighbours" aria-label="Scenes">
+        <NeighbourLink scene={LIBRARY[position - 1]} label="Previous" />
+        <NeighbourLink scene={LIBRARY[position + 1]} label="Next" />
+      </nav>
+    </main>,
+  );
+  return { path: `scene/${id}/`, title, description: goal, body, isLive: false, preview: drawPreview(title, panels) };
+}
+
+function NeighbourLink({ scene, label }: { readonly scene: ListedScene | undefined; readonly label: string }) {
+  return scene && <a href={`../${scene.id}/`}>{`${label}: ${scene.title}`}</a>;
+}
+
+function Question({ stop, input: { timeline, name, text } }: { readonly stop: Stop; readonly input: FigureInput }) {
+  const { question, choices = [], because, asked, decided } = stop;
+  const parsed = parseQuestionOfStop(stop, timeline.spec.servers);
+  if (question === undefined || parsed === null || asked === undefined || decided === undefined) return null;
+  const right = toCorrectGuess(evaluateQuestion(timeline, parsed, asked.step, decided.step));
+  const words = { text, name, localize: ({ en }: StopJson['text']) => en };
+  return (
+    <div className="scene-question">
+      <p>
+        <b>{question.en}</b>
+      </p>
+      {choices.length > 0 && (
+        <ul>
+          {choices.map(getChoiceText).map(({ en }) => (
+            <li key={en}>{en}</li>
+          ))}
+        </ul>
+      )}
+      {(right !== null || because !== undefined) && (
+        <details>
+          <summary>Show the answer</summary>
+          {right !== null && <p className="scene-answer">{formatGuess(words, stop, right)}</p>}
+          <p>{because?.en}</p>
+        </details>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import { stateHash } from '../../engine/cluster/encode.ts';
+import type { RunPosition } from '../../picture/figure/subject.ts';
+import { loadLesson, setLessonTextsLoader } from '../../run/scenario/lessons.ts';
+import { appendLinkScreen, encodeRunLink } from '../../run/scenario/link.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
+import { deflateCompression } from '../../runner/compression.ts';
+import { loadLessonTexts } from '../../texts/lessons.ts';
+import type { FigureFile, FigureRun } from './model/figure.ts';
+
+/** What the static and the live version of a figure have in common. */
+
+const FILES = import.meta.glob<FigureFile & Pick<Scenario, 'lesson'>>('./figures/*.json', {
+  eager: true,
+  import: 'default',
+});
+
+setLessonTextsLoader(() => loadLessonTexts('en'));
+
+/** Returns a figure's file, after loading the small protocol that it runs, if any. */
+export async function loadFigure(name: string): Promise<FigureFile> {
+  const file = FILES[`./figures/${name}.json`];
+  if (file === undefined) throw new Error(`article.md shows the figure "${name}", but figures/ has no such file`);
+  await loadLesson(file);
+  return file;
+}
+
+export function getMoment({ timeline }: FigureRun, atMs: number): RunPosition {
+  const atUs = Math.round(atMs * 1000);
+  return { step: timeline.index.stepAt(atUs), atUs };
+}
+
+/** Returns the address, relative to the article, that opens this moment in the debugger. */
+export async function buildDebuggerLink(
+  { scenario, timeline }: FigureRun,
+  { step, atUs }: RunPosition,
+): Promise<string> {
+  const position = { step, offsetUs: atUs - timeline.index.atUs(step) };
+  const link = { scenario, position, fingerprint: stateHash(timeline.worldAt(step)), branch: null, view: {} };
+  const screen = { panes: { isOpen: true, tabs: [], maximised: null } };
+  return `../${await appendLinkScreen(await encodeRunLink(link, deflateCompression), screen, deflateCompression)}`;
+}
+
+export function formatValue(value: string | number, unit?: string): string {
+  return unit === undefined ? String(value) : `${value} ${unit}`;
+}

@@ -1,0 +1,25 @@
+import '../pages.css';
+import type { LiveFigure } from './live-figure.ts';
+
+/** The article's only eager script. It loads the engine when the first figure scrolls into view. */
+
+const figures = new Map<Element, Promise<LiveFigure | null>>();
+
+async function wake(element: HTMLElement): Promise<LiveFigure | null> {
+  try {
+    return await (await import('./live-figure.ts')).startFigure(element);
+  } catch (error) {
+    // The static picture stays. A failed import is cached, so only a reload can help.
+    element.querySelector('.figure-failure')?.removeAttribute('hidden');
+    reportError(error);
+    return null;
+  }
+}
+
+const observer = new IntersectionObserver((entries) => {
+  for (const { target, isIntersecting } of entries) {
+    if (!isIntersecting) void figures.get(target)?.then((figure) => figure?.pause());
+    else if (!figures.has(target)) figures.set(target, wake(target as HTMLElement));
+  }
+});
+for (const element of document.querySelectorAll('[data-figure]')) observer.observe(element);

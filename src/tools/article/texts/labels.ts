@@ -1,0 +1,6 @@
+import { selectByLanguage } from '../../../texts/tool-texts.ts';
+import type { labels } from './en/labels.ts';
+
+export const getArticleLabels = selectByLanguage(
+  import.meta.glob<typeof labels>('./*/labels.ts', { eager: true, import: 'labels' }),
+);
