@@ -13,7 +13,7 @@ export default {
     // Its exports are spread into the message table.
     'src/texts/*/tables.ts',
   ],
-  project: ['src/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.mjs'],
+  project: ['src/**/*.{ts,tsx,css}', 'test/**/*.{ts,tsx}', 'scripts/**/*.{mjs,ts,tsx}'],
   // The built package's type declarations import the frameworks of its users.
   ignore: ['lib/**'],
   // Optional programs. `npm run more -- exported-pictures` reports it if they are not installed.

@@ -3,7 +3,7 @@ import { fillTemplateUnchecked } from '../../src/texts/text.ts';
 import { buildLanguageMatcher, readHtmlTexts } from './html-texts.ts';
 
 /** The oldest supported browsers: the first versions with the Popover API, which is the newest feature that the page needs. */
-export const OLDEST_BROWSERS = { chrome: 114, firefox: 125, safari: 17 };
+const OLDEST_BROWSERS = { chrome: 114, firefox: 125, safari: 17 };
 
 const { chrome, firefox, safari } = OLDEST_BROWSERS;
 

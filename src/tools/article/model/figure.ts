@@ -25,7 +25,7 @@ export interface FigureFile {
   };
 }
 
-export type OptionalMark = 'votes' | 'terms' | 'logs' | 'commits' | 'progress';
+type OptionalMark = 'votes' | 'terms' | 'logs' | 'commits' | 'progress';
 
 /** New values for members of the scenario, by paths such as `actions.1.at`. `$` stands for the control's value. */
 type Assignments = Readonly<Record<string, unknown>>;
