@@ -14,12 +14,13 @@ import type { TimelineStep } from '../shared/displayed-step.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
 import { getWorldAtCursor } from '../state/hooks.ts';
 import {
+  compareCursors,
   computeCorrectAnswer,
   type DisplayedQuestion,
   getDisplayedQuestion,
   REVEALED_WITHOUT_GUESS,
 } from '../state/quiz.ts';
-import { getStopAtCursor, sceneHasQuestions } from '../state/scene-stops.ts';
+import { getStopAtCursor, getStopFinder, sceneHasQuestions } from '../state/scene-stops.ts';
 import { currentTimeline, isPresentationMode } from '../state/store.ts';
 import { useHostNamer, useSceneTextLocalizer, useText } from '../state/text.ts';
 import { getTools } from '../state/tool.ts';
@@ -85,8 +86,9 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
   // A scene may violate an invariant on purpose and then ask about it. The invariant status still shows the violation.
   if (content.kind === 'question' || content.kind === 'answer' || content.kind === 'opening') return content;
   const isNow = broken.step === state.cursor.step;
-  // A later stop has something of its own to say, so the violation steps back.
+  // A later stop has something of its own to say, so the violation steps back, and does not return after it.
   if (content.kind === 'stop' && !isNow) return { ...content, above: content.above ?? rule };
+  if (hasSceneMovedOn(state, broken)) return content;
   const main = findingOf(broken, texts.name);
   if (content.kind === 'stop') return { kind: 'broken', main, below: rule + betweenSentences + content.main };
   return { kind: 'broken', ...(!isNow && { above: content.main }), main, below: rule };
@@ -95,6 +97,13 @@ function buildBaseHeadline(state: AppStore, texts: TextContext, paced: TimelineS
 /** Returns the most recent invariant violation up to the cursor, or null. */
 export function findLatestViolation(state: AppState): Violation | null {
   return currentTimeline(state).violations.findLast(({ step }) => step <= state.cursor.step) ?? null;
+}
+
+/** Returns whether the cursor has reached a stop that comes after the violation. */
+export function hasSceneMovedOn(state: AppState, { step }: Violation): boolean {
+  return getStopFinder(state)
+    .all()
+    .some((stop) => stop.step > step && compareCursors(stop, state.cursor) <= 0);
 }
 
 /** Returns the scene's narration for the current position, or null if it has none. */

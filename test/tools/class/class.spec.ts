@@ -204,9 +204,7 @@ test('groups with cards play the servers, and the page names the decisions that 
   await advanceUntil(page, headlineIncludes(page, words.unlikeRaft));
   await expect(headline(page)).toContainText(words.raftWould.vote.no('S1, S2, S3, S4'));
   await advanceUntil(page, headlineIncludes(page, 'Election Safety'));
-  await expect(headline(page)).toContainText(
-    ['S2', 'S3'].map((server) => words.culprit.vote.yes(server, 'S5', 1)).join(' '),
-  );
+  await expect(headline(page)).toContainText(`${words.votedTwice('S2 and S3', 'S1', 'S5', 1)} S5 and S1 both lead`);
   await takeScreenshots('broken-cards', page);
 });
 
@@ -380,7 +378,7 @@ if (IS_FULL_LECTURE) {
         expect((await getPageScenario(room)).actions?.filter((action) => action.do === 'decide')).toHaveLength(
           wrong.length,
         );
-        for (const culprit of by) await expect(headline(room)).toContainText(`The group of ${culprit.slice(0, 2)}`);
+        for (const culprit of by) await expect(headline(room)).toContainText(culprit.slice(0, 2));
         await takeScreenshots(`${name} end`, room, seen);
         await expectSameRunEverywhere(browser, seen, hash);
       } finally {

@@ -1,4 +1,6 @@
+import { act, render } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
+import { Headline } from '../../../src/page/headline/headline.tsx';
 import { findOriginalSceneBranch } from '../../../src/page/state/branching.ts';
 import { openSceneByRef } from '../../../src/page/state/playlist.ts';
 import { appStore, currentTimeline, seekToCursor } from '../../../src/page/state/store.ts';
@@ -13,6 +15,7 @@ import {
   getPendingDecisions,
   getUpcomingDecisions,
 } from '../../../src/tools/class/state/group-decisions.ts';
+import { ClassAnswers } from '../../../src/tools/class/view/class-slots.tsx';
 
 beforeAll(() => loadMessages('en'));
 afterEach(() => classroomStore.setState(INITIAL_CLASSROOM_STATE));
@@ -41,26 +44,61 @@ function decide(...groups: readonly AnswerCounts[]): void {
   applyGroupDecisions(classroomStore.getState(), round);
 }
 
-async function secondVoteOfS2(yes: number) {
+/** Lets `yes` students of S2 and of S3 grant a second vote in term 1. */
+async function voteTwice(yes: number): Promise<void> {
   await open('class-is-the-cluster');
   decide();
-  decide({}, { [YES_OPTION]: yes });
-  const afterRound = headline();
-  const timeline = currentTimeline(appStore.getState());
-  timeline.extendTo({ atUs: 50_000 });
-  appStore.getState().seekStep(timeline.violations[0]?.step ?? 0);
-  return [afterRound?.above, headline()];
+  decide({}, { [YES_OPTION]: yes }, { [YES_OPTION]: yes });
 }
 
-it('names a group of five that has broken a safety rule', async () => {
-  expect(await secondVoteOfS2(5)).toEqual([
-    'The class decides against Raft.',
-    { above: 'The group of S2 voted for S5 in term 1.' },
-  ]);
+const VOTED_TWICE = 'S2 and S3 voted twice in term 1: for S1 and for S5.';
+
+it.each([
+  [5, '5 yes, 0 no'],
+  [4, ''],
+])('says who voted twice, and shows the counts of a group of %i only if it is large enough', async (yes, counts) => {
+  await voteTwice(yes);
+  expect(headline()).toMatchObject({
+    above: 'The class decides against Raft.',
+    main: VOTED_TWICE,
+    below: 'In Raft, S1, S2, S3, S4 would refuse the vote.',
+  });
+  const { container } = render(<ClassAnswers>{null}</ClassAnswers>);
+  const rows = [...container.querySelectorAll('.class-against')].map(({ textContent }) => textContent);
+  expect(rows).toEqual([`S2 Yes${counts}`, `S3 Yes${counts}`]);
 });
 
-it('names only the rule if the group had fewer than five answers', async () => {
-  expect(await secondVoteOfS2(4)).toEqual(['', { above: '', below: '' }]);
+it('says what came of the second votes, until the next stop', async () => {
+  await voteTwice(1);
+  const timeline = currentTimeline(appStore.getState());
+  timeline.extendTo({ atUs: 110_000 });
+  const seekTo = (rule: string): void =>
+    appStore.getState().seekStep(timeline.violations.findLast(({ invariant }) => invariant === rule)?.step ?? 0);
+  seekTo('termsAndVotes');
+  expect(headline()).toMatchObject({ main: VOTED_TWICE });
+  seekTo('electionSafety');
+  expect(headline()).toEqual({
+    above: '',
+    main: `${VOTED_TWICE} S5 and S1 both lead term 1.`,
+    below: 'This breaks the safety rule “Election Safety”.',
+  });
+  const { container } = render(<Headline />);
+  const getKind = () => container.querySelector('.headline')?.getAttribute('data-kind');
+  expect(getKind()).toBe('broken');
+  for (const [atUs, kind] of [
+    [99_000, 'stop'],
+    [105_000, 'event'],
+  ] as const) {
+    act(() => appStore.getState().seekTime(atUs));
+    expect([getKind(), headline()]).toEqual([kind, null]);
+  }
+});
+
+it('says that a vote went to a candidate with an older log', async () => {
+  await open('class-is-the-cluster');
+  while (!toNextRound().some(({ kind, message }) => kind === 'vote' && message.from === 4)) decide();
+  decide({}, { [YES_OPTION]: 1 });
+  expect(headline()?.main).toBe('S2 voted for S4 in term 2, although S4’s log was less up to date.');
 });
 
 it('shows each group only what its own server knows', async () => {

@@ -66,7 +66,10 @@ function getClassHeadline(state: AppState): ReturnType<typeof getGroupDecisionHe
 function stopAtNextRound(state: AppState): void {
   if (!state.playing || !isClassPlayingServers(state, classroomStore.getState())) return;
   const round = getRoundPosition(getUpcomingDecisions(state, classroomStore.getState()));
-  const broken = currentTimeline(state).violations.find(({ step }) => step > state.cursor.step);
+  // The round's result has already told of a second vote. What comes of it is the next violation.
+  const broken = currentTimeline(state).violations.find(
+    ({ step, invariant }) => step > state.cursor.step && invariant !== 'termsAndVotes',
+  );
   const [first] = [state.playUntil, broken, round].flatMap((position) => position ?? []).sort(compareCursors);
   if (first !== undefined && first !== state.playUntil)
     appStore.setState({ playUntil: { step: first.step, atUs: first.atUs } });
@@ -138,7 +141,7 @@ export function startClassController(): void {
   const syncTimer = setInterval(scheduleSync, SYNC_INTERVAL_MS);
   const stopWatchingRun = appStore.subscribe((state, before) => {
     const isAnotherRun = state.source !== before.source && state.branches.length === 1 && state.cursor.step === 0;
-    if (isOwner && isAnotherRun) updateClassroomState({ playsServers: null, decided: null, named: [] });
+    if (isOwner && isAnotherRun) updateClassroomState({ playsServers: null, decided: null });
     stopAtNextRound(state);
     if (isOwner && !state.playing) void updateDecisionRound();
     if (!state.playing || !before.playing) scheduleSync();

@@ -6,6 +6,7 @@ import { appStore } from '../../../page/state/store.ts';
 import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { RunCursor } from '../../../page/state/types.ts';
 import type { ServerDecision } from '../model/decisions.ts';
+import type { Mistake } from '../model/mistakes.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';
 
 /** The stage that the class has reached in a question. */
@@ -14,7 +15,7 @@ export interface PollProgress {
   readonly hasBars: boolean;
 }
 
-/** One group's decision. `isNamed` is true if the group can be named without singling anybody out. */
+/** One group's decision. */
 export interface GroupVerdict {
   readonly message: string;
   readonly server: number;
@@ -22,7 +23,6 @@ export interface GroupVerdict {
   readonly answer: boolean;
   /** Null if the lecturer entered the answer by hand. */
   readonly votes: readonly [yes: number, no: number] | null;
-  readonly isNamed: boolean;
 }
 
 /** The state of the class. It is shared between the speaker and audience windows, and survives a reload. */
@@ -62,9 +62,9 @@ export interface ClassroomState {
     readonly at: RunCursor;
     readonly kind: ServerDecision['kind'];
     readonly verdicts: readonly GroupVerdict[];
+    /** Absent in the state that an older version left in this tab. */
+    readonly mistakes?: readonly Mistake[];
   } | null;
-  /** The IDs of the messages whose decision may be attributed to its group by name. */
-  readonly named: readonly string[];
 }
 
 export const INITIAL_CLASSROOM_STATE: ClassroomState = {
@@ -83,7 +83,6 @@ export const INITIAL_CLASSROOM_STATE: ClassroomState = {
   attempt: 0,
   deciding: null,
   decided: null,
-  named: [],
 };
 
 const STORAGE_KEY = getStorageKey('class');

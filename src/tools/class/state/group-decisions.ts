@@ -3,7 +3,7 @@ import { weakMemoize } from '../../../base/memoize.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { formatMessageRef } from '../../../engine/cluster/names.ts';
 import type { Violation } from '../../../engine/safety/invariants.ts';
-import { findLatestViolation } from '../../../page/headline/headline-content.ts';
+import { findLatestViolation, hasSceneMovedOn } from '../../../page/headline/headline-content.ts';
 import { takeWindowSyncLead } from '../../../page/state/audience.ts';
 import { withNewBranch } from '../../../page/state/branching.ts';
 import { getWorldAtCursor } from '../../../page/state/hooks.ts';
@@ -15,6 +15,7 @@ import type { ToolPlugin } from '../../../page/state/tool.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import { entriesOf } from '../../../raft/log.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
+import { formatListWithAnd } from '../../../texts/describe/event-context.ts';
 import {
   applyGroupAnswers,
   findDecisionsCausingViolation,
@@ -25,15 +26,13 @@ import {
   type ServerDecision,
   YES_OPTION,
 } from '../model/decisions.ts';
+import { getTermOrIndex, groupMistakes, type Mistake } from '../model/mistakes.ts';
 import type { PhoneQuestionView } from '../model/protocol.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, type GroupVerdict, updateClassroomState } from './class-store.ts';
 import { buildPhoneLogTable, listServerStates } from './questions.ts';
 
 /** The mode in which groups of students play the servers: the run pauses at each decision and follows their answers. */
-
-/** Groups with fewer answers are not named, because the audience could tell who answered what. */
-const MIN_NAMED_GROUP_SIZE = 5;
 
 export function canClassPlayServers(state: AppState): boolean {
   const { lesson, recorded, broken } = currentTimeline(state).spec;
@@ -79,22 +78,20 @@ function computeVerdict({ deciding, heard }: ClassroomState, { message, raft }: 
   const server = message.to;
   const known = { message: formatMessageRef(message), server, raft };
   const entered = deciding?.hands[server];
-  if (entered !== undefined) return { ...known, answer: entered, votes: null, isNamed: true };
+  if (entered !== undefined) return { ...known, answer: entered, votes: null };
   const { [YES_OPTION]: yes = 0, [NO_OPTION]: no = 0 } = heard[deciding?.poll ?? '']?.[server - 1] ?? {};
-  const isNamed = yes + no === 0 || yes + no >= MIN_NAMED_GROUP_SIZE;
-  return { ...known, answer: resolveGroupVote(yes, no, raft), votes: [yes, no], isNamed };
+  return { ...known, answer: resolveGroupVote(yes, no, raft), votes: [yes, no] };
 }
 
 /** Ends the round and applies the groups' answers to the run. */
 export function applyGroupDecisions(classState: ClassroomState, round: readonly ServerDecision[]): void {
   const state = appStore.getState();
   const verdicts = round.map((choice) => computeVerdict(classState, choice));
-  const named = classState.named.filter((name) => !verdicts.some(({ message }) => message === name));
+  const mistakes = groupMistakes(round.filter(({ raft }, nth) => verdicts[nth]?.answer !== raft));
   updateClassroomState({
     attempt: classState.attempt + 1,
     deciding: null,
-    decided: { at: state.cursor, kind: round[0]?.kind ?? 'vote', verdicts },
-    named: [...named, ...verdicts.filter(({ isNamed }) => isNamed).map(({ message }) => message)],
+    decided: { at: state.cursor, kind: round[0]?.kind ?? 'vote', verdicts, mistakes },
   });
   const timeline = applyGroupAnswers(
     currentTimeline(state),
@@ -166,31 +163,40 @@ const getCachedCulprits = weakMemoize((violation: Violation) =>
   findDecisionsCausingViolation(currentTimeline(appStore.getState()), violation),
 );
 
-/**
- * Describes the decisions that caused an invariant violation. Null if none did; empty if all were made by groups too
- * small to name.
- */
-export function describeViolationCause(
-  state: AppState,
-  classState: ClassroomState,
-  violation: Violation,
-): string | null {
-  const { theClass, betweenSentences } = getClassTexts(state.language);
+/** Says which servers did what against Raft. */
+function describeMistakes(state: AppState, mistakes: readonly Mistake[]): string {
+  const texts = getClassTexts(state.language);
+  const { culprit, votedTwice } = texts.theClass;
   const name = getHostNamer(state.scenario);
-  const culprits = getCachedCulprits(violation);
-  const sentences = culprits
-    .filter(({ message }) => classState.named.includes(formatMessageRef(message)))
-    .map((choice) => {
-      const describe = theClass.culprit[choice.kind][choice.raft ? 'no' : 'yes'];
-      return describe(name(choice.message.to), name(choice.message.from), getTermOrIndex(choice));
-    });
-  return culprits.length === 0 ? null : sentences.join(betweenSentences);
+  const sentences = mistakes.map(({ kind, raft, servers, sender, termOrIndex, votedFor }) => {
+    const who = formatListWithAnd(servers.map(name), texts);
+    return !raft && votedFor !== null
+      ? votedTwice(who, name(votedFor), name(sender), termOrIndex)
+      : culprit[kind][raft ? 'no' : 'yes'](who, name(sender), termOrIndex);
+  });
+  return sentences.join(texts.betweenSentences);
 }
 
-/** Returns the term of a vote request, or the log index that any other decision is about. */
-function getTermOrIndex(choice: ServerDecision): number {
-  if (choice.kind === 'commit') return choice.index;
-  return choice.kind === 'vote' ? choice.request.term : choice.request.prevLogIndex + 1;
+/** Describes the decisions that caused an invariant violation, and others of its kind at that time. Empty if none did. */
+export function describeViolationCause(state: AppState, { invariant, atUs, step }: Violation): string {
+  const simultaneous = currentTimeline(state).violations.filter(
+    (other) => other.invariant === invariant && other.atUs === atUs && other.step <= step,
+  );
+  return describeMistakes(state, groupMistakes(simultaneous.flatMap(getCachedCulprits)));
+}
+
+/** Says who did what and what came of it, until the scene's next stop. */
+function getViolationHeadline(state: AppState): ReturnType<NonNullable<ToolPlugin['headline']>> {
+  const broken = findLatestViolation(state);
+  if (broken === null || hasSceneMovedOn(state, broken)) return null;
+  const cause = describeViolationCause(state, broken);
+  if (cause === '') return null;
+  // At a stop, the line below the headline holds the stop's text.
+  if (getStopAtCursor(state) !== null) return { above: cause };
+  const { theClass, invariants, findingOf, betweenSentences } = getClassTexts(state.language);
+  const outcome = broken.invariant === 'termsAndVotes' ? [] : [findingOf(broken, getHostNamer(state.scenario))];
+  const below = theClass.breaks(invariants[broken.invariant].title);
+  return { above: '', main: [cause, ...outcome].join(betweenSentences), below };
 }
 
 export function getGroupDecisionHeadline(
@@ -214,16 +220,10 @@ export function getGroupDecisionHeadline(
         ? []
         : messages.raftWould[decided.kind][answer ? 'yes' : 'no'](servers.join(common.signs.name));
     });
-    const wrong = decided.verdicts.filter(({ answer, raft }) => answer !== raft);
-    const above =
-      wrong.length === 0 ? messages.likeRaft : wrong.some(({ isNamed }) => isNamed) ? messages.unlikeRaft : '';
-    return { ...plain, above, main: sentences.join(betweenSentences) };
+    const { mistakes = [] } = decided;
+    const raftWould = sentences.join(betweenSentences);
+    if (mistakes.length === 0) return { ...plain, above: messages.likeRaft, main: raftWould };
+    return { ...plain, above: messages.unlikeRaft, main: describeMistakes(state, mistakes), below: raftWould };
   }
-  const broken = isClassPlayingServers(state, classState) ? findLatestViolation(state) : null;
-  const blame = broken === null ? null : describeViolationCause(state, classState, broken);
-  // If the groups at fault are too small to be named (`blame` is empty), also hide the line below the headline, which
-  // would name their server. At a scene's stop that line holds the stop's text, so it stays.
-  return blame === null
-    ? null
-    : { above: blame, ...(blame === '' && getStopAtCursor(state) === null && { below: '' }) };
+  return isClassPlayingServers(state, classState) ? getViolationHeadline(state) : null;
 }

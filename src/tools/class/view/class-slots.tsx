@@ -147,22 +147,27 @@ function Countdown({ endsAtMs }: { readonly endsAtMs: number }) {
   );
 }
 
-/** Lists the groups' decisions, omitting groups that are too small to be named. */
+/** The counts of a smaller group are not shown, because the audience could tell who answered what. */
+const MIN_COUNTED_GROUP_SIZE = 5;
+
+/** Lists what each server does by its group's decision. */
 function VerdictList({ verdicts }: { readonly verdicts: readonly GroupVerdict[] }) {
   const messages = useToolTexts(getClassTexts).theClass;
   const name = useHostNamer();
+  const describeVotes = (yes: number, no: number): string => {
+    if (yes === no) return messages.byRaft;
+    return yes + no < MIN_COUNTED_GROUP_SIZE ? '' : messages.split(yes, no);
+  };
   return (
     <fieldset className="answers class-groups" aria-label={messages.servers}>
-      {verdicts
-        .filter(({ isNamed }) => isNamed)
-        .map(({ server, answer, raft, votes }) => (
-          <div key={server} className={answer === raft ? 'answer' : 'answer class-against'}>
-            <strong>
-              {name(server)} {answer ? messages.yes : messages.no}
-            </strong>
-            {votes !== null && (votes[0] === votes[1] ? messages.byRaft : messages.split(...votes))}
-          </div>
-        ))}
+      {verdicts.map(({ server, answer, raft, votes }) => (
+        <div key={server} className={answer === raft ? 'answer' : 'answer class-against'}>
+          <strong>
+            {name(server)} {answer ? messages.yes : messages.no}
+          </strong>
+          {votes !== null && describeVotes(...votes)}
+        </div>
+      ))}
     </fieldset>
   );
 }
@@ -177,10 +182,7 @@ export function ClassNotes() {
     ? currentTimeline(state).violations.filter(({ step }) => step <= state.cursor.step)
     : [];
   const causesByInvariant = new Map(
-    broken.map((violation) => [
-      invariants[violation.invariant].title,
-      describeViolationCause(state, classState, violation),
-    ]),
+    broken.map((violation) => [invariants[violation.invariant].title, describeViolationCause(state, violation)]),
   );
   return (
     <section className="class-notes" aria-label={messages.title}>

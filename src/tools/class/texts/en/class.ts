@@ -108,24 +108,27 @@ export const theClass = {
   },
   split: (yes: number, no: number) => `${yes} yes, ${no} no`,
   byRaft: 'no majority, so as in Raft',
+  breaks: (rule: string) => `This breaks the safety rule “${rule}”.`,
+  votedTwice: (servers: string, first: string, second: string, term: number) =>
+    `${servers} voted twice in term ${term}: for ${first} and for ${second}.`,
   culprit: {
     vote: {
-      yes: (server: string, candidate: string, term: number) =>
-        `The group of ${server} voted for ${candidate} in term ${term}.`,
-      no: (server: string, candidate: string, term: number) =>
-        `The group of ${server} refused ${candidate} its vote in term ${term}.`,
+      yes: (servers: string, candidate: string, term: number) =>
+        `${servers} voted for ${candidate} in term ${term}, although ${candidate}’s log was less up to date.`,
+      no: (servers: string, candidate: string, term: number) =>
+        `${servers} refused to vote for ${candidate} in term ${term}.`,
     },
     entries: {
-      yes: (server: string, leader: string, index: number) =>
-        `The group of ${server} accepted entries of ${leader} from index ${index}, which did not fit its log.`,
-      no: (server: string, leader: string, index: number) =>
-        `The group of ${server} refused entries of ${leader} from index ${index}.`,
+      yes: (servers: string, leader: string, index: number) =>
+        `${servers} accepted entries of ${leader} from index ${index}, although the entry before did not match.`,
+      no: (servers: string, leader: string, index: number) =>
+        `${servers} refused entries of ${leader} from index ${index}.`,
     },
     commit: {
-      yes: (server: string, follower: string, index: number) =>
-        `The group of ${server} committed index ${index} too early, on the answer of ${follower}.`,
-      no: (server: string, follower: string, index: number) =>
-        `The group of ${server} did not commit index ${index} on the answer of ${follower}.`,
+      yes: (leader: string, follower: string, index: number) =>
+        `${leader} committed index ${index} too early, on the answer of ${follower}.`,
+      no: (leader: string, follower: string, index: number) =>
+        `${leader} did not commit index ${index} on the answer of ${follower}.`,
     },
   },
 

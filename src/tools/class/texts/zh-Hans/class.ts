@@ -105,18 +105,22 @@ export const theClass: typeof english = {
   },
   split: (yes, no) => `${yes} 票是，${no} 票否`,
   byRaft: '没有多数，按 Raft 处理',
+  breaks: (rule) => `这违反了安全规则“${rule}”。`,
+  votedTwice: (servers, first, second, term) =>
+    `${servers} 在任期 ${term} 投了两次票：先投给 ${first}，又投给 ${second}。`,
   culprit: {
     vote: {
-      yes: (server, candidate, term) => `${server} 组在任期 ${term} 投给了 ${candidate}。`,
-      no: (server, candidate, term) => `${server} 组在任期 ${term} 拒绝投票给 ${candidate}。`,
+      yes: (servers, candidate, term) =>
+        `${servers} 在任期 ${term} 投给了 ${candidate}，尽管 ${candidate} 的日志不够新。`,
+      no: (servers, candidate, term) => `${servers} 在任期 ${term} 拒绝投票给 ${candidate}。`,
     },
     entries: {
-      yes: (server, leader, index) => `${server} 组接受了 ${leader} 从索引 ${index} 起的条目，而它们与其日志不匹配。`,
-      no: (server, leader, index) => `${server} 组拒绝了 ${leader} 从索引 ${index} 起的条目。`,
+      yes: (servers, leader, index) => `${servers} 接受了 ${leader} 从索引 ${index} 起的条目，尽管前一个条目不匹配。`,
+      no: (servers, leader, index) => `${servers} 拒绝了 ${leader} 从索引 ${index} 起的条目。`,
     },
     commit: {
-      yes: (server, follower, index) => `${server} 组收到 ${follower} 的回复后，过早提交了索引 ${index}。`,
-      no: (server, follower, index) => `${server} 组收到 ${follower} 的回复后，没有提交索引 ${index}。`,
+      yes: (leader, follower, index) => `${leader} 收到 ${follower} 的回复后，过早提交了索引 ${index}。`,
+      no: (leader, follower, index) => `${leader} 收到 ${follower} 的回复后，没有提交索引 ${index}。`,
     },
   },
 
