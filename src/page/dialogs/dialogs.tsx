@@ -16,6 +16,7 @@ const windows: ToolPlugin['windows'] = {
   partition: lazyDialog(async () => ({ default: (await import('./network-dialogs.tsx')).PartitionDialog })),
   settings: lazyDialog(() => import('./settings-dialog.tsx')),
   share: lazyDialog(() => import('./share-dialog.tsx')),
+  present: lazyDialog(() => import('./present-dialog.tsx')),
   code: lazyDialog(() => import('./qr-code.tsx')),
   branches: lazyDialog(() => import('../branches/branches-dialog.tsx')),
   help: lazyDialog(() => import('./help-dialog.tsx')),

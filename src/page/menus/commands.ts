@@ -36,7 +36,7 @@ import {
 } from '../state/panels.ts';
 import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../state/playback-speed.ts';
 import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../state/playlist.ts';
-import { exitPresentationMode, startPresenting } from '../state/presenting.ts';
+import { exitPresentationMode } from '../state/presenting.ts';
 import { withLoadError } from '../state/resource-loading.ts';
 import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from '../state/stepping.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../state/store.ts';
@@ -303,7 +303,7 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     item('startAgain', () => store.openScenario(store.scenario, store.source), replayBlockedReason(context)),
     // The settings dialog configures Raft, so it is not offered for lesson protocols.
     ...(isLesson ? [] : [open('settings', replayBlockedReason(context))]),
-    item('present', () => startPresenting('stage'), null, 'F'),
+    open('present'),
     item('summary', () => openPanel('rules'), null, 'S'),
     ...DEBUGGER_PANELS.map((panel) =>
       createMenuCommand(`panel.${panel}`, context.text.actionBar.showPanel(context.text.shell[panel]), () =>

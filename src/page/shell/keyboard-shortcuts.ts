@@ -121,7 +121,8 @@ function formatKey({ key: pressed, ctrlKey, metaKey, shiftKey }: KeyboardEvent):
 /** Returns whether the key belongs to a dialog (even one that is still loading), an input field or a button. */
 function isHandledByTarget(key: string, target: EventTarget | null): boolean {
   const isIn = (what: string): boolean => target instanceof Element && target.closest(what) !== null;
-  if (isIn('dialog[open]')) return true;
+  // The target is outside the open dialog if the button that had the focus has just gone away.
+  if (isIn('dialog[open]') || document.querySelector('dialog[open]') !== null) return true;
   if (key === 'Ctrl K') return false;
   if (isIn('textarea, select, input:not([type="button"], [type="checkbox"], [type="radio"], [type="range"])'))
     return true;

@@ -23,6 +23,12 @@ const BATCH_DELAY_MS = 40;
 
 const TAKE_LEAD_EVENT = 'raftlight-lead';
 
+/** Opens the window for the projector. Returns false if the browser blocks it, as it does without a click. */
+export function openAudienceWindow(): boolean {
+  const url = `${location.href.replace(/#.*$/, '')}#/scene/first-election?m=stage&p=follow`;
+  return window.open(url, 'raftlight-room', 'popup') !== null;
+}
+
 /** Makes the other window follow this one. Call before changing the run without a click or key press. */
 export function takeWindowSyncLead(): void {
   dispatchEvent(new Event(TAKE_LEAD_EVENT));

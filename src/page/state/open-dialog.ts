@@ -11,6 +11,7 @@ export interface DialogParams {
   partition: object;
   settings: object;
   share: object;
+  present: object;
   /** Shows a link as a large QR code. */
   code: { readonly url: string; readonly title: string };
   branches: object;

@@ -117,7 +117,7 @@ export const menus = {
     nothingToUndo: 'nothing was done yet',
     nothingToRedo: 'nothing was undone',
   },
-  present: 'Show to the room',
+  present: 'Present',
   palette: 'Find or do anything…',
   newCluster: 'New cluster',
   startLarger: 'Add a server and start again',
@@ -143,6 +143,7 @@ export const menus = {
     places: 'Learn, Practise and more',
   },
   speaker: 'Speaker’s window',
+  askHere: 'Ask here',
   author: 'Write a scene…',
 };
 

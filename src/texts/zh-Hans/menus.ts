@@ -117,7 +117,7 @@ export const menus: Messages['menus'] = {
     nothingToUndo: '还没有做过任何操作',
     nothingToRedo: '没有撤销过任何操作',
   },
-  present: '向全场展示',
+  present: '演示',
   palette: '查找或执行…',
   newCluster: '新建集群',
   startLarger: '添加一台服务器并重新开始',
@@ -143,6 +143,7 @@ export const menus: Messages['menus'] = {
     places: '学习、练习及其他',
   },
   speaker: '讲者窗口',
+  askHere: '在此提问',
   author: '编写场景…',
 };
 

@@ -13,6 +13,7 @@ export * from './lessons.ts';
 export * from './menus.ts';
 export * from './pictures.ts';
 export * from './pins.ts';
+export * from './present.ts';
 export * from './questions.ts';
 export * from './rules.ts';
 export * from './scenes.ts';

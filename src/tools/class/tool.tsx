@@ -63,7 +63,7 @@ function Notes() {
   return (
     <>
       {useIsClassRunning() && <ClassNotes />}
-      <p>
+      <p className="speaker-aside">
         <Button className="quiet" onClick={openClassDialog}>
           {labels.command}
         </Button>

@@ -1,14 +1,13 @@
 import './speaker.css';
-import { useEffect, useMemo, useState } from 'react';
+import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import { useTextContext } from '../../page/headline/headline-content.ts';
 import { listServerAddresses } from '../../page/menus/topology.ts';
 import { Button } from '../../page/shared/button.tsx';
-import { getPageBaseUrl } from '../../page/shared/page-url.ts';
 import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
 import { ToolSlot } from '../../page/shared/tool-slot.tsx';
 import { PresentationPicture } from '../../page/shell/presentation-view.tsx';
-import { syncPresentationWindows } from '../../page/state/audience.ts';
+import { openAudienceWindow, syncPresentationWindows } from '../../page/state/audience.ts';
 import { findOriginalSceneBranch } from '../../page/state/branching.ts';
 import { useAppState, useWorldAtCursor } from '../../page/state/hooks.ts';
 import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '../../page/state/playlist.ts';
@@ -27,7 +26,7 @@ import {
 } from '../../page/state/presenting.ts';
 import { computeCorrectAnswer } from '../../page/state/quiz.ts';
 import { appStore } from '../../page/state/store.ts';
-import { useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
+import { useScenarioTitle, useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
@@ -38,12 +37,17 @@ import { getLectureTexts } from './texts/index.ts';
 export default function SpeakerView() {
   const { stage, speaker } = useToolTexts(getLectureTexts);
   const isHeld = useOverlayState((state) => state.frozen);
-  const isOnBranch = useAppState((state) => findOriginalSceneBranch(state) !== null);
+  const [status, setStatus] = useState('');
+  const index = useAppState(() => findStopAtOrBeforeCursor()?.beat ?? -1);
+  const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
   useEffect(() => syncPresentationWindows(), []);
+  useEffect(() => appStore.subscribe(({ cursor }, before) => cursor.step !== before.cursor.step && setStatus('')), []);
   return (
     <main className="speaker" aria-label={speaker.title}>
       <header className="speaker-head">
         <h1>{speaker.title}</h1>
+        <SpeakerClock />
+        <OpenAudienceWindowButton onStatus={setStatus} />
         <Button className="quiet" onClick={() => exitPresentationMode()}>
           {stage.leave}
         </Button>
@@ -51,17 +55,31 @@ export default function SpeakerView() {
       <section className="speaker-picture">
         <div className={isHeld ? 'speaker-frame held' : 'speaker-frame'}>
           <PresentationPicture />
+          <p role="status" className="speaker-told">
+            {isHeld ? speaker.held : status}
+          </p>
         </div>
         <Controls isHeld={isHeld} />
-        <StopList />
+        <div className="speaker-what-if">{beats[index] !== undefined && <SuggestedActions beat={beats[index]} />}</div>
+        <StopList beats={beats} index={index} />
       </section>
       <section className="speaker-side">
-        <SpeakerClock />
         <SpeakerPlaylist />
-        <ToolSlot at="speakerNotes" />
-        {isOnBranch ? <p>{speaker.resting}</p> : <SpeakerNotes />}
+        <SpeakerNotes beats={beats} index={index} />
       </section>
     </main>
+  );
+}
+
+function OpenAudienceWindowButton({ onStatus }: { readonly onStatus: (status: string) => void }) {
+  const { speaker, present } = useToolTexts(getLectureTexts);
+  return (
+    <Button
+      className="quiet speaker-open"
+      onClick={() => onStatus(openAudienceWindow() ? speaker.opened : present.refused)}
+    >
+      {speaker.open}
+    </Button>
   );
 }
 
@@ -69,60 +87,60 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const { speaker } = useToolTexts(getLectureTexts);
   const isBlank = useOverlayState((state) => state.blank);
   const hand = useOverlayState((state) => state.hand);
-  const [status, setStatus] = useState('');
-  const openAudienceWindow = (): void => {
-    const hash = '#/scene/first-election?m=stage&p=follow';
-    const opened = window.open(`${getPageBaseUrl().url.replace(/#.*$/, '')}${hash}`, 'raftlight-room', 'popup');
-    setStatus(opened === null ? speaker.refused : speaker.opened);
-  };
-  const controls: readonly (readonly [words: string, deed: () => void, isPressed?: boolean])[] = [
+  const controls: readonly (readonly [label: string, onClick: () => void, isPressed?: boolean])[] = [
     [speaker.previous, () => navigateByArrowKey(-1)],
     [speaker.next, () => navigateByArrowKey(1)],
+    [speaker.back, () => returnToOriginalScene()],
     [isBlank ? speaker.unblank : speaker.blank, () => overlayStore.setState({ blank: !isBlank }), isBlank],
-    [isHeld ? speaker.unhold : speaker.hold, () => overlayStore.setState({ frozen: !isHeld }), isHeld],
     [speaker.pointer, () => toggleAnnotationTool('pointer'), hand === 'pointer'],
     [speaker.pen, () => toggleAnnotationTool('pen'), hand === 'pen'],
     [speaker.wipe, clearPenStrokes],
-    [speaker.back, () => returnToOriginalScene()],
-    [speaker.open, openAudienceWindow],
+    [isHeld ? speaker.unhold : speaker.hold, () => overlayStore.setState({ frozen: !isHeld }), isHeld],
   ];
   return (
-    <>
-      <div className="ways">
-        {controls.map(([label, onClick, isPressed], index) => (
-          <Button
-            // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its index when its label changes
-            key={index}
-            className={label === speaker.next ? 'way primary' : 'way'}
-            aria-pressed={isPressed}
-            onClick={onClick}
-          >
-            {label}
-          </Button>
-        ))}
-      </div>
-      <p role="status" className="speaker-told">
-        {isHeld ? speaker.held : status}
-      </p>
-    </>
+    <div className="speaker-controls">
+      {controls.map(([label, onClick, isPressed], index) => (
+        <Button
+          // biome-ignore lint/suspicious/noArrayIndexKey: a control keeps its index when its label changes
+          key={index}
+          className={label === speaker.next ? 'way primary' : 'way'}
+          aria-pressed={isPressed}
+          onClick={onClick}
+        >
+          {label}
+        </Button>
+      ))}
+    </div>
   );
 }
 
 const NO_BEATS = [] as const;
 
+interface StopProps {
+  readonly beats: readonly StopJson[];
+  /** The stop at or before the cursor, or -1. */
+  readonly index: number;
+}
+
 /** Lists all stops, each as a button that jumps to it. */
-function StopList() {
+function StopList({ beats, index: current }: StopProps) {
   const { speaker } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
-  const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
+  const list = useRef<HTMLElement>(null);
+  // `scrollIntoView` would scroll the whole window on a narrow screen.
+  useEffect(() => {
+    const row = list.current?.querySelectorAll('li')[Math.max(0, current - 1)];
+    if (list.current !== null) list.current.scrollTop = row?.offsetTop ?? 0;
+  }, [current]);
   return (
-    <nav aria-label={speaker.overview} className="speaker-overview">
-      <h2>{speaker.overview}</h2>
+    <nav ref={list} aria-label={speaker.overview} className="speaker-overview">
       <ol>
         {beats.map((beat, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
           <li key={index}>
-            <Button onClick={() => seekToStop(index)}>{localize(beat.question ?? beat.text)}</Button>
+            <Button aria-current={index === current ? 'step' : undefined} onClick={() => seekToStop(index)}>
+              <b>{index + 1}</b> {localize(beat.question ?? beat.text)}
+            </Button>
           </li>
         ))}
       </ol>
@@ -183,55 +201,90 @@ function SpeakerClock() {
   );
 }
 
-/** Shows the scene's position and planned time in the lecture, with links to all other scenes. */
+/** Shows the scene's position and planned time in the lecture, with a choice of all other scenes. */
 function SpeakerPlaylist() {
   const { playlists: messages, speaker } = useToolTexts(getLectureTexts);
   const getTitle = useSceneTitle();
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
   const here = getPresentationPosition({ view, source });
-  if (here === null) return null;
+  const title = useScenarioTitle();
+  if (here === null) return <h2>{title}</h2>;
   const plan = buildPlaylistSchedule(here.list);
   const due = plan[here.index];
-  const all = plan[plan.length - 1]?.to ?? 0;
+  const open = ({ target }: ChangeEvent<HTMLSelectElement>): void => {
+    const ref = here.list[target.selectedIndex];
+    if (ref !== undefined) void openSceneByRef(ref);
+  };
   return (
     <nav className="speaker-playlist" aria-label={messages.region}>
-      <p>{due !== undefined && speaker.planned(due.from, due.to, all)}</p>
-      <details>
-        <summary>{messages.placeSaid(here.index + 1, here.list.length)}</summary>
-        <ol>
-          {plan.map(({ ref, from }, index) => (
-            <li key={formatSceneRef(ref)}>
-              <Button aria-current={index === here.index ? 'true' : undefined} onClick={() => void openSceneByRef(ref)}>
-                {getTitle(ref)} <small>{messages.from(from)}</small>
-              </Button>
-            </li>
-          ))}
-        </ol>
-      </details>
+      <select
+        aria-label={messages.placeSaid(here.index + 1, here.list.length)}
+        value={here.index}
+        onChange={open}
+        onKeyDown={forwardClickerKeys}
+      >
+        {plan.map(({ ref }, index) => (
+          <option key={formatSceneRef(ref)} value={index}>
+            {`${index + 1} / ${plan.length} · ${getTitle(ref)}`}
+          </option>
+        ))}
+      </select>
+      <p>{due !== undefined && speaker.planned(due.from, due.to, plan.at(-1)?.to ?? 0)}</p>
     </nav>
   );
 }
 
-/** Shows the speaker-only information for the current stop: the expected answer, the notes and what comes next. */
-function SpeakerNotes() {
+const CLICKER_KEYS: { readonly [key: string]: 1 | -1 } = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 };
+
+/** The list keeps the focus after a choice. A clicker must then go to the next stop, not to the next scene. */
+function forwardClickerKeys(event: KeyboardEvent): void {
+  const direction = CLICKER_KEYS[event.key];
+  if (direction === undefined) return;
+  event.preventDefault();
+  navigateByArrowKey(direction);
+}
+
+/** Shows the speaker-only information for the current stop: the notes, the expected answer and what comes next. */
+function SpeakerNotes({ beats, index }: StopProps) {
   const { speaker } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
-  const beats = useAppState((state) => state.scenario.beats) ?? [];
-  const index = useAppState(() => findStopAtOrBeforeCursor()?.beat ?? -1);
+  const isOnBranch = useAppState((state) => findOriginalSceneBranch(state) !== null);
   const beat = beats[index];
   const next = beats[index + 1];
   const afterwards = useAfterLastStopText();
+  const notes = beat?.notes === undefined ? speaker.noNotes : localize(beat.notes);
   return (
     <>
-      <h2>{beat === undefined ? speaker.noBeat : speaker.beat(index + 1, beats.length)}</h2>
-      {beat?.question !== undefined && <ExpectedAnswer beat={index} json={beat} />}
-      {beat !== undefined && <SuggestedActions beat={beat} />}
-      <h2>{speaker.notes}</h2>
-      <p>{beat?.notes === undefined ? speaker.noNotes : localize(beat.notes)}</p>
-      <h2>{speaker.nextUp}</h2>
-      <p className="speaker-next">{next === undefined ? afterwards : localize(next.question ?? next.text)}</p>
+      <ScrollingSection label={speaker.notes} note={beat === undefined ? '' : speaker.beat(index + 1, beats.length)}>
+        <p>{isOnBranch ? speaker.resting : notes}</p>
+      </ScrollingSection>
+      <ScrollingSection label={speaker.expected}>
+        {beat?.question === undefined ? (
+          <p className="speaker-next">{speaker.noQuestion}</p>
+        ) : (
+          <ExpectedAnswer beat={index} json={beat} />
+        )}
+        <ToolSlot at="speakerNotes" />
+      </ScrollingSection>
+      <ScrollingSection label={speaker.nextUp}>
+        <p className="speaker-next">
+          {!isOnBranch && (next === undefined ? afterwards : localize(next.question ?? next.text))}
+        </p>
+      </ScrollingSection>
     </>
+  );
+}
+
+function ScrollingSection(props: { readonly label: string; readonly note?: string; readonly children: ReactNode }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
+    <section aria-label={props.label} tabIndex={0}>
+      <h2>
+        {props.label} <span>{props.note}</span>
+      </h2>
+      {props.children}
+    </section>
   );
 }
 
@@ -257,13 +310,11 @@ function SuggestedActions({ beat }: { readonly beat: StopJson }) {
   return (
     <>
       <h2>{text.beat.whatIf}</h2>
-      <div className="ways">
-        {offers.map(([label, action]) => (
-          <Button key={label} className="way" onClick={() => appStore.getState().act(action)}>
-            {label}
-          </Button>
-        ))}
-      </div>
+      {offers.map(([label, action]) => (
+        <Button key={label} className="way" onClick={() => appStore.getState().act(action)}>
+          {label}
+        </Button>
+      ))}
     </>
   );
 }
@@ -280,7 +331,7 @@ function useAfterLastStopText(): string {
 
 /** Shows the correct answer to a stop's question, as determined by the run. */
 function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
-  const { speaker, quiz } = useToolTexts(getLectureTexts);
+  const { quiz } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const words = useTextContext();
   const branch = useAppState((state) => state.branchId);
@@ -293,9 +344,9 @@ function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: 
   return (
     <>
       <p>
-        <b>{speaker.expected}:</b> {right === null ? quiz.undecided : formatGuess(words, json, right)}
+        <b>{right === null ? quiz.undecided : formatGuess(words, json, right)}</b>
       </p>
-      {json.because !== undefined && <p>{localize(json.because)}</p>}
+      {json.because !== undefined && <p className="speaker-because">{localize(json.because)}</p>}
     </>
   );
 }
