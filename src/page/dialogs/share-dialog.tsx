@@ -1,16 +1,17 @@
-import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react';
+import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useState } from 'react';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { Button } from '../shared/button.tsx';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../shared/page-url.ts';
 import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useCurrentTimeline } from '../state/hooks.ts';
 import { closeDialog, openDialog } from '../state/open-dialog.ts';
-import { buildShareUrl, openScenarioFile, type ShareUrl } from '../state/share.ts';
+import { buildShareUrl, type ShareUrl } from '../state/share.ts';
 import { appStore } from '../state/store.ts';
 import { useScenarioTitle, useText } from '../state/text.ts';
 import { getTools } from '../state/tool.ts';
 import { CheckboxField, SelectField } from './fields.tsx';
 import { ModalDialog, SandboxWarning, ValidationErrorList } from './modal-dialog.tsx';
+import { OpenFileButton } from './open-file-button.tsx';
 import { fitsInQrCode, QrCode } from './qr-code.tsx';
 import { downloadScenario } from './save-file.ts';
 
@@ -48,7 +49,7 @@ export default function ShareDialog() {
         <Button className="button" disabled={!hasScenario} onClick={downloadScenario}>
           {labels.save}
         </Button>
-        <OpenFileButton onProblem={reportProblem} />
+        <OpenFileButton className="button" onProblem={reportProblem} />
       </div>
       <SingleFileDownload />
     </ModalDialog>
@@ -58,36 +59,6 @@ export default function ShareDialog() {
 /** Frames and QR codes need no link preview, so they keep the plain link. */
 function getBestAddress(link: string): string {
   return getTools().reduce((best, { toShareUrl }) => toShareUrl?.(link) ?? best, link);
-}
-
-function OpenFileButton({ onProblem }: { readonly onProblem: (problem: string) => void }) {
-  const { dialogs } = useText();
-  const input = useRef<HTMLInputElement>(null);
-  const open = async (file: File | undefined): Promise<void> => {
-    if (file === undefined) return;
-    const result = await openScenarioFile(file);
-    if (result.kind === 'problem') onProblem(result.message);
-    else closeDialog();
-  };
-  return (
-    <>
-      <Button className="button" onClick={() => input.current?.click()}>
-        {dialogs.share.open}
-      </Button>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        aria-label={dialogs.share.open}
-        accept=".json,application/json"
-        onChange={({ target }) => {
-          void open(target.files?.[0]);
-          // Reset the input, or choosing the same file again (for example after fixing it) would fire no change event.
-          target.value = '';
-        }}
-      />
-    </>
-  );
 }
 
 type ProblemHandler = (problem: string) => void;

@@ -82,7 +82,8 @@ function Choices({
   const { text, localize } = useTextContext();
   return json.choices?.map((choice, index) => (
     <Button
-      key={getChoiceText(choice).en}
+      // biome-ignore lint/suspicious/noArrayIndexKey: while a question is being written, choices can have the same text
+      key={index}
       className={right === index ? 'answer right' : 'answer'}
       aria-pressed={guessed === index}
       aria-disabled={stage !== 'asked'}

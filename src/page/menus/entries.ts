@@ -59,8 +59,8 @@ const LAYOUTS: { readonly [K in MenuTarget['kind']]?: Layout } = {
 
 /** The sections of the top bar's main menu, by heading. */
 const MAIN_MENU_SECTIONS = [
-  ['picture', ['present', 'speaker', 'class', 'share', 'whatIfs', 'settings']],
-  ['create', ['newCluster', 'author']],
+  ['picture', ['present', 'class', 'share', 'whatIfs', 'settings']],
+  ['create', ['askHere', 'author', 'newCluster']],
   ['app', ['palette', 'theme', 'languages', 'help']],
 ] as const;
 

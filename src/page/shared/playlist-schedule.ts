@@ -10,15 +10,15 @@ interface ScheduledScene {
 }
 
 /**
- * Computes each scene's time slot, from its lecture duration in a lecture playlist and from its full duration
- * otherwise.
+ * Computes each scene's time slot. The learning path and a single scene are for self-study and take the full duration.
+ * Any other list is a lecture, in which a scene may take less.
  */
 export function buildPlaylistSchedule(list: Playlist): readonly ScheduledScene[] {
-  const isLecture = ['lecture', 'lecture-45'].includes(formatPlaylist(list));
+  const isLecture = list.length > 1 && formatPlaylist(list) !== 'path';
   let from = 0;
   return list.map((ref) => {
     const scene = LIBRARY.find(({ id }) => id === ref.id);
-    const to = from + ((isLecture ? scene?.lectureMinutes : scene?.minutes) ?? 0);
+    const to = from + (ref.own?.minutes ?? (isLecture ? scene?.lectureMinutes : undefined) ?? scene?.minutes ?? 0);
     const planned = { ref, from, to };
     from = to;
     return planned;
@@ -31,8 +31,9 @@ export function buildPlaylistSchedule(list: Playlist): readonly ScheduledScene[]
  */
 export function useSceneTitle(): (ref: SceneRef, from?: string | null) => string {
   const localize = useSceneTextLocalizer();
-  const { palette } = useText();
-  return ({ id, variant }, from) => {
+  const { palette, topbar } = useText();
+  return ({ id, variant, own }, from) => {
+    if (own !== undefined) return localize(own.scenario.title ?? topbar.untitled);
     const scene = LIBRARY.find((entry) => entry.id === id);
     const title = localize(scene?.title ?? id);
     const variantEntry = scene?.variants.find((entry) => entry.id === variant);

@@ -61,13 +61,13 @@ export function LazySceneThumbnail(props: ComponentProps<typeof SceneThumbnail>)
 }
 
 /** Copies a link with this hash and shows a confirmation. If the clipboard is blocked, the notice shows the link. */
-export async function copyLinkToClipboard(hash: string): Promise<void> {
+export async function copyLinkToClipboard(hash: string, confirmation?: string): Promise<void> {
   const { language, setNotice } = appStore.getState();
   const { playlists: labels } = getMessages(language);
   const link = getPageBaseUrl().url + hash;
   try {
     await navigator.clipboard.writeText(link);
-    setNotice({ kind: 'info', text: labels.copied });
+    setNotice({ kind: 'info', text: confirmation ?? labels.copied });
   } catch {
     setNotice({ kind: 'info', text: labels.notCopied(link) });
   }

@@ -85,7 +85,7 @@ export function applyActionsAtCursor(
 
 /** A scene that the user is writing does not count: its stops stay while its run is recorded. */
 function isScene({ source, scenario }: UndoSnapshot): boolean {
-  return (source.kind === 'scene' || source.kind === 'link') && scenario.beats !== undefined;
+  return ['scene', 'own', 'link'].includes(source.kind) && scenario.beats !== undefined;
 }
 
 /** Returns the stops that still hold in a run that changes after a step. Later step numbers mean other events there. */

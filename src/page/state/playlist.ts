@@ -5,15 +5,16 @@ import {
   indexInPlaylist,
   LECTURE_PLAYLIST,
   type Playlist,
-  parsePlaylist,
+  restorePlaylist,
   type SceneRef,
 } from '../../run/scenario/playlist.ts';
-import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { persistedValue } from './persisted.ts';
 import { withLoadError } from './resource-loading.ts';
 import { closeRoute } from './route.ts';
 import { appStore } from './store.ts';
-import type { AppState } from './types.ts';
+import type { AppState, ScenarioOrigin } from './types.ts';
 
 /** A position within a playlist. */
 interface PlaylistPosition {
@@ -25,9 +26,15 @@ interface PlaylistPosition {
  * Returns the current scene's position in the active playlist. Null if there is no playlist or the scene is not in it.
  */
 export function getPlaylistPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
-  const { view, source } = state;
-  if (view.list === undefined || source.kind !== 'scene') return null;
-  return findInList(parseCached(view.list), source);
+  const ref = getSourceSceneRef(state.source);
+  return ref === null ? null : findInList(getActivePlaylist(state), ref);
+}
+
+/** Returns the scene whose place in a playlist a scenario takes, or null. The result has no `own`. */
+export function getSourceSceneRef(source: ScenarioOrigin): SceneRef | null {
+  if (source.kind === 'scene') return { id: source.id, variant: source.variant };
+  if (source.kind === 'own') return { id: source.id, variant: null };
+  return source.kind === 'custom' ? (source.editOf ?? null) : null;
 }
 
 function findInList(list: Playlist, ref: SceneRef): PlaylistPosition | null {
@@ -43,11 +50,9 @@ export function getPlaylistLinkView(state: Pick<AppState, 'view' | 'source'>): L
 
 let cached: { readonly text: string; readonly list: Playlist } = { text: '', list: [] };
 
-function parseCached(text: string): Playlist {
-  if (cached.text !== text) {
-    const outcome = parsePlaylist(text);
-    cached = { text, list: outcome.ok ? outcome.value : [] };
-  }
+/** Empty if no playlist is active. The same text gives the same array. */
+export function getActivePlaylist({ view: { list: text = '' } }: Pick<AppState, 'view'>): Playlist {
+  if (cached.text !== text) cached = { text, list: restorePlaylist(text) };
   return cached.list;
 }
 
@@ -83,13 +88,19 @@ export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>):
   return next === undefined ? null : { id: next.id, variant: null };
 }
 
-/** Loads and opens a scene. Every scene that a playlist can name is in the library. */
-export async function openSceneByRef({ id, variant }: SceneRef): Promise<void> {
+/** Loads and opens a scene. */
+export async function openSceneByRef(ref: SceneRef): Promise<void> {
   // The scenario parser is not in the first chunk.
-  const loading = import('../../run/scenario/scene.ts').then(({ loadSceneScenario }) => loadSceneScenario(id, variant));
+  const loading = import('../../run/scenario/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(ref));
   const found = await withLoadError('scene', loading);
-  if (found.ok) appStore.getState().openScenario(found.value, { kind: 'scene', id, variant });
+  const { openScenario, setNotice } = appStore.getState();
+  if (found.ok) openScenario(found.value, toSceneOrigin(ref));
+  else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });
   closeRoute();
+}
+
+export function toSceneOrigin({ id, variant, own }: SceneRef): ScenarioOrigin {
+  return own === undefined ? { kind: 'scene', id, variant } : { kind: 'own', id };
 }
 
 /** Makes a playlist the active one and opens the scene at `index`. */
@@ -97,19 +108,12 @@ export async function openPlaylist(list: Playlist, index = 0): Promise<void> {
   const ref = list[index];
   if (ref === undefined) return;
   await openSceneByRef(ref);
-  appStore.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
+  activatePlaylist(list);
 }
 
-/** Returns the URL hash that opens a playlist at its first scene. */
-export function buildPlaylistHash(list: Playlist): string {
-  const [first] = list;
-  if (first === undefined) throw new Error('an empty playlist has no link');
-  return formatSceneLink({
-    scene: first.id,
-    variant: first.variant,
-    position: null,
-    view: { list: formatPlaylist(list) },
-  });
+export function activatePlaylist(list: Playlist): void {
+  if (list.length === 0) leavePlaylist();
+  else appStore.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
 }
 
 /** Deactivates the playlist and stays on the current scene. */
@@ -125,9 +129,13 @@ export function withViewMode({ list }: LinkViewOptions, mode?: string): LinkView
 /** The playlist that the user has put together. */
 export const persistedUserPlaylist = persistedValue<Playlist>(
   'playlist',
-  (text) => {
-    const outcome = parsePlaylist(text ?? '');
-    return outcome.ok ? outcome.value : [];
-  },
+  (text) => restorePlaylist(text ?? ''),
   formatPlaylist,
 );
+
+/** Edits the user's playlist. If it is the active one, the run goes on with the edited list. */
+export function updateUserPlaylist(edit: (list: Playlist) => Playlist): void {
+  const isActive = appStore.getState().view.list === formatPlaylist(persistedUserPlaylist.get());
+  persistedUserPlaylist.update(edit);
+  if (isActive) activatePlaylist(persistedUserPlaylist.get());
+}

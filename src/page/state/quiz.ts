@@ -122,7 +122,7 @@ export function computeCorrectAnswer(state: AppState, beat: number): CorrectAnsw
  * authored, the user's actions are part of it.
  */
 export function withUnmodifiedScene(state: AppState): AppState {
-  const isReady = state.source.kind === 'scene' || findNextSceneGenerator(state.source) !== null;
+  const isReady = ['scene', 'own'].includes(state.source.kind) || findNextSceneGenerator(state.source) !== null;
   // After branching, the stops are stored on the original branch.
   const { beats = state.scenario.beats } = findOriginalSceneBranch(state) ?? {};
   const scenario = { ...state.scenario, ...(beats !== undefined && { beats }) };

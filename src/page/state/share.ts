@@ -10,9 +10,11 @@ import type {
   LinkParamWarning,
   LinkToolRequest,
 } from '../../run/scenario/handwritten-link.ts';
+import { decodeFileText } from '../../run/scenario/json-text.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
 import {
   appendLinkScreen,
+  encodeListLink,
   encodeRunLinkIncrementally,
   isLinkTooLong,
   type PageLink,
@@ -21,6 +23,8 @@ import {
 import type { LinkProblem } from '../../run/scenario/mangled-link.ts';
 import { failWithLinkProblem } from '../../run/scenario/mangled-link.ts';
 import { parseScenarioFile } from '../../run/scenario/parse.ts';
+import { formatPlaylist, formatSceneRef, hasOwnScenes, type Playlist } from '../../run/scenario/playlist.ts';
+import { isPlaylistFile, parsePlaylistFile } from '../../run/scenario/playlist-file.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
@@ -30,9 +34,10 @@ import { deflateCompression } from '../../runner/compression.ts';
 import { runWork } from '../../runner/run-work.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
+import { getPageBaseUrl } from '../shared/page-url.ts';
 import { findOriginalSceneBranch, getBranchScenario } from './branching.ts';
 import { getComparedBranches } from './comparison.ts';
-import { getPlaylistLinkView } from './playlist.ts';
+import { getPlaylistLinkView, getPlaylistPosition, getSourceSceneRef, openPlaylist } from './playlist.ts';
 import { seekToStop } from './presenting.ts';
 import { toScenarioWithActions } from './scenario-actions.ts';
 import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from './screen.ts';
@@ -90,20 +95,37 @@ async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCurso
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
   const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
   const { source } = id === state.branchId ? state : (setup ?? state);
-  const isScene = source.kind === 'scene' && parent === null && isUntouched(own, timeline.spec.actions);
-  if (isScene) {
-    const atStart = position.step === 0 && position.offsetUs === 0;
-    return formatSceneLink({
-      scene: source.id,
-      variant: source.variant,
-      position: atStart ? null : position,
-      fingerprint,
-      view,
-    });
+  const ref = source.kind === 'custom' ? null : getSourceSceneRef(source);
+  if (ref !== null && parent === null && isUntouched(own, timeline.spec.actions)) {
+    const moment = { position: position.step === 0 && position.offsetUs === 0 ? null : position, fingerprint };
+    const { list = '', ...unlisted } = view;
+    const listed = hasOwnScenes(list) ? getPlaylistPosition({ view, source }) : null;
+    if (listed?.list.some((one) => formatSceneRef(one) === formatSceneRef(ref))) {
+      const hash = await encodeListLink({ ...listed, ...moment, view }, deflateCompression);
+      // If the whole list is too long, the link still opens this moment.
+      if (!isLinkTooLong(getPageBaseUrl().url + hash)) return hash;
+    }
+    if (source.kind === 'scene')
+      return formatSceneLink({
+        scene: ref.id,
+        variant: ref.variant,
+        ...moment,
+        view: hasOwnScenes(list) ? unlisted : view,
+      });
   }
   const scenario = toScenarioWithActions(own, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
   return runWork(encodeRunLinkIncrementally(link, deflateCompression));
+}
+
+/** Returns the URL hash that opens a playlist at its first scene. With own scenes, it may be too long for a mail. */
+export async function buildPlaylistHash(list: Playlist, view: LinkViewOptions = {}): Promise<string> {
+  const [first] = list;
+  if (first === undefined) throw new Error('an empty playlist has no link');
+  const formatted = formatPlaylist(list);
+  if (hasOwnScenes(formatted)) return encodeListLink({ list, index: 0, position: null, view }, deflateCompression);
+  const listView = { ...view, list: formatted };
+  return formatSceneLink({ scene: first.id, variant: first.variant, position: null, view: listView });
 }
 
 /** Compares the expanded actions, because a file can express the same thing differently, such as one two-way cut. */
@@ -186,7 +208,7 @@ async function* openLink(link: PageLink): AsyncWork<OpenLinkResult> {
   }
   const problem = yield* validateQuestions(link.scenario);
   if (problem !== null) return { kind: 'problem', message: problem };
-  openScenario(link.scenario, { kind: 'link' });
+  openScenario(link.scenario, link.ownScene === undefined ? { kind: 'link' } : { kind: 'own', id: link.ownScene });
   if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
   const { step, offsetUs } = link.position;
   appStore.getState().openAt(step, offsetUs);
@@ -280,12 +302,20 @@ async function* validateQuestions(scenario: Scenario): AsyncWork<string | null> 
 /** Larger files are rejected without being read. */
 const MAX_FILE_BYTES = 8_000_000;
 
-/** Opens a scenario file. Errors give their location in the file, and warnings are shown as a notice. */
+/** Opens a scenario or playlist file. Errors give their location in the file, and warnings are shown as a notice. */
 export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
   await loadMessages(appStore.getState().language);
   const { links } = getMessages(appStore.getState().language);
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
-  const read = parseScenarioFile(new Uint8Array(await file.arrayBuffer()));
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const { text } = decodeFileText(bytes);
+  if (isPlaylistFile(text)) {
+    const list = parsePlaylistFile(text);
+    if (!list.ok) return { kind: 'problem', message: list.error };
+    await openPlaylist(list.value);
+    return { kind: 'fine' };
+  }
+  const read = parseScenarioFile(bytes);
   if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
   const { scenario, warnings } = read.value;
   await loadLesson(scenario);

@@ -106,6 +106,8 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   learnIntro: object;
   /** Below the name of a scene or a list of scenes on the Learn page. */
   scenes: { readonly name: string; readonly list: Playlist };
+  /** In the user's playlist: beside the scene at `index`, and below the list without one. */
+  ownPlaylist: { readonly list: Playlist; readonly index: number | null };
   /** In the share dialog. */
   share: object;
 }

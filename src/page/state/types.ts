@@ -1,6 +1,7 @@
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import type { Query } from '../../run/query/compile.ts';
+import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
@@ -51,9 +52,12 @@ export interface Branch {
 export interface ScenarioOriginParams {
   first: object;
   scene: { readonly id: string; readonly variant: string | null };
+  /** An own scene of the active playlist. */
+  own: { readonly id: string };
   link: object;
   file: { readonly name: string };
-  custom: object;
+  /** `editOf` is the scene that the user is editing. It keeps its place in the playlist. */
+  custom: { readonly editOf?: SceneRef };
 }
 
 export type ScenarioOrigin = {

@@ -40,7 +40,7 @@ export function validateScene(timeline: Timeline, scenario: Scenario): SceneProb
   const positions = locateStops(timeline, beats);
   beats.forEach((json, beat) => {
     const { asked: from, decided: to } = positions[beat] ?? {};
-    if (json.text.en.trim() === '') found.push({ kind: 'silent', beat });
+    if (json.text.en.trim() === '' && json.question === undefined) found.push({ kind: 'silent', beat });
     if (from === undefined || to === undefined) found.push({ kind: 'unreached', beat });
     else if (!unreadable.some((problem) => problem.beat === beat)) {
       const question = parseQuestionOfStop(json, servers);

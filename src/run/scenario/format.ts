@@ -71,7 +71,11 @@ function stateWithoutImplied(id: string, state: ServerStateJson): ServerStateJso
  * It is JSON indented by two spaces, with any value that fits on one line kept on one line.
  */
 export function formatScenario(scenario: Scenario): string {
-  return `${prettyPrint(canonicalScenario(scenario), '', 0)}\n`;
+  return `${prettyPrintJson(canonicalScenario(scenario))}\n`;
+}
+
+export function prettyPrintJson(value: unknown): string {
+  return prettyPrint(value, '', 0);
 }
 
 /** `used` is the number of characters already on the line, excluding the indent. */

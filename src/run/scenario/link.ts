@@ -16,6 +16,8 @@ import {
 } from './mangled-link.ts';
 import { type PackedChoices, packChoices, unpackChoices } from './packed-choices.ts';
 import { parseScenario } from './parse.ts';
+import { formatPlaylist, type Playlist, playlistToJson } from './playlist.ts';
+import { validatePlaylist } from './playlist-file.ts';
 import { formatScenarioProblem } from './problem.ts';
 import {
   type LinkPosition,
@@ -32,7 +34,7 @@ import type { Scenario, ScheduledActionJson } from './types.ts';
 /**
  * Links keep all their data after the `#`, so that none of it is sent to a server (docs/scenario-format.md).
  * `#/scene/<id>` opens a scene of the library; `#/run/v1.<payload>.<checksum>` carries a scenario and a position in its
- * run. Compression is injected, so that this layer stays pure.
+ * run; `#/list/v1.<payload>.<checksum>` carries a playlist with own scenes. Compression is injected, so that this layer stays pure.
  */
 
 /** Increased, with a recorded decision, only when the engine runs a published scenario differently. */
@@ -67,6 +69,8 @@ export interface RunLink {
   readonly view: LinkViewOptions;
   /** True if replaying the link's manually chosen steps gives a different state than it did in the original engine. */
   readonly choicesDiffer?: boolean;
+  /** The id of the run in `view.list`, if it is an own scene of a list link. */
+  readonly ownScene?: string;
 }
 
 export type PageLink = ({ readonly kind: 'home' } | SceneLink | RunLink | HandwrittenLink) & {
@@ -120,6 +124,22 @@ export async function* encodeRunLinkIncrementally(
   return `#/run/v${version}.${packed}.${computeChecksum(packed)}`;
 }
 
+/** A playlist, and the scene and moment at which it opens. */
+interface ListLink extends Pick<SceneLink, 'position' | 'fingerprint' | 'view'> {
+  readonly list: Playlist;
+  readonly index: number;
+}
+
+/** Returns the URL hash of a link that embeds a playlist. It parses as a scene or run link with `view.list`. */
+export async function encodeListLink(link: ListLink, compression: Compression): Promise<string> {
+  const { list: _, ...view } = link.view;
+  const { index, position, fingerprint } = link;
+  const moment = position === null ? {} : { position, fingerprint };
+  const json = JSON.stringify({ playlist: playlistToJson(link.list), index, ...moment, view });
+  const packed = toBase64url(await compression.deflate(asciiBytes(json)));
+  return `#/list/v${LINK_VERSION}.${packed}.${computeChecksum(packed)}`;
+}
+
 /**
  * Appends the `show` parameter to the hash of a scene or run link, unless the screen is empty. It comes last and has its
  * own checksum, so that pages that do not know it open the run without it.
@@ -134,7 +154,7 @@ export async function appendLinkScreen(hash: string, screen: LinkScreen, compres
 function splitOffScreen(hash: string): readonly [run: string, screen: string] | null {
   const start = hash.search(/[?&]show=/);
   const run = hash.slice(0, start);
-  return start >= 0 && /scene\/|run\/v/.test(run) ? [run, hash.slice(start + '&show'.length)] : null;
+  return start >= 0 && /scene\/|(run|list)\/v/.test(run) ? [run, hash.slice(start + '&show'.length)] : null;
 }
 
 const MAX_TRAILING_CHARACTERS = 200;
@@ -218,15 +238,26 @@ async function* parseRunAndMoment(
   if (scene !== null) return parseSceneLink(scene);
   const run = extractLinkPath('run', plain);
   if (run !== null) return yield* parseRunLink(run, compression);
+  const list = extractLinkPath('list', plain);
+  if (list !== null) return parseListLink(list, compression);
   // Treat as the home page: only punctuation, or a query or text fragment that the referring site appended.
   if (/^[^A-Za-z0-9?]*(?:(?:\?|:~:).*)?$/s.test(plain)) return ok({ kind: 'home' });
-  return failWithLinkProblem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run)$/.test(plain) ? 'cutOff' : 'foreign');
+  return failWithLinkProblem(/^#\/(?:s|sc|sce|scen|scene|r|ru|run|lis|list)$/.test(plain) ? 'cutOff' : 'foreign');
 }
 
 async function* parseRunLink(
   received: string,
   compression: Compression,
 ): AsyncWork<Result<PageLink, LinkProblem>, number> {
+  const payload = await inflatePayload(received, compression);
+  if (!payload.ok) return payload;
+  return yield* parsePayload(payload.value.bytes, payload.value.version === LINK_VERSION_WITH_CHOICES);
+}
+
+async function inflatePayload(
+  received: string,
+  compression: Compression,
+): Promise<Result<{ readonly bytes: Uint8Array; readonly version: number }, LinkProblem>> {
   const parts = findRunParts(received);
   if (!parts.ok) return parts;
   const { packed, version } = parts.value;
@@ -234,7 +265,7 @@ async function* parseRunLink(
   if (!bytes.ok) return failWithLinkProblem('foreign');
   const inflated = await compression.inflate(bytes.value, MAX_INFLATED_BYTES);
   if (!inflated.ok) return failWithLinkProblem(inflated.error === 'tooLarge' ? 'tooLarge' : 'foreign');
-  return yield* parsePayload(inflated.value, version === LINK_VERSION_WITH_CHOICES);
+  return ok({ bytes: inflated.value, version });
 }
 
 interface RunParts {
@@ -271,13 +302,44 @@ const packedChoicesSchema = objectSchema({
   after: textSchema(16),
 });
 
+const fingerprintSchema = v.custom<string>((value) => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value));
+
+const listPayloadSchema = objectSchema({
+  playlist: plainObjectSchema,
+  index: integerSchema(0, MAX_STEP),
+  position: v.exactOptional(
+    objectSchema({ step: integerSchema(0, MAX_STEP), offsetUs: integerSchema(0, MAX_OFFSET_US) }),
+  ),
+  fingerprint: v.exactOptional(fingerprintSchema),
+  view: linkViewSchema,
+});
+
+async function parseListLink(received: string, compression: Compression): Promise<Result<PageLink, LinkProblem>> {
+  const inflated = await inflatePayload(received, compression);
+  if (!inflated.ok) return inflated;
+  if (inflated.value.version > LINK_VERSION) return failWithLinkProblem('newer');
+  const payload = v.safeParse(listPayloadSchema, readJson(inflated.value.bytes));
+  if (!payload.success) return failWithLinkProblem('foreign');
+  const { playlist, index, position = null, fingerprint = '' } = payload.output;
+  const list = validatePlaylist(playlist);
+  if (!list.ok) return fail({ kind: 'scenario', message: list.error });
+  const ref = list.value[index];
+  if (ref === undefined) return failWithLinkProblem('foreign');
+  const common = { fingerprint, view: { ...payload.output.view, list: formatPlaylist(list.value) } };
+  if (ref.own === undefined) return ok({ ...common, kind: 'scene', scene: ref.id, variant: ref.variant, position });
+  const { scenario } = ref.own;
+  await loadLesson(scenario);
+  const run = { scenario, position: position ?? { step: 0, offsetUs: 0 }, engine: ENGINE_VERSION, branch: null };
+  return ok({ ...common, ...run, kind: 'run', ownScene: ref.id });
+}
+
 const payloadSchema = objectSchema({
   scenario: plainObjectSchema,
   choices: v.exactOptional(packedChoicesSchema),
   engine: integerSchema(1, 1_000_000),
   step: integerSchema(0, MAX_STEP),
   offsetUs: v.exactOptional(integerSchema(0, MAX_OFFSET_US)),
-  fingerprint: v.custom<string>((value) => typeof value === 'string' && /^[0-9a-f]{16}$/.test(value)),
+  fingerprint: fingerprintSchema,
   branch: v.exactOptional(textSchema(200)),
   view: v.exactOptional(linkViewSchema),
 });

@@ -55,10 +55,10 @@ function decodeEntity(encoded: string, decimal?: string, hexadecimal?: string, n
 }
 
 /**
- * Returns the text after `#/scene/` or `#/run/` up to the next `#`, tolerating line breaks in the prefix. Null if the
+ * Returns the text after `#/scene/`, `#/run/` or `#/list/` up to the next `#`, tolerating line breaks in the prefix. Null if the
  * prefix is missing.
  */
-export function extractLinkPath(kind: 'scene' | 'run', text: string): string | null {
+export function extractLinkPath(kind: 'scene' | 'run' | 'list', text: string): string | null {
   const word = `${kind}/`.split('').join('[^A-Za-z0-9#/]*');
   return new RegExp(`(?:^|#)[^A-Za-z0-9#]*${word}([^#]*)`).exec(text)?.[1] ?? null;
 }

@@ -1,10 +1,19 @@
 import { SCENES, type SceneEntry } from 'virtual:scenes';
 import { fail, ok, type Result } from '../../base/result.ts';
+import type { Scenario } from './types.ts';
 
-/** A scene of the library, or a variant of it. */
+/** A scene that the user has written or edited. The playlist carries all of it. */
+interface OwnScene {
+  readonly minutes: number;
+  readonly scenario: Scenario;
+}
+
+/** A scene of the library, a variant of it, or a scene of the user's own. */
 export interface SceneRef {
   readonly id: string;
   readonly variant: string | null;
+  /** Present for an own scene. Its id starts with `own-` and stays the same when the scene is edited. */
+  readonly own?: OwnScene;
 }
 
 /** Scenes in presentation order, without duplicates. */
@@ -56,8 +65,45 @@ export function formatSceneRef({ id, variant }: SceneRef): string {
   return variant === null ? id : `${id}/${variant}`;
 }
 
-/** Formats a playlist for a link: a name such as `lecture`, or a list such as `same-log,old-term-trap/off`. */
+export const PLAYLIST_VERSION = 1;
+
+interface PlaylistJson {
+  readonly raftlightPlaylist: typeof PLAYLIST_VERSION;
+  readonly scenes: readonly (string | (OwnScene & { readonly id: string }))[];
+}
+
+export function playlistToJson(list: Playlist): PlaylistJson {
+  const scenes = list.map((ref) => (ref.own === undefined ? formatSceneRef(ref) : { id: ref.id, ...ref.own }));
+  return { raftlightPlaylist: PLAYLIST_VERSION, scenes };
+}
+
+/** Returns whether a formatted playlist has own scenes. It then does not fit into the query of a scene link. */
+export function hasOwnScenes(formatted: string): boolean {
+  return formatted.startsWith('{');
+}
+
+/**
+ * The inverse of `formatPlaylist`, for text that the page has stored itself. Own scenes are validated only when they are
+ * opened, and a scene that has left the library is dropped, so that it does not take the user's own scenes with it.
+ */
+export function restorePlaylist(formatted: string): Playlist {
+  if (!hasOwnScenes(formatted)) {
+    const read = parsePlaylist(formatted);
+    return read.ok ? read.value : [];
+  }
+  return (JSON.parse(formatted) as PlaylistJson).scenes.flatMap((item) =>
+    typeof item === 'string'
+      ? (parseSceneRef(item) ?? [])
+      : { id: item.id, variant: null, own: { minutes: item.minutes, scenario: { ...item.scenario } } },
+  );
+}
+
+/**
+ * Formats a playlist as text: a name such as `lecture`, a list such as `same-log,old-term-trap/off`, or JSON if it has
+ * own scenes.
+ */
 export function formatPlaylist(list: Playlist): string {
+  if (list.some(({ own }) => own !== undefined)) return JSON.stringify(playlistToJson(list));
   const written = list.map(formatSceneRef).join(',');
   return (
     Object.entries(NAMED_PLAYLISTS).find(([, named]) => named.map(formatSceneRef).join(',') === written)?.[0] ?? written
@@ -103,7 +149,7 @@ export function resolveMergedScene(ref: SceneRef, scenes: readonly SceneEntry[] 
   return ref;
 }
 
-function parseSceneRef(word: string): SceneRef | null {
+export function parseSceneRef(word: string): SceneRef | null {
   const [written = '', part = null, ...more] = word.split('/');
   const { id: name, variant } = resolveMergedScene({ id: written, variant: part });
   const scene = findSceneByName(name);

@@ -13,7 +13,7 @@ export interface LinkViewOptions {
   readonly mode?: string;
   /** Forces the theme of an embedded frame to match its host page, regardless of the reader's preference. */
   readonly theme?: 'light' | 'dark';
-  /** The playlist that the scene belongs to, as formatted by `formatPlaylist`. Only in scene links. */
+  /** The playlist that the scene belongs to, as formatted by `formatPlaylist`. Not in run links. */
   readonly list?: string;
   /** The experiment to open, as serialized by the experiment dialog. Only in run links. */
   readonly experiment?: string;

@@ -14,7 +14,8 @@ import { titleToFileName } from '../../page/state/share.ts';
 import { useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
 import type { ToolSlotProps } from '../../page/state/tool.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
-import { AddToPlaylistButton, PlaylistsSection } from './playlists.tsx';
+import { PlaylistsSection } from './playlist-cards.tsx';
+import { AddToPlaylistButton } from './playlists.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
 /** A titled group of scenes and common misconceptions. */
@@ -71,7 +72,7 @@ export default function LearnPage({ part }: ToolSlotProps['learn']) {
           </li>
         ))}
       </ul>
-      <PlaylistsSection />
+      <PlaylistsSection isTarget={part === 'playlists'} />
     </>
   );
 }

@@ -1,8 +1,10 @@
-import { useState } from 'react';
+import { type KeyboardEvent, useId, useState } from 'react';
+import { omit } from '../../base/omit.ts';
 import { SelectField } from '../../page/dialogs/fields.tsx';
 import { Button } from '../../page/shared/button.tsx';
 import { useCurrentTimeline } from '../../page/state/hooks.ts';
 import { useToolTexts } from '../../page/state/text.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
 import { parseQuestionQuery } from '../../run/questions/question.ts';
 import {
   type AnswerChoiceJson,
@@ -11,123 +13,175 @@ import {
   isClaimChoice,
   type StopJson,
 } from '../../run/scenario/types.ts';
+import { BLANK_TEXT } from './editing.ts';
+import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';
 
 type Tap = NonNullable<StopJson['tap']>;
 type Answers = Pick<StopJson, 'choices' | 'answer' | 'tap'>;
 type Reply = NonNullable<Tap['replies']>[number];
 
+const ANSWER_MODES = ['ticked', 'formulas', 'servers', 'index', 'open'] as const;
+type AnswerMode = (typeof ANSWER_MODES)[number];
+
+const MIN_CHOICES = 2;
+const MAX_CHOICES = 9;
+
 /** A valid initial expression for each way of answering by clicking in the diagram. */
 const DEFAULT_TAPS = { servers: { servers: 'couldWin' }, index: { index: 'safeIndex(S1)' } } as const;
 
-/** Edits how a question is answered: by multiple choice, or by clicking in the diagram. */
+function getAnswerMode({ choices, tap }: Answers): AnswerMode {
+  if (tap !== undefined) return 'index' in tap ? 'index' : 'servers';
+  if (choices === undefined) return 'open';
+  return choices.some(isClaimChoice) ? 'formulas' : 'ticked';
+}
+
+/** Converts answers to another mode. Choices keep their texts, and `draft` is what that mode had before. */
+function convertAnswers(now: Answers, mode: AnswerMode, draft: Answers = {}): Answers {
+  if (mode === 'open') return {};
+  if (mode === 'servers' || mode === 'index') return { tap: draft.tap ?? DEFAULT_TAPS[mode] };
+  const texts = (now.choices ?? draft.choices ?? [BLANK_TEXT, BLANK_TEXT]).map(getChoiceText);
+  if (mode === 'ticked')
+    return {
+      choices: texts,
+      ...(draft.answer !== undefined && draft.answer < texts.length && { answer: draft.answer }),
+    };
+  const choices = texts.map((says, nth) => {
+    const before = draft.choices?.[nth];
+    return before !== undefined && isClaimChoice(before)
+      ? { ...before, says }
+      : { says, holds: String(nth === now.answer) };
+  });
+  return { choices };
+}
+
+/** Edits how a question is answered, and what is right. */
 export function QuestionAnswerEditor(props: { readonly beat: StopJson; readonly onChange: (beat: StopJson) => void }) {
   const { author } = useToolTexts(getLectureTexts);
-  const { choices = [], answer, tap, ...rest } = props.beat;
-  const answerMode = tap === undefined ? 'choices' : 'index' in tap ? 'index' : 'servers';
+  const { beat } = props;
+  const { choices, answer, tap } = beat;
+  const mode = getAnswerMode(beat);
+  const change = (answers: Answers): void => props.onChange({ ...omit(beat, 'choices', 'answer', 'tap'), ...answers });
   // Remember the input for each answer mode, so that it is restored when the author switches back.
-  const [draftsByMode, setDraftsByMode] = useState<{ readonly [W in typeof answerMode]?: Answers }>({});
+  const [draftsByMode, setDraftsByMode] = useState<{ readonly [M in AnswerMode]?: Answers }>({});
   return (
     <>
+      {choices !== undefined && <ChoiceListEditor key={mode} choices={choices} answer={answer} onChange={change} />}
+      {tap !== undefined && <TapFields key={mode} tap={tap} onChange={(next) => change({ tap: next })} />}
       <SelectField
         label={author.answeredBy}
-        value={answerMode}
-        options={(['choices', 'servers', 'index'] as const).map((value) => ({ value, label: author.ways[value] }))}
+        value={mode}
+        options={ANSWER_MODES.map((value) => ({ value, label: author.ways[value] }))}
         onChange={(value) => {
-          const next = value as typeof answerMode;
-          setDraftsByMode({
-            ...draftsByMode,
-            [answerMode]: { ...(choices.length > 0 && { choices }), ...(answer && { answer }), ...(tap && { tap }) },
-          });
-          props.onChange({
-            ...rest,
-            ...(draftsByMode[next] ?? (next === 'choices' ? {} : { tap: DEFAULT_TAPS[next] })),
-          });
+          setDraftsByMode({ ...draftsByMode, [mode]: beat });
+          change(convertAnswers(beat, value as AnswerMode, draftsByMode[value as AnswerMode]));
         }}
       />
-      {tap === undefined ? (
-        <ChoiceListEditor
-          choices={choices}
-          // A question needs at least two choices, so they are added and removed as a pair.
-          onChange={(next) => props.onChange(next.length < 2 ? rest : { ...rest, choices: next })}
-        />
-      ) : (
-        <TapFields key={answerMode} tap={tap} onChange={(next) => props.onChange({ ...rest, tap: next })} />
-      )}
     </>
   );
+}
+
+/** Tab lands on a radio button between two fields. Keys pressed there must not act as shortcuts. */
+function keepKeys(event: KeyboardEvent): void {
+  if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
 }
 
 function ChoiceListEditor(props: {
   readonly choices: readonly AnswerChoiceJson[];
-  readonly onChange: (choices: readonly AnswerChoiceJson[]) => void;
+  readonly answer: number | undefined;
+  readonly onChange: (answers: Answers) => void;
 }) {
   const { author, stage } = useToolTexts(getLectureTexts);
-  const { choices, onChange } = props;
-  const fresh = { says: { en: '…' }, holds: 'leader(S1)' };
+  const { choices, answer } = props;
+  const group = useId();
+  const hasFormulas = choices.some(isClaimChoice);
+  const [addedIndex, setAddedIndex] = useState(-1);
+  const change = (next: readonly AnswerChoiceJson[], right: number | undefined): void =>
+    props.onChange({ choices: next, ...(right !== undefined && { answer: right }) });
+  const add = (): void => {
+    setAddedIndex(choices.length);
+    change([...choices, hasFormulas ? { says: BLANK_TEXT, holds: 'false' } : BLANK_TEXT], answer);
+  };
+  const remove = (nth: number): void => {
+    setAddedIndex(-1);
+    change(
+      choices.toSpliced(nth, 1),
+      answer === undefined || answer === nth ? undefined : answer - Number(answer > nth),
+    );
+  };
   return (
     <>
-      {choices.map((choice, nth) => (
-        <ChoiceEditor
+      {choices.map((choice, nth) => {
+        const letter = stage.letter(nth);
+        const set = (next: AnswerChoiceJson): void => change(choices.with(nth, next), answer);
+        return (
+          // The key includes the count, so that a choice that moves up does not inherit a half-typed formula.
           // biome-ignore lint/suspicious/noArrayIndexKey: a choice is identified by its index
-          key={nth}
-          letter={stage.letter(nth)}
-          choice={choice}
-          onChange={(next) => onChange(choices.map(asClaim).with(nth, next))}
-          onRemove={() => onChange(choices.toSpliced(nth, 1))}
-        />
-      ))}
-      <Button
-        className="button"
-        onClick={() => onChange(choices.length === 0 ? [fresh, fresh] : [...choices.map(asClaim), fresh])}
-      >
-        {author.addChoice}
-      </Button>
+          <div key={`${nth} of ${choices.length}`} className="author-choice">
+            {hasFormulas ? (
+              <b>{letter}</b>
+            ) : (
+              <input
+                type="radio"
+                name={group}
+                aria-label={author.isRight(letter)}
+                checked={answer === nth}
+                onKeyDown={keepKeys}
+                onChange={() => change(choices, nth)}
+              />
+            )}
+            <SceneTextField
+              isInline
+              autoFocus={nth === addedIndex}
+              label={author.choice(letter)}
+              text={getChoiceText(choice)}
+              onChange={(says) => set(isClaimChoice(choice) ? { ...choice, says } : says)}
+            />
+            <Button
+              aria-label={author.removeChoice(letter)}
+              disabled={choices.length <= MIN_CHOICES}
+              onClick={() => remove(nth)}
+            >
+              <Icon name="close" size={16} />
+            </Button>
+            {isClaimChoice(choice) && <ClaimFields letter={letter} claim={choice} onChange={set} />}
+          </div>
+        );
+      })}
+      <p className="author-row">
+        {choices.length < MAX_CHOICES && (
+          <Button className="quiet" onClick={add}>
+            {author.addChoice}
+          </Button>
+        )}
+        {!hasFormulas && answer === undefined && author.tick}
+      </p>
     </>
   );
 }
 
-/** Converts a plain-text choice from an older file to a claim with a condition. Applied when any choice is edited. */
-function asClaim(choice: AnswerChoiceJson): ClaimChoiceJson {
-  return isClaimChoice(choice) ? choice : { says: choice, holds: 'false' };
-}
-
-interface ChoiceProps {
+function ClaimFields(props: {
   readonly letter: string;
-  readonly choice: AnswerChoiceJson;
-  readonly onChange: (choice: ClaimChoiceJson) => void;
-  readonly onRemove: () => void;
-}
-
-function ChoiceEditor({ letter, choice, onChange, onRemove }: ChoiceProps) {
+  readonly claim: ClaimChoiceJson;
+  readonly onChange: (claim: ClaimChoiceJson) => void;
+}) {
   const { author } = useToolTexts(getLectureTexts);
-  const { reply, ...claim } = asClaim(choice);
-  const says = getChoiceText(choice);
+  const { letter, claim, onChange } = props;
   return (
-    <div className="author-choice">
-      <label>
-        {author.choice(letter)}
-        <input
-          value={says.en}
-          onChange={(event) => onChange({ ...asClaim(choice), says: { ...says, en: event.target.value } })}
-        />
-      </label>
+    <>
       <ConditionField
         label={author.holds(letter)}
-        value={isClaimChoice(choice) ? choice.holds : ''}
+        value={claim.holds}
         example={author.holdsExample}
         kind="flag"
-        onChange={(holds) => onChange({ ...asClaim(choice), holds })}
+        onChange={(holds) => onChange({ ...claim, holds })}
       />
-      <Button onClick={onRemove}>{author.removeChoice(letter)}</Button>
-      <label className="author-reply">
-        {author.reply(letter)}
-        <input
-          value={reply?.en ?? ''}
-          onChange={({ target: { value: en } }) => onChange(en === '' ? claim : { ...claim, reply: { ...reply, en } })}
-        />
-      </label>
-    </div>
+      <SceneTextField
+        label={author.reply(letter)}
+        text={claim.reply}
+        onChange={(reply) => onChange(reply.en === '' ? omit(claim, 'reply') : { ...claim, reply })}
+      />
+    </>
   );
 }
 
@@ -142,7 +196,7 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
   };
   return (
     <>
-      <div className="author-choice">
+      <div>
         <ConditionField
           label={isIndex ? author.rightIndex : author.rightServers}
           value={isIndex ? tap.index : tap.servers}
@@ -154,23 +208,21 @@ function TapFields({ tap, onChange }: { readonly tap: Tap; readonly onChange: (t
       </div>
       {replies.map((reply, nth) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a reply is identified by its index
-        <div key={nth} className="author-choice">
+        <div key={`${nth} of ${replies.length}`}>
           <WrongAnswerField reply={reply} isIndex={isIndex} onChange={(next) => set(replies.with(nth, next))} />
-          <label>
-            {author.replyToIt}
-            <input
-              value={reply.says.en}
-              onChange={({ target: { value: en } }) =>
-                set(replies.with(nth, { ...reply, says: { ...reply.says, en } }))
-              }
-            />
-          </label>
-          <Button onClick={() => set(replies.toSpliced(nth, 1))}>{author.removeReply}</Button>
+          <SceneTextField
+            label={author.replyToIt}
+            text={reply.says}
+            onChange={(says) => set(replies.with(nth, { ...reply, says }))}
+          />
+          <Button className="quiet" onClick={() => set(replies.toSpliced(nth, 1))}>
+            {author.removeReply}
+          </Button>
         </div>
       ))}
       <Button
-        className="button"
-        onClick={() => set([...replies, { to: isIndex ? 0 : ['S1'], says: { en: '…' } } as Reply])}
+        className="quiet"
+        onClick={() => set([...replies, { to: isIndex ? 0 : ['S1'], says: BLANK_TEXT } as Reply])}
       >
         {author.addReply}
       </Button>

@@ -1,24 +1,90 @@
+import { useStore } from 'zustand';
+import { Button } from '../../page/shared/button.tsx';
 import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { useSceneTitle } from '../../page/shared/playlist-schedule.ts';
 import { replayBlockedReason } from '../../page/state/command.ts';
-import { openDialog } from '../../page/state/open-dialog.ts';
+import { useAppState } from '../../page/state/hooks.ts';
+import { getPlaylistPosition } from '../../page/state/playlist.ts';
 import { startPresenting } from '../../page/state/presenting.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
+import { getDisplayedQuestion } from '../../page/state/quiz.ts';
+import { loadWithRetry } from '../../page/state/resource-loading.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../../page/state/store.ts';
+import { useText, useToolTexts } from '../../page/state/text.ts';
+import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
+import type { AppState } from '../../page/state/types.ts';
+import { sceneEditorStore, updateSceneEditor } from './editor-store.ts';
+import { getLectureLabels } from './texts/labels.ts';
 
-declare module '../../page/state/open-dialog.ts' {
-  interface DialogParams {
-    author: object;
-  }
+const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
+
+/** Shows the pane before its code is there, so that it reports a failed load and tries again. */
+function withEditor(action: (editing: typeof import('./editing.ts')) => unknown): void {
+  updateSceneEditor();
+  void loadWithRetry('rest', () => import('./editing.ts')).then(action);
+}
+
+function askHere(): void {
+  // The question belongs to this moment, however long the editor takes to load.
+  appStore.getState().pause();
+  withEditor((editing) => editing.addStopAtCursor(true));
 }
 
 /** The lecture tool: the speaker's window and the scene editor. */
 export const lectureTool: ToolPlugin = {
-  windows: { author: lazyComponent(() => import('./scene-editor-dialog.tsx'), 'window') },
-  parts: { speaker: lazyComponent(() => import('./speaker-shell.tsx')) },
+  parts: {
+    speaker: lazyComponent(() => import('./speaker-shell.tsx')),
+    side: SceneEditorSlot,
+    event: AskHereButton,
+    ownPlaylist: EditPlaylistButton,
+  },
   commands: ({ kind }, { item, store, why }) => {
     if (kind !== 'cluster') return [];
+    const reason = replayBlockedReason({ store, why });
     return [
-      item('speaker', () => startPresenting('speaker'), replayBlockedReason({ store, why })),
-      item('author', () => openDialog({ kind: 'author' }), replayBlockedReason({ store, why })),
+      item('speaker', () => startPresenting('speaker'), reason),
+      item('askHere', askHere, reason),
+      item('author', () => withEditor((editing) => editing.openSceneEditor()), reason),
     ];
   },
 };
+
+const useIsEditorOpen = (): boolean => useStore(sceneEditorStore, (editor) => editor !== null);
+
+function SceneEditorSlot() {
+  const isOpen = useIsEditorOpen();
+  const canEdit = useAppState(
+    (state) => !isPresentationMode(state) && currentTimeline(state).spec.recorded === undefined,
+  );
+  return isOpen && canEdit && <SceneEditorPane />;
+}
+
+/** Students meet scenes, tasks and the first visit. There the command is only in the menu. */
+function isAskOffered(state: AppState): boolean {
+  if (state.playing || isEmbedded(state) || getDisplayedQuestion(state) !== null) return false;
+  const isInLecture = state.view.list !== 'path' && getPlaylistPosition(state) !== null;
+  return isInLecture || ['custom', 'file'].includes(state.source.kind);
+}
+
+function AskHereButton() {
+  const { menus } = useText();
+  const isOffered = useAppState(isAskOffered);
+  if (useIsEditorOpen() || !isOffered) return null;
+  return (
+    <Button className="quiet large-screen-only" onClick={askHere}>
+      {menus.askHere}
+    </Button>
+  );
+}
+
+function EditPlaylistButton({ list, index }: ToolSlotProps['ownPlaylist']) {
+  const labels = useToolTexts(getLectureLabels);
+  const getTitle = useSceneTitle();
+  const scene = index === null ? undefined : list[index];
+  const edit = (): void =>
+    withEditor((editing) => (index === null ? editing.startOwnRun() : editing.editPlaylistScene(list, index)));
+  return (
+    <Button className="place-link" aria-label={scene && labels.editScene(getTitle(scene))} onClick={edit}>
+      {scene === undefined ? labels.addRun : labels.edit}
+    </Button>
+  );
+}

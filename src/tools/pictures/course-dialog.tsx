@@ -9,14 +9,15 @@ import { Button } from '../../page/shared/button.tsx';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
 import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
 import type { DialogRequest } from '../../page/state/open-dialog.ts';
+import { toSceneOrigin } from '../../page/state/playlist.ts';
 import { withReplacedScenario } from '../../page/state/quiz.ts';
 import { loadWithRetry } from '../../page/state/resource-loading.ts';
-import { titleToFileName } from '../../page/state/share.ts';
+import { buildPlaylistHash, titleToFileName } from '../../page/state/share.ts';
 import { appStore } from '../../page/state/store.ts';
 import { getHostNamer, useToolTexts } from '../../page/state/text.ts';
 import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
-import { formatPlaylist, formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
-import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
+import { loadPlaylistScene } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { runWork } from '../../runner/run-work.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
@@ -31,6 +32,7 @@ interface PlannedScene {
   readonly title: string;
   /** The scene's time slot in minutes from the start, such as `4–9`. */
   readonly minutes: string;
+  readonly embedHash: string;
   readonly stops: readonly PrintedStop[];
 }
 
@@ -43,13 +45,14 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
   const { quiz, embed } = text;
   const getTitle = useSceneTitle();
   const stops = usePrintedStops(list);
+  const links = useCourseLinks(list);
   const [paper, setPaper] = useState<PrintJob | null>(null);
   const scenes = buildPlaylistSchedule(list).map(({ ref, from, to }, index): PlannedScene => {
-    return { ref, title: getTitle(ref), minutes: `${from}–${to}`, stops: stops?.[index] ?? [] };
+    const embedHash = links?.embeds[index] ?? '';
+    return { ref, title: getTitle(ref), minutes: `${from}–${to}`, embedHash, stops: stops?.[index] ?? [] };
   });
   const { url } = getPageBaseUrl();
-  const [first] = list;
-  const hash = first === undefined ? '' : buildSceneHash(first, list.length > 1 ? { list: formatPlaylist(list) } : {});
+  const hash = links?.hash ?? '';
   const file = titleToFileName(name) || 'raftlight';
   const frames = buildEmbedHtml(scenes, text);
   const scenesWithQuestions = scenes.filter((scene) => getQuizItems(scene).length > 0);
@@ -178,35 +181,53 @@ function usePrintedStops(list: Playlist): readonly (readonly PrintedStop[])[] | 
 async function* simulateScenes(list: Playlist, words: TextContext): AsyncWork<readonly (readonly PrintedStop[])[]> {
   const all: (readonly PrintedStop[])[] = [];
   for (const ref of list) {
-    const scene = await loadSceneScenario(ref.id, ref.variant);
+    const scene = await loadPlaylistScene(ref);
     if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
     const state = appStore.getState();
     if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
-    const alone = { ...withReplacedScenario(state, scene.value), source: { kind: 'scene', ...ref } as const };
+    const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref) };
     all.push(await buildPrintedStops(alone, { ...words, name: getHostNamer(scene.value) }, null, false));
     yield;
   }
   return all;
 }
 
-/** Builds a scene's URL fragment, which includes the current language unless that is English. */
-function buildSceneHash({ id, variant }: SceneRef, view: LinkViewOptions): string {
+interface CourseLinks {
+  readonly hash: string;
+  readonly embeds: readonly string[];
+}
+
+/** Returns the hashes of the list and of each scene's frame, or null while own scenes are being compressed. */
+function useCourseLinks(list: Playlist): CourseLinks | null {
+  const [links, setLinks] = useState<CourseLinks | null>(null);
+  useEffect(() => {
+    void buildCourseLinks(list).then(setLinks);
+  }, [list]);
+  return links;
+}
+
+/** The links include the current language unless that is English. */
+async function buildCourseLinks(list: Playlist): Promise<CourseLinks> {
   const { language } = appStore.getState();
-  return formatSceneLink({
-    scene: id,
-    variant,
-    position: null,
-    view: { ...view, ...(language !== 'en' && { language }) },
-  });
+  const view = language === 'en' ? {} : { language };
+  const [first, second] = list;
+  return {
+    hash: await (first !== undefined && second === undefined
+      ? buildSceneHash(first, view)
+      : buildPlaylistHash(list, view)),
+    embeds: await Promise.all(list.map((ref) => buildSceneHash(ref, { ...view, mode: 'embed' }))),
+  };
+}
+
+async function buildSceneHash(ref: SceneRef, view: LinkViewOptions): Promise<string> {
+  if (ref.own !== undefined) return buildPlaylistHash([ref], view);
+  return formatSceneLink({ scene: ref.id, variant: ref.variant, position: null, view });
 }
 
 /** Builds the iframe code. An iframe shows one scene, so a list gets a heading and an iframe for each. */
 function buildEmbedHtml(scenes: readonly PlannedScene[], { embed }: PicturesTexts): string {
-  const frames = scenes.map(({ ref, title }) => {
-    const frame = buildIframeHtml(
-      getPageBaseUrl().url + buildSceneHash(ref, { mode: 'embed' }),
-      embed.frameTitle(title),
-    );
+  const frames = scenes.map(({ embedHash, title }) => {
+    const frame = buildIframeHtml(getPageBaseUrl().url + embedHash, embed.frameTitle(title));
     return scenes.length === 1 ? frame : `<h3>${escapeHtml(title)}</h3>\n${frame}`;
   });
   return frames.join('\n');

@@ -1,9 +1,16 @@
-import { render, screen, within } from '@testing-library/react';
+import { createHash } from 'node:crypto';
+import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { leavePlaylist, openPlaylist, persistedUserPlaylist } from '../../../src/page/state/playlist.ts';
-import { buildLinkHash } from '../../../src/page/state/share.ts';
+import {
+  getPlaylistPosition,
+  leavePlaylist,
+  openPlaylist,
+  persistedUserPlaylist,
+} from '../../../src/page/state/playlist.ts';
+import { buildLinkHash, openScenarioFile, openUrlHash } from '../../../src/page/state/share.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
+import { formatPlaylistFile } from '../../../src/run/scenario/playlist-file.ts';
 import PlaylistWay from '../../../src/tools/learn/playlists.tsx';
 import { app, openDefaultRun, renderRoute } from '../../page/page.tsx';
 
@@ -18,7 +25,7 @@ const openLibrary = () => renderRoute('learn', 'other-protocols');
 /** Returns the scenes currently displayed in the user's own playlist. */
 function getListedScenes(): (string | null)[] {
   const removers = screen.queryAllByRole('button', { name: /^Remove / });
-  return removers.map((button) => button.closest('li')?.querySelector('button')?.textContent ?? null);
+  return removers.map((button) => button.closest('li')?.querySelector('.playlist-title button')?.textContent ?? null);
 }
 
 it('is assembled in the library, reordered and persisted', async () => {
@@ -65,4 +72,65 @@ it('stays in the link of each of its scenes until the user changes the cluster',
   }
   app().changeScenario((scenario) => ({ ...scenario, seed: 99 }));
   expect(await buildLinkHash()).toMatch(/^#\/run\//);
+});
+
+const LECTURE = NAMED_PLAYLISTS['lecture-45'];
+const OWN = {
+  id: 'own-1',
+  variant: null,
+  own: { minutes: 2, scenario: { raftlight: 1, title: 'Mine', servers: 3 } },
+} as const;
+
+it('starts as a copy of a lecture with the same plan, and the list that it replaces can be restored', async () => {
+  persistedUserPlaylist.update(() => [OWN]);
+  await openLibrary();
+  await userEvent.click(screen.getByRole('button', { name: 'Edit a copy: A 45-minute lecture' }));
+  expect(persistedUserPlaylist.get()).toEqual(LECTURE);
+  await userEvent.click(screen.getByRole('button', { name: 'Remove Same log, same state' }));
+  expect(screen.getByText('10 scenes, 41 min')).toBeVisible();
+  act(() => app().notice?.action?.run());
+  expect(persistedUserPlaylist.get()).toEqual(LECTURE);
+  act(() => persistedUserPlaylist.update(() => [OWN]));
+  await userEvent.click(screen.getByRole('button', { name: 'Edit a copy: A 45-minute lecture' }));
+  act(() => app().notice?.action?.run());
+  expect(getListedScenes()).toEqual(['Mine']);
+});
+
+it('is reordered with the keyboard, also while it is playing', async () => {
+  const list = [...LECTURE.slice(0, 2), OWN];
+  persistedUserPlaylist.update(() => list);
+  await openPlaylist(list, 2);
+  await openLibrary();
+  screen.getByRole('button', { name: 'Move Mine' }).focus();
+  await userEvent.keyboard('{Home}{ArrowUp}{ArrowDown}');
+  expect(getListedScenes()).toEqual(['Same log, same state', 'Mine', 'How many servers may crash?']);
+  expect(getPlaylistPosition(app())?.index).toBe(1);
+});
+
+it('opens from a file without replacing the user’s own, and stays in the link of each scene', async () => {
+  const list = [...LECTURE.slice(0, 1), OWN];
+  const file = new File([formatPlaylistFile(list)], 'playlist.raftlight.json');
+  expect(await openScenarioFile(file)).toEqual({ kind: 'fine' });
+  for (const index of [0, 1]) {
+    await openPlaylist(list, index);
+    app().seekStep(3);
+    const hash = await buildLinkHash();
+    leavePlaylist();
+    openDefaultRun();
+    expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
+    expect([getPlaylistPosition(app()), app().cursor.step]).toEqual([{ list, index }, 3]);
+  }
+  await openLibrary();
+  expect(persistedUserPlaylist.get()).toEqual([]);
+  await userEvent.click(screen.getByRole('button', { name: 'Edit a copy: The playlist that you opened' }));
+  expect(persistedUserPlaylist.get()).toEqual(list);
+});
+
+it('links to the moment alone if the list is too long for the address bar', async () => {
+  const about = Array.from({ length: 80 }, (_, nth) => createHash('sha256').update(String(nth)).digest('base64')).join(
+    '',
+  );
+  const long = { ...OWN, own: { minutes: 2, scenario: { ...OWN.own.scenario, about } } };
+  await openPlaylist([...LECTURE.slice(0, 1), long]);
+  expect(await buildLinkHash()).toBe('#/scene/same-log');
 });

@@ -1,3 +1,4 @@
+import '../../../page/shell/side-pane.css';
 import './rules.css';
 import { type SubmitEvent, useId, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
@@ -51,7 +52,7 @@ function Editor({ editor }: { readonly editor: RuleEditorState }) {
     if (parsed.ok) tryRule();
   };
   return (
-    <aside className="rule-pane" aria-label={rules.title}>
+    <aside className="side-pane rule-pane" aria-label={rules.title}>
       <header>
         <p>{isExercise ? rules.exercise(EXERCISES.indexOf(name) + 1, EXERCISES.length) : rules.title}</p>
         <Button className="quiet" onClick={closeEditor}>

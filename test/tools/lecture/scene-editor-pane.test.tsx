@@ -1,23 +1,99 @@
-import { render, screen, within } from '@testing-library/react';
+import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
+import { buildPlaylistSchedule } from '../../../src/page/shared/playlist-schedule.ts';
+import {
+  getAdjacentScene,
+  getPlaylistPosition,
+  leavePlaylist,
+  openPlaylist,
+  openSceneByRef,
+  persistedUserPlaylist,
+} from '../../../src/page/state/playlist.ts';
+import { computeCorrectAnswer, getDisplayedQuestion } from '../../../src/page/state/quiz.ts';
 import { buildScenarioFile } from '../../../src/page/state/share.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import AuthorWindow from '../../../src/tools/lecture/scene-editor-dialog.tsx';
+import { NAMED_PLAYLISTS, type SceneRef } from '../../../src/run/scenario/playlist.ts';
+import { closeSceneEditor } from '../../../src/tools/lecture/editor-store.ts';
+import SceneEditorPane from '../../../src/tools/lecture/scene-editor-pane.tsx';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs } from '../../page/page.tsx';
 
-beforeEach(() => openDefaultRun({}, 300));
+beforeEach(() => {
+  localStorage.clear();
+  leavePlaylist();
+  closeSceneEditor();
+  openDefaultRun({}, 300);
+});
+
+const click = (name: string) => userEvent.click(screen.getByRole('button', { name }));
+const chooseKind = (kind: string) =>
+  userEvent.selectOptions(screen.getByRole('combobox', { name: 'Kind of answer' }), kind);
+
+async function askTypedQuestion(): Promise<void> {
+  await click('Ask here');
+  await userEvent.keyboard('Who leads?{Enter}Nobody{Enter}S1');
+  await userEvent.click(screen.getByRole('radio', { name: 'B is right' }));
+}
+
+it('asks a question at the cursor from typed choices and a tick, and saves it in the playlist', async () => {
+  render(<SceneEditorPane />);
+  await click('Ask here');
+  await click('Add to your playlist');
+  expect(screen.getByRole('alert')).toHaveTextContent('Stop 1: type the question.');
+  expect(persistedUserPlaylist.get()).toEqual([]);
+  await askTypedQuestion();
+  expect(computeCorrectAnswer(app(), 0)).toMatchObject({ right: 1 });
+  await click('Add to your playlist');
+  const beats = [{ at: 300, question: { en: 'Who leads?' }, choices: [{ en: 'Nobody' }, { en: 'S1' }], answer: 1 }];
+  expect(persistedUserPlaylist.get()).toMatchObject([{ own: { minutes: 2, scenario: { beats } } }]);
+  expect(getPlaylistPosition(app())?.index).toBe(0);
+  expect(getDisplayedQuestion(app())?.stage).toBe('asked');
+});
+
+it('keeps the tick on its choice when another is deleted, and turns it into formulas and back', async () => {
+  render(<SceneEditorPane />);
+  await askTypedQuestion();
+  await click('Add a choice');
+  await userEvent.keyboard('S2');
+  await click('Delete choice A');
+  const ticked = app().scenario.beats?.[0];
+  expect(ticked).toMatchObject({ choices: [{ en: 'S1' }, { en: 'S2' }], answer: 0 });
+  await chooseKind('formulas');
+  expect(app().scenario.beats?.[0]?.choices).toEqual([
+    { says: { en: 'S1' }, holds: 'true' },
+    { says: { en: 'S2' }, holds: 'false' },
+  ]);
+  await chooseKind('ticked');
+  expect(app().scenario.beats?.[0]).toEqual(ticked);
+});
+
+it('puts an edited scene of a prepared lecture in its place, and the lecture plays the edited one', async () => {
+  const lecture = NAMED_PLAYLISTS['lecture-45'];
+  await openPlaylist(lecture, 3);
+  render(<SceneEditorPane />);
+  for (const title of ['My split vote', 'My second try']) {
+    await replaceFieldText(screen.getByRole('textbox', { name: 'Title of the scene' }), title);
+    await click('Save in your playlist');
+    expect(persistedUserPlaylist.get().map(({ id, own }) => own?.scenario.title ?? id)).toEqual(
+      lecture.map(({ id }) => id).with(3, title),
+    );
+  }
+  expect(buildPlaylistSchedule(persistedUserPlaylist.get()).at(-1)?.to).toBe(45);
+  for (const direction of [-1, 1] as const)
+    await act(() => openSceneByRef(getAdjacentScene(app(), direction) as SceneRef));
+  expect(app().scenario.title).toBe('My second try');
+});
 
 it('creates a scene from the run, with stops at the cursor and a question that the run decides', async () => {
-  render(<AuthorWindow />);
+  render(<SceneEditorPane />);
   await userEvent.click(screen.getByRole('button', { name: 'Play it and check' }));
   expect(screen.getByRole('alert')).toHaveTextContent('There is no stop yet.');
   await userEvent.type(screen.getByRole('textbox', { name: 'Title of the scene' }), 'Mine');
   await userEvent.click(screen.getByRole('button', { name: 'Add a stop here' }));
   const text = screen.getByRole('textbox', { name: 'What to say' });
   await replaceFieldText(text, 'Somebody leads.');
-  await userEvent.type(screen.getByRole('textbox', { name: 'Question' }), 'Who?');
-  await userEvent.click(screen.getByRole('button', { name: 'Add a choice' }));
+  await askTypedQuestion();
+  await chooseKind('formulas');
   const holds = screen.getAllByRole('textbox', { name: /is right if$/ });
   expect(holds).toHaveLength(2);
   const [a, b] = holds as [HTMLElement, HTMLElement];
@@ -35,21 +111,21 @@ it('creates a scene from the run, with stops at the cursor and a question that t
   const saved = parseScenario(buildScenarioFile().text);
   expect(saved.ok && saved.value.beats?.[0]).toMatchObject({
     text: { en: 'Somebody leads.' },
-    question: { en: 'Who?' },
+    question: { en: 'Who leads?' },
     choices: [{ holds: 'leader(S1)' }, { holds: 'count(role == "leader") == 0' }],
   });
 });
 
 it('reports which step of the run is impossible', async () => {
   applyActions({ do: 'restart', server: 2 });
-  render(<AuthorWindow />);
+  render(<SceneEditorPane />);
   await userEvent.click(screen.getByRole('button', { name: 'Play it and check' }));
   const problems = within(screen.getByRole('alert'));
   expect(problems.getByText(/^Event \d+: “restart” does nothing there: it is running\./)).toBeInTheDocument();
 });
 
 it('keeps the stops in the order of the run', async () => {
-  render(<AuthorWindow />);
+  render(<SceneEditorPane />);
   await userEvent.click(screen.getByRole('button', { name: 'Add a stop here' }));
   seekToMs(100);
   await userEvent.click(screen.getByRole('button', { name: 'Add a stop here' }));
@@ -59,14 +135,13 @@ it('keeps the stops in the order of the run', async () => {
 });
 
 it('asks for an answer in the picture, and replies to a wrong one', async () => {
-  render(<AuthorWindow />);
-  await userEvent.click(screen.getByRole('button', { name: 'Add a stop here' }));
-  await userEvent.type(screen.getByRole('textbox', { name: 'Question' }), 'Who could win?');
-  await userEvent.click(screen.getByRole('button', { name: 'Add a choice' }));
-  await replaceFieldText(screen.getByRole('textbox', { name: /somebody chooses B/ }), 'No.');
+  render(<SceneEditorPane />);
+  await askTypedQuestion();
+  await chooseKind('formulas');
+  await replaceFieldText(screen.getByRole('textbox', { name: /^Reply if B/ }), 'No.');
   expect(app().scenario.beats?.[0]?.choices?.[1]).toMatchObject({ reply: { en: 'No.' } });
 
-  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'People answer by' }), 'servers');
+  await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Kind of answer' }), 'servers');
   const condition = screen.getByRole('textbox', { name: /^Right are all servers/ });
   await replaceFieldText(condition, 'term');
   expect(screen.getByRole('alert')).toBeInTheDocument();
@@ -82,8 +157,8 @@ it('asks for an answer in the picture, and replies to a wrong one', async () => 
   });
 
   // Going back restores the text entered earlier.
-  const ways = screen.getByRole('combobox', { name: 'People answer by' });
-  await userEvent.selectOptions(ways, 'choices');
+  const ways = screen.getByRole('combobox', { name: 'Kind of answer' });
+  await userEvent.selectOptions(ways, 'formulas');
   expect(app().scenario.beats?.[0]?.choices?.[1]).toMatchObject({ reply: { en: 'No.' } });
   await userEvent.selectOptions(ways, 'servers');
   expect(app().scenario.beats?.[0]).toEqual(beat);
@@ -91,7 +166,7 @@ it('asks for an answer in the picture, and replies to a wrong one', async () => 
 
 it('lets readers discover which rule is broken', async () => {
   openDefaultRun({ broken: ['voteTwice'] }, 300);
-  render(<AuthorWindow />);
+  render(<SceneEditorPane />);
   const secret = screen.getByRole('checkbox', { name: /^Do not say which rules/ });
   await userEvent.click(secret);
   expect(parseScenario(buildScenarioFile().text)).toMatchObject({

@@ -1,0 +1,258 @@
+import './playlists.css';
+import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { OpenFileButton } from '../../page/dialogs/open-file-button.tsx';
+import { downloadFile } from '../../page/dialogs/save-file.ts';
+import { Button } from '../../page/shared/button.tsx';
+import { getPageBaseUrl } from '../../page/shared/page-url.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
+import { ToolSlot } from '../../page/shared/tool-slot.tsx';
+import { copyLinkToClipboard } from '../../page/shell/route-page.tsx';
+import { useAppState } from '../../page/state/hooks.ts';
+import { openDialog } from '../../page/state/open-dialog.ts';
+import {
+  getActivePlaylist,
+  leavePlaylist,
+  openPlaylist,
+  persistedUserPlaylist,
+  updateUserPlaylist,
+} from '../../page/state/playlist.ts';
+import { buildPlaylistHash } from '../../page/state/share.ts';
+import { appStore } from '../../page/state/store.ts';
+import { useToolTexts } from '../../page/state/text.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { isLinkTooLong } from '../../run/scenario/link.ts';
+import {
+  formatPlaylist,
+  formatSceneRef,
+  NAMED_PLAYLISTS,
+  type Playlist,
+  type SceneRef,
+} from '../../run/scenario/playlist.ts';
+import { formatPlaylistFile } from '../../run/scenario/playlist-file.ts';
+import { getLearnTexts } from './texts/index.ts';
+import { useReorder } from './use-reorder.ts';
+
+interface CardProps {
+  readonly name: string;
+  readonly list: Playlist;
+}
+
+/** Shows the prepared lectures, a playlist that came as a link or file, and the user's own. `#/learn/playlists` starts here. */
+export function PlaylistsSection({ isTarget }: { readonly isTarget: boolean }) {
+  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
+  const active = useAppState(getActivePlaylist);
+  const isReceived = ![[], own, ...Object.values(NAMED_PLAYLISTS)].map(formatPlaylist).includes(formatPlaylist(active));
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (!isTarget) return;
+    section.current?.focus();
+    section.current?.scrollIntoView();
+  }, [isTarget]);
+  return (
+    <section ref={section} className="place-box learn-lists" aria-label={messages.heading} tabIndex={-1}>
+      <div>
+        {isReceived && <FixedPlaylistCard name={messages.received} list={active} />}
+        <FixedPlaylistCard name={messages.shortLecture} list={NAMED_PLAYLISTS['lecture-45']} />
+        <FixedPlaylistCard name={messages.lecture} list={NAMED_PLAYLISTS.lecture} />
+      </div>
+      <OwnPlaylistCard name={messages.own} list={own} />
+    </section>
+  );
+}
+
+/** Makes an edit that may delete the user's work, and offers to undo it. */
+function editWithUndo(edit: (list: Playlist) => Playlist, text: string): void {
+  const before = persistedUserPlaylist.get();
+  const { language, setNotice } = appStore.getState();
+  const undo = (): void => {
+    updateUserPlaylist(() => before);
+    setNotice(null);
+  };
+  updateUserPlaylist(edit);
+  setNotice({ kind: 'info', text, action: { label: getLearnTexts(language).playlistCards.undo, run: undo } });
+}
+
+async function copyPlaylistLink(list: Playlist): Promise<void> {
+  const hash = await buildPlaylistHash(list);
+  const { copiedLong } = getLearnTexts(appStore.getState().language).playlistCards;
+  await copyLinkToClipboard(hash, isLinkTooLong(getPageBaseUrl().url + hash) ? copiedLong : undefined);
+}
+
+function PlaylistButtons({ name, list, children }: CardProps & { readonly children: ReactNode }) {
+  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
+  const isOpen = useAppState(({ view }) => view.list === formatPlaylist(list));
+  const present = () => openPlaylist(list).then(() => openDialog({ kind: 'present' }));
+  const actions = [
+    { label: messages.openList(name), text: messages.open, run: () => openPlaylist(list) },
+    { label: messages.presentList(name), text: messages.present, run: present },
+    { label: messages.copyList(name), text: messages.copy, run: () => copyPlaylistLink(list) },
+  ];
+  return (
+    <div className="place-row">
+      {actions.map(({ label, text, run }) => (
+        <Button key={label} className="button" aria-label={label} onClick={() => void run()}>
+          {text}
+        </Button>
+      ))}
+      {children}
+      <ToolSlot at="scenes" name={name} list={list} />
+      {isOpen && (
+        <Button className="button" onClick={leavePlaylist}>
+          {playlists.leave}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function PlaylistSummary({ list }: { readonly list: Playlist }) {
+  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  return <summary>{messages.about(list.length, buildPlaylistSchedule(list).at(-1)?.to ?? 0)}</summary>;
+}
+
+function FixedPlaylistCard({ name, list }: CardProps) {
+  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
+  const getTitle = useSceneTitle();
+  const copy = (): void =>
+    editWithUndo(() => list, persistedUserPlaylist.get().length === 0 ? messages.copied : messages.replaced);
+  return (
+    <>
+      <h2>{name}</h2>
+      <PlaylistButtons name={name} list={list}>
+        <Button className="button" aria-label={messages.editCopyOf(name)} onClick={copy}>
+          {messages.editCopy}
+        </Button>
+      </PlaylistButtons>
+      <details>
+        <PlaylistSummary list={list} />
+        <ol className="place-steps">
+          {buildPlaylistSchedule(list).map(({ ref, from }, index) => (
+            <li key={formatSceneRef(ref)}>
+              <Button className="place-link" onClick={() => void openPlaylist(list, index)}>
+                {getTitle(ref)}
+              </Button>{' '}
+              <small>{playlists.from(from)}</small>
+            </li>
+          ))}
+        </ol>
+      </details>
+    </>
+  );
+}
+
+function OwnPlaylistCard({ name, list }: CardProps) {
+  const { playlistCards: messages } = useToolTexts(getLearnTexts);
+  const save = (): void => downloadFile('playlist.raftlight.json', formatPlaylistFile(list), 'application/json');
+  return (
+    <div>
+      <h2>{name}</h2>
+      {list.length === 0 ? (
+        <small>{messages.empty}</small>
+      ) : (
+        <>
+          <PlaylistButtons name={name} list={list}>
+            <Button className="button" onClick={save}>
+              {messages.save}
+            </Button>
+          </PlaylistButtons>
+          <details open>
+            <PlaylistSummary list={list} />
+            <EditableRows list={list} />
+          </details>
+        </>
+      )}
+      <div className="playlist-links">
+        <ToolSlot at="ownPlaylist" list={list} index={null} />
+        <OpenFileButton
+          className="place-link"
+          onProblem={(text) => appStore.getState().setNotice({ kind: 'problem', text })}
+        />
+        {list.length > 0 && (
+          <Button className="place-link" onClick={() => editWithUndo(() => [], messages.cleared)}>
+            {messages.clear}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+const withoutScene = (list: Playlist, scene: SceneRef): Playlist =>
+  list.filter((other) => formatSceneRef(other) !== formatSceneRef(scene));
+
+/** Finds the scene by its name, since another tab may have changed, moved or removed it. */
+function moveScene(scene: SceneRef, to: number): void {
+  updateUserPlaylist((list) => {
+    const current = list.find((other) => formatSceneRef(other) === formatSceneRef(scene));
+    return current === undefined ? list : withoutScene(list, scene).toSpliced(to, 0, current);
+  });
+}
+
+function EditableRows({ list }: { readonly list: Playlist }) {
+  const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
+  const getTitle = useSceneTitle();
+  const rows = useRef<HTMLOListElement>(null);
+  const [announcement, setAnnouncement] = useState('');
+  const move = (from: number, to: number): void => {
+    const scene = list[from];
+    if (scene === undefined) return;
+    moveScene(scene, to);
+    setAnnouncement(playlists.placeSaid(to + 1, list.length));
+  };
+  const remove = (scene: SceneRef, index: number): void => {
+    // The focused button is about to go away.
+    const neighbour = rows.current?.children[index + 1] ?? rows.current?.children[index - 1];
+    neighbour?.querySelector<HTMLElement>('.playlist-grip')?.focus();
+    editWithUndo((now) => withoutScene(now, scene), messages.removed(getTitle(scene)));
+  };
+  const { getRowProps, getHandleProps } = useReorder(list.length, move);
+  return (
+    <>
+      <ol ref={rows} className="playlist-rows">
+        {buildPlaylistSchedule(list).map(({ ref, from }, index) => {
+          const title = getTitle(ref);
+          const buttons = [
+            { icon: 'up', label: messages.earlier(title), to: index - 1 },
+            { icon: 'down', label: messages.later(title), to: index + 1 },
+          ] as const;
+          return (
+            <li key={formatSceneRef(ref)} {...getRowProps(index)}>
+              <Button
+                className="playlist-icon playlist-grip"
+                aria-label={messages.move(title)}
+                title={messages.howToMove}
+                {...getHandleProps(index)}
+              >
+                <Icon name="grip" size={18} />
+              </Button>
+              <span className="playlist-title">
+                <Button onClick={() => void openPlaylist(list, index)}>{title}</Button>{' '}
+                {ref.own !== undefined && <small>{messages.yours}</small>}
+              </span>
+              <small>{playlists.from(from)}</small>
+              <ToolSlot at="ownPlaylist" list={list} index={index} />
+              {buttons.map(({ icon, label, to }) => (
+                <Button
+                  key={icon}
+                  className={`playlist-icon playlist-${icon}`}
+                  aria-label={label}
+                  disabled={list[to] === undefined}
+                  onClick={() => move(index, to)}
+                >
+                  <Icon name={icon} size={18} />
+                </Button>
+              ))}
+              <Button className="playlist-icon" aria-label={messages.remove(title)} onClick={() => remove(ref, index)}>
+                <Icon name="close" size={16} />
+              </Button>
+            </li>
+          );
+        })}
+      </ol>
+      <p className="visually-hidden" aria-live="polite">
+        {announcement}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,193 @@
+import { hash64 } from '../../base/hash.ts';
+import { omit } from '../../base/omit.ts';
+import { buildPlaylistSchedule } from '../../page/shared/playlist-schedule.ts';
+import {
+  activatePlaylist,
+  getActivePlaylist,
+  getSourceSceneRef,
+  openPlaylist,
+  persistedUserPlaylist,
+  toSceneOrigin,
+} from '../../page/state/playlist.ts';
+import { exitPresentationMode } from '../../page/state/presenting.ts';
+import { closeRoute, openRoute } from '../../page/state/route.ts';
+import { toScenarioWithActions } from '../../page/state/scenario-actions.ts';
+import { getStopFinder } from '../../page/state/scene-stops.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../../page/state/store.ts';
+import type { AppState, ScenarioOrigin } from '../../page/state/types.ts';
+import { validateScene } from '../../run/questions/check.ts';
+import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import { defaultScenario } from '../../run/scenario/defaults.ts';
+import { canonicalScenario } from '../../run/scenario/format.ts';
+import { parseScenario } from '../../run/scenario/parse.ts';
+import { formatSceneRef, MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import {
+  getChoiceText,
+  isClaimChoice,
+  type Scenario,
+  type StopJson,
+  type TriggerJson,
+} from '../../run/scenario/types.ts';
+import { StopFinder } from '../../run/timeline/stop-finder.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
+import { closeSceneEditor, sceneEditorStore, updateSceneEditor } from './editor-store.ts';
+import { getLectureTexts } from './texts/index.ts';
+
+/** The actions of the scene editor. They change the stops of the open scenario, never its run. */
+
+export const BLANK_TEXT = { en: '' } as const;
+export const BLANK_QUESTION = { question: BLANK_TEXT, choices: [BLANK_TEXT, BLANK_TEXT] } as const;
+const MAX_TITLE_LENGTH = 200;
+
+export function openSceneEditor(): void {
+  if (isPresentationMode(appStore.getState())) exitPresentationMode();
+  closeRoute();
+  appStore.setState({ firstVisit: false });
+  updateSceneEditor({ problems: [] });
+}
+
+/** Opens a scene of a playlist for editing. From then on, the user's actions change the scene and are no what-ifs. */
+export async function editPlaylistScene(list: Playlist, index: number): Promise<void> {
+  await openPlaylist(list, index);
+  appStore.setState((state) => ({ source: toEditedOrigin(state) }));
+  closeSceneEditor();
+  openSceneEditor();
+}
+
+export function startOwnRun(): void {
+  appStore.getState().openScenario(omit(defaultScenario, 'title', 'about'), { kind: 'custom' });
+  closeSceneEditor();
+  openSceneEditor();
+  appStore.getState().play();
+}
+
+/** A what-if has no stops. Writing some makes a new scene, which does not replace the one that it branched from. */
+function toEditedOrigin({ source, scenario }: AppState): ScenarioOrigin {
+  if (source.kind === 'custom') return source;
+  const editOf = scenario.beats === undefined ? null : getSourceSceneRef(source);
+  return editOf === null ? { kind: 'custom' } : { kind: 'custom', editOf };
+}
+
+/** Returns the cursor's position in scenario format: after a step, or at a time between two steps. */
+export function getCursorPosition(): TriggerJson {
+  const { step, atUs } = appStore.playhead.position();
+  const { index } = currentTimeline(appStore.getState());
+  return atUs > index.atUs(step) ? { at: atUs / 1000 } : { afterStep: step };
+}
+
+/** Pauses and opens the stop at the cursor, adding it if there is none. With `asks`, the stop gets a question. */
+export function addStopAtCursor(asks: boolean): void {
+  appStore.getState().pause();
+  openSceneEditor();
+  const state = appStore.getState();
+  const { beats = [] } = state.scenario;
+  const index = getStopFinder(state).at(state.cursor) ?? beats.length;
+  const stop: StopJson = beats[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
+  const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
+  const sorted = sortStops(currentTimeline(state), beats.toSpliced(index, 1, edited));
+  if (edited !== beats[index] && !changeScene({ beats: sorted })) return;
+  const focusRequests = (sceneEditorStore.getState()?.focusRequests ?? 0) + 1;
+  updateSceneEditor({ openStop: sorted.indexOf(edited), focusRequests });
+}
+
+/** Sorts the stops that the run has reached in run order, followed by the rest. */
+function sortStops(timeline: Timeline, beats: readonly StopJson[]): readonly StopJson[] {
+  const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().map(({ beat }) => beat);
+  const later = beats.map((_, beat) => beat).filter((beat) => !reached.includes(beat));
+  return [...reached, ...later].map((beat) => beats[beat]).filter((beat) => beat !== undefined);
+}
+
+/** Applies an edit to the open scenario. If the result is invalid, reports why and returns false. */
+export function changeScene(change: Pick<Scenario, 'beats' | 'title' | 'secret'>): boolean {
+  const state = appStore.getState();
+  const { beats = [], ...rest } = { ...state.scenario, ...change };
+  const parsed = parseScenario(beats.length === 0 ? rest : { ...rest, beats });
+  updateSceneEditor({ problems: parsed.ok ? [] : parsed.error.map(formatScenarioProblem) });
+  if (parsed.ok) appStore.setState({ scenario: parsed.value, source: toEditedOrigin(state), guesses: {}, told: null });
+  return parsed.ok;
+}
+
+/** Lists the fields that the author has left empty. */
+function listGaps({ scenario, language }: AppState): string[] {
+  const { gaps } = getLectureTexts(language).author;
+  return (scenario.beats ?? []).flatMap(({ question, choices = [], answer }, index) => {
+    const stop = index + 1;
+    if (question?.en.trim() === '') return gaps.question(stop);
+    if (choices.some((choice) => getChoiceText(choice).en.trim() === '')) return gaps.choice(stop);
+    return choices.length > 0 && answer === undefined && !choices.some(isClaimChoice) ? gaps.answer(stop) : [];
+  });
+}
+
+/** Plays the current branch as a scene of its own, and reports what is missing or impossible. True if nothing is. */
+export function checkScene(): boolean {
+  const state = appStore.getState();
+  const scenario = toScenarioWithActions(state.scenario, currentTimeline(state));
+  const found = validateScene(Timeline.of(scenarioToSpec(scenario)), scenario);
+  const problems = [...listGaps(state), ...found.map(getLectureTexts(state.language).sceneProblem)];
+  updateSceneEditor({ problems });
+  return problems.length === 0;
+}
+
+/**
+ * Returns the list that saving changes, and the index of the scene that it replaces, or -1. A user without a playlist
+ * who edits a scene of the active one gets a copy of that list.
+ */
+export function findSaveTarget(state: AppState, own: Playlist): { readonly list: Playlist; readonly index: number } {
+  const origin = toEditedOrigin(state);
+  const editOf = getSourceSceneRef(origin);
+  const find = (list: Playlist): number =>
+    editOf === null ? -1 : list.findIndex((other) => formatSceneRef(other) === formatSceneRef(editOf));
+  const active = getActivePlaylist(state);
+  const list = own.length === 0 && find(active) >= 0 ? active : own;
+  return { list, index: find(list) };
+}
+
+/** About half a minute to explain a stop, and two minutes to ask a question and discuss it. */
+function estimateMinutes({ beats = [] }: Scenario): number {
+  return Math.max(1, Math.ceil(beats.reduce((sum, { question }) => sum + (question === undefined ? 0.5 : 2), 0)));
+}
+
+/** An edited scene starts from its time slot, so that a small edit does not shift the lecture's plan. */
+function planMinutes(scenario: Scenario, list: Playlist, index: number): number {
+  const slot = buildPlaylistSchedule(list)[index];
+  if (slot === undefined) return estimateMinutes(scenario);
+  const growth = estimateMinutes(scenario) - estimateMinutes(slot.ref.own?.scenario ?? scenario);
+  return Math.max(1, slot.to - slot.from + growth);
+}
+
+/** Saves the current branch in the user's playlist, which becomes the active one, and closes the editor. */
+export function saveToPlaylist(): void {
+  const state = appStore.getState();
+  const { author } = getLectureTexts(state.language);
+  const { list, index } = findSaveTarget(state, persistedUserPlaylist.get());
+  const problems = index < 0 && list.length >= MAX_PLAYLIST_LENGTH ? [author.full] : listGaps(state);
+  updateSceneEditor({ problems });
+  if (problems.length > 0) return;
+  const [first] = state.scenario.beats ?? [];
+  const title = state.scenario.title || (first?.question ?? first?.text)?.en.slice(0, MAX_TITLE_LENGTH);
+  const scenario = canonicalScenario(
+    toScenarioWithActions({ ...state.scenario, ...(title && { title }) }, currentTimeline(state)),
+  );
+  const replaced = list[index];
+  const saved: SceneRef = {
+    id: replaced?.own === undefined ? createOwnSceneId(scenario, list) : replaced.id,
+    variant: null,
+    own: { minutes: planMinutes(scenario, list, index), scenario },
+  };
+  persistedUserPlaylist.update(() => (index < 0 ? [...list, saved] : list.with(index, saved)));
+  activatePlaylist(persistedUserPlaylist.get());
+  const { step, atUs } = appStore.playhead.settle();
+  const offsetUs = atUs - currentTimeline(state).index.atUs(step);
+  state.openScenario(scenario, toSceneOrigin(saved));
+  state.openAt(step, offsetUs);
+  closeSceneEditor();
+  const action = { label: author.showPlaylist, run: () => openRoute('learn', 'playlists') };
+  state.setNotice({ kind: 'info', text: author.saved(index < 0 ? list.length + 1 : index + 1), action });
+}
+
+/** Depends on the contents, so that the scenes of different people's lists do not share ids. */
+function createOwnSceneId(scenario: Scenario, list: Playlist): string {
+  return `own-${hash64(JSON.stringify([scenario, list.map(formatSceneRef)])).slice(0, 8)}`;
+}

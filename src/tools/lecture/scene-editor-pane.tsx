@@ -1,0 +1,128 @@
+import '../../page/dialogs/controls.css';
+import '../../page/shell/side-pane.css';
+import './author.css';
+import { useState, useSyncExternalStore } from 'react';
+import { useStore } from 'zustand';
+import { CheckboxField } from '../../page/dialogs/fields.tsx';
+import { ValidationErrorList } from '../../page/dialogs/modal-dialog.tsx';
+import { downloadScenario } from '../../page/dialogs/save-file.ts';
+import { Button } from '../../page/shared/button.tsx';
+import { useAppState } from '../../page/state/hooks.ts';
+import { persistedUserPlaylist } from '../../page/state/playlist.ts';
+import { seekToStop } from '../../page/state/presenting.ts';
+import { useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
+import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import { addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist } from './editing.ts';
+import { closeSceneEditor, sceneEditorStore, updateSceneEditor } from './editor-store.ts';
+import { StopEditor, usePositionFormatter } from './stop-editor.tsx';
+import { getLectureTexts } from './texts/index.ts';
+
+/** The scene editor, beside the picture. Stops are added at the current position of the run. */
+export default function SceneEditorPane() {
+  const { author, dialogs } = useToolTexts(getLectureTexts);
+  const localize = useSceneTextLocalizer();
+  const { title = '', beats = [], broken = [], secret = false } = useAppState((state) => state.scenario);
+  return (
+    <aside className="side-pane author" aria-label={author.title}>
+      <header>
+        <p>{author.title}</p>
+        <Button className="quiet" onClick={closeSceneEditor}>
+          {dialogs.close}
+        </Button>
+      </header>
+      <input
+        className="author-title"
+        aria-label={author.sceneTitle}
+        placeholder={author.sceneTitle}
+        value={localize(title)}
+        onChange={(event) => changeScene({ title: event.target.value })}
+      />
+      <div className="ways">
+        <Button className="way" onClick={() => addStopAtCursor(true)}>
+          {author.askHere}
+        </Button>
+        <Button className="way" onClick={() => addStopAtCursor(false)}>
+          {author.addHere}
+        </Button>
+      </div>
+      {broken.length > 0 && (
+        <CheckboxField label={author.secret} checked={secret} onChange={(next) => changeScene({ secret: next })} />
+      )}
+      {beats.length === 0 ? <p className="author-hint">{author.about}</p> : <StopList beats={beats} />}
+      <Footer />
+    </aside>
+  );
+}
+
+function StopList({ beats }: { readonly beats: readonly StopJson[] }) {
+  const { author } = useToolTexts(getLectureTexts);
+  const localize = useSceneTextLocalizer();
+  const formatPosition = usePositionFormatter();
+  const openStop = useStore(sceneEditorStore, (editor) => editor?.openStop);
+  const toggle = (index: number): void => {
+    updateSceneEditor({ openStop: openStop === index ? null : index, focusRequests: 0 });
+    if (openStop !== index) seekToStop(index);
+  };
+  const remove = (index: number): void => {
+    updateSceneEditor({ openStop: null });
+    changeScene({ beats: beats.toSpliced(index, 1) });
+  };
+  return (
+    <ol className="author-stops" aria-label={author.stops}>
+      {beats.map((beat, index) => (
+        // The key includes the count, so that a stop that moves to this index does not inherit half-typed formulas.
+        // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
+        <li key={`${index} of ${beats.length}`}>
+          <div className="author-head">
+            <Button aria-expanded={openStop === index} onClick={() => toggle(index)}>
+              <b>{author.stop(index + 1)}</b>{' '}
+              <span>
+                {openStop === index ? formatPosition(beat) : localize(beat.question ?? '') || localize(beat.text)}
+              </span>
+            </Button>
+            {openStop === index && (
+              <Button className="quiet" onClick={() => remove(index)}>
+                {author.remove}
+              </Button>
+            )}
+            {openStop !== index && <Icon name="down" size={16} />}
+          </div>
+          {openStop === index && (
+            <StopEditor
+              beat={beat}
+              index={index}
+              onChange={(next) => changeScene({ beats: beats.with(index, next) })}
+            />
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Footer() {
+  const { author } = useToolTexts(getLectureTexts);
+  const problems = useStore(sceneEditorStore, (editor) => editor?.problems) ?? [];
+  const scenario = useAppState((state) => state.scenario);
+  const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
+  const isReplacing = useAppState((state) => findSaveTarget(state, own).index >= 0);
+  const [approved, setApproved] = useState<Scenario | null>(null);
+  return (
+    <footer>
+      <ValidationErrorList problems={problems} />
+      <p role="status">{approved === scenario && author.fine}</p>
+      <div className="ways">
+        <Button className="way primary" onClick={saveToPlaylist}>
+          {isReplacing ? author.saveInPlaylist : author.addToPlaylist}
+        </Button>
+        <Button className="quiet" onClick={() => setApproved(checkScene() ? scenario : null)}>
+          {author.check}
+        </Button>
+        <Button className="quiet" onClick={downloadScenario}>
+          {author.save}
+        </Button>
+      </div>
+    </footer>
+  );
+}

@@ -1,0 +1,126 @@
+import { useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { omit } from '../../base/omit.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
+import { Button } from '../../page/shared/button.tsx';
+import { useAppState } from '../../page/state/hooks.ts';
+import { compareCursors } from '../../page/state/quiz.ts';
+import { findStopByIndex, getStopFinder } from '../../page/state/scene-stops.ts';
+import { appStore } from '../../page/state/store.ts';
+import { useToolTexts } from '../../page/state/text.ts';
+import type { StopJson, TriggerJson } from '../../run/scenario/types.ts';
+import { QuestionAnswerEditor } from './answer-fields.tsx';
+import { BLANK_QUESTION, getCursorPosition } from './editing.ts';
+import { sceneEditorStore } from './editor-store.ts';
+import { SceneTextField } from './text-field.tsx';
+import { getLectureTexts } from './texts/index.ts';
+
+interface Props {
+  readonly beat: StopJson;
+  readonly onChange: (beat: StopJson) => void;
+}
+
+/** Edits a stop. Changes apply immediately, so the picture beside it is the preview. */
+export function StopEditor({ beat, index, onChange }: Props & { readonly index: number }) {
+  const { author } = useToolTexts(getLectureTexts);
+  const first = useRef<HTMLTextAreaElement>(null);
+  const focusRequests = useStore(sceneEditorStore, (editor) => editor?.focusRequests ?? 0);
+  useEffect(() => {
+    if (focusRequests > 0) first.current?.focus();
+  }, [focusRequests]);
+  const asks = beat.question !== undefined;
+  const required = (member: 'question' | 'text', label: string, isFirst: boolean) => (
+    <SceneTextField
+      ref={isFirst ? first : null}
+      label={label}
+      text={beat[member]}
+      onChange={(text) => onChange({ ...beat, [member]: text })}
+    />
+  );
+  const optional = (member: 'because' | 'notes') => (
+    <SceneTextField
+      label={author[member]}
+      text={beat[member]}
+      onChange={(text) => onChange(text.en === '' ? omit(beat, member) : { ...beat, [member]: text })}
+    />
+  );
+  const toggleQuestion = (): void =>
+    onChange(
+      asks ? omit(beat, 'question', 'choices', 'answer', 'tap', 'reveal', 'because') : { ...beat, ...BLANK_QUESTION },
+    );
+  return (
+    <div className="author-fields">
+      {asks && required('question', author.question, true)}
+      {asks && <QuestionAnswerEditor beat={beat} onChange={onChange} />}
+      {asks && optional('because')}
+      {required('text', asks ? author.situation : author.text, !asks)}
+      {optional('notes')}
+      {asks && <RevealField beat={beat} index={index} onChange={onChange} />}
+      <HighlightField beat={beat} onChange={onChange} />
+      <Button className="quiet" onClick={toggleQuestion}>
+        {asks ? author.removeQuestion : author.addQuestion}
+      </Button>
+    </div>
+  );
+}
+
+/** Sets the moment up to which the run plays before it shows the answer. That moment must come after the question. */
+function RevealField({ beat, index, onChange }: Props & { readonly index: number }) {
+  const { author } = useToolTexts(getLectureTexts);
+  const formatPosition = usePositionFormatter();
+  const isLater = useAppState((state) => {
+    const stop = findStopByIndex(getStopFinder(state), index);
+    return stop !== null && compareCursors(state.cursor, stop) > 0;
+  });
+  return (
+    <p className="author-row">
+      <span>{beat.reveal === undefined ? author.revealAtOnce : author.revealAt(formatPosition(beat.reveal))}</span>
+      {isLater && (
+        <Button className="quiet" onClick={() => onChange({ ...beat, reveal: getCursorPosition() })}>
+          {author.revealHere}
+        </Button>
+      )}
+      {beat.reveal !== undefined && (
+        <Button className="quiet" onClick={() => onChange(omit(beat, 'reveal'))}>
+          {author.removeReveal}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+/** A button that makes the stop highlight whatever is currently selected in the diagram. */
+function HighlightField({ beat, onChange }: Props) {
+  const { author } = useToolTexts(getLectureTexts);
+  const highlightSelection = (): void => {
+    const { selection } = appStore.getState();
+    const light =
+      selection?.kind === 'server' || selection?.kind === 'client'
+        ? formatAddress(selection.id)
+        : selection?.kind === 'entry'
+          ? { index: selection.index, term: selection.term }
+          : undefined;
+    const { light: _, ...rest } = beat.focus ?? {};
+    const focus = light === undefined ? rest : { ...rest, light };
+    onChange(Object.keys(focus).length === 0 ? omit(beat, 'focus') : { ...beat, focus });
+  };
+  const light = beat.focus?.light;
+  return (
+    <p className="author-row">
+      <Button className="quiet" onClick={highlightSelection}>
+        {author.lightSelected}
+      </Button>
+      {light !== undefined && author.lit(typeof light === 'string' ? light : `${light.index} (${light.term})`)}
+    </p>
+  );
+}
+
+/** Returns a function that formats a stop's position. */
+export function usePositionFormatter(): (position: TriggerJson) => string {
+  const { author } = useToolTexts(getLectureTexts);
+  return ({ at, afterStep, when }) => {
+    if (at !== undefined) return author.at(Math.round(at));
+    if (afterStep !== undefined) return author.after(afterStep);
+    return author.onEvent(when?.type ?? '');
+  };
+}

@@ -1,0 +1,44 @@
+import { type ComponentProps, type KeyboardEvent, useId } from 'react';
+import { useAppState } from '../../page/state/hooks.ts';
+import { useSceneTextLocalizer } from '../../page/state/text.ts';
+import type { TranslatedTextJson } from '../../run/scenario/types.ts';
+
+interface Props extends Pick<ComponentProps<'textarea'>, 'ref' | 'autoFocus'> {
+  readonly label: string;
+  /** Shows the label as the placeholder, for a field in a row. */
+  readonly isInline?: boolean;
+  readonly text: TranslatedTextJson | undefined;
+  readonly onChange: (text: TranslatedTextJson) => void;
+}
+
+/** Enter goes on to the next text, and Shift Enter breaks the line. During IME composition, Enter confirms the input. */
+function focusNextOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing) return;
+  event.preventDefault();
+  const fields = [...(event.currentTarget.closest('.author-fields')?.querySelectorAll('textarea') ?? [])];
+  fields[fields.indexOf(event.currentTarget) + 1]?.focus();
+}
+
+/** Edits a text of a scene in the user's language. Without a translation of its own, it edits the only text, `en`. */
+export function SceneTextField({ label, isInline = false, text = { en: '' }, onChange, ...textarea }: Props) {
+  const id = useId();
+  const localize = useSceneTextLocalizer();
+  const language = useAppState((state) => state.language);
+  const key = language in text ? language : 'en';
+  return (
+    <div className="author-line">
+      <label htmlFor={id} className={isInline ? 'visually-hidden' : undefined}>
+        {label}
+      </label>
+      <textarea
+        {...textarea}
+        id={id}
+        rows={1}
+        onKeyDown={focusNextOnEnter}
+        placeholder={isInline ? label : undefined}
+        value={localize(text)}
+        onChange={(event) => onChange({ ...text, [key]: event.target.value })}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,5 @@
+export const labels = {
+  addRun: 'Add a run of your own',
+  edit: 'Edit',
+  editScene: (title: string) => `Edit ${title}`,
+};
