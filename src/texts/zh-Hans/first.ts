@@ -11,7 +11,7 @@ export const common: Messages['common'] = {
   no: '否',
   server: '服务器',
   roles: words.roleNames,
-  down: '已停机',
+  down: '已崩溃',
   paused: '已暂停',
   signs: { part: '，', name: '、', colon: '：', saying: '；' },
   flow: (state, underWay, window) => {
@@ -156,9 +156,9 @@ export const firstSteps: Messages['firstSteps'] = {
   bet: {
     question: '如果 {leader} 崩溃，谁会接替？猜一猜：',
     on: '看好 {who}',
-    placed: '你看好 {who}。',
-    won: '你看好 {who}，猜对了。这是运气：每台服务器等待的时间是随机的。',
-    lost: '你看好 {who}。每台服务器等待的时间是随机的，所以谁也无法事先知道胜者。',
+    placed: '您看好 {who}。',
+    won: '您看好 {who}，猜对了。这是运气：每台服务器等待的时间是随机的。',
+    lost: '您看好 {who}。每台服务器等待的时间是随机的，所以谁也无法事先知道胜者。',
     again: '再猜一次',
   },
   toPath: '用十个场景弄懂其中的道理',
@@ -169,6 +169,6 @@ export const firstSteps: Messages['firstSteps'] = {
     cutOff: '把 {who} 与其他服务器隔离',
     reconnect: '重新连接 {who}',
   },
-  purpose: 'Raft 让五台服务器保持相同的日志，即使其中几台出故障。',
+  purpose: 'Raft 让五台服务器保持相同的日志，即使其中几台崩溃。',
   seeVote: '逐步查看投票',
 };

@@ -9,7 +9,7 @@ export const lessons: Messages['lessons'] = {
   clock: '它的时钟',
   start: '运行从这里开始。这不是 Raft，而是课程中的一个小协议，用同一个模拟器。',
   nothing: '–',
-  down: '已停机',
+  down: '已崩溃',
   paused: '已暂停',
   coordinates: '担任协调者',
   remembers: '它记得什么',

@@ -139,7 +139,7 @@ export const spacetime: Messages['spacetime'] = {
   known: '阴影：可能引起此事件的部分。',
   reached: '阴影：可能引起此事件的部分。虚线：它可能影响的部分。',
   cut: '已切断',
-  down: '已停机',
+  down: '已崩溃',
   paused: '已暂停',
   tooMany: (steps) => `柱表示 ${steps} 个事件的多少。放大可以看到消息。`,
   zoomIn: '放大',

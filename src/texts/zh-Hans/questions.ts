@@ -69,7 +69,7 @@ const happened = {
 /** 各项条件：先是成立时的说法，再是不成立时的说法。 */
 const conditions = {
   running: '{server} 在运行。',
-  down: '{server} 已停机。',
+  down: '{server} 已崩溃。',
   paused: '{server} 被暂停。',
   linked: '消息能从 {from} 到达 {to}。',
   linkCut: '{from} 到 {to} 的链路已切断。',

@@ -1,7 +1,7 @@
 /** 打开真实集群日志的窗口。 */
 export const logsWindow = {
   title: '出了什么问题？',
-  about: '打开集群的日志，或你自己的 Raft 的跟踪记录。文件不会离开你的浏览器。',
+  about: '打开集群的日志，或您自己的 Raft 的跟踪记录。文件不会离开您的浏览器。',
   ofCluster: '集群的日志',
   drop: '把所有服务器的日志拖放或粘贴到这里',
   formats: '可以读取 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志，普通文件或 .gz 均可。',

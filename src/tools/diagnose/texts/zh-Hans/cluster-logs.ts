@@ -66,7 +66,7 @@ const reasons = {
   dataLost: '它的磁盘上已经没有原有的条目',
   damaged: '它在磁盘上的数据已损坏',
   shutDown: '它自行关闭',
-  booted: '它所在的机器宕机后重新启动',
+  booted: '它所在的机器崩溃后重新启动',
   exit: '它以退出码 {code} 失败',
   error: '它报告了错误',
 } as const;

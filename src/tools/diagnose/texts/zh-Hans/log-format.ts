@@ -13,14 +13,14 @@ const problems = {
   noLines: '应为行的列表，每一项都有 "line" 和 "means"。',
   noObject: '应为带有 "logFormat" 和 "lines" 的对象。',
   noLine: '应为一个对象，其中 "line" 是示例行的文字，"means" 是它的含义。',
-  near: '你是想写 {near} 吗？',
+  near: '您是想写 {near} 吗？',
 } as const;
 
 /** 在页面上描述日志行的地方。 */
 const form = {
   open: '描述日志行',
-  about: '如果这些日志由你自己的程序写出，你可以说明各行的含义。请选择一行与 Raft 有关的内容。',
-  lines: '你的日志行',
+  about: '如果这些日志由您自己的程序写出，您可以说明各行的含义。请选择一行与 Raft 有关的内容。',
+  lines: '您的日志行',
   line: '这一行',
   mark: '选中这一行中会变化的每个部分，并说明它是什么：',
   parts: {
@@ -62,7 +62,7 @@ const form = {
 export const logFormat = {
   problems,
   form,
-  describe: '如果日志由你自己的程序写出，请在文件中描述它的行，并加上 --format FILE。docs/cluster-logs.md 中有示例。',
+  describe: '如果日志由您自己的程序写出，请在文件中描述它的行，并加上 --format FILE。docs/cluster-logs.md 中有示例。',
   noneFits:
     '这些日志中没有 {format} 所描述的行。请把日志中的一行复制到 {format} 中，只把每行不同的内容 (例如时刻和服务器) 换成花括号中的部分。',
 } as const;

@@ -63,7 +63,7 @@ export const experiments = {
     firstSplitVotes: '所有服务器启动后的选举中，有多少在第一个任期没有选出领导者。',
     withoutLeader: '如果领导者每月崩溃一次，一年中有多久没有领导者。因心跳迟到或丢失而引起的选举也计算在内。',
     latency: '客户端等待命令的回答需要多久。',
-    throughput: '集群每秒回答多少条命令。同一时间只有一条命令在途，除非你改变这个设置。',
+    throughput: '集群每秒回答多少条命令。同一时间只有一条命令在途，除非您改变这个设置。',
     lostCommands: '客户端发送命令时领导者崩溃。有些命令已经执行，但客户端始终没有得知。这里统计的就是这些命令。',
     returningServer: '一个跟随者与其他所有服务器断开一段时间，然后返回。这有多少次会让领导者退位？',
     cutConnection: '领导者与一个跟随者之间的连接断开一段时间，其他连接正常。这有多少次会让领导者退位？',
@@ -122,7 +122,7 @@ export const experiments = {
     '超时为 {low} 到 {high} ms、领导者每月崩溃一次时，一年中有 {planned} 没有领导者。如果一切都慢到 {slower} 倍，则是 {ifSlower}；慢到 {slowest} 倍，则是 {ifSlowest}。',
   durations: { seconds: '{count} 秒', minutes: '{count} 分钟', hours: '{count} 小时', days: '{count} 天' },
   tryAnother: '试试别的超时',
-  pauses: '如果你的服务器可能停顿超过 {low} ms，例如因为垃圾回收，请选择更长的超时。',
+  pauses: '如果您的服务器可能停顿超过 {low} ms，例如因为垃圾回收，请选择更长的超时。',
   notFinal: '还有运行正在进行，这个建议可能还会改变。',
   recommendedHere: '建议',
   chosenHere: '所选',
@@ -151,8 +151,8 @@ export const experiments = {
   figuresAbout: {
     '9.3': '超时为 5000 到 6000 ms，消息不需要时间。论文数据是 9.1 节的公式。',
     '9.5': '超时取自 1000 ms 的范围。论文数据是 9.2 节的公式。',
-    '9.6': '超时取自 1000 ms 的范围。论文数据读自五台服务器、一台故障那幅图的等高线。',
-    '9.6b': '超时取自 1000 ms 的范围。论文数据读自五台服务器、两台故障那幅图的等高线。',
+    '9.6': '超时取自 1000 ms 的范围。论文数据读自五台服务器、一台崩溃那幅图的等高线。',
+    '9.6b': '超时取自 1000 ms 的范围。论文数据读自五台服务器、两台崩溃那幅图的等高线。',
     '9.7':
       '消息需要 10 ms。论文数据是 9.3 节的公式。它没有计入最后一次心跳到达所需的 10 ms，并假设所有选举都一样，而超时较短时并非如此。',
     '9.8a': MEASURED_ELECTIONS,
@@ -165,7 +165,7 @@ export const experiments = {
 
   problems: {
     unknownSetting: '没有名为“{name}”的设置。',
-    meant: '你是指“{meant}”吗？',
+    meant: '您是指“{meant}”吗？',
     badNumber: '“{name}”的值是 {least} 到 {most} 的数字。',
     noRaft: '这节课的服务器不运行 Raft，所以没有选举可以测量。',
     noMajority: '{servers} 台服务器中只有 {running} 台在运行，而选出领导者需要 {needed} 台。请让更少的服务器崩溃。',

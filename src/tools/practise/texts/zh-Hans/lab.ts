@@ -27,7 +27,7 @@ export const lab: typeof english = {
   wrong: (guess) => `不是这一条：“${guess}”。请再看看。`,
   giveUp: '告诉我',
   ends: {
-    found: '对，你从症状追到了原因。',
+    found: '对，您从症状追到了原因。',
     guessed: '对，被违反的就是这条规则。',
     gaveUp: '被违反的是这条规则。',
   },
