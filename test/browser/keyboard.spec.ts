@@ -44,7 +44,8 @@ test('a lecture can be presented by keyboard alone: answers, blank screen, point
   await expect(heading).toHaveText('Is x committed?');
   await hand.press(answers.nth(1));
   await expect(page.locator('.answer.right')).toContainText('No, because x is from an older term');
-  const isLast = async () => (await page.locator('.headline').innerText()).includes('All servers will have y');
+  const isLast = async () =>
+    (await page.locator('.headline').innerText()).includes('All servers now have the entry of term 3');
   for (let nth = 0; nth < 20 && !(await isLast()); nth++) await page.keyboard.press('PageDown');
   await page.keyboard.press('PageDown');
   await expect.poll(() => page.url()).toContain(next?.id);
@@ -64,10 +65,10 @@ test('a scene can be followed by keyboard alone: answers by number or Tab and En
   await openScenePage(page, '#/scene/old-term-trap');
   const answers = page.locator('.answer');
   await toQuestion(page, 'ArrowRight');
-  await page.keyboard.press('2');
+  await page.keyboard.press('3');
   await expect(picture).toContainText(quiz.right);
   await hand.press(picture.getByRole('button', { name: quiz.again }));
-  await expect(answers).toHaveCount(3);
+  await expect(answers).toHaveCount(4);
   await expectFocusInPicture(page);
   await hand.press(answers.first());
   await expect(picture).toContainText(quiz.wrong);

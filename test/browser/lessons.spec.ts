@@ -23,8 +23,8 @@ test('a lesson steps in both directions, asks a question, and takes the answer f
   await expect(headline).toContainText('Did e happen before c');
   const right = page.locator('.answer.right');
   await expect(right).toHaveCount(0);
-  await page.getByRole('button', { name: 'No, neither happened before the other' }).click();
-  await expect(right).toContainText('No, neither happened before the other');
+  await page.getByRole('button', { name: 'No, because no message connects them' }).click();
+  await expect(right).toContainText('No, because no message connects them');
   const step = await getCursorStep(page);
   await expect(page).toHaveURL(new RegExp(`s=${step}`));
   await openScenePage(page, new URL(page.url()).hash);
@@ -49,7 +49,7 @@ test('two events are compared by keyboard, number by number', async ({ page }) =
   await page.keyboard.press('=');
   await page.keyboard.press('Shift+ArrowRight');
   // The scene asks about these two events, so the verdict would give away the answer.
-  await page.getByRole('button', { name: 'Neither: they are concurrent' }).click();
+  await page.getByRole('button', { name: 'Neither, because each has a larger number somewhere' }).click();
   await expect(page.locator('.st-verdict')).toHaveText('c ∥ e c and e are concurrent: 2 > 0, 1 > 0, 0 < 1');
   await page.keyboard.press('Shift+ArrowRight');
   await expect(page.locator('.st-verdict')).toHaveText('c < d c happened before d: 2 = 2, 1 < 2, 0 = 0');

@@ -8,6 +8,7 @@ import { useSelectableProps } from '../gestures/pointing.ts';
 import type { RenderedStep } from '../shared/displayed-step.ts';
 import type { StopFocus } from '../state/focus.ts';
 import { useAppState } from '../state/hooks.ts';
+import { useSceneTextLocalizer } from '../state/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
 
@@ -28,11 +29,13 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   // Hide message traces during playback, when they would flicker.
   const events = useAppState((state) => state.playing) ? [] : timeline.eventsOf(step);
+  const localize = useSceneTextLocalizer();
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     timeline,
     atFault: listViolatingServers(drawn),
     events,
     selected,
+    majorities: focus?.majorities.map(({ servers, label }) => ({ servers, label: localize(label) })) ?? [],
   });
   useLayoutEffect(() => parts.setLayout(setting, notes.taken));
   const processes = world.hosts.filter(({ state }) => state.kind === 'process');

@@ -1,10 +1,12 @@
 import { type MouseEvent, useEffect, useState } from 'react';
+import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
-import { getChoiceText } from '../../run/scenario/types.ts';
+import { getChoiceText, isClaimChoice } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { interceptSelectionClicks } from '../gestures/pointing.ts';
 import { Button } from '../shared/button.tsx';
 import { useAppState, useAppStateShallow, useWorldAtCursor } from '../state/hooks.ts';
+import { advanceScene } from '../state/presenting.ts';
 import {
   computeCorrectAnswer,
   type DisplayedQuestion,
@@ -14,7 +16,7 @@ import {
   revealAnswerWithoutGuess,
   submitGuess,
 } from '../state/quiz.ts';
-import { appStore } from '../state/store.ts';
+import { appStore, isPresentationMode } from '../state/store.ts';
 import { listWrongGuessFeedback, useTextContext } from './headline-content.ts';
 
 /** Answer options for the headline's question. One click submits a guess, and the run then reveals the answer. */
@@ -43,15 +45,21 @@ function AnswerForm(question: DisplayedQuestion) {
   const right = toCorrectGuess(answer);
   const isWrong = answer !== null && guessed !== REVEALED_WITHOUT_GUESS && !isGuessCorrect(answer, guessed);
   const { tap } = json;
+  const isPresenting = useAppState(isPresentationMode);
   return (
     <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={texts.text.stage.answers}>
       <Choices {...question} guessed={guessed} right={right} />
       {tap !== undefined && stage === 'asked' && <TargetPicker beat={beat} isIndex={'index' in tap} />}
       {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && (
-        <p>{quiz.running(formatGuess(texts, json, guessed))}</p>
+        <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(texts, json, guessed))}</p>
       )}
       {tap !== undefined && right !== null && (
         <p className="answer right">{quiz.rightIs(formatGuess(texts, json, right))}</p>
+      )}
+      {stage === 'asked' && !isPresenting && (
+        <Button className="quiet answers-skip" onClick={() => void advanceScene()}>
+          {texts.text.beat.skip}
+        </Button>
       )}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {stage === 'resolved' && (
@@ -66,10 +74,12 @@ function AnswerForm(question: DisplayedQuestion) {
   );
 }
 
-/** The submit and "ask again" buttons unmount when pressed, so this moves the keyboard focus to the fieldset. */
+/** The submit, skip and "ask again" buttons unmount when pressed, so this moves the keyboard focus to the fieldset. */
 function keepFocus({ target, currentTarget }: MouseEvent<HTMLElement>): void {
   if (target instanceof Element && target.matches(':is(.quiet, .primary):focus-visible')) currentTarget.focus();
 }
+
+const VERDICT_SIGNS = { right: '✓', wrong: '✗' };
 
 /** Multiple-choice buttons. They stay mounted after an answer, so the focus is not lost. */
 function Choices({
@@ -80,20 +90,41 @@ function Choices({
   right,
 }: DisplayedQuestion & { readonly guessed: QuestionGuess; readonly right: QuestionGuess | null }) {
   const { text, localize } = useTextContext();
-  return json.choices?.map((choice, index) => (
-    <Button
-      // biome-ignore lint/suspicious/noArrayIndexKey: while a question is being written, choices can have the same text
-      key={index}
-      className={right === index ? 'answer right' : 'answer'}
-      aria-pressed={guessed === index}
-      aria-disabled={stage !== 'asked'}
-      aria-keyshortcuts={`${text.stage.letter(index)} ${index + 1}`}
-      onClick={() => stage === 'asked' && submitGuess(beat, index)}
-    >
-      <b aria-hidden="true">{right === index ? '✓' : text.stage.letter(index)}</b>
-      <span>{localize(getChoiceText(choice))}</span>
-    </Button>
-  ));
+  const getVerdict = (index: number): keyof typeof VERDICT_SIGNS | null =>
+    right === index ? 'right' : right !== null && guessed === index ? 'wrong' : null;
+  return json.choices?.map((choice, index) => {
+    const verdict = getVerdict(index);
+    const says = localize(getChoiceText(choice));
+    const log = isClaimChoice(choice) ? choice.log : undefined;
+    return (
+      <Button
+        // biome-ignore lint/suspicious/noArrayIndexKey: while a question is being written, choices can have the same text
+        key={index}
+        className={verdict === null ? 'answer' : `answer ${verdict}`}
+        aria-pressed={guessed === index}
+        aria-disabled={stage !== 'asked'}
+        aria-keyshortcuts={`${text.stage.letter(index)} ${index + 1}`}
+        onClick={() => stage === 'asked' && submitGuess(beat, index)}
+      >
+        <b aria-hidden="true">{verdict === null ? text.stage.letter(index) : VERDICT_SIGNS[verdict]}</b>
+        {log === undefined ? <span>{says}</span> : <LogChoice terms={log} label={says} />}
+      </Button>
+    );
+  });
+}
+
+/** An answer that is a log, drawn as cells like those of the server table. */
+function LogChoice({ terms, label }: { readonly terms: readonly number[]; readonly label: string }) {
+  return (
+    <span className="answer-log" role="img" aria-label={label}>
+      {terms.map((term, position) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: an entry is identified by its position
+        <span key={position} className="mention mention-entry" style={getTermCssVariables(term)}>
+          {term}
+        </span>
+      ))}
+    </span>
+  );
 }
 
 /** Lets the user answer with one log index or a set of servers, by clicking in the picture or on these buttons. */

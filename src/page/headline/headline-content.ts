@@ -57,6 +57,8 @@ export function listWrongGuessFeedback(
 /** The headline's content: one large main text, with optional smaller texts above and below it. */
 export interface HeadlineContent {
   readonly kind: 'broken' | 'question' | 'answer' | 'whatIf' | 'opening' | 'stop' | 'event' | 'state';
+  /** Whether the user's answer was right. Absent if the answer was revealed without a guess. */
+  readonly verdict?: 'right' | 'wrong';
   /** A short label displayed before the `above` text. */
   readonly tag?: string;
   readonly above?: string;
@@ -141,9 +143,10 @@ function describeQuestion(
   }
   const guessed = state.guesses[beat] ?? REVEALED_WITHOUT_GUESS;
   const answer = guessed === REVEALED_WITHOUT_GUESS ? null : computeCorrectAnswer(state, beat);
-  const tag = answer === null ? '' : text.quiz[isGuessCorrect(answer, guessed) ? 'right' : 'wrong'];
-  if (json.because === undefined) return { kind: 'answer', tag, main: question };
-  return { kind: 'answer', tag, above: question, main: localize(json.because) };
+  const verdict = answer !== null && isGuessCorrect(answer, guessed) ? 'right' : 'wrong';
+  const judged = answer === null ? {} : ({ verdict, tag: text.quiz[verdict] } as const);
+  if (json.because === undefined) return { kind: 'answer', ...judged, main: question };
+  return { kind: 'answer', ...judged, above: question, main: localize(json.because) };
 }
 
 /** True for a recorded run. It has no information on cut links, so it is unknown whether its leader can commit. */

@@ -47,7 +47,13 @@ export function Headline() {
   useStopEffects();
   return (
     <>
-      <section ref={box} className="headline" data-kind={kind} aria-label={texts.text.narration.region}>
+      <section
+        ref={box}
+        className="headline"
+        data-kind={kind}
+        data-verdict={content.verdict}
+        aria-label={texts.text.narration.region}
+      >
         {tag + above !== '' && (
           <p className="headline-above">
             {tag !== '' && <b>{tag}</b>} <Sentence>{above}</Sentence>

@@ -6,33 +6,54 @@ import { advanceScene, isAtSceneEnd } from '../state/presenting.ts';
 import { getDisplayedQuestion } from '../state/quiz.ts';
 import { isEmbedded } from '../state/store.ts';
 import { useText } from '../state/text.ts';
+import { type SceneFollowUp, useTools } from '../state/tool.ts';
 
 /**
- * Advances through a scene and then to the next scene. While a question is open it becomes a low-key "skip" button, but
- * stays mounted to keep the focus.
+ * Advances through a scene, and then to a tool's follow-up or the next scene. It is absent while a question is open, so
+ * that one press too many cannot skip the question.
  */
 export default function NextButton() {
   const { beat } = useText();
   const getSceneTitle = useSceneTitle();
-  const {
-    isStart,
-    isEnd,
-    isAsked,
-    here: currentSceneId,
-  } = useAppStateShallow((state) => ({
+  const tools = useTools();
+  const { isStart, isEnd, isAsked, here, source, view, language } = useAppStateShallow((state) => ({
     isStart:
       state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null,
     isEnd: isAtSceneEnd(state),
     isAsked: getDisplayedQuestion(state)?.stage === 'asked',
     here: state.source.kind === 'scene' ? state.source.id : null,
+    source: isEmbedded(state) ? null : state.source,
+    view: state.view,
+    language: state.language,
   }));
-  const scene = useAppStateShallow((state) => (isEnd && !isEmbedded(state) ? getNextSceneForReader(state) : null));
-  if (isEnd && scene === null) return null;
-  const advance = (): Promise<void> => (scene === null ? advanceScene() : openSceneByRef(scene));
-  const label = isAsked ? beat.skip : isStart ? beat.start : beat.goOn;
-  return (
-    <Button className={isAsked ? 'quiet headline-next' : 'way primary headline-next'} onClick={() => void advance()}>
-      {scene === null ? label : beat.nextScene(getSceneTitle(scene, currentSceneId))}
+  if (isAsked) return null;
+  const steps: SceneFollowUp[] = [];
+  if (!isEnd) steps.push({ label: isStart ? beat.start : beat.goOn, open: advanceScene });
+  else if (source !== null) {
+    steps.push(...tools.flatMap(({ followUp }) => followUp?.({ source, view, language }) ?? []));
+    const scene = getNextSceneForReader({ source, view });
+    if (scene !== null)
+      steps.push({ label: beat.nextScene(getSceneTitle(scene, here)), open: () => openSceneByRef(scene) });
+  }
+  return steps.map(({ label, open }, nth) => (
+    <Button
+      // biome-ignore lint/suspicious/noArrayIndexKey: the first button keeps the focus when its label changes
+      key={nth}
+      ref={handFocusToAnswers}
+      className={nth === 0 ? 'way primary headline-next' : 'quiet'}
+      onClick={() => void open()}
+    >
+      {label}
     </Button>
-  );
+  ));
+}
+
+/** If the button unmounts with the focus because a question opens, the group of answers gets it, but no answer. */
+function handFocusToAnswers(button: HTMLElement | null): () => void {
+  return () => {
+    if (document.activeElement !== button) return;
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>('fieldset.answers')?.focus({ preventScroll: true }),
+    );
+  };
 }

@@ -16,6 +16,7 @@ import { listLogRows } from '../../picture/figure/log-facts.ts';
 import {
   drawLogCell,
   drawLogs,
+  isLogHidden,
   type LogCell,
   type LogsDrawing,
   type LogViewOptions,
@@ -114,6 +115,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     isAsking: useAppState(isAwaitingAnswer),
     isCommitmentHidden: useAppState(isCommitmentHidden),
     isVoteHidden: useAppState(getHiddenByQuestion) === 'votedFor',
+    areLogsHidden: useAppState(getHiddenByQuestion) === 'logs',
     isNeutral: useAppState(areCellsNeutral) && !isDebugging,
     locksOnlyKnownCommits: useAppState((state) => state.firstVisit),
     isCommitFinal: listNotRaftReasons(scenario, timeline, step, text).length === 0,
@@ -211,6 +213,7 @@ function Row({
   const { address, member, cells } = rowData;
   const { currentTerm, log, commitIndex, lastApplied } = member.raft;
   const { logs: text, common } = options.text;
+  if (isLogHidden(options, address)) return null;
   const labelParts = [text.row(options.name(address), formatRole(rowData, options.text), currentTerm, log.lastIndex)];
   if (!options.isCommitmentHidden) labelParts.push(text.short(commitIndex, lastApplied));
   return (

@@ -1,7 +1,7 @@
 import { weakMemoize } from '../../base/memoize.ts';
 import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import type { FocusJson, TableColumn } from '../../run/scenario/types.ts';
+import type { FocusJson, TableColumn, TranslatedTextJson } from '../../run/scenario/types.ts';
 import { getActiveQuestion } from './quiz.ts';
 import { getLastReachedStop, getStopAtCursor } from './scene-stops.ts';
 import type { AppState } from './types.ts';
@@ -12,15 +12,17 @@ export interface StopFocus {
   /** Without a term, an item stands for every entry at its index. */
   readonly entries: NonNullable<FocusJson['entries']>;
   readonly messages: readonly MessageRef[];
+  readonly majorities: readonly { readonly servers: readonly Address[]; readonly label: TranslatedTextJson }[];
 }
 
-const NO_FOCUS: StopFocus = { servers: [], entries: [], messages: [] };
+const NO_FOCUS: StopFocus = { servers: [], entries: [], messages: [], majorities: [] };
 
 const parseFocus = weakMemoize(
-  ({ servers = [], entries = [], messages = [] }: FocusJson): StopFocus => ({
+  ({ servers = [], entries = [], messages = [], majorities = [] }: FocusJson): StopFocus => ({
     servers: servers.map(parseAddressOrThrow),
     entries,
     messages: messages.flatMap((name) => parseMessageRef(name) ?? []),
+    majorities: majorities.map(({ servers, label }) => ({ servers: servers.map(parseAddressOrThrow), label })),
   }),
 );
 
@@ -39,7 +41,7 @@ export function getHiddenByQuestion(state: AppState): NonNullable<FocusJson['hid
 
 /** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */
 export function isCommitmentHidden(state: AppState): boolean {
-  return getHiddenByQuestion(state) === 'commitment';
+  return ['commitment', 'logs'].includes(getHiddenByQuestion(state));
 }
 
 /** Returns where the scene wants the server table. Like columns and cells, a stop's choice lasts until the next stop. */

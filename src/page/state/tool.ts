@@ -55,8 +55,15 @@ export interface ToolPlugin {
   readonly toShareUrl?: (link: string) => string | null;
   /** Returns a function that opens the next scene if this tool generated the given one, else null. */
   readonly next?: (source: ScenarioOrigin) => (() => Promise<void>) | null;
+  /** Returns what the tool offers at the end of the current scene, ahead of the next scene. */
+  readonly followUp?: (state: Pick<AppState, 'source' | 'view' | 'language'>) => SceneFollowUp | null;
   /** Called when the user answers a question of the current scene. */
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
+}
+
+export interface SceneFollowUp {
+  readonly label: string;
+  readonly open: () => Promise<void> | void;
 }
 
 type RequestFor<K extends keyof DialogParams> = Extract<DialogRequest, { readonly kind: K }>;

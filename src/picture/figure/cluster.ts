@@ -40,6 +40,7 @@ import {
   type ServerDiscStyle,
   type TimeGauge,
 } from './hosts.ts';
+import { addMajorityLabels, drawMajorityOutlines, type LabelledMajority } from './majorities.ts';
 import { type Figure, type FigureMark, groupAt } from './mark.ts';
 import { drawMessageTrail, drawPlacedMessage, layOutMessages } from './message-layout.ts';
 import type { FigureInput } from './subject.ts';
@@ -100,6 +101,7 @@ interface Highlights {
   /** Events whose messages are drawn as traces. */
   readonly events?: readonly TraceEvent[];
   readonly selected?: Address | null;
+  readonly majorities?: readonly LabelledMajority[];
 }
 
 /** Builds the lines below the hosts and the annotations beside them. Messages are laid out to avoid the annotations. */
@@ -121,6 +123,8 @@ export function buildClusterAnnotations(
   }
   for (const server of scene.servers.filter((one) => highlights.atFault.includes(one)))
     notes.add(server, 'octagon', [VIOLATION_OCTAGON]);
+  const { majorities = [] } = highlights;
+  addMajorityLabels(notes, majorities);
   for (const { raft } of servers.filter(({ up }) => up)) {
     addVoteAnnotations(notes, raft, world, setting);
     addLeaderAnnotations(notes, raft, setting);
@@ -142,6 +146,7 @@ export function buildClusterAnnotations(
   }
   const isChord = world.hosts.some(({ state }) => state.kind === 'process' && 'successors' in state.values);
   const lines = [
+    ...drawMajorityOutlines(scene, majorities),
     ...(isChord ? [drawChordRing(scene)] : []),
     ...world.hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
     ...(highlights.events ?? []).flatMap((event) => drawMessageTrace(event, notes, setting)),

@@ -19,6 +19,8 @@ export interface ColumnContext {
   readonly width: number;
   readonly isCommitmentHidden: boolean;
   readonly isVoteHidden: boolean;
+  /** Whether the disk column shows the vote instead of the log's length. */
+  readonly showsDiskVote: boolean;
   readonly hasPreVote: boolean;
   readonly hasLongLogs: boolean;
 }
@@ -67,7 +69,7 @@ export function measureSideColumns(
     disk: Math.max(
       fitHeading('disk'),
       widest(
-        rows.map((row) => formatDisk(row, text)),
+        rows.map((row) => formatDisk(row, context)),
         12,
       ) + 8,
     ),
@@ -75,8 +77,13 @@ export function measureSideColumns(
   };
 }
 
-function formatDisk({ disk, diskTerm }: LogRowData, text: Messages): string {
-  return text.table.onDisk(diskTerm, disk.lastIndex);
+function formatVote(votedFor: number | null, { name, isVoteHidden }: ColumnContext): string {
+  return isVoteHidden ? '?' : votedFor === null ? '–' : name(votedFor);
+}
+
+function formatDisk({ disk, diskTerm, diskVote }: LogRowData, context: ColumnContext): string {
+  const { onDisk, voteOnDisk } = context.text.table;
+  return context.showsDiskVote ? voteOnDisk(diskTerm, formatVote(diskVote, context)) : onDisk(diskTerm, disk.lastIndex);
 }
 
 /** Draws a server's values in the columns beside its log. Each text has the class `column-<id>`. */
@@ -85,8 +92,9 @@ export function drawSideCells(
   rowData: LogRowData,
   row: number,
   isDimmed: boolean,
-  { name, text, isCommitmentHidden, isVoteHidden }: ColumnContext,
+  context: ColumnContext,
 ): TextMark[] {
+  const { name, text, isCommitmentHidden } = context;
   const { address, isUp, member } = rowData;
   const { role, currentTerm, votedFor, commitIndex, lastApplied } = member.raft;
   const ink = isUp && !isDimmed ? 'text' : 'text-2';
@@ -108,7 +116,7 @@ export function drawSideCells(
       case 'term':
         return centred(currentTerm);
       case 'votedFor':
-        return centred(isVoteHidden ? '?' : votedFor === null ? '–' : name(votedFor));
+        return centred(formatVote(votedFor, context));
       case 'commitIndex':
         return centred(isCommitmentHidden ? '?' : commitIndex, { size: size + 2, isStrong: true });
       case 'lastApplied':
@@ -118,7 +126,7 @@ export function drawSideCells(
         return small(truncateWithEllipsis(contents, (width - 7) / MONO_LETTER_WIDTH), { isCode: true });
       }
       case 'disk':
-        return small(formatDisk(rowData, text));
+        return small(formatDisk(rowData, context));
       default:
         return [];
     }

@@ -17,6 +17,7 @@ export interface LogRowData {
   readonly isPaused: boolean;
   readonly disk: Log;
   readonly diskTerm: number;
+  readonly diskVote: Address | null;
 }
 
 /** Formats the contents of a state machine in key order, such as `x=3 y=9`. */
@@ -30,8 +31,8 @@ export function listLogRows(world: World): LogRowData[] {
   return world.hosts.flatMap(({ address, state, up, paused, disk }) => {
     if (state.kind !== 'server') return [];
     // A recorded run has no disks.
-    const { log, currentTerm } = disk ?? state.raft;
-    return { address, member: state, isUp: up, isPaused: paused, disk: log, diskTerm: currentTerm };
+    const { log, currentTerm, votedFor } = disk ?? state.raft;
+    return { address, member: state, isUp: up, isPaused: paused, disk: log, diskTerm: currentTerm, diskVote: votedFor };
   });
 }
 

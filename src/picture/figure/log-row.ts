@@ -43,6 +43,13 @@ export function drawLogSummaryCards(
   return [...marks, { kind: 'group', x: 0, y: 0, marks: inside, className: 'snapshot-card', attributes }];
 }
 
+/** Draws a card in place of a log that an open question asks about. */
+export function drawHiddenLog(grid: LogGrid, row: number): FigureMark[] {
+  const start = getLogCellBox(grid, row, 1);
+  const end = getLogCellBox(grid, row, grid.last);
+  return drawCard({ ...start, width: end.x + end.width - start.x }, ['?'], false);
+}
+
 /** Draws a card labelled with the first title that fits. */
 function drawCard(box: Box, titles: readonly string[], isHatched: boolean): FigureMark[] {
   const title = titles.find((one) => estimateMaxTextWidth(one, 12) <= box.width) ?? '';

@@ -50,6 +50,7 @@ import {
 import {
   drawCommitBar,
   drawEmptyLogCell,
+  drawHiddenLog,
   drawLogSummaryCards,
   drawProgressPointers,
   MATCH_INDEX_SYMBOL,
@@ -78,6 +79,8 @@ export interface LogViewOptions
   readonly isAsking?: boolean;
   /** Hides votedFor, because the open question is about it. */
   readonly isVoteHidden?: boolean;
+  /** Covers the logs of the servers outside the focus, because the open question is about them. */
+  readonly areLogsHidden?: boolean;
   /** Draws neutral cells and no counts, for scenes that only compare terms. */
   readonly isNeutral?: boolean;
   /** Locks an entry only once some server knows that it is committed. */
@@ -127,7 +130,9 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const committed = findLockedPrefix(options);
   const hasLongLogs = rows.some(({ member }) => member.raft.log.lastIndex > 6);
   const hasPreVote = timeline.spec.raft.preVote;
-  const context = { name, text, width: size.width, isCommitmentHidden, isVoteHidden, hasPreVote, hasLongLogs };
+  const showsDiskVote = options.columns?.votedFor === true;
+  const shown = { isCommitmentHidden, isVoteHidden, showsDiskVote };
+  const context = { name, text, width: size.width, ...shown, hasPreVote, hasLongLogs };
   const needs = computeGridRequirements(options, rows, committed, context);
   const grid = layOutLogGrid(size, needs);
   const indexes = Array.from({ length: grid.last - grid.first + 1 }, (_, nth) => grid.first + nth);
@@ -137,12 +142,14 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const drawn = rows.map((rowData, row) => ({
     ...rowData,
     head: drawSideCells(grid, rowData, row, isRowDimmed(options, rowData), context),
-    cells: listCells(table, rowData, row, indexes, needs.letters),
+    cells: isLogHidden(options, rowData.address) ? [] : listCells(table, rowData, row, indexes, needs.letters),
   }));
   const layers = [
     drawHeadings(table, indexes, context),
     drawStoredCounts(grid, counts, pickCountFocus(table), text),
-    ...rows.map(({ member }, row) => drawLogSummaryCards(grid, row, member.raft, text)),
+    ...rows.map(({ address, member }, row) =>
+      isLogHidden(options, address) ? drawHiddenLog(grid, row) : drawLogSummaryCards(grid, row, member.raft, text),
+    ),
     drawFlowStates(table),
 
     drawComparison(table) ?? drawKey(table),
@@ -165,6 +172,10 @@ function findLockedPrefix(options: LogViewOptions): CommittedPrefix | null {
   return options.locksOnlyKnownCommits
     ? commitments.at(options.step)
     : commitments.getActualCommitPoint(spec, options.world);
+}
+
+export function isLogHidden({ areLogsHidden, focus }: LogViewOptions, address: number): boolean {
+  return areLogsHidden === true && focus?.servers.includes(address) !== true;
 }
 
 function isRowDimmed({ focus }: LogViewOptions, { address }: LogRowData): boolean {
@@ -234,7 +245,13 @@ function computeGridRequirements(
   const conflicts = logs.flatMap((log) => findFirstConflictIndex(log, reference) ?? []);
   const equal = Math.min(...lengths, ...conflicts.map((index) => index - 1));
   const hasFlow = columns.progress === true && options.timeline.spec.raft.pipelining;
-  const chosen: { readonly [C in SideColumn]?: boolean } = { ...columns, flow: hasFlow };
+  // A narrow table has no space to show the vote twice.
+  const hasDiskVoteOnly = context.showsDiskVote && columns.disk === true && context.width < NARROW_TABLE_WIDTH;
+  const chosen: { readonly [C in SideColumn]?: boolean } = {
+    ...columns,
+    ...(hasDiskVoteOnly && { term: false, votedFor: false }),
+    flow: hasFlow,
+  };
   const shown = { ...STANDARD_COLUMNS, ...chosen, name: true, commitIndex: true };
   const ids = Object.keys(shown) as SideColumn[];
   return {

@@ -96,6 +96,8 @@ const claim = objectSchema({
   holds: querySchema,
   mistake: optionalSchema(brokenRuleSchema),
   reply: optionalSchema(translated),
+  /** The terms of a log, which the page draws as cells in place of `says`. */
+  log: optionalSchema(listSchema(16, integerSchema(0, MAX_STEP))),
 });
 const choice = eitherSchema(
   (input) => typeof input === 'object' && input !== null && ('says' in input || 'holds' in input),
@@ -155,9 +157,13 @@ const stopSchema = objectSchema({
         ),
       ),
       messages: optionalSchema(listSchema(16, messageNameSchema)),
+      /** Two sets of servers that are outlined in the cluster, so that their overlap shows. */
+      majorities: optionalSchema(
+        listSchema(2, objectSchema({ servers: listSchema(9, serverRefSchema, 1), label: translated })),
+      ),
       ...tableFields,
       /** What the picture hides while the stop's question is open. Defaults to everything that reveals commitment. */
-      hides: optionalSchema(enumSchema('commitment', 'votedFor', 'nothing')),
+      hides: optionalSchema(enumSchema('commitment', 'votedFor', 'logs', 'nothing')),
     }),
   ),
   question: optionalSchema(translated),

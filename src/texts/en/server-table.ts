@@ -12,6 +12,7 @@ export const table = {
   },
   commitShort: 'commit',
   appliedShort: 'applied',
+  voteOnDisk: (term: number, vote: string) => `term ${term}, vote ${vote}`,
   onDisk: (term: number, lastIndex: number) => `term ${term}, log ${lastIndex}`,
   storedBy: 'stored by',
   count: (stored: number, voters: number) => `${stored} of ${voters}`,

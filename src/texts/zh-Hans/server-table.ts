@@ -13,6 +13,7 @@ export const table: Messages['table'] = {
   },
   commitShort: '已提交',
   appliedShort: '已应用',
+  voteOnDisk: (term, vote) => `任期 ${term}，投给 ${vote}`,
   onDisk: (term, lastIndex) => `任期 ${term}，日志 ${lastIndex}`,
   storedBy: '已存储',
   count: (stored, voters) => `${stored}/${voters} 台`,

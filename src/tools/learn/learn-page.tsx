@@ -14,8 +14,10 @@ import { titleToFileName } from '../../page/state/share.ts';
 import { useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
 import type { ToolSlotProps } from '../../page/state/tool.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
+import { RECAP_PART } from './path.ts';
 import { PlaylistsSection } from './playlist-cards.tsx';
 import { AddToPlaylistButton } from './playlists.tsx';
+import { Recap } from './recap.tsx';
 import { getLearnTexts } from './texts/index.ts';
 
 /** A titled group of scenes and common misconceptions. */
@@ -29,8 +31,12 @@ interface Subject {
 const isRaft = ({ isLesson }: ListedScene): boolean => !isLesson;
 const OTHER_PROTOCOLS = LIBRARY.filter(({ isLesson }) => isLesson);
 
-/** The scene library page. It shows the learning path, the scenes of one subject, or search results. */
 export default function LearnPage({ part }: ToolSlotProps['learn']) {
+  return part === RECAP_PART ? <Recap /> : <Library part={part} />;
+}
+
+/** The scene library. It shows the learning path, the scenes of one subject, or search results. */
+function Library({ part }: ToolSlotProps['learn']) {
   const { learn: messages } = useToolTexts(getLearnTexts);
   const [query, setQuery] = useState('');
   const subjects = useSubjects();
@@ -71,6 +77,11 @@ export default function LearnPage({ part }: ToolSlotProps['learn']) {
             </RouteLink>
           </li>
         ))}
+        <li>
+          <RouteLink route="learn" part={RECAP_PART}>
+            {messages.recap}
+          </RouteLink>
+        </li>
       </ul>
       <PlaylistsSection isTarget={part === 'playlists'} />
     </>

@@ -2,7 +2,7 @@ import { lazyComponent, preload } from '../../page/shared/lazy-component.ts';
 import { createRouteCommand } from '../../page/state/command.ts';
 import { useAppState } from '../../page/state/hooks.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
-import { ContinueToPractiseButton, getLearningPathHeadline } from './path.tsx';
+import { getLearningPathFollowUp, getLearningPathHeadline } from './path.ts';
 
 const PlaylistNavigation = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
@@ -11,9 +11,9 @@ export const learnTool: ToolPlugin = {
   parts: {
     learn: preload(lazyComponent(() => import('./learn-page.tsx'))),
     title: PlaylistNavigationSlot,
-    nextQuestion: ContinueToPractiseButton,
   },
   headline: getLearningPathHeadline,
+  followUp: getLearningPathFollowUp,
   commands: ({ kind }, { text }) => (kind === 'cluster' ? [createRouteCommand('learn', text)] : []),
 };
 

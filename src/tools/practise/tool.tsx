@@ -14,6 +14,7 @@ import { appStore } from '../../page/state/store.ts';
 import type { ToolPlugin } from '../../page/state/tool.ts';
 import type { ScenarioOrigin } from '../../page/state/types.ts';
 import type { LabOutcome } from './model/lab.ts';
+import { PATH_TASKS } from './model/path-tasks.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';
 import { getPractiseLabels } from './texts/labels.ts';
 
@@ -59,6 +60,13 @@ export const practiseTool: ToolPlugin = {
     return source.kind === 'task'
       ? taskAttempt.load().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view))
       : null;
+  },
+  followUp: ({ source, view, language }) => {
+    const isOnPath = view.list === 'path' && source.kind === 'scene' && source.variant === null;
+    const task = isOnPath ? PATH_TASKS[source.id] : undefined;
+    if (task === undefined) return null;
+    const open = async (): Promise<void> => (await taskAttempt.load()).openTaskByName(task.name);
+    return { label: getPractiseLabels(language).yourTurn[task.kind], open };
   },
   next: (source) => (source.kind === 'random' ? async () => (await importQuizSession()).openNextQuizQuestion() : null),
   onAnswered: (source, isRight) => {

@@ -60,7 +60,7 @@ it('describes a what-if accurately, offers repairs, and returns to the open ques
 
 it('ends with a summary of the scene and a link to the next one', async () => {
   await openAt('old-term-trap', 12);
-  expect(headline()).toHaveTextContent(/can still be overwritten/);
+  expect(headline()).toHaveTextContent(/A majority alone does not make/);
   await userEvent.click(screen.getByRole('button', { name: /^Next scene: Which entries are safe/ }));
   await expect.poll(() => app().source).toMatchObject({ id: 'safe-to-apply' });
 });
@@ -107,14 +107,27 @@ it('does not persist answers when embedded in an iframe', async () => {
   act(() => appStore.setState({ view: {} }));
 });
 
+it('gives the focus of “Go on” to the group of answers, so that pressing on does not skip the question', async () => {
+  await openAt('first-election', 1);
+  await userEvent.click(await screen.findByRole('button', { name: en.beat.goOn }));
+  playUntilPaused();
+  await expect.poll(() => document.activeElement).toBe(screen.getByRole('group', { name: en.stage.answers }));
+  expect(document.querySelector('.headline-next')).toBeNull();
+  await userEvent.keyboard('{Enter}');
+  expect(app().guesses).toEqual({});
+  await userEvent.click(screen.getByRole('button', { name: en.beat.skip }));
+  expect(Object.keys(app().guesses)).toEqual(['1']);
+});
+
 it('asks a question again at its original stop', async () => {
   await openAt('old-term-trap', 7);
   const { cursor } = app();
-  await userEvent.click(screen.getByRole('button', { name: 'Yes, because it is on a majority' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Yes, because a majority of the servers has stored it' }));
+  expect(document.querySelector('.answer.wrong')).toHaveTextContent('✗Yes, because a majority');
   expect(screen.getByText(/Your answer would be right if servers made this mistake:/)).toBeInTheDocument();
   await userEvent.click(screen.getByRole('button', { name: 'Ask again' }));
   expect(app().cursor).toEqual(cursor);
-  await userEvent.click(screen.getByRole('button', { name: /^No, because x is from an older term/ }));
+  await userEvent.click(screen.getByRole('button', { name: /^No, because S5 could still win/ }));
   expect(headline()).toHaveTextContent('Right.');
   expect(persistedAnswers.get()).toEqual({ 'old-term-trap': { 6: true } });
 });

@@ -74,7 +74,7 @@ describe.each(MODES)('on %s', (_, mode, View) => {
   );
 
   it.each([
-    ['old-term-trap', 0, 'No, because x is from an older term'],
+    ['old-term-trap', 0, 'No, because S5 could still win'],
     ['figure-3-5', 7, 'index 7'],
     ['stale-read', 0, '7, because it is the last value that S1 has applied'],
   ])('the result of an answer in %s is announced, with the reason', async (id, guessed, right) => {
@@ -107,11 +107,11 @@ it('in presentation mode, the answer is announced although none was entered', as
   render(<Room />);
   goToNextStop(7);
   await settle();
-  expect(heard.at(-1)).toContain('B: No, because x is from an older term');
+  expect(heard.at(-1)).toContain('C: No, because S5 could still win');
   await act(() => advanceScene());
   await settle();
   stop();
   expect(heard.at(-1)).toMatch(
-    /^The right answer is: No, because x is from an older term.*\s+.*S5 could still win an election/,
+    /^The right answer is: No, because S5 could still win.*\s+.*S5 could still win an election/,
   );
 });

@@ -2,6 +2,7 @@ import { LIBRARY, MYTHS } from 'virtual:library';
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
+import NextButton from '../../../src/page/headline/next-button.tsx';
 import { buildPlaylistSchedule } from '../../../src/page/shared/playlist-schedule.ts';
 import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
 import {
@@ -14,7 +15,7 @@ import { seekToStop } from '../../../src/page/state/presenting.ts';
 import { routeStore } from '../../../src/page/state/route.ts';
 import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
-import { ContinueToPractiseButton, getLearningPathHeadline } from '../../../src/tools/learn/path.tsx';
+import { getLearningPathHeadline } from '../../../src/tools/learn/path.ts';
 import { labels } from '../../../src/tools/learn/texts/en/labels.ts';
 import { app, renderDialog, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
@@ -53,11 +54,11 @@ it('leads through ten scenes of Raft, each to the next', async () => {
   leavePlaylist();
 });
 
-it('introduces each scene of the learning path, links to the next at the last stop, and ends at Practise', async () => {
+it('introduces each scene of the learning path, links to the next at the last stop, and ends at the recap', async () => {
   expect(Object.keys(labels.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
-  render(<ContinueToPractiseButton />);
+  render(<NextButton />);
   for (const [place, { before, stake, handOver }] of Object.values(labels.path).entries()) {
-    expect(screen.queryByRole('button')).toBeNull();
+    expect(screen.queryByRole('button', { name: labels.toRecap })).toBeNull();
     await act(() => openPlaylist(NAMED_PLAYLISTS.path, place));
     expect(getStopAtCursor(app())).toBeNull();
     expect(getLearningPathHeadline(app())).toMatchObject({ above: before, main: stake });
@@ -66,10 +67,16 @@ it('introduces each scene of the learning path, links to the next at the last st
     act(() => seekToStop(first));
     expect(getLearningPathHeadline(app())).toBeNull();
     act(() => seekToStop(last));
+    if (NAMED_PLAYLISTS.path[place]?.id === 'old-term-trap') {
+      await userEvent.click(screen.getByRole('button', { name: labels.toSafeEnding }));
+      await expect.poll(() => getStopAtCursor(app())?.text.en).toMatch(/^This time, S1/);
+      act(() => seekToStop((app().scenario.beats?.length ?? 0) - 1));
+      expect(getNextSceneForReader(app())).toEqual(NAMED_PLAYLISTS.path[place + 1]);
+    }
     expect(getLearningPathHeadline(app())).toEqual({ below: handOver });
   }
-  await userEvent.click(screen.getByRole('button', { name: labels.toPractise }));
-  expect(routeStore.getState()).toMatchObject({ place: 'practise' });
+  await userEvent.click(screen.getByRole('button', { name: labels.toRecap }));
+  expect(routeStore.getState()).toEqual({ place: 'learn', part: 'recap' });
   act(() => leavePlaylist());
   expect(getLearningPathHeadline(app())).toBeNull();
 });
@@ -96,6 +103,7 @@ it('has every scene under exactly one subject', async () => {
   await renderRoute('learn');
   const listed = [];
   for (const { textContent } of screen.getAllByRole('link')) {
+    if (textContent === words.recap) continue;
     await userEvent.click(screen.getByRole('link', { name: textContent }));
     listed.push(...titles());
   }

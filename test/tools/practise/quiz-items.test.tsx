@@ -110,7 +110,7 @@ it('lists the given answers, and exports the questions with the answer key that 
   await openSceneAt('old-term-trap');
   goToNextStop(7);
   render(<LivePicture />);
-  await userEvent.click(screen.getByRole('button', { name: /^No, because x is from an older term/ }));
+  await userEvent.click(screen.getByRole('button', { name: /^No, because S5 could still win/ }));
   const { container } = render(<SceneQuestionList />);
   await userEvent.click(await screen.findByRole('button', { name: 'Save as GIFT' }));
   expect(container).toHaveTextContent('1 of 1 question right');
@@ -120,6 +120,6 @@ it('lists the given answers, and exports the questions with the answer key that 
   });
   reader.readAsText(saved[0] as Blob);
   const text = await read;
-  expect(text).toContain('\t=No, because x is from an older term, and copies of such entries do not count');
-  expect(text).toContain('\t~Yes, because it is on a majority');
+  expect(text).toContain('\t=No, because S5 could still win and replace it');
+  expect(text).toContain('\t~Yes, because a majority of the servers has stored it');
 });

@@ -9,9 +9,12 @@ import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { isClaimChoice } from '../../../src/run/scenario/types.ts';
 import { QuizSetupForm } from '../../../src/tools/practise/view/quiz-setup.tsx';
 import { app, playUntilPaused } from '../../page/page.tsx';
+import { stubElementSize } from '../../page/stub-element-size.ts';
 import { en } from './texts.ts';
 
 const { randomQuestions: words, quiz } = en;
+
+stubElementSize(640, 480);
 
 async function ask(kind: string): Promise<void> {
   const { unmount } = render(<QuizSetupForm />);
@@ -38,6 +41,20 @@ it('asks immediately, explains a wrong answer, and continues with another questi
   await expect.poll(() => app().scenario).not.toBe(scenario);
   expect(app().scenario.title).toBe(scenario.title);
   expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
+});
+
+it('shows the leader that a question names, covers the other logs, and draws each answer as cells', async () => {
+  await ask(words.followerLog.title);
+  render(<LivePicture />);
+  const [, leader, term] = /^(S\d) leads term (\d)/.exec(app().scenario.beats?.[0]?.text.en ?? '') ?? [];
+  const [row, ...others] = await screen.findAllByRole('row');
+  expect(row).toHaveAccessibleName(new RegExp(`^${leader}.*leader.*term ${term}`));
+  expect(others).toEqual([]);
+  const [choice] = (app().scenario.beats?.[0]?.choices ?? []).filter(isClaimChoice);
+  const cells = screen.getByRole('img', { name: choice?.says.en ?? '' }).children;
+  expect([...cells].map(({ textContent }) => Number(textContent))).toEqual(choice?.log);
+  act(() => submitGuess(0, 0));
+  expect(screen.getAllByRole('row')).toHaveLength(app().scenario.servers as number);
 });
 
 it('has a link that asks the same question', async () => {

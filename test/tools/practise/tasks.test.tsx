@@ -2,11 +2,15 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
+import { leavePlaylist, openPlaylist } from '../../../src/page/state/playlist.ts';
+import { seekToStop } from '../../../src/page/state/presenting.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
+import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { listLanguages } from '../../../src/texts/languages.ts';
 import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '../../../src/tools/practise/model/judge.ts';
+import { PATH_TASKS } from '../../../src/tools/practise/model/path-tasks.ts';
 import {
   createTaskStartScenario,
   findTaskByNameOrNumber,
@@ -19,6 +23,7 @@ import {
   getCurrentTaskAttempt,
   openTask,
 } from '../../../src/tools/practise/state/task-attempt.ts';
+import { labels } from '../../../src/tools/practise/texts/en/labels.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../../../src/tools/practise/texts/index.ts';
 import { practiseTool } from '../../../src/tools/practise/tool.tsx';
 import { app, applyActions, playUntilPaused, seekToMs } from '../../page/page.tsx';
@@ -54,6 +59,11 @@ describe('the task files', () => {
     expect(levels).toEqual(levels.toSorted());
     expect(levels).not.toContain(-1);
   });
+});
+
+it.each(PRACTISE_TASKS.filter(({ start }) => start?.broken))('$name cannot be solved that way in Raft', (one) => {
+  const { broken: _, ...start } = one.start ?? {};
+  expect(simulateAndJudgeMoves({ ...one, start }, one.solution, 3).state).toBe('open');
 });
 
 describe('the judge', () => {
@@ -126,6 +136,35 @@ describe('a task on the page', () => {
     expect(getCurrentTaskAttempt(app())).toMatchObject({ task: { name: 'two-leaders' }, given: 1 });
     expect(app().cursor.step).toBe(step);
   });
+
+  it('says that it has failed when the last act cannot reach the goal, but not while waiting can', async () => {
+    act(() => openTask(task('take-over')));
+    render(<LivePicture />);
+    applyActions({ do: 'crash', server: 2 });
+    expect(await screen.findByText(words.failed)).toBeInTheDocument();
+    expect(screen.getByText(words.usedUp)).toBeInTheDocument();
+    await userEvent.click(await screen.findByRole('button', { name: en.menus.undo }));
+    applyActions({ do: 'crash', server: 1 });
+    expect(getCurrentTaskAttempt(app())?.state).toBe('open');
+    expect(screen.queryByText(words.failed)).toBeNull();
+  });
+
+  it.each(Object.entries(PATH_TASKS))(
+    'ends %s on the learning path, and leads back to it',
+    async (id, { name, kind }) => {
+      const { path } = NAMED_PLAYLISTS;
+      const index = path.findIndex((scene) => scene.id === id);
+      await act(() => openPlaylist(path, index));
+      act(() => seekToStop((app().scenario.beats?.length ?? 0) - 1));
+      render(<LivePicture />);
+      await userEvent.click(await screen.findByRole('button', { name: labels.yourTurn[kind] }));
+      await expect.poll(() => app().source).toEqual({ kind: 'task', name });
+      expect(app().scenario.broken !== undefined).toBe(kind === 'harm');
+      await userEvent.click(await screen.findByRole('button', { name: /^Next scene/ }));
+      await expect.poll(() => app().source).toMatchObject({ id: path[index + 1]?.id });
+      act(() => leavePlaylist());
+    },
+  );
 
   it('does not count a manually edited value', () => {
     act(() => openTask(task('two-leaders')));

@@ -135,6 +135,18 @@ export function judgeTaskAttempt(task: PractiseTask, timeline: Timeline, step: n
   return { acts, reachedAt, state: reachedAt === null ? 'open' : 'solved' };
 }
 
+/** How long after the last move the goal may still be reached. It covers dozens of election timeouts. */
+const WAITING_LIMIT_US = 10 * US_PER_SECOND;
+
+/** Returns whether the actions up to a step reach the goal if the user only waits. Leaves the timeline unchanged. */
+export function isGoalReachedByWaiting(task: PractiseTask, timeline: Timeline, step: number): boolean {
+  const actions = timeline.actionsUntil(step);
+  const lastUs = Math.max(0, ...actions.map((placed) => getActionTimeUs(timeline, placed)));
+  const waited = Timeline.of({ ...timeline.spec, actions });
+  waited.extendTo({ atUs: lastUs + WAITING_LIMIT_US });
+  return new GoalTracker(waited, task.goal).findGoalStep(waited.steps) !== null;
+}
+
 /** Returns a task's starting scenario with the given moves, written in link syntax. */
 export function createTaskScenarioWithMoves(
   task: PractiseTask,

@@ -10,17 +10,21 @@ import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
 import { formatActionsShorthand } from '../../../run/scenario/action-shorthand.ts';
 import type { LinkParamWarning, LinkToolRequest } from '../../../run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
+import { NAMED_PLAYLISTS, type SceneRef } from '../../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
+import type { Timeline } from '../../../run/timeline/timeline.ts';
 import {
   createTaskScenarioWithMoves,
   groupActionsIntoMoves,
   isActionAllowedInTask,
+  isGoalReachedByWaiting,
   judgeTaskAttempt,
   sortActionsByTime,
   type TaskVerdict,
 } from '../model/judge.ts';
+import { PATH_TASKS } from '../model/path-tasks.ts';
 import {
   createTaskStartScenario,
   findTaskByNameOrNumber,
@@ -42,7 +46,9 @@ export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: num
   JSON.stringify,
 );
 
-export interface TaskAttempt extends TaskVerdict {
+export interface TaskAttempt extends Omit<TaskVerdict, 'state'> {
+  /** `usedUp`: no move is left, and waiting does not reach the goal. */
+  readonly state: TaskVerdict['state'] | 'usedUp';
   readonly task: PractiseTask;
   /** The number of moves that were loaded from a shared link, or 0 once the user has made a move of their own. */
   readonly given: number;
@@ -62,8 +68,21 @@ export function getCurrentTaskAttempt(state: AppState): TaskAttempt | null {
   const planned = scenario.actions === undefined ? [] : scenarioToSpec(scenario).actions;
   const written = new Set(planned.map((placed) => JSON.stringify(placed)));
   const isGiven = verdict.acts.flat().every((placed) => written.has(JSON.stringify(placed)));
-  cachedAttempt = { key, now: { ...verdict, task, given: isGiven ? groupActionsIntoMoves(planned).length : 0 } };
+  const given = isGiven ? groupActionsIntoMoves(planned).length : 0;
+  const isUsedUp =
+    verdict.state === 'open' && verdict.acts.length === task.acts && !isWaitingEnough(task, timeline, cursor.step);
+  cachedAttempt = { key, now: { ...verdict, ...(isUsedUp && { state: 'usedUp' }), task, given } };
   return cachedAttempt.now;
+}
+
+let cachedWaiting: { readonly timeline: Timeline; readonly actions: number; readonly isEnough: boolean } | null = null;
+
+/** Memoises the look-ahead, which changes with the moves but not with the cursor. */
+function isWaitingEnough(task: PractiseTask, timeline: Timeline, step: number): boolean {
+  const actions = timeline.actionsUntil(step).length;
+  if (cachedWaiting?.timeline !== timeline || cachedWaiting.actions !== actions)
+    cachedWaiting = { timeline, actions, isEnough: isGoalReachedByWaiting(task, timeline, step) };
+  return cachedWaiting.isEnough;
 }
 
 /** Returns whether an unsolved task is open and forbids the action. */
@@ -93,6 +112,19 @@ export function openTask(task: PractiseTask, start: Scenario = createTaskStartSc
   appStore.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
   closeRoute();
   if (start.actions !== undefined) appStore.getState().play();
+}
+
+export function openTaskByName(name: string): void {
+  const task = findTaskByNameOrNumber(name);
+  if (task === undefined) throw new Error(`there is no task ${name}`);
+  openTask(task);
+}
+
+/** Returns the scene that follows a task on the learning path. Null if the user did not come from the path. */
+export function getSceneAfterTask({ view, source }: AppState): SceneRef | null {
+  if (view.list !== 'path' || source.kind !== 'task') return null;
+  const index = NAMED_PLAYLISTS.path.findIndex(({ id }) => PATH_TASKS[id]?.name === source.name);
+  return index < 0 ? null : (NAMED_PLAYLISTS.path[index + 1] ?? null);
 }
 
 /** Opens the task named in a link. Returns a message about any parts that were not understood, or null. */
@@ -166,7 +198,9 @@ export const getTaskHeadline: NonNullable<ToolPlugin['headline']> = (state, defa
     open: given > 0 ? [tasks.watching(given)] : [tasks.left(task.acts - acts.length, task.acts), ...rules],
     tooMany: [tasks.tooMany(acts.length, task.acts)],
     forbidden: [tasks.forbidden],
+    usedUp: [tasks.usedUp],
   }[attempt.state];
   const reached = reachedAt === null ? [] : [tasks.reachedAnyway];
-  return { tag: '', above: [...reached, ...above].join(betweenSentences), main: title, below: defaultHeadline.main };
+  const tag = attempt.state === 'open' ? '' : tasks.failed;
+  return { tag, above: [...reached, ...above].join(betweenSentences), main: title, below: defaultHeadline.main };
 };

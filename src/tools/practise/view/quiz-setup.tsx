@@ -12,7 +12,7 @@ import { useToolTexts } from '../../../page/state/text.ts';
 import type { AppState } from '../../../page/state/types.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';
-import { DIFFICULTY_LEVELS, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
+import { DIFFICULTY_LEVELS, formatLogTerms, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';
 import {
   createRandomQuestionSource,
   loadRandomQuestionScenario,
@@ -99,7 +99,7 @@ function describeInitialLogs({ servers }: Scenario, text: PractiseTexts): string
   if (typeof servers === 'number') return '';
   const logs = servers.map(({ id, state }) => {
     const terms = (state?.log ?? []).map((entry) => (typeof entry === 'number' ? entry : entry.term));
-    return `${id}${text.common.signs.colon}${terms.join(' ') || text.common.none}`;
+    return `${id}${text.common.signs.colon}${formatLogTerms(terms) || text.common.none}`;
   });
   return fillTemplate(text.randomQuestions.logsAre, { logs: logs.join(text.common.signs.saying) });
 }

@@ -4,8 +4,10 @@ import { usToMs } from '../../../base/time.ts';
 import { TextField } from '../../../page/dialogs/fields.tsx';
 import { Button } from '../../../page/shared/button.tsx';
 import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
+import { useSceneTitle } from '../../../page/shared/playlist-schedule.ts';
 import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
 import { useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
+import { openSceneByRef } from '../../../page/state/playlist.ts';
 import { openRoute } from '../../../page/state/route.ts';
 import { appStore } from '../../../page/state/store.ts';
 import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
@@ -21,6 +23,7 @@ import {
   buildReadableTaskHash,
   buildTaskAttemptHash,
   getCurrentTaskAttempt,
+  getSceneAfterTask,
   openTask,
   type TaskAttempt,
 } from '../state/task-attempt.ts';
@@ -101,6 +104,7 @@ function AttemptControls({ task, state, given }: TaskAttempt) {
             {isHinted ? tasks.showSolution : tasks.hint}
           </Button>
         )}
+        <ContinuePathButton className="quiet" />
       </div>
       <p role="status">{isHinted && localize(task.hint)}</p>
     </>
@@ -113,6 +117,7 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
   const hash = useSolutionHash(task.name, reachedAt ?? 0);
   const fewest = countMovesInBestSolution(task);
   const next = PRACTISE_TASKS[task.number];
+  const isOnPath = useAppState(getSceneAfterTask) !== null;
   const isLonger = acts.length > fewest;
   return (
     <>
@@ -120,9 +125,13 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
         {isLonger ? tasks.canBeShorter(fewest) : acts.length === fewest ? tasks.isShortest : tasks.isRecord(fewest)}
       </p>
       <div className="ways">
-        <Button className="way primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
-          {next ? tasks.next(localize(next.title)) : tasks.all}
-        </Button>
+        {isOnPath ? (
+          <ContinuePathButton className="way primary" />
+        ) : (
+          <Button className="way primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
+            {next ? tasks.next(localize(next.title)) : tasks.all}
+          </Button>
+        )}
         <Button className="way" onClick={() => openTask(task)}>
           {given > 0 ? tasks.tryYourself : tasks.again}
         </Button>
@@ -140,6 +149,20 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
         </Button>
       </div>
     </>
+  );
+}
+
+/** Leads from a task of the learning path to the path's next scene. */
+function ContinuePathButton({ className }: { readonly className: string }) {
+  const { beat } = useToolTexts(getPractiseTexts);
+  const getTitle = useSceneTitle();
+  const scene = useAppState(getSceneAfterTask);
+  return (
+    scene !== null && (
+      <Button className={className} onClick={() => void openSceneByRef(scene)}>
+        {beat.nextScene(getTitle(scene))}
+      </Button>
+    )
   );
 }
 

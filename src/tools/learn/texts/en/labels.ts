@@ -6,6 +6,9 @@ import { path } from './path.ts';
  */
 export const labels = {
   onPath: (place: number, all: number) => `Scene ${place} of ${all}`,
-  toPractise: 'Practise what you have learned',
+  aboutSafetyRules:
+    'What Raft must always keep true is called a safety rule. The page checks these rules at every step.',
+  toSafeEnding: 'See the safe ending',
+  toRecap: 'Recap: the rules of Raft',
   path,
 };

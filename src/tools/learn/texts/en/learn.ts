@@ -13,5 +13,8 @@ export const learn = {
   aboutMyths: 'People often say these things. Each opens the scene that puts it to the test.',
   goal: (goal: string, minutes: number, slide: string | null) =>
     `${goal} ${minutes} min${slide === null ? '' : ` · ${slide}`}`,
+  recap: 'The rules of Raft',
+  aboutRecap: 'This is Figure 2 of the Raft paper. Each rule opens the moment that needed it.',
+  toPractise: 'Practise what you have learned',
   quoted: (statement: string) => `Is it true? “${statement}”`,
 };

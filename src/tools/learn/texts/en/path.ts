@@ -54,6 +54,6 @@ export const path = {
     before:
       'A leader commits an entry of its own term when a majority has it. But S1 will be replaced without knowing it.',
     stake: 'If an old and a new leader disagree about what is committed, a command is lost.',
-    handOver: 'Any two majorities share a server, and all of Raft rests on that. This is the end of the path.',
+    handOver: 'This was the last scene.',
   },
 };

@@ -49,6 +49,6 @@ export const path: typeof english = {
   'deposed-leader-commits': {
     before: '自己任期的条目在多数服务器上时，领导者就提交它。但 S1 将在不知情的情况下被取代。',
     stake: '如果新旧领导者对什么已提交看法不一，就会丢失命令。',
-    handOver: '任何两个多数都有共同的服务器，整个 Raft 都建立在这一点上。这条路线到此结束。',
+    handOver: '这是最后一个场景。',
   },
 };

@@ -80,9 +80,9 @@ export type QuestionTextsByLanguage = { readonly en: RandomQuestionTexts } & {
   readonly [language: string]: RandomQuestionTexts;
 };
 
-/** Formats a log as its terms, such as `1 1 3`. */
+/** Formats a log as its terms, such as `1, 1, 3`. */
 export function formatLogTerms(log: LogEntryTerms): string {
-  return log.join(' ');
+  return log.join(', ');
 }
 
 /** A letter per term, so that entries of different terms have different commands. */
@@ -105,7 +105,6 @@ export function buildRandomQuestionScenario(
       Object.entries(texts).map(([language, text]) => [language, selectText(text)]),
     ) as TranslatedTextJson;
   const beat = {
-    at: QUESTION_AT_MS,
     text: inAllLanguages(({ text }) => text),
     question: inAllLanguages(({ question }) => question),
     because: inAllLanguages(({ because }) => because),
@@ -116,10 +115,14 @@ export function buildRandomQuestionScenario(
     const { afterStep, ...run } = buildHistoryRun(question.moment);
     const choices = question.choices.map(({ log, why }, nth) => ({
       says: { en: formatLogTerms(log) },
+      log: [...log],
       holds: buildLogCondition(formatAddress(question.server), log),
       ...(why !== null && { reply: reply(nth) }),
     }));
-    return { ...common, ...run, beats: [{ ...beat, choices, reveal: { afterStep } }] };
+    // The question is asked at the end of the history, with only the log that its text names uncovered.
+    const servers = question.kind === 'followerLog' ? [formatAddress(question.moment.leader)] : [];
+    const focus: StopJson['focus'] = { servers, columns: ['role', 'term'], cells: 'neutral', hides: 'logs' };
+    return { ...common, ...run, beats: [{ afterStep, ...beat, focus, choices }] };
   }
   const server = formatAddress(question.candidate);
   const leads = { when: { type: 'RoleChanged', server, to: 'leader' }, text: inAllLanguages(({ after }) => after) };
@@ -127,7 +130,7 @@ export function buildRandomQuestionScenario(
     ...common,
     servers: buildServerStates(question.moment, question.kind === 'safeIndex'),
     actions: [{ at: ELECTION_AT_MS, do: 'fireTimer', server, timer: 'election' }],
-    beats: [{ ...beat, tap: buildTapAnswer(question, reply) }, leads],
+    beats: [{ at: QUESTION_AT_MS, ...beat, tap: buildTapAnswer(question, reply) }, leads],
     view: { speed: 0.02 },
   };
 }

@@ -5,14 +5,14 @@
 export const randomQuestions = {
   legalLog: {
     title: 'Which of these logs can a server have?',
-    text: 'At the end of the run, the newest term is {term}. Each log is written as the terms of its entries.',
-    question: 'Which of these logs can {who} have then?',
+    text: 'The newest term is {term}. Each answer is a log, written as the terms of its entries.',
+    question: 'Which of these logs can {who} have now?',
     because: 'Terms never fall along a log, but a term can pass without an entry.',
   },
   followerLog: {
     title: 'Which of these logs can a follower of this leader have?',
-    text: 'At the end of the run, {leader} leads term {term}, and the terms in its log are {leaderLog}.',
-    question: 'Which of these logs can {who} have then?',
+    text: '{leader} leads term {term}, and its entries are from the terms {leaderLog}.',
+    question: 'Which of these logs can {who} have now?',
     because:
       'A follower can lack entries of its leader. It can also have entries of older leaders that its leader never received.',
   },

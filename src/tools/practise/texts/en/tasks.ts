@@ -29,6 +29,8 @@ export const tasks = {
   forbidden: 'This task does not allow one of your acts. Undo it, or start again.',
   notAllowed: 'not allowed',
   tooMany: (used: number, most: number) => `You have used ${acts(used)}, and the task allows ${most}. Start again.`,
+  failed: 'Not solved.',
+  usedUp: 'Your acts are used up, and waiting does not reach the goal. Undo one, or start again.',
   reachedAnyway: 'You reached the goal, but it does not count.',
   wait: 'Let time pass',
   pause: 'Pause',

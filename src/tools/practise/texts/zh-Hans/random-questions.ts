@@ -2,14 +2,14 @@
 export const randomQuestions = {
   legalLog: {
     title: '服务器可能有下面哪份日志？',
-    text: '运行结束时，最新的任期是{term}。每份日志写成各条目的任期。',
-    question: '那时{who}可能有下面哪份日志？',
+    text: '最新的任期是{term}。每个答案是一份日志，写成各条目的任期。',
+    question: '{who}现在可能有下面哪份日志？',
     because: '沿着日志，任期从不下降，但一个任期可以没有条目。',
   },
   followerLog: {
     title: '这位领导者的跟随者可能有下面哪份日志？',
-    text: '运行结束时，{leader}是任期{term}的领导者，它的日志中各条目的任期是{leaderLog}。',
-    question: '那时{who}可能有下面哪份日志？',
+    text: '{leader}是任期{term}的领导者，它的日志中各条目的任期是{leaderLog}。',
+    question: '{who}现在可能有下面哪份日志？',
     because: '跟随者可能缺少领导者的条目，也可能有更早的领导者留下的、现任领导者从未收到的条目。',
   },
   safeIndex: {

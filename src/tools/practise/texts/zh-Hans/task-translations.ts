@@ -108,4 +108,14 @@ export const taskTranslations: Readonly<Record<string, string>> = {
     '这就是论文的图 8。任期 2 的领导者把自己的条目留在本地，而更晚的领导者传播旧条目。',
   'A majority stored the entry, and it was still replaced. So a leader must not commit an older entry by counting its copies.':
     '多数派存有这个条目，它仍然被替换了。所以领导者不能靠数副本来提交旧条目。',
+  'Votes are not written to disk here. Get two leaders in term 2': '这里投票不写入磁盘。让任期 2 出现两个领导者',
+  'S2 has voted for S1. Keep S1 away from the others, and make S2 forget its vote before S3 asks for it.':
+    'S2 已投票给 S1。把 S1 与其他服务器隔离，并在 S3 请求选票之前让 S2 忘记自己的投票。',
+  'S2 voted twice, so term 2 has two leaders. This is why a server writes its vote to disk before it answers.':
+    'S2 投了两次票，所以任期 2 有两个领导者。因此服务器要先把投票写入磁盘，再作应答。',
+  'The longer log wins the vote here. Erase the committed entry x=7': '这里较长的日志赢得选票。抹掉已提交的条目 x=7',
+  'S3 lacks x=7, but its log is the longest. A leader makes the other logs equal to its own.':
+    'S3 没有 x=7，但它的日志最长。领导者会让其他日志与自己的相同。',
+  'A leader without x=7 was elected, and it erased a committed entry. This is why voters compare the terms of the last entries first.':
+    '没有 x=7 的服务器当选了领导者，并抹掉了已提交的条目。因此投票者先比较最后一个条目的任期。',
 };

@@ -25,6 +25,8 @@ export const tasks: typeof english = {
   forbidden: '您的某次操作在这个任务里不被允许。请撤销它，或重新开始。',
   notAllowed: '不允许',
   tooMany: (used, most) => `您已操作 ${used} 次，而任务只允许 ${most} 次。请重新开始。`,
+  failed: '未完成。',
+  usedUp: '您的操作次数已用完，继续等待也达不到目标。请撤销一次操作，或重新开始。',
   reachedAnyway: '您达到了目标，但这次不算。',
   wait: '让时间流逝',
   pause: '暂停',

@@ -1,0 +1,56 @@
+import './recap.css';
+import { CLAUSES } from '../../engine/cluster/clauses.ts';
+import { Button } from '../../page/shared/button.tsx';
+import { useSceneTitle } from '../../page/shared/playlist-schedule.ts';
+import { RoutePageHeader } from '../../page/shell/route-page.tsx';
+import { openSceneByRef } from '../../page/state/playlist.ts';
+import { seekToStop } from '../../page/state/presenting.ts';
+import { openRoute } from '../../page/state/route.ts';
+import { useToolTexts } from '../../page/state/text.ts';
+import { RECAP_MOMENTS } from './recap-moments.ts';
+import { getLearnTexts } from './texts/index.ts';
+
+type RecapClause = keyof typeof RECAP_MOMENTS;
+
+const CLAUSE_IDS = Object.keys(RECAP_MOMENTS) as RecapClause[];
+const BOX_IDS = [...new Set(CLAUSE_IDS.map((id) => CLAUSES[id].box))];
+
+/** The end of the learning path: the rules of Figure 2, each leading to the stop that needed it. */
+export function Recap() {
+  const { learn, summary } = useToolTexts(getLearnTexts);
+  return (
+    <>
+      <RoutePageHeader title={learn.recap} about={learn.aboutRecap}>
+        <Button className="way primary" onClick={() => openRoute('practise')}>
+          {learn.toPractise}
+        </Button>
+      </RoutePageHeader>
+      <div className="recap">
+        {BOX_IDS.map((box) => (
+          <section key={box}>
+            <h2>{summary.boxes[box][0]}</h2>
+            <ul className="place-list">
+              {CLAUSE_IDS.filter((id) => CLAUSES[id].box === box).map((id) => (
+                <RecapRule key={id} id={id} />
+              ))}
+            </ul>
+          </section>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function RecapRule({ id }: { readonly id: RecapClause }) {
+  const { summary } = useToolTexts(getLearnTexts);
+  const getTitle = useSceneTitle();
+  const [sceneId, stop] = RECAP_MOMENTS[id];
+  const scene = { id: sceneId, variant: null };
+  return (
+    <li>
+      <Button onClick={() => void openSceneByRef(scene).then(() => seekToStop(stop))}>
+        {summary.clauses[id]} <small>{getTitle(scene)}</small>
+      </Button>
+    </li>
+  );
+}

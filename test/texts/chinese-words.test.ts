@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest';
+
+const FILES = Object.entries(
+  import.meta.glob<string>('../../src/**/zh-Hans/*.{ts,json}', { eager: true, query: '?raw', import: 'default' }),
+);
+
+it.each([
+  ['addresses the reader as 您', /你/],
+  ['says 崩溃 for “crashed”', /宕机|停机|死机|挂掉|挂了/],
+])('Chinese %s', (_, otherWords) => {
+  expect(FILES.length).toBeGreaterThan(100);
+  expect(FILES.filter(([, text]) => otherWords.test(text)).map(([path]) => path)).toEqual([]);
+});
