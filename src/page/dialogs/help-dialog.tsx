@@ -9,7 +9,7 @@ type Row = readonly [keys: readonly string[], what: string];
 
 /** Dialog that lists the keyboard shortcuts. */
 export default function KeyboardHelpDialog() {
-  const { title, groups, rows, singleKeys, changed, changes } = useText().dialogs.help;
+  const { title, groups, rows, singleKeys } = useText().dialogs.help;
   const areOn = useAppState((state) => state.preferences.singleKeys);
   const getRows = (group: string): readonly Row[] =>
     KEYBOARD_SHORTCUTS.filter((row) => row.group === group).map(({ keys, what }) => [Object.keys(keys), rows[what]]);
@@ -18,7 +18,6 @@ export default function KeyboardHelpDialog() {
       {Object.entries(groups).map(([group, name]) => (
         <KeyTable key={group} title={name} rows={getRows(group)} />
       ))}
-      <KeyTable title={changed} rows={Object.entries(changes).map(([keys, what]) => [keys.split(' '), what])} />
       <CheckboxField
         label={singleKeys}
         checked={areOn}

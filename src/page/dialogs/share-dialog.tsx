@@ -17,7 +17,7 @@ import { downloadScenario } from './save-file.ts';
 
 /** Dialog for sharing the current moment as a link, QR code, iframe or file, and for opening a file. */
 export default function ShareDialog() {
-  const { dialogs, embed } = useText();
+  const { dialogs } = useText();
   const labels = dialogs.share;
   const hasScenario = useCurrentTimeline().spec.recorded === undefined;
   const [problems, setProblems] = useState<readonly string[]>([]);
@@ -27,7 +27,7 @@ export default function ShareDialog() {
   return (
     <ModalDialog title={labels.title}>
       {hasScenario && <p className="window-note">{labels.about}</p>}
-      {isLocalUrl(getPageBaseUrl().url) && <p className="window-note">{embed.onlyHere}</p>}
+      {isLocalUrl(getPageBaseUrl().url) && <LocalPageNote hasScenario={hasScenario} />}
       <CopyField
         label={labels.link}
         text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
@@ -53,6 +53,25 @@ export default function ShareDialog() {
       </div>
       <SingleFileDownload />
     </ModalDialog>
+  );
+}
+
+/** Says that a link to a page on this machine is of no use to others, and offers what is. */
+function LocalPageNote({ hasScenario }: { readonly hasScenario: boolean }) {
+  const { embed } = useText();
+  return (
+    <>
+      <p className="window-note">
+        {embed.onlyHere} {hasScenario && embed.sendInstead}
+      </p>
+      {hasScenario && (
+        <div className="share-row">
+          <Button className="button" onClick={downloadScenario}>
+            {embed.saveRun}
+          </Button>
+        </div>
+      )}
+    </>
   );
 }
 

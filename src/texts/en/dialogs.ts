@@ -196,16 +196,6 @@ export const dialogs = {
   help: {
     title: 'Keys',
     groups: { time: 'Time', page: 'Page', panels: 'Panels', room: 'In the room' },
-    changed: 'If you know the keys of version 0.1',
-    changes: {
-      '→ ←': 'They go by stops. With Shift they go by events.',
-      Space: 'In the room it pauses a run that plays. → skips to the next stop.',
-      '. ,': 'To go by events, use Shift and the arrows.',
-      'R M C A V': 'The jumps to a kind of event stand at the top of the panel Events.',
-      B: 'To switch to the other what-if, use O.',
-      P: 'The picture of a scene has a switch beside the panels, and the pen is on I.',
-      F: 'Pressed again, it leaves the room.',
-    },
     singleKeys: 'Letters act as keys',
     rows: {
       play: 'Play to the next stop, or pause',
@@ -348,9 +338,11 @@ export const embed = {
   code: 'Code of the frame',
   copyCode: 'Copy code',
   copied: 'The code of the frame is copied.',
-  onlyHere:
-    'Links to this page open only on this computer. To share one, open Raftlight at an address that others can reach.',
+  onlyHere: 'Other people cannot open this link, because this page runs on your computer and has no public address.',
 
+  sendInstead:
+    'You can send a picture, or this run as a file. Others open the file by dropping it on Raftlight, which you can send along as one file, too.',
+  saveRun: 'Save this run to send it',
   oneFile: 'Raftlight in one file',
   aboutOneFile:
     'to take along: on a computer it opens without a network. On an iPhone or iPad, add this page to the Home Screen instead, and open it there once while you have a network.',

@@ -187,16 +187,6 @@ export const dialogs: Messages['dialogs'] = {
   help: {
     title: '按键',
     groups: { time: '时间', page: '页面', panels: '面板', room: '演示时' },
-    changed: '如果您熟悉 0.1 版的按键',
-    changes: {
-      '→ ←': '按站移动。加上 Shift 则按事件移动。',
-      Space: '演示时它暂停播放。→ 直接跳到下一站。',
-      '. ,': '要按事件移动，请用 Shift 加方向键。',
-      'R M C A V': '跳到某类事件的按钮在“事件”面板顶部。',
-      B: '要切换到另一个“假如”，请用 O。',
-      P: '场景的图解在面板旁有自己的开关，画笔用 I。',
-      F: '再按一次则退出演示。',
-    },
     singleKeys: '字母键作为快捷键',
     rows: {
       play: '播放到下一站，或暂停',
@@ -330,7 +320,10 @@ export const embed: Messages['embed'] = {
   code: '框架代码',
   copyCode: '复制代码',
   copied: '框架代码已复制。',
-  onlyHere: '本页的链接只能在这台电脑上打开。要分享链接，请从别人也能访问的地址打开 Raftlight。',
+  onlyHere: '别人无法打开这个链接，因为本页运行在这台电脑上，没有公开地址。',
+  sendInstead:
+    '可以改为发送图片，或把这次运行作为文件发送。对方把文件拖到 Raftlight 上即可打开；单文件版 Raftlight 也可以一并发送。',
+  saveRun: '保存这次运行以便发送',
   oneFile: '单文件版 Raftlight',
   aboutOneFile:
     '可随身带走：在电脑上打开，无需网络。在 iPhone 或 iPad 上，请改为把本页添加到主屏幕，并在有网络时从那里打开一次。',

@@ -39,6 +39,12 @@ it('pauses while a command is typed over the example, and resumes afterwards', a
   expect(app().playing).toBe(true);
 });
 
+it('says that others cannot open a link to this machine, and offers a file', async () => {
+  await renderDialog({ kind: 'share' }, en.dialogs.share.title);
+  expect(screen.getByText(`${en.embed.onlyHere} ${en.embed.sendInstead}`)).toBeVisible();
+  expect(screen.getByRole('button', { name: en.embed.saveRun })).toBeEnabled();
+});
+
 it('pauses at the moment that is being shared', async () => {
   act(() => app().play());
   await renderDialog({ kind: 'share' }, en.dialogs.share.title);
