@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 
 /** `npm run more -- manual-pictures` regenerates the screenshots in the docs. */
-const MAKES_PICTURES = process.env['PICTURES'] !== undefined;
+export const MAKES_PICTURES = process.env['PICTURES'] !== undefined;
 
 /** Saves a screenshot if PICTURES is set. The browser encodes it as WebP, at a third of the size of a PNG. */
 export async function saveDocScreenshot(page: Page, path: string): Promise<void> {

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { saveDocScreenshot } from './doc-picture.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import {
@@ -103,7 +102,6 @@ test('without panels, an election is announced once', async ({ page }) => {
 test('a what-if offers its link and updates the URL', async ({ page }) => {
   await openScenePage(page, SCENE);
   await advanceToQuestion(page);
-  await saveDocScreenshot(page, 'docs/picture.webp');
   await createInputMethod('pointer', page).choose(serverTarget(4), en.menus.crash);
   await expect(page).toHaveURL(/#\/run\//);
   await page.getByRole('button', { name: en.beat.send }).click();
@@ -123,11 +121,7 @@ test.describe('on a phone', () => {
   });
 });
 
-/** `npm run more -- first-clicks` tries fifty delays, most densely right after the first render. */
-const CLICKS = Number(process.env['CLICKS'] ?? 2);
-
-for (let nth = 0; nth < CLICKS; nth++) {
-  const afterMs = Math.round(4000 * (nth / CLICKS) ** 2);
+for (const afterMs of [0, 1000]) {
   test(`on a slow processor, a bet counts ${afterMs} ms after its button stops looking disabled`, async ({
     page,
     context,

@@ -64,7 +64,6 @@ describe('the reason names the broken rule', () => {
   });
 });
 
-// `npm run more -- reasons 300` checks many more.
 it.each(Array.from({ length: caseCount(1, 40) }, (_, index) => index + 1))(
   'every sentence about a decision is true in the random run %i with a broken rule',
   (seed) => {

@@ -1,0 +1,85 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { bundleForAnyEngine } from '../../scripts/lib/bundle.mjs';
+import { en } from '../../src/texts/en/index.ts';
+import type { createGifEncoder } from '../../src/tools/pictures/gif.ts';
+import { MAKES_PICTURES } from './doc-picture.ts';
+import { expect, test } from './fixture.ts';
+import { openPage } from './raftlight.ts';
+
+/** Plays the partition that the README shows. With PICTURES set, also records it. */
+
+const RECORDING = 'docs/partition.gif';
+const SIZE = { width: 1200, height: 660 };
+/** The encoder's frame rate. */
+const FRAME_MS = 100;
+const { actionBar } = en;
+
+test.use({ viewport: SIZE, contextOptions: { reducedMotion: 'no-preference' } });
+
+/** Encodes screenshots with the page's own GIF encoder, which needs a browser's canvas. */
+async function saveRecording(page: Page, screenshots: readonly Buffer[]): Promise<void> {
+  const source = readFileSync(await bundleForAnyEngine('src/tools/pictures/gif.ts'), 'utf8');
+  const frames = screenshots.map((png) => png.toString('base64'));
+  const bytes = await (await page.context().newPage()).evaluate(encodeGif, { source, frames, size: SIZE });
+  writeFileSync(RECORDING, Uint8Array.from(bytes));
+}
+
+/** Runs in the browser. */
+async function encodeGif(input: { source: string; frames: string[]; size: typeof SIZE }): Promise<number[]> {
+  const url = URL.createObjectURL(new Blob([input.source], { type: 'text/javascript' }));
+  const module = (await import(url)) as { createGifEncoder: typeof createGifEncoder };
+  const canvas = Object.assign(document.createElement('canvas'), input.size);
+  const gif = await module.createGifEncoder(canvas);
+  for (const [nth, png] of input.frames.entries()) {
+    const image = await createImageBitmap(await (await fetch(`data:image/png;base64,${png}`)).blob());
+    canvas.getContext('2d')?.drawImage(image, 0, 0);
+    await gif.add(nth);
+  }
+  return [...new Uint8Array(await (await gif.finish()).arrayBuffer())];
+}
+
+test('a partition gives two leaders, of which one commits, and healing repairs the logs', async ({ page }) => {
+  test.setTimeout(MAKES_PICTURES ? 900_000 : 180_000);
+  expect(readFileSync('README.md', 'utf8')).toContain(RECORDING);
+  const screenshots: Buffer[] = [];
+  const play = async (frames: number): Promise<void> => {
+    for (let frame = 0; frame < frames; frame++) {
+      await page.clock.runFor(FRAME_MS);
+      // The browser's own animations do not follow the fake clock, so they are skipped.
+      if (MAKES_PICTURES) screenshots.push(await page.screenshot({ animations: 'disabled' }));
+    }
+  };
+  const playUntil = async (isDone: () => Promise<boolean>): Promise<void> => {
+    for (let frames = 0; !(await isDone()); frames += 2) {
+      expect(frames, 'frames waited').toBeLessThan(200);
+      await play(2);
+    }
+  };
+  const press = (name: string | RegExp): Promise<void> =>
+    page.getByRole('group', { name: actionBar.region }).getByRole('button', { name }).first().click();
+  const hasCount = (selector: string, count: number) => async () => (await page.locator(selector).count()) === count;
+  const leaders = '.cluster-drawing .leader-disc';
+
+  await page.clock.install({ time: 0 });
+  await openPage(page, '#/run?servers=5&seed=3&do=set-x-1@300ms&at=420ms');
+  await page.clock.pauseAt(600_000);
+  for (const key of [']', ']', 'Space']) await page.keyboard.press(key);
+  await play(8);
+  await press(actionBar.partition);
+  await play(10);
+  await page.getByRole('menuitem', { name: /minority/ }).click();
+  await play(4);
+  await press(actionBar.send);
+  await playUntil(hasCount(leaders, 2));
+  await play(6);
+  await press(/^Send/);
+  await playUntil(hasCount('.log-cell.committed[data-entry="2 2"]', 3));
+  await expect(page.locator('.log-cell.uncommitted[data-entry="2 1"]')).toHaveCount(2);
+  await play(8);
+  await press(actionBar.heal);
+  await playUntil(hasCount('.log-cell.committed[data-entry="2 2"]', 5));
+  await expect(page.locator(leaders)).toHaveCount(1);
+  await play(20);
+  if (MAKES_PICTURES) await saveRecording(page, screenshots);
+});
