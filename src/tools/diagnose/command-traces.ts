@@ -2,7 +2,10 @@ import { runToCompletionAsync } from '../../base/work.ts';
 import { type CliIo, ExitCode } from '../../package/cli/io.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import {
+  describeEnding,
+  describeHarm,
   describeRaftDeviation,
+  describeStall,
   describeTraceDefect,
   formatTracedClusterName,
   summarizeTraceResult,
@@ -42,7 +45,7 @@ export async function checkFilesIfTraces(
   for (const { name } of others) io.err(`${fillTemplate(messages.noTrace, { file: name })}\n`);
   if (others.length > 0) return ExitCode.badInput;
   const found = await runToCompletionAsync(checkTraces(sources));
-  const clusters = neutral ? found.map((one) => ({ ...one, names: one.names.map((_, nth) => `${nth + 1}`) })) : found;
+  const clusters = neutral ? found.map(withNumberedServers) : found;
   for (const { name, error } of sources)
     if (error !== null) io.err(`${fillTemplate(messages.cutOff, { file: name })}\n`);
   const lines = formatReportLines(clusters, !neutral).map(
@@ -53,14 +56,45 @@ export async function checkFilesIfTraces(
   return clusters.every(({ isJudged }) => isJudged) ? ExitCode.ok : ExitCode.badInput;
 }
 
-/** Formats the results with the most important one last, where it is visible at the end of a test's output. */
+/** Replaces names, which may tell something about the user. Numbers tell nothing, and stay as they are. */
+function withNumberedServers(cluster: ClusterTraceResult): ClusterTraceResult {
+  const { names } = cluster;
+  return names.every((name) => /^\d\d?$/.test(name))
+    ? cluster
+    : { ...cluster, names: names.map((_, nth) => `${nth + 1}`) };
+}
+
+/** At most this many symptoms are printed. The later ones usually follow from the first. */
+const MAX_STALLS = 3;
+
+/** Formats how a run without a dangerous step ended, beginning with what kept it from working. */
+function formatOutcome(cluster: ClusterTraceResult, name: string, includesTraceText: boolean): string[] {
+  const [first] = cluster.stalls;
+  const ending = describeEnding(cluster, texts);
+  if (first === undefined) return ending.map((line, nth) => (nth === 0 ? `${name}: ${line}` : `  ${line}`));
+  const details = [
+    ...cluster.stalls
+      .slice(0, MAX_STALLS)
+      .map((stall) => `${fillTemplate(messages.line, stall.place)}: ${describeStall(stall, cluster, texts).what}`),
+    describeStall(first, cluster, texts).hint,
+    ...ending,
+    ...(includesTraceText ? [first.place.text] : []),
+  ];
+  return [`${name}: ${messages.stalled}`, ...details.map((line) => `  ${line}`)];
+}
+
+/**
+ * Formats the results. A dangerous step or a trace defect comes last, where it is visible at the end of a test's
+ * output. Without one, the report begins with how the run ended.
+ */
 function formatReportLines(clusters: readonly ClusterTraceResult[], includesTraceText: boolean): string[] {
   const [main] = clusters.toSorted(compareResultsBySeverity);
   if (main === undefined) return [];
   const [first] = main.dangers;
   const name = (cluster: ClusterTraceResult): string =>
     formatTracedClusterName(cluster, clusters.indexOf(cluster), texts);
-  const others = clusters.filter((one) => clusters.length > 1 && (one !== main || first === undefined));
+  const isStalled = main.stalls.length > 0;
+  const others = clusters.filter((one) => clusters.length > 1 && (one !== main || !(first || isStalled)));
   const lines = others.map((cluster) => `${name(cluster)}: ${summarizeTraceResult(cluster, texts)}`);
   const sum = (what: 'outlived' | 'lines'): number => clusters.reduce((all, cluster) => all + cluster[what], 0);
   if (sum('outlived') > 0) lines.push(fillTemplate(messages.outlived, { count: sum('outlived') }));
@@ -72,15 +106,31 @@ function formatReportLines(clusters: readonly ClusterTraceResult[], includesTrac
       `  ${fillTemplate(messages.times, { ...one.place, count: one.count })}: ${describeRaftDeviation(one, main, texts).did}`,
     );
   if (lines.length > 0) lines.push('');
-  if (main.mistakes.length > 0)
-    return [...lines, messages.flawed, ...main.mistakes.map((one) => describeTraceDefect(one, texts))];
-  if (first === undefined) return [...lines, fillTemplate(messages.fine, { lines: sum('lines') })];
+  const defects = main.mistakes.map((one) => describeTraceDefect(one, texts));
+  if (!main.isJudged) return [...lines, messages.flawed, ...defects];
+  if (first === undefined) {
+    // A test that hangs is the last one of its run.
+    const ended = isStalled ? main : (clusters.at(-1) ?? main);
+    const verdict = isStalled ? messages.inPage : fillTemplate(messages.fine, { lines: sum('lines') });
+    return [...formatOutcome(ended, name(ended), includesTraceText), '', ...lines, verdict];
+  }
+  if (defects.length > 0) lines.push(messages.alsoFlawed, ...defects, '');
   const { did, raft, rule, rows } = describeRaftDeviation(first, main, texts);
   lines.push(`${name(main)}: ${fillTemplate(messages.first, { place: fillTemplate(messages.line, first.place) })}`);
-  lines.push(`  ${did}`, `  ${raft}`, `  ${texts.ruleAndSource(rule)} (${rule}):`);
+  lines.push(
+    `  ${did}`,
+    `  ${raft}`,
+    `  ${describeHarm(first.kind, main, texts)}`,
+    `  ${texts.ruleAndSource(rule)} (${rule}):`,
+  );
   for (const { label, value, inTrace } of rows)
     lines.push(`    ${label.padEnd(34)}${value}${inTrace === null ? '' : `  (${inTrace} ${messages.fromZero})`}`);
-  return [...lines, ...(includesTraceText ? [`  ${first.place.text}`] : []), messages.inPage];
+  return [
+    ...lines,
+    ...(includesTraceText ? [`  ${first.place.text}`] : []),
+    ...describeEnding(main, texts).slice(0, 1),
+    messages.inPage,
+  ];
 }
 
 function toJsonReport(results: readonly ClusterTraceResult[]) {
@@ -97,7 +147,25 @@ function toJsonReport(results: readonly ClusterTraceResult[]) {
     });
     const dangers = cluster.dangers.map(differenceToJson);
     const harmless = cluster.harmless.map(differenceToJson);
-    return { name, servers, lines, outlived, isJudged, dangers, harmless, mistakes };
+    const stalls = cluster.stalls.map((stall) => {
+      const { kind, place, server } = stall;
+      return {
+        file: place.file,
+        line: place.line,
+        server: servers[server - 1],
+        kind,
+        ...describeStall(stall, cluster, texts),
+      };
+    });
+    const { loss: lost } = cluster;
+    const loss = lost && {
+      file: lost.place.file,
+      line: lost.place.line,
+      server: servers[lost.server - 1],
+      index: lost.index,
+    };
+    const ending = describeEnding(cluster, texts);
+    return { name, servers, lines, outlived, isJudged, dangers, harmless, mistakes, stalls, ending, loss };
   });
   return { first: clusters.flatMap(({ dangers }) => dangers)[0] ?? null, clusters };
 }

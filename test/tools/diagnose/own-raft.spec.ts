@@ -1,6 +1,7 @@
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createSampleTrace } from './own-raft/samples.ts';
+import { scriptDeadlock } from './own-raft/scripted-cluster.ts';
 import { toJsonLines } from './own-raft/trace-writer.ts';
 import { en } from './texts.ts';
 
@@ -34,4 +35,18 @@ test('a trace opens at its first dangerous step, Raft continues from there, and 
   await expect(page.getByText(words.wanted)).toBeVisible();
   await open();
   await expect(headline).toHaveText(said ?? '');
+});
+
+test('a trace without a dangerous step opens at what kept the cluster from working', async ({ page }) => {
+  const buffer = Buffer.from(toJsonLines([...createSampleTrace(), ...scriptDeadlock().lines]));
+  await page.goto('./#/diagnose');
+  await page.locator('input[type=file]').setInputFiles({ name: 'my.jsonl', mimeType: 'text/plain', buffer });
+  const headline = page.locator('.headline');
+  const card = page.locator('.trace-card');
+  await expect(headline).toContainText('S1 leads, but writes nothing after 0.9 s');
+  await expect(card).toContainText(words.stalls.silentLeader.hint);
+  await expect(card).toContainText('S0 has started 20 elections');
+  expect(await findAxeViolations(page)).toEqual([]);
+  await card.getByRole('button', { name: /^Line \d+ of my.jsonl$/ }).click();
+  await expect(headline).toContainText('S2 leads, but writes nothing after 1.3 s');
 });

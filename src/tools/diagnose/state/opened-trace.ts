@@ -55,7 +55,7 @@ async function readWithProgress<T>(
 }
 
 /**
- * Opens trace files at their first dangerous deviation, or at the line named in the URL. Returns false if no file is a
+ * Opens trace files at their first finding, or at the line named in the URL. Returns false if no file is a
  * trace.
  */
 export async function openFilesIfTraces(files: readonly File[]): Promise<boolean> {
@@ -86,7 +86,7 @@ export async function openTraceAtLine(
   cluster: ClusterTraceResult,
   wanted?: number,
 ): Promise<void> {
-  const nth = wanted ?? (cluster.dangers[0] ?? cluster.mistakes[0] ?? cluster).place.nth;
+  const nth = wanted ?? (cluster.dangers[0] ?? cluster.mistakes[0] ?? cluster.stalls[0] ?? cluster).place.nth;
   const servers = cluster.names.map((_, index) => ({
     id: `S${index + 1}`,
     label: formatTracedServerName(cluster, index + 1).slice(-16),

@@ -10,7 +10,10 @@ import { drawEntryCell } from '../../../picture/figure/entry-cell.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { fillTemplate } from '../../../texts/text.ts';
 import {
+  describeEnding,
+  describeHarm,
   describeRaftDeviation,
+  describeStall,
   describeTraceDefect,
   formatTracedClusterName,
   summarizeTraceResult,
@@ -38,9 +41,15 @@ export function getTraceHeadline(state: AppState) {
   const { ownRaft: messages } = text;
   if (currentTimeline(state).appliedActions.length === 1) return { above: messages.takesOver };
   const isFlawed = cluster.mistakes.some((one) => one.place.nth === location?.nth);
-  if (isFlawed || state.cursor.step === 0)
+  if (isFlawed) return { above: '', main: cluster.isJudged ? messages.alsoFlawed : messages.flawed };
+  if (state.cursor.step === 0)
     return { above: '', main: cluster.isJudged ? summarizeTraceResult(cluster, text) : messages.flawed };
   if (location === undefined) return null;
+  const stall = cluster.stalls.find((one) => one.place.nth === location.nth);
+  if (stall !== undefined) {
+    const above = fillTemplate(messages.stalledAt, { place: fillTemplate(messages.line, location) });
+    return { kind: 'broken' as const, above, main: describeStall(stall, cluster, text).what, below: '' };
+  }
   const danger = cluster.dangers.find((one) => one.place.nth === location.nth);
   if (danger === undefined) return { tag: fillTemplate(messages.line, location) };
   const above = fillTemplate(danger === cluster.dangers[0] ? messages.first : messages.later, {
@@ -59,18 +68,19 @@ export function TraceCard() {
   const { cluster, played, part } = trace;
   const here = [...cluster.dangers, ...cluster.harmless].find((one) => one.place.nth === location?.nth);
   const description = here && describeRaftDeviation(here, cluster, text);
-  const seekToDeviation = ({ place: { nth } }: RaftDeviation): void => {
+  const stall = cluster.stalls.find((one) => one.place.nth === location?.nth);
+  const otherStalls = cluster.stalls.filter((one) => one !== stall);
+  const seekToFinding = ({ place: { nth } }: Pick<RaftDeviation, 'place'>): void => {
     if (findStepOfTraceLine(played, nth) > 0) appStore.getState().seekStep(findStepOfTraceLine(played, nth));
     else void openTraceAtLine(trace, cluster, nth);
   };
+  const toParagraph = (line: string) => <p key={line}>{line}</p>;
+  const defects = cluster.mistakes.map((mistake) => toParagraph(describeTraceDefect(mistake, text)));
   const lists = { dangersTitle: cluster.dangers.filter((one) => one !== here), harmlessTitle: cluster.harmless };
   return (
     <section className="trace-card" aria-label={messages.title}>
-      {cluster.mistakes
-        .map((mistake) => describeTraceDefect(mistake, text))
-        .map((line) => (
-          <p key={line}>{line}</p>
-        ))}
+      {!cluster.isJudged && defects}
+      {stall && <p>{describeStall(stall, cluster, text).hint}</p>}
       {here && description && (
         <>
           <div className="trace-outcomes">
@@ -96,6 +106,7 @@ export function TraceCard() {
               ))}
             </tbody>
           </table>
+          {here === cluster.dangers[0] && <p>{describeHarm(here.kind, cluster, text)}</p>}
         </>
       )}
       {location && (
@@ -103,12 +114,25 @@ export function TraceCard() {
           <summary>{location.text}</summary>
         </details>
       )}
+      {cluster.isJudged && defects}
+      <div hidden={otherStalls.length === 0}>
+        <h3>{messages.stallsTitle}</h3>
+        {otherStalls.map((one) => (
+          <p key={`${one.kind} ${one.place.nth}`}>
+            <Button className="quiet" onClick={() => seekToFinding(one)}>
+              {fillTemplate(messages.line, one.place)}
+            </Button>{' '}
+            {describeStall(one, cluster, text).what}
+          </p>
+        ))}
+      </div>
+      {describeEnding(cluster, text).map(toParagraph)}
       {(['dangersTitle', 'harmlessTitle'] as const).map((title) => (
         <div key={title} hidden={lists[title].length === 0}>
           <h3>{messages[title]}</h3>
           {lists[title].map((one) => (
             <p key={one.kind}>
-              <Button className="quiet" onClick={() => seekToDeviation(one)}>
+              <Button className="quiet" onClick={() => seekToFinding(one)}>
                 {fillTemplate(messages.times, { ...one.place, count: one.count })}
               </Button>{' '}
               {describeRaftDeviation(one, cluster, text).did}
@@ -118,7 +142,9 @@ export function TraceCard() {
       ))}
       {cluster.outlived > 0 && <small>{fillTemplate(messages.outlived, { count: cluster.outlived })}</small>}
       <small>{messages.untold}</small>
-      {part !== null && <small>{fillTemplate(messages.window, part)}</small>}
+      {part !== null && (
+        <small>{fillTemplate(messages.window, { ...part.from, lastLine: part.to.line, lastFile: part.to.file })}</small>
+      )}
     </section>
   );
 }

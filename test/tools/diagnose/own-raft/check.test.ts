@@ -14,7 +14,7 @@ import {
 } from './trace-writer.ts';
 import { createRandomTrace, runBrokenRuleTraceTrial } from './trials.ts';
 
-const CLEAN = { dangers: [], mistakes: [], isJudged: true };
+const CLEAN = { dangers: [], mistakes: [], stalls: [], isJudged: true };
 const correctTrace = createSampleTrace();
 const callOf = (line: WrittenTraceLine): unknown =>
   line.type === 'MessageReceived' ? line.message?.['type'] : line.type;

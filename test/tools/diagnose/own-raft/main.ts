@@ -17,8 +17,14 @@ const rules = BROKEN_RULE_NAMES.filter((rule) => !(rule in reads || rule in clie
 
 let alarms = 0;
 for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
-  const { dangers, mistakes } = await checkTraceLines(createRandomTrace(seed).lines);
-  const [alarm] = [...dangers, ...mistakes];
+  const { spec, lines } = createRandomTrace(seed);
+  const { dangers, mistakes, stalls } = await checkTraceLines(lines);
+  // A server that the run has frozen does hang, so it is right to report it.
+  const frozen = spec.actions.flatMap(({ action }) =>
+    action.do === 'pause' || action.do === 'freezeTimer' ? [action.server] : [],
+  );
+  const claims = stalls.filter(({ kind, server }) => !(kind.startsWith('silent') && frozen.includes(server)));
+  const [alarm] = [...dangers, ...mistakes, ...claims];
   if (alarm === undefined) continue;
   alarms++;
   console.log(`seed ${seed}: ${alarm.kind} ${'call' in alarm ? alarm.call : ''} at line ${alarm.place.line}`);

@@ -1,39 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletionAsync } from '../../../../src/base/work.ts';
-import { runCommandLine } from '../../../../src/package/cli/command.ts';
 import { Timeline } from '../../../../src/run/timeline/timeline.ts';
-import { TOOL_CLI_COMMANDS } from '../../../../src/tools/commands.ts';
 import {
   buildRunFromTrace,
   findStepOfTraceLine,
   getRaftTakeoverAction,
 } from '../../../../src/tools/diagnose/model/own-raft/recorded-run.ts';
 import { en } from '../texts.ts';
+import { runLogsCommand } from './logs-command.ts';
 import { createSampleTrace } from './samples.ts';
-import {
-  checkTraceLines,
-  createTraceSources,
-  streamInChunks,
-  toJsonLines,
-  type WrittenTraceLine,
-} from './trace-writer.ts';
+import { scriptDeadlock } from './scripted-cluster.ts';
+import { checkTraceLines, createTraceSources, type TraceJsonObject, toJsonLines } from './trace-writer.ts';
 
 const right = createSampleTrace();
 const wrong = createSampleTrace(['forgetTailOnRestart']);
 
-async function logs(content: string | Uint8Array, ...flags: string[]) {
-  let output = '';
-  const out = (text: string): void => {
-    output += text;
-  };
-  const never = (): never => expect.unreachable();
-  const exit = await runCommandLine(
-    ['logs', '-', ...flags],
-    { out, err: out, read: never, open: never, readChunks: () => streamInChunks(content) },
-    TOOL_CLI_COMMANDS,
-  );
-  return { exit, output };
-}
+const logs = (content: string | Uint8Array, ...flags: string[]) => runLogsCommand({ '-': content }, ...flags);
 
 describe('raftlight logs', () => {
   it('ends with the first dangerous step, after a line for each other cluster', async () => {
@@ -59,7 +41,7 @@ describe('raftlight logs', () => {
 });
 
 describe('a recorded run', () => {
-  async function played(lines: readonly WrittenTraceLine[]) {
+  async function played(lines: readonly TraceJsonObject[]) {
     const cluster = await checkTraceLines(lines);
     const { nth } = (cluster.dangers[0] ?? cluster).place;
     const run = await runToCompletionAsync(
@@ -84,6 +66,11 @@ describe('a recorded run', () => {
           true,
         );
     }
+  });
+
+  it('counts time from the start of the cluster, as the findings do', async () => {
+    const { timeline } = await played(scriptDeadlock().lines);
+    expect(Math.round(timeline.worldAt(1).nowUs / 1000)).toBe(300);
   });
 
   it('continues with Raft from the correct outcome', async () => {

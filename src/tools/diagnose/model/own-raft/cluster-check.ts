@@ -8,9 +8,9 @@ import {
   type DeviationValues,
   type DeviationWithCount,
   isDangerousDeviation,
+  type LocatedTraceDefect,
   type RaftDeviation,
   type RaftDeviationKind,
-  type TraceDefect,
   type TraceLoggerCall,
 } from './findings.ts';
 import { getRpcMatchKey, type HandledRequest, HandledRequestLog } from './handled-requests.ts';
@@ -23,6 +23,8 @@ import {
 } from './line-parser.ts';
 import { TraceLivenessChecker } from './liveness-checker.ts';
 import { LoggerCallChecker } from './logger-calls.ts';
+import { DataLossChecker } from './loss-checker.ts';
+import { TraceProgressChecker } from './progress-checker.ts';
 import {
   buildServerFromTrace,
   collectDeviationValues,
@@ -51,14 +53,6 @@ const MAX_POSTPONED_ELECTIONS = 2;
 const MAX_DEFERRED_LINES = 10_000;
 /** A write that follows a response within this time was made by the same handler, before the response was sent. */
 const SAME_HANDLER_US = 1_000;
-
-/**
- * Whether a defect affects everything that the traced code logs. Other defects are gaps, and the lines before a gap can
- * still be judged.
- */
-export function invalidatesWholeTrace({ kind }: TraceDefect): boolean {
-  return !['unexplained', 'unheard', 'notJson', 'noSteps'].includes(kind);
-}
 
 function createDeviation(
   kind: RaftDeviationKind,
@@ -102,7 +96,9 @@ export class ClusterTraceChecker {
   private readonly snapshots = new Map<number, Configuration>();
   private readonly found = new Map<RaftDeviationKind, DeviationWithCount>();
   readonly calls = new LoggerCallChecker();
-  private readonly progress = new TraceLivenessChecker((kind, step) => this.record(kind, step));
+  private readonly liveness = new TraceLivenessChecker((kind, step) => this.record(kind, step));
+  readonly progress = new TraceProgressChecker(this.servers, this.liveness);
+  private readonly harm = new DataLossChecker();
   private readonly doubts: { readonly difference: RaftDeviation; readonly excuse: () => TraceLoggerCall | null }[] = [];
   /**
    * For votes and for entries, the first positive response that was sent before the state it promises was persisted. It
@@ -123,7 +119,8 @@ export class ClusterTraceChecker {
   /** Checks one line. Returns the server's state after it, or null if the line is ignored. */
   checkLine(line: ParsedTraceLine): Server | null {
     const { type, state, message, place } = line;
-    this.calls.seen.add(type === 'MessageReceived' && message !== null ? message.type : type);
+    const call = type === 'MessageReceived' && message !== null ? message.type : type;
+    if (!this.calls.seen.has(call)) this.calls.seen.set(call, place);
     if (type === 'Started' && state !== null) return this.start(line, state);
     const server = this.servers.get(line.server);
     if (server === undefined || line.run > server.run) {
@@ -132,6 +129,8 @@ export class ClusterTraceChecker {
       return null;
     }
     if (line.run < server.run || server.stoppedUs !== null) return this.handleLineAfterStop(server, line);
+    this.progress.noteLine(line);
+    if (type === 'MessageSent') server.sentUs = line.atUs;
     if (type === 'Crashed') {
       server.stoppedUs = line.atUs;
       server.wasStopped = true;
@@ -155,12 +154,19 @@ export class ClusterTraceChecker {
     if (typeof found === 'object' && 'flaw' in found) return this.calls.report(found.flaw, step.line.place);
     const difference =
       typeof found === 'string' ? createDeviation(found, step) : createDeviation(found[0], step, found[1]);
+    if (this.harm.isBroken && isDangerousDeviation(difference.kind) && this.hasOtherDanger(difference.kind)) return;
     countDeviation(this.found, difference);
     if (RESPONSE_DEPENDENT_KINDS.includes(difference.kind) && this.doubts.length < MAX_DOUBTS)
       this.doubts.push({ difference, excuse: this.answers.createMissingCallCheck(difference, step) });
   }
 
+  /** Whether this kind is new, and a danger of another kind may have caused it. */
+  private hasOtherDanger(kind: RaftDeviationKind): boolean {
+    return !this.found.has(kind) && [...this.found.keys()].some(isDangerousDeviation);
+  }
+
   private start(line: ParsedTraceLine, state: TracedServerState): Server {
+    this.progress.noteLine(line);
     const blank = restoreFromDisk(line.server, createDurableState(this.parser.configuration));
     const own = withServerRole(
       buildServerFromTrace(blank, { ...state, changedFrom: 1 }, this.snapshots),
@@ -186,7 +192,7 @@ export class ClusterTraceChecker {
       this.calls.report({ kind: 'missing', call: 'WriteCompleted' }, line.place);
     server.undone = lost === null ? null : { call: 'Started', line, raft };
     server.start(own, line);
-    this.progress.forget(own.id);
+    this.liveness.start(line);
     this.servers.set(own.id, server);
     this.maxCommitIndex = Math.max(this.maxCommitIndex, own.commitIndex);
     return own;
@@ -194,7 +200,7 @@ export class ClusterTraceChecker {
 
   private write(server: TracedServerTracker, line: ParsedTraceLine, state: TracedServerState): void {
     server.disk = state;
-    if (state.timer?.setUs === server.timerSetUs) server.termBeforeTimer = state.currentTerm;
+    if (state.timer?.setUs === server.lastState?.timer?.setUs) server.termBeforeTimer = state.currentTerm;
     for (const request of server.unsavedRequests) if (server.hasSaved(request)) server.unsavedRequests.delete(request);
     server.recordWrite(state, line.atUs);
     for (const [kind, { line: answered }] of this.unsaved) {
@@ -228,15 +234,19 @@ export class ClusterTraceChecker {
       replayTraceLine(line, before, buildServerFromTrace(before, state, this.snapshots), state.role, server.rights);
     const step = replayFrom(server.now);
     const { own, rights } = step;
-    const found = compareStepWithRaft(step, server.timerSetUs);
+    const found = compareStepWithRaft(step, server.lastState);
+    this.calls.checkOvertaking(step, found);
     this.calls.checkLast(server, step, found, replayFrom);
     this.calls.checkOrder(server, step, found);
     this.record(found, step);
     this.checkTimer(server, step, found);
-    this.progress.checkStep(step);
+    this.progress.checkStep(step, found);
+    this.liveness.checkStep(step);
+    this.harm.checkStep(step);
     server.now = own;
-    server.rights = rights;
-    server.timerSetUs = state.timer?.setUs;
+    // A wrong election is reported once. From then on, the server is judged like any other leader.
+    server.rights = own.role === 'leader' && !rights.mayLead ? { ...rights, mayLead: true } : rights;
+    server.lastState = state;
     this.maxCommitIndex = Math.max(this.maxCommitIndex, own.commitIndex, rights.mayCommit);
     if (rights.mayLead || own.role === 'leader') server.ledTerms.add(own.currentTerm);
     for (const waited of server.waiting.splice(0)) {
@@ -353,29 +363,36 @@ export class ClusterTraceChecker {
     else if (peer.stoppedUs === null) this.calls.report({ kind: 'missing', call }, line.place);
   }
 
-  finish(): Pick<ClusterTraceResult, 'dangers' | 'harmless' | 'mistakes' | 'outlived'> {
+  finish(): Omit<ClusterTraceResult, 'name' | 'names' | 'place' | 'lines' | 'shift' | 'isJudged'> {
     const excuses = this.doubts.map(({ difference, excuse }) => ({ ...difference, call: excuse() }));
     const all = this.calls.finish();
     for (const { kind, call, place } of excuses) {
       const isAlways = excuses.every((other) => other.kind !== kind || other.call !== null);
       if (call !== null && isAlways) all.push({ kind: 'unheard', call, place });
     }
-    const unread = all
-      .sort(compareByTraceLocation)
-      .filter(({ kind }) => ['badMember', 'noRequest', 'noSnapshot'].includes(kind));
-    // The defects that prevent judging any of the trace. If a line was unreadable, report only that, because it makes
-    // logger calls appear to be missing.
-    const spoiling =
-      all[0]?.kind === 'notJson' ? [] : unread.length > 0 ? unread.slice(0, 1) : all.filter(invalidatesWholeTrace);
-    const end = spoiling.length > 0 ? 0 : (all[0]?.place.nth ?? Infinity);
+    all.sort(compareByTraceLocation);
+    const end = Math.min(...all.map((defect) => this.calls.findFirstUnreliable(defect)));
     const found = [...this.found.values()].filter(({ place }) => place.nth < end).sort(compareByTraceLocation);
     const dangers = found.filter(({ kind }) => isDangerousDeviation(kind));
-    const mistakes = spoiling.length > 0 || dangers.length > 0 ? spoiling : all.slice(0, 1);
+    const { stalls, ending } = this.progress.finish(this.calls.seen);
     return {
       dangers,
       harmless: found.filter(({ kind }) => !isDangerousDeviation(kind)),
-      mistakes,
+      mistakes: selectDefects(all),
       outlived: this.outlived,
+      stalls: dangers.length + all.length === 0 ? stalls : [],
+      ending: all.length === 0 ? ending : null,
+      loss: dangers.length > 0 ? this.harm.loss : null,
     };
   }
+}
+
+/** Of the defects in the order of their lines, selects those that the user has to fix. The others follow from them. */
+function selectDefects(all: readonly LocatedTraceDefect[]): LocatedTraceDefect[] {
+  const ofKinds = (...kinds: LocatedTraceDefect['kind'][]) => all.filter(({ kind }) => kinds.includes(kind));
+  // Lines that are unreadable or out of order make logger calls appear to be missing.
+  const [cause] = ofKinds('badMember', 'noFields', 'noRequest', 'noSnapshot', 'overtaken');
+  const calls = ofKinds('missing', 'early', 'otherAnswer', 'silentServer', 'stranger');
+  if (all[0]?.kind === 'notJson' || (cause === undefined && calls.length === 0)) return all.slice(0, 1);
+  return cause === undefined ? calls : [cause];
 }

@@ -4,7 +4,7 @@ import { configurationAt } from '../../../../raft/log.ts';
 import type { AppendEntriesRequest } from '../../../../raft/messages.ts';
 import { logIsUpToDate } from '../../../../raft/rules/basic.ts';
 import { type DeviationValues, isDangerousDeviation, type RaftDeviationKind, type TraceDefect } from './findings.ts';
-import { isPositiveResponse, type RaftRpcMessage } from './line-parser.ts';
+import { isPositiveResponse, type RaftRpcMessage, type TracedServerState } from './line-parser.ts';
 import {
   addResponseToEntitlements,
   areLogEntriesEqual,
@@ -30,9 +30,13 @@ export function isHarmlessDeviation(found: StepCheckFinding): boolean {
 
 /**
  * Returns a step's first dangerous deviation, or else its first harmless one; later ones in the same handler are
- * consequences. In general, doing more than Raft is dangerous and doing less is harmless.
+ * consequences. In general, doing more than Raft is dangerous and doing less is harmless. `last` is the state
+ * in the server's previous line.
  */
-export function compareStepWithRaft(step: TraceStepComparison, timerWasUs?: number): StepCheckFinding | null {
+export function compareStepWithRaft(
+  step: TraceStepComparison,
+  last?: TracedServerState | null,
+): StepCheckFinding | null {
   let harmless: StepCheckFinding | null = null;
   for (const check of [
     checkTerm,
@@ -46,7 +50,7 @@ export function compareStepWithRaft(step: TraceStepComparison, timerWasUs?: numb
     checkResponse,
     checkTimer,
   ]) {
-    const found = check(step, timerWasUs);
+    const found = check(step, last);
     if (found !== null && !isHarmlessDeviation(found)) return found;
     harmless ??= found;
   }
@@ -148,9 +152,15 @@ function checkRole(step: TraceStepComparison): StepCheckFinding | null {
   const { line, before, own, raft, rights } = step;
   if (own.role === 'leader' && before.role !== 'leader' && !rights.mayLead)
     return isStalePositiveResponse(step) ? 'countsOldAnswer' : 'leadsUnelected';
-  if (line.type === 'TimerFired') return before.role === 'leader' && own.role !== 'leader' ? 'stepsDown' : null;
+  if (line.type === 'TimerFired') return before.role === 'leader' ? classifyLeaderTimeout(step) : null;
   if (own.role === raft.role || own.currentTerm !== raft.currentTerm || own.role === 'leader') return null;
   return classifyRoleMismatch(step);
+}
+
+/** A leader that starts an election may have stepped down earlier, in code that writes no line. */
+function classifyLeaderTimeout({ own }: TraceStepComparison): StepCheckFinding | null {
+  if (own.role === 'leader') return null;
+  return own.role === 'follower' ? 'stepsDown' : 'stepsDownUnseen';
 }
 
 function classifyRoleMismatch({
@@ -260,13 +270,18 @@ function checkLeaderAppends({ before, own, had }: TraceStepComparison, from: num
   return null;
 }
 
-function checkMatchIndex(step: TraceStepComparison): StepCheckFinding | null {
-  const { line, own, rights } = step;
-  const [, index = 0] = line.state?.matchIndex.find(([server]) => server === line.peer) ?? [];
-  const confirmed = rights.confirmed[line.peer] ?? 0;
-  const isAnswer = line.message !== null && 'matchIndex' in line.message;
-  if (!isAnswer || own.role !== 'leader' || index <= Math.max(confirmed, step.before.commitIndex)) return null;
-  return isStalePositiveResponse(step) ? 'countsOldAnswer' : ['matchesTooMuch', { index, confirmed }];
+/** Checks the matchIndex of the follower that answered, and every other one that this step has changed. */
+function checkMatchIndex(step: TraceStepComparison, last?: TracedServerState | null): StepCheckFinding | null {
+  const { line, before, own, rights } = step;
+  if (line.message === null || !('matchIndex' in line.message) || own.role !== 'leader') return null;
+  for (const [peer, index] of line.state?.matchIndex ?? []) {
+    const confirmed = rights.confirmed[peer] ?? 0;
+    if (peer === 0 || peer === own.id || index <= Math.max(confirmed, before.commitIndex)) continue;
+    if (peer === line.peer && isStalePositiveResponse(step)) return 'countsOldAnswer';
+    if (peer === line.peer || last?.matchIndex.some(([other, was]) => other === peer && was < index))
+      return ['matchesTooMuch', { peer, index, confirmed }];
+  }
+  return null;
 }
 
 function checkCommit(step: TraceStepComparison): StepCheckFinding | null {
@@ -295,7 +310,8 @@ function checkResponse({ line: { answer: given }, message, own }: TraceStepCompa
 /** A timer set longer ago than this was not set by the current handler. Some clocks tick only every 16 ms. */
 const HANDLER_US = 20_000;
 
-function checkTimer(step: TraceStepComparison, wasUs?: number): StepCheckFinding | null {
+function checkTimer(step: TraceStepComparison, last?: TracedServerState | null): StepCheckFinding | null {
+  const wasUs = last?.timer?.setUs;
   const { line, message, before } = step;
   const tracedTimer = line.state?.timer;
   if (!tracedTimer || wasUs === undefined || message === null || before.role === 'leader') return null;

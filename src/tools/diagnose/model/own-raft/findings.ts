@@ -8,8 +8,10 @@ const APPEND = ['prevLogIndex', 'entries', 'lastIndex', 'newLastIndex'] as const
 const COMMIT = ['commitIndex', 'majorityHas', 'newCommitIndex'] as const;
 const SNAPSHOT = ['commitIndex', 'snapshotIndex', 'newSnapshotIndex'] as const;
 
+type DeviationTable = { readonly [kind: string]: readonly [RuleName, ...string[]] };
+
 /** Deviations that can lose data or stall a cluster, each with the rule it breaks and the values that show it. */
-const DANGEROUS_DEVIATIONS = {
+const FIGURE_2_DEVIATIONS = {
   termFalls: ['termInEveryMessage', 'currentTerm', 'newTerm'],
   hidesTerm: ['staleRequestRule', 'messageTerm', 'currentTerm', 'answerTerm'],
   ignoresTerm: ['newerTermRule', ...TERMS],
@@ -26,9 +28,6 @@ const DANGEROUS_DEVIATIONS = {
   sendsUnelected: ['electionRule', 'messageTerm', 'currentTerm'],
   restartsTimer: ['electionTimeoutRule', 'messageTerm', 'currentTerm', 'votedFor'],
   keepsTimer: ['electionTimeoutRule', 'messageTerm', 'currentTerm'],
-  preVoteChanges: ['preVoteChangesNothing', ...TERMS, 'newVote'],
-  preVotesForOlderLog: ['preVoteLogCheck', ...LAST_ENTRIES],
-  skipsPreVotes: ['preVoteMajorityRule', 'voters', 'votes'],
   acceptsMismatch: ['logMatchingCheck', 'prevLogIndex', 'prevLogTerm', 'termThere', 'lastIndex'],
   cutsLog: ['conflictRule', ...APPEND],
   keepsConflict: ['conflictRule', ...APPEND],
@@ -54,6 +53,13 @@ const DANGEROUS_DEVIATIONS = {
   skipsEntry: ['applyInOrder', 'lastApplied', 'index'],
   appliesUncommitted: ['applyInOrder', 'commitIndex', 'index'],
   appliesOther: ['applyInOrder', 'index'],
+} as const satisfies DeviationTable;
+
+/** Dangerous deviations in PreVote, snapshots and configuration changes, which figure 2 does not cover. */
+const EXTENSION_DEVIATIONS = {
+  preVoteChanges: ['preVoteChangesNothing', ...TERMS, 'newVote'],
+  preVotesForOlderLog: ['preVoteLogCheck', ...LAST_ENTRIES],
+  skipsPreVotes: ['preVoteMajorityRule', 'voters', 'votes'],
   snapshotsUncommitted: ['snapshotRule', ...SNAPSHOT],
   snapshotsOtherTerm: ['snapshotAsPreviousEntry', 'newSnapshotIndex', 'entryTerm', 'snapshotTerm'],
   installsOldSnapshot: ['oldSnapshotRule', ...SNAPSHOT, 'newCommitIndex'],
@@ -61,7 +67,9 @@ const DANGEROUS_DEVIATIONS = {
   stacksChanges: ['oneChangeAtATimeRule', 'configurationIndex', 'commitIndex', 'index'],
   changesTooMany: ['configurationChangeRule', 'voters', 'index'],
   changesTooEarly: ['commitBeforeChangeRule', 'commitIndex', 'currentTerm', 'index'],
-} as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
+} as const satisfies DeviationTable;
+
+const DANGEROUS_DEVIATIONS = { ...FIGURE_2_DEVIATIONS, ...EXTENSION_DEVIATIONS };
 
 /** Deviations from Raft that at worst cost time. */
 const HARMLESS_DEVIATIONS = {
@@ -74,6 +82,7 @@ const HARMLESS_DEVIATIONS = {
   notesLeaderAsVote: ['oneVotePerTerm', ...VOTE],
   staysCandidate: ['currentLeaderRule', 'messageTerm', 'currentTerm'],
   stepsDown: ['checkQuorumRule', 'currentTerm'],
+  stepsDownUnseen: ['checkQuorumRule', 'currentTerm'],
   leadsLate: ['electionRule', 'voters', 'votes'],
   commitsLate: ['commitRule', 'mayCommit', 'newCommitIndex'],
   cutsEarly: ['conflictRule', ...APPEND],
@@ -84,7 +93,7 @@ const HARMLESS_DEVIATIONS = {
   preVotesDespiteLeader: ['preVoteRule', 'messageTerm', 'currentTerm'],
   ignoresOldLeader: ['serverInHigherTerm', 'messageTerm', 'currentTerm'],
   neverGoesBack: ['rejectionRule', 'currentTerm', 'lastIndex'],
-} as const satisfies { readonly [kind: string]: readonly [RuleName, ...string[]] };
+} as const satisfies DeviationTable;
 
 export const RAFT_DEVIATION_KINDS = { ...DANGEROUS_DEVIATIONS, ...HARMLESS_DEVIATIONS };
 export type DangerousDeviationKind = keyof typeof DANGEROUS_DEVIATIONS;
@@ -95,6 +104,10 @@ export type DeviationValues = { readonly [N in ValueName | 'peer']?: number | nu
 
 export function isDangerousDeviation(kind: RaftDeviationKind): kind is DangerousDeviationKind {
   return kind in DANGEROUS_DEVIATIONS;
+}
+
+export function breaksFigure2(kind: RaftDeviationKind): boolean {
+  return kind in FIGURE_2_DEVIATIONS;
 }
 
 export interface TraceLineLocation {
@@ -128,11 +141,65 @@ export type TraceLoggerCall =
 /** A defect in the trace itself, which says nothing about the correctness of the traced Raft implementation. */
 export type TraceDefect =
   | { readonly kind: 'missing' | 'unheard' | 'early' | 'otherAnswer' | 'noRequest'; readonly call: TraceLoggerCall }
-  | { readonly kind: 'badMember' | 'unexplained' | 'silentServer' | 'stranger'; readonly name: string }
-  | { readonly kind: 'notJson' | 'noSnapshot' | 'noSteps' };
+  | { readonly kind: 'badMember' | 'unexplained' | 'silentServer' | 'stranger' | 'noFields'; readonly name: string }
+  | { readonly kind: 'overtaken'; readonly laterLine: number }
+  | { readonly kind: 'notJson' | 'noSnapshot' | 'noSteps' | 'overwritten' };
 
 export type LocatedTraceDefect = TraceDefect & { readonly place: TraceLineLocation };
 export type DeviationWithCount = RaftDeviation & { readonly count: number };
+
+export type StallKind =
+  | 'silent'
+  | 'silentLeader'
+  | 'blocks'
+  | 'noWinner'
+  | 'neverLeads'
+  | 'refusesVotes'
+  | 'noHeartbeats'
+  | 'ignoresHeartbeats'
+  | 'leaderTimesOut'
+  | 'slowRepair'
+  | 'stuckRepair'
+  | 'refusesFitting'
+  | 'sendsNoEntries'
+  | 'neverCommits'
+  | 'hidesCommit'
+  | 'neverApplies';
+
+/** A symptom that keeps a cluster from working and lasts until the end of its trace. Times count from its start. */
+export interface Stall {
+  readonly kind: StallKind;
+  readonly place: TraceLineLocation;
+  readonly server: number;
+  readonly peer: number;
+  readonly atUs: number;
+  readonly forUs: number;
+  readonly count: number;
+  /** The index or duration that shows the symptom, at its first and at its last sighting. */
+  readonly value: number;
+  readonly lastValue: number;
+}
+
+/** The facts about how a run ended. They blame nobody: a test may have cut the connections. */
+export interface RunEnding {
+  readonly atUs: number;
+  /** The last leader that a majority followed, and when. */
+  readonly led: { readonly server: Server; readonly atUs: number } | null;
+  /** The server that has started the most elections since then, and their number. */
+  readonly candidate: number;
+  readonly elections: number;
+  /** Servers that have long been silent, but may just be cut off or killed. */
+  readonly quiet: readonly Stall[];
+  /** The last lines of servers that neither lead nor were stopped. If the test outlasted the trace, these hang. */
+  readonly waiting: readonly Pick<Stall, 'server' | 'place'>[];
+}
+
+/** The line at which `server` leads without a committed entry, or commits another one in its place. */
+export interface DataLoss {
+  readonly place: TraceLineLocation;
+  readonly server: number;
+  readonly index: number;
+}
 
 export interface ClusterTraceResult {
   readonly name: string;
@@ -147,7 +214,11 @@ export interface ClusterTraceResult {
   readonly dangers: readonly DeviationWithCount[];
   readonly harmless: readonly DeviationWithCount[];
   readonly mistakes: readonly LocatedTraceDefect[];
-  /** False if a trace defect, in this or another cluster of the file, prevents judging the implementation. */
+  /** Empty if there is a dangerous deviation or a trace defect, either of which may be the cause. */
+  readonly stalls: readonly Stall[];
+  readonly ending: RunEnding | null;
+  readonly loss: DataLoss | null;
+  /** False if a trace defect comes before any dangerous deviation. */
   readonly isJudged: boolean;
 }
 
@@ -169,7 +240,9 @@ export function countDeviation(
   counted.set(difference.kind, { ...first, count: count + (known?.count ?? 0) });
 }
 
-/** Orders clusters with a dangerous deviation first, then those with trace defects. */
+/** Orders clusters with a dangerous deviation first, then those with trace defects, then those that stall. */
 export function compareResultsBySeverity(one: ClusterTraceResult, other: ClusterTraceResult): number {
-  return Math.sign(other.dangers.length) - Math.sign(one.dangers.length) || other.mistakes.length - one.mistakes.length;
+  const rank = ({ dangers, mistakes, stalls }: ClusterTraceResult): number =>
+    [dangers, mistakes, stalls, [null]].findIndex(({ length }) => length > 0);
+  return rank(one) - rank(other);
 }

@@ -9,6 +9,7 @@ import type { TraceLineLocation, TraceLoggerCall } from './findings.ts';
 import {
   formatTracedCommand,
   normalizeTraceFieldNames,
+  readFields,
   readIntegerField,
   type TraceIndexConventions,
   throwInvalidField,
@@ -102,14 +103,16 @@ function createAppendResponse(
 function parseLogStart(
   json: UnknownJsonObject,
   { items, firstTold }: TracedLog,
-  { shift, hasPlaceholder }: TraceIndexConventions,
+  { shift, hasPlaceholder, placeholderIndex }: TraceIndexConventions,
 ) {
   const snapshotTerm = 'snapshotterm' in json ? readIntegerField(json, 'snapshotTerm') : 0;
   const snapshotIndex =
     snapshotTerm > 0 || Number(json['snapshotindex']) > 0 ? readIntegerField(json, 'snapshotIndex', shift) : 0;
   const after = Number(!hasPlaceholder);
   const first =
-    'firstindex' in json ? readIntegerField(json, 'firstIndex', shift) : (firstTold ?? snapshotIndex + after);
+    'firstindex' in json
+      ? readIntegerField(json, 'firstIndex', shift)
+      : (firstTold ?? (snapshotIndex || placeholderIndex) + after);
   const base = snapshotIndex || (hasPlaceholder ? first : 0);
   const baseTerm = snapshotTerm || (items[base - first]?.term ?? 0);
   if (first > base + 1 || (base === 0 && baseTerm > 0 && !('snapshotindex' in json)))
@@ -134,8 +137,10 @@ export class TraceLineParser {
     this.size = named.length || readIntegerField(cluster, 'servers');
     if (this.size < 1 || this.size > MAX_SERVERS) throwInvalidField('servers');
     const all = Array.from({ length: this.size }, (_, index) => index + 1);
-    const first = [0, 1].find((number) => counting.servers.includes(number));
-    const areNumbered = first !== undefined && named.length === 0;
+    const told = named.length === 0 ? counting.servers : named;
+    const first = [0, 1].find((number) => told.includes(number));
+    const areNumbered =
+      first !== undefined && (named.length === 0 || all.every((id) => named.includes(id - 1 + first)));
     // Internal IDs are 1-based. If the trace numbers its servers from 0, server 0 gets the last ID, so that the others
     // keep their numbers, here and in conditions such as `leader(S1)`.
     for (const name of areNumbered ? all.map((id) => id % (this.size + first)) : named)
@@ -171,13 +176,13 @@ export class TraceLineParser {
     if (side === null) return { peer: 0, message: null, request: null, answer: null };
     const peer = this.getServerId(json[side], side);
     const [sender, receiver] = side === 'to' ? [server, peer] : [peer, server];
-    const fields = normalizeTraceFieldNames(json['message'] ?? throwInvalidField('message'));
+    const fields = readFields(json['message'] ?? throwInvalidField('message'), 'message');
     const message = this.parseRequest(fields, sender);
     if (message !== null) {
-      const answer = json['answer'] ? this.parseResponse(normalizeTraceFieldNames(json['answer']), message) : null;
+      const answer = json['answer'] ? this.parseResponse(readFields(json['answer'], 'answer'), message) : null;
       return { peer, message, request: null, answer };
     }
-    const request = this.parseRequest(normalizeTraceFieldNames(json['request']), receiver);
+    const request = this.parseRequest(readFields(json['request'], 'request'), receiver);
     return { peer, message: this.parseResponse(fields, request), request, answer: null };
   }
 
@@ -244,7 +249,7 @@ export class TraceLineParser {
   }
 
   private parseEntry(json: unknown): Entry {
-    const fields = normalizeTraceFieldNames(json);
+    const fields = readFields(json, 'log');
     const term = readIntegerField(fields, 'term');
     const configuration =
       this.parseConfiguration(fields) ?? this.parseConfiguration(normalizeTraceFieldNames(fields['command']));

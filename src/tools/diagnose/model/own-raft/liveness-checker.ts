@@ -1,5 +1,5 @@
 import type { RaftDeviationKind } from './findings.ts';
-import { isPositiveResponse } from './line-parser.ts';
+import { isPositiveResponse, type ParsedTraceLine } from './line-parser.ts';
 import type { TraceStepComparison } from './steps.ts';
 
 /** This many consecutive timeouts within the relative tolerance below indicate that timeouts are not randomised. */
@@ -18,6 +18,8 @@ interface Timer {
   /** When the server last had a reason to restart the timer. */
   readonly setUs: number;
   readonly isByLeader: boolean;
+  /** The timer that is set at the start. Some implementations give it another length. */
+  readonly isFirst?: boolean;
 }
 
 interface AppendRejection {
@@ -25,6 +27,8 @@ interface AppendRejection {
   readonly step: TraceStepComparison;
   readonly prevLogIndex: number;
   again: number;
+  /** Late rejections can raise nextIndex again, so a leader that has gone back once is not accused in this repair. */
+  hasGoneBack: boolean;
 }
 
 /** Detects liveness problems that only show across several lines. None of them loses an entry. */
@@ -37,6 +41,9 @@ export class TraceLivenessChecker {
     { readonly lengthUs: number; readonly step: TraceStepComparison; count: number }
   >();
   private shortestUs: number | null = null;
+  /** The shortest timeout that ran without a leader. It is true even if heartbeats fail to restart the timer. */
+  shortestIdleUs = Infinity;
+  longestUs = 0;
   /** The pending rejection of each follower. */
   private readonly refusals = new Map<number, AppendRejection>();
   private answersRequests = false;
@@ -45,9 +52,15 @@ export class TraceLivenessChecker {
     this.report = report;
   }
 
-  forget(server: number): void {
-    this.timers.delete(server);
+  start({ server, atUs }: ParsedTraceLine): void {
+    this.timers.set(server, { setUs: atUs, isByLeader: false, isFirst: true });
     this.refusals.delete(server);
+  }
+
+  /** Returns how long ago the server last had a reason to restart its timer. Null for a leader. */
+  getSilenceUs(server: number, nowUs: number): number | null {
+    const timer = this.timers.get(server);
+    return timer === undefined ? null : nowUs - timer.setUs;
   }
 
   checkStep(step: TraceStepComparison): void {
@@ -67,6 +80,10 @@ export class TraceLivenessChecker {
     this.timers.set(own.id, { setUs: line.atUs, isByLeader: false });
     if (timer === undefined) return;
     const lengthUs = line.atUs - timer.setUs;
+    this.longestUs = Math.max(this.longestUs, lengthUs);
+    if (timer.isFirst || step.before.role === 'candidate')
+      this.shortestIdleUs = Math.min(this.shortestIdleUs, lengthUs);
+    if (timer.isFirst) return;
     this.shortestUs = Math.min(this.shortestUs ?? Infinity, lengthUs);
     const equal = this.equal.get(own.id);
     if (equal === undefined || Math.abs(lengthUs - equal.lengthUs) >= EQUAL_TOLERANCE * lengthUs)
@@ -92,7 +109,7 @@ export class TraceLivenessChecker {
     if (own.currentTerm > before.currentTerm) this.timers.set(own.id, { setUs: line.atUs, isByLeader: false });
     if (own.role !== 'leader' || request?.type !== 'AppendEntriesRequest' || request.term !== own.currentTerm) return;
     if (!isPositiveResponse(message) && this.refusals.get(peer)?.step.own.currentTerm !== own.currentTerm)
-      this.refusals.set(peer, { step, prevLogIndex: request.prevLogIndex, again: 0 });
+      this.refusals.set(peer, { step, prevLogIndex: request.prevLogIndex, again: 0, hasGoneBack: false });
   }
 
   private onLeaderRequest(step: TraceStepComparison): void {
@@ -106,12 +123,8 @@ export class TraceLivenessChecker {
     this.timers.set(own.id, { setUs: line.atUs, isByLeader: true });
     const refusal = this.refusals.get(own.id);
     if (refusal?.step.own.currentTerm !== message.term) return;
-    if (
-      message.type !== 'AppendEntriesRequest' ||
-      message.prevLogIndex < refusal.prevLogIndex ||
-      isPositiveResponse(raftAnswer)
-    )
-      this.refusals.delete(own.id);
+    if (message.type !== 'AppendEntriesRequest' || isPositiveResponse(raftAnswer)) this.refusals.delete(own.id);
+    else if (refusal.hasGoneBack || message.prevLogIndex < refusal.prevLogIndex) refusal.hasGoneBack = true;
     else if (++refusal.again >= MAX_REJECTIONS && line.atUs - refusal.step.line.atUs > MAX_REPAIR_US)
       this.report('neverGoesBack', refusal.step);
   }

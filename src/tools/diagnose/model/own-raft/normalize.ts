@@ -58,6 +58,12 @@ export function throwInvalidField(name: string): never {
   throw new UnreadableTraceLineError({ kind: 'badMember', name });
 }
 
+/** Reads a message or an entry. Older loggers wrote some Python objects as text, and tuples as arrays. */
+export function readFields(json: unknown, name: string): UnknownJsonObject {
+  if (typeof json === 'string' || Array.isArray(json)) throw new UnreadableTraceLineError({ kind: 'noFields', name });
+  return normalizeTraceFieldNames(json);
+}
+
 /** Reads a term or index. Negative values, such as -1 for "none", become 0. */
 export function readIntegerField(members: UnknownJsonObject, name: string, shift = 0): number {
   const value = members[normalizeKey(name)];
@@ -92,7 +98,8 @@ export function detectIndexConventions(lines: readonly UnknownJsonObject[]) {
   const commitsFromZero = !hasPlaceholder && lines.some((line) => line['commitindex'] === -1);
   const ofEmptyLog = (index: string, term: string): unknown => messages.find((one) => Number(one[term]) <= 0)?.[index];
   const lastOfEmpty = ofEmptyLog('lastlogindex', 'lastlogterm');
-  const isFromZero = (ofEmptyLog('prevlogindex', 'prevlogterm') ?? lastOfEmpty) === -1;
+  const prevOfEmpty = ofEmptyLog('prevlogindex', 'prevlogterm');
+  const isFromZero = (prevOfEmpty ?? lastOfEmpty) === -1;
   const shift = commitsFromZero || (isFromZero && !hasPlaceholder) ? 1 : 0;
   // Course tests expect the first command at index 1, regardless of how the log is indexed.
   const applied = lines.find((line) => line['type'] === 'Applied');
@@ -102,6 +109,8 @@ export function detectIndexConventions(lines: readonly UnknownJsonObject[]) {
   return {
     /** True if the log begins with a dummy entry for index 0, which later stands for the end of the snapshot. */
     hasPlaceholder,
+    /** The placeholder's index before any snapshot. Some logs count from 1 and still begin with one. */
+    placeholderIndex: hasPlaceholder && lastOfEmpty === 1 && prevOfEmpty !== 0 ? 1 : 0,
     shift,
     commitShift: commitsFromZero ? 1 : 0,
     applyShift: appliesFromOne ? 0 : shift,

@@ -2,7 +2,7 @@ import type { AsyncWork } from '../../../../base/work.ts';
 import type { Server } from '../../../../raft/server.ts';
 import { LineSplitter } from '../read/file-lines.ts';
 import type { UnknownJsonObject } from '../read/server-line.ts';
-import { ClusterTraceChecker, invalidatesWholeTrace } from './cluster-check.ts';
+import { ClusterTraceChecker } from './cluster-check.ts';
 import type { ClusterTraceResult, TraceDefect, TraceLineLocation } from './findings.ts';
 import { type ParsedTraceLine, TRACE_LINE_TYPES, TraceLineParser } from './line-parser.ts';
 import {
@@ -78,6 +78,11 @@ export class TraceFileReader {
     return servers.size === 1 ? String([...servers][0]) : null;
   }
 
+  /** Returns the file's lines if they only name clusters, as the test's own file does if each server is a process. */
+  getClusterLines(): RawLine[] {
+    return this.isOver && this.lines.every(({ json }) => json?.['type'] === 'Cluster') ? this.lines : [];
+  }
+
   /** Moves to the next line. Returns false if `readMore` must run first. */
   advance(): boolean {
     return ++this.next < this.lines.length && this.next % TRACE_LINES_PER_SLICE !== 0;
@@ -131,27 +136,68 @@ export async function* checkTraces(
   visit?: TraceLineVisitor,
 ): AsyncWork<readonly ClusterTraceResult[]> {
   const singleServerFiles = sources.filter((source) => source.getSingleServer() !== null);
-  singleServerFiles.sort((one, other) => getHeadTimeUs(one) - getHeadTimeUs(other));
+  singleServerFiles.sort((one, other) => getTimeUs(one.head) - getTimeUs(other.head));
+  const testFiles = sources.filter((source) => singleServerFiles.length > 0 && source.getClusterLines().length > 0);
   const reading = new TraceCheckSession(visit);
-  for (const source of sources) if (!singleServerFiles.includes(source)) yield* reading.read([source]);
-  yield* reading.read(singleServerFiles);
+  for (const source of sources)
+    if (!singleServerFiles.includes(source) && !testFiles.includes(source)) yield* reading.read([source]);
+  const groups =
+    testFiles.length > 0 ? groupByTest(singleServerFiles, testFiles) : groupByFreshStart(singleServerFiles);
+  for (const { files, test } of groups) yield* reading.read(files, test);
   const { clusters } = reading;
-  // All clusters in a file were logged by the same code, so a systematic defect invalidates them all.
-  const spoilt = new Set(
-    clusters.filter(({ mistakes }) => mistakes.some(invalidatesWholeTrace)).map(({ place }) => place.file),
-  );
   const hasSteps = clusters.some(({ mistakes }) => mistakes[0]?.kind !== 'noSteps');
   return clusters.map((cluster) => {
-    if (spoilt.has(cluster.place.file))
-      return { ...cluster, dangers: [], harmless: [], mistakes: cluster.mistakes.filter(invalidatesWholeTrace) };
     const mistakes = cluster.mistakes.filter(({ kind }) => kind !== 'noSteps' || !hasSteps);
-    return { ...cluster, mistakes, isJudged: mistakes.length === 0 };
+    return { ...cluster, mistakes, isJudged: mistakes.length === 0 || cluster.dangers.length > 0 };
   });
 }
 
-function getHeadTimeUs({ head }: TraceFileReader): number {
-  const atUs = Math.round(Number(head?.json?.['atus']));
+function getTimeUs(line: RawLine | undefined): number {
+  const atUs = Math.round(Number(line?.json?.['atus']));
   return Number.isSafeInteger(atUs) ? atUs : 0;
+}
+
+/** Single-server files that are merged, and the `Cluster` line from the test's own file if there is one. */
+interface FileGroup {
+  readonly files: TraceFileReader[];
+  readonly test?: RawLine & { readonly file: string };
+}
+
+/** Assigns each file to the last test that began before it. A test and its processes share a clock. */
+function groupByTest(files: readonly TraceFileReader[], testFiles: readonly TraceFileReader[]): FileGroup[] {
+  const groups: FileGroup[] = testFiles
+    .flatMap((source) => source.getClusterLines().map((line) => ({ files: [], test: { ...line, file: source.name } })))
+    .sort((one, other) => getTimeUs(one.test) - getTimeUs(other.test));
+  for (const file of files)
+    (groups.findLast(({ test }) => getTimeUs(test) <= getTimeUs(file.head)) ?? groups[0])?.files.push(file);
+  return groups.filter((group) => group.files.length > 0);
+}
+
+/** Splits files whose `Cluster` lines do not tell the tests apart: in a new test, all servers start with empty disks. */
+function groupByFreshStart(files: readonly TraceFileReader[]): FileGroup[] {
+  const findStart = ({ sample }: TraceFileReader) => sample.find((json) => json['type'] === 'Started');
+  const describeDisk = (file: TraceFileReader | undefined): string =>
+    JSON.stringify(['currentterm', 'votedfor', 'log'].map((name) => file && findStart(file)?.[name]));
+  const countServers = (some: readonly TraceFileReader[]) => new Set(some.map((one) => one.getSingleServer())).size;
+  const getSize = (file: TraceFileReader | undefined): number => {
+    const servers = file?.sample[0]?.['servers'];
+    return Array.isArray(servers) ? servers.length : Number(servers);
+  };
+  const groups: FileGroup[] = [];
+  for (const [nth, file] of files.entries()) {
+    const open = groups.at(-1)?.files;
+    const fresh = files.slice(nth, nth + getSize(file)).filter((one) => describeDisk(one) === describeDisk(files[0]));
+    if (open === undefined || (countServers(fresh) === getSize(file) && countServers(open) >= getSize(open[0])))
+      groups.push({ files: [file] });
+    else open.push(file);
+  }
+  return groups;
+}
+
+/** Whether the file has lines of a server but not its start, although it has that of another one. */
+function hasLostStart({ sample }: TraceFileReader): boolean {
+  const started = new Set(sample.filter((json) => json['type'] === 'Started').map((json) => json['server']));
+  return started.size > 0 && sample.some((json) => 'server' in json && !started.has(json['server']));
 }
 
 /** One server's files in order, and the offset added to its clock. */
@@ -167,6 +213,8 @@ interface OpenCluster {
   readonly place: TraceLineLocation;
   /** False without a valid `Cluster` line, in which case the quorum size is unknown. */
   readonly isKnown: boolean;
+  /** The process in which the first server started. */
+  pid?: unknown;
   steps: number;
   outlived: number;
 }
@@ -180,6 +228,8 @@ class TraceCheckSession {
    * set up a new cluster.
    */
   private readonly runs = new Map<string, number>();
+  private sources: readonly TraceFileReader[] = [];
+  private isNamedByTest = false;
   private nth = 0;
   private nowUs = 0;
   private shouldContinue = true;
@@ -188,8 +238,12 @@ class TraceCheckSession {
     this.visit = visit;
   }
 
-  async *read(sources: readonly TraceFileReader[]): AsyncWork {
+  async *read(sources: readonly TraceFileReader[], test?: FileGroup['test']): AsyncWork {
     const counting = detectIndexConventions(sources.flatMap(({ sample }) => sample));
+    this.sources = sources;
+    this.isNamedByTest = test !== undefined;
+    if (test !== undefined)
+      this.begin(test.json, { file: test.file, line: test.line, nth: ++this.nth, text: test.text }, counting);
     const owners = sources.map((source) => source.getSingleServer());
     let streams = [...new Set(owners)].map(
       (owner): Stream => ({ owner, files: sources.filter((_, nth) => owners[nth] === owner), offsetUs: 0 }),
@@ -200,8 +254,8 @@ class TraceCheckSession {
       if (stream === undefined || source?.head === undefined) break;
       const { line, text, json } = source.head;
       const place = { file: source.name, line, nth: this.nth + 1, text };
-      if (json?.['type'] !== 'Cluster') this.take(json, place, getHeadTimeUs(source) + stream.offsetUs, counting);
-      else if (sources.length === 1 || this.beginsCluster(json)) this.begin(json, place, counting);
+      if (json?.['type'] !== 'Cluster') this.take(json, place, getTimeUs(source.head) + stream.offsetUs, counting);
+      else if (this.beginsCluster(json)) this.begin(json, place, counting);
       this.nth++;
       if (!source.advance()) yield* source.readMore();
       if (stream.files[0]?.head === undefined) stream.files.shift();
@@ -215,7 +269,8 @@ class TraceCheckSession {
    * Whether the line starts a new cluster. Every process logs the cluster's name at startup, so repeats do not count.
    */
   private beginsCluster(json: UnknownJsonObject | null | undefined): boolean {
-    return json?.['type'] === 'Cluster' && this.open?.name !== (typeof json['name'] === 'string' ? json['name'] : '');
+    if (json?.['type'] !== 'Cluster' || this.isNamedByTest) return false;
+    return this.sources.length === 1 || this.open?.name !== (typeof json['name'] === 'string' ? json['name'] : '');
   }
 
   /**
@@ -223,7 +278,7 @@ class TraceCheckSession {
    * is ahead and is corrected.
    */
   private pickNextStream(streams: readonly Stream[]): Stream | undefined {
-    const dueUs = ({ files: [source], offsetUs }: Stream): number => (source ? getHeadTimeUs(source) + offsetUs : 0);
+    const dueUs = ({ files: [source], offsetUs }: Stream): number => getTimeUs(source?.head) + offsetUs;
     const ready = streams.filter(({ files }) => this.beginsCluster(files[0]?.head?.json) === (this.open === null));
     const [first = streams[0]] = ready.sort((one, other) => dueUs(one) - dueUs(other));
     const chain: Stream[] = [];
@@ -287,8 +342,13 @@ class TraceCheckSession {
     this.end();
     const lines = json && this.attempt(null, () => new TraceLineParser(json, counting));
     const check = new ClusterTraceChecker(lines ?? new TraceLineParser({ servers: 1 }, counting));
-    if (lines === null)
-      check.calls.report(json ? { kind: 'badMember', name: 'servers' } : { kind: 'missing', call: 'Cluster' }, place);
+    check.progress.hasUnloggedStops = this.sources.length > 1;
+    if (json !== null && lines === null) check.calls.report({ kind: 'badMember', name: 'servers' }, place);
+    else if (json === null)
+      check.calls.report(
+        this.sources.some(hasLostStart) ? { kind: 'overwritten' } : { kind: 'missing', call: 'Cluster' },
+        place,
+      );
     const name = typeof json?.['name'] === 'string' ? json['name'] : '';
     this.nowUs = -Infinity;
     this.open = { check, name, place, isKnown: lines !== null, steps: 0, outlived: 0 };
@@ -306,7 +366,11 @@ class TraceCheckSession {
     if (json === null) return check.calls.report({ kind: 'notJson' }, place);
     const run = `${String(json['server'])} ${String(json['run'])}`;
     const { length: cluster } = this.clusters;
-    if (json['type'] === 'Started') this.runs.set(run, cluster);
+    if (json['type'] === 'Started') {
+      this.runs.set(run, cluster);
+      open.pid ??= json['pid'];
+      check.progress.hasUnloggedStops ||= json['pid'] !== open.pid;
+    }
     const isOutlived = (this.runs.get(run) ?? cluster) < cluster;
     if (isOutlived) open.outlived++;
     if (isOutlived || !open.isKnown) return;

@@ -4,7 +4,7 @@ import { NO_CONFIGURATION } from '../../../../raft/configuration.ts';
 import { createDurableState, restoreFromDisk } from '../../../../raft/server.ts';
 import { scenarioToSpec } from '../../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../../run/scenario/types.ts';
-import type { ClusterTraceResult } from './findings.ts';
+import type { ClusterTraceResult, TraceLineLocation } from './findings.ts';
 import { checkTraces, type TraceFileReader } from './read-trace.ts';
 import {
   buildTraceReplayEvents,
@@ -21,7 +21,7 @@ export interface TraceRun {
   readonly spec: ClusterSpec & { readonly recorded: NonNullable<ClusterSpec['recorded']> & { isWhole: boolean } };
   readonly played: readonly TraceReplayEvent[];
   /** The range of lines that the run covers, or null if it covers the cluster's whole trace. */
-  readonly part: { readonly from: number; readonly to: number } | null;
+  readonly part: { readonly from: TraceLineLocation; readonly to: TraceLineLocation } | null;
 }
 
 /** Rereads the trace and builds a replayable run from the lines around line `nth`. */
@@ -36,16 +36,19 @@ export async function* buildRunFromTrace(
     return { server: restoreFromDisk(place + 1, createDurableState(NO_CONFIGURATION)), up: false };
   });
   const end = Math.min(cluster.place.nth + cluster.lines, nth + CONTEXT_LINES);
+  // The run's clock starts with the cluster, like the times in the findings, unless its beginning is left out.
+  let startUs = Infinity;
   yield* checkTraces(sources, (line, server) => {
     const { nth: here } = line.place;
     if (here < cluster.place.nth || here >= end) return here < end;
+    if (here >= nth - CONTEXT_LINES) startUs = Math.min(startUs, line.atUs);
     const isOpening = frames.length === 0 && (line.type === 'Started' || line.type === 'WriteCompleted');
     if (here < nth - CONTEXT_LINES || isOpening) first[server.id - 1] = { server, up: line.type !== 'Crashed' };
     else frames.push({ line, server });
     return true;
   });
-  const marked = [nth, ...cluster.dangers.map(({ place }) => place.nth)];
-  const played = yield* buildTraceReplayEvents(frames, first, marked);
+  const marked = [nth, ...[...cluster.dangers, ...cluster.stalls].map(({ place }) => place.nth)];
+  const played = yield* buildTraceReplayEvents(frames, first, marked, startUs);
   const timing = scenarioToSpec(scenario);
   const spec = {
     ...timing,
@@ -57,8 +60,8 @@ export async function* buildRunFromTrace(
     },
   } satisfies ClusterSpec;
   const isPart = nth - CONTEXT_LINES > cluster.place.nth || end < cluster.place.nth + cluster.lines;
-  const from = frames[0]?.line.place.line ?? 0;
-  const to = frames.at(-1)?.line.place.line ?? 0;
+  const from = (frames[0]?.line ?? cluster).place;
+  const to = (frames.at(-1)?.line ?? cluster).place;
   return { spec, played, part: isPart ? { from, to } : null };
 }
 

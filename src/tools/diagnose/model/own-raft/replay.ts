@@ -43,17 +43,20 @@ export interface TraceReplayEvent extends TraceLineWithState {
  */
 const SEND_WINDOW_US = 3_000;
 
-/** Converts trace lines to replay events. Lines listed in `marked` get an event even if they change nothing. */
+/**
+ * Converts trace lines to replay events. Lines listed in `marked` get an event even if they change nothing. Times
+ * count from `startUs`.
+ */
 export function* buildTraceReplayEvents(
   frames: readonly TraceLineWithState[],
   first: TraceReplaySimulation['first'],
   marked: readonly number[],
+  startUs: number,
 ): Work<TraceReplayEvent[]> {
   const played: TraceReplayEvent[] = [];
   const latest = new Map<number, TraceReplayEvent>();
   const counts = new Map<string, number>();
   const inFlight = new Map<string, MessageInFlight[]>();
-  const startUs = frames[0]?.line.atUs ?? 0;
   const add = (event: TraceReplayEvent): TraceReplayEvent => {
     played.push(event);
     latest.set(event.server.id, event);

@@ -2,7 +2,7 @@ import { formatCommandLabel } from '../../../../engine/cluster/command-text.ts';
 import type { Durable, Server } from '../../../../raft/server.ts';
 import type { StepCheckFinding } from './compare.ts';
 import type { DeviationValues, TraceLoggerCall } from './findings.ts';
-import type { ParsedTraceLine, RaftRpcMessage } from './line-parser.ts';
+import type { ParsedTraceLine, RaftRpcMessage, TracedServerState } from './line-parser.ts';
 import { findFirstLogDifference, NO_ENTITLEMENTS, type ServerEntitlements, type TraceStepComparison } from './steps.ts';
 
 export type PersistedRaftState = Pick<Durable, 'currentTerm' | 'votedFor' | 'log'>;
@@ -26,7 +26,10 @@ export class TracedServerTracker {
   /** When the server was stopped, or null while it is running. */
   stoppedUs: number | null = null;
   wasStopped = false;
-  timerSetUs: number | undefined;
+  /** When the server last logged a send. */
+  sentUs = 0;
+  /** The state in the server's last step. */
+  lastState: TracedServerState | null = null;
   /**
    * If the last line showed no state change, the state that the built-in Raft would have reached. If the change shows
    * up in the next line instead, the logger was called too early.
@@ -113,17 +116,28 @@ export class TracedServerTracker {
     this.rights = { ...NO_ENTITLEMENTS, term: server.currentTerm };
     this.run = run;
     this.stoppedUs = null;
-    this.timerSetUs = state?.timer?.setUs;
+    this.lastState = state;
     this.waiting = [];
     this.unsavedRequests.clear();
+  }
+
+  /** Returns the first committed client command that the state machine has not received, or null. */
+  findUnapplied({ log, commitIndex }: Server): number | null {
+    const next = this.findNextToApply(log, commitIndex + 1);
+    return next <= commitIndex ? next : null;
+  }
+
+  /** Entries without a client command need not reach the state machine. */
+  private findNextToApply(log: Server['log'], limit: number): number {
+    let next = Math.max(this.applied, log.baseIndex) + 1;
+    while (next < limit && (log.entryAt(next)?.command.kind ?? 'client') !== 'client') next++;
+    return next;
   }
 
   apply({ index, command }: NonNullable<ParsedTraceLine['applied']>): StepCheckFinding | null {
     const { log, commitIndex } = this.now;
     const values = { index, lastApplied: this.applied, commitIndex };
-    let next = Math.max(this.applied, log.baseIndex) + 1;
-    // Entries without a client command need not reach the state machine.
-    while (next < index && (log.entryAt(next)?.command.kind ?? 'client') !== 'client') next++;
+    const next = this.findNextToApply(log, index);
     this.applied = index;
     if (index <= values.lastApplied) return ['appliesAgain', values];
     if (index > Math.max(commitIndex, this.rights.mayCommit)) return ['appliesUncommitted', values];

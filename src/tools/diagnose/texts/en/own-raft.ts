@@ -86,7 +86,7 @@ const dangers = {
   confirmsTooMuch: { did: 'confirms its log up to index {index}', raft: 'confirms only what the request covers' },
   matchesTooMuch: {
     did: 'sets the matchIndex of {peer} to {index}',
-    raft: 'takes {confirmed}: prevLogIndex plus the entries of the answered request',
+    raft: 'takes {confirmed}: prevLogIndex plus the entries of a request that this follower has accepted',
   },
   sendsOtherLog: {
     did: 'sends {peer} a request that does not fit its own log',
@@ -187,6 +187,8 @@ const harmless = {
   notesLeaderAsVote: 'A server notes the sender of a message as its vote. Nobody counts that vote.',
   staysCandidate: 'A candidate stays one although its term has a leader. It cannot win this term any more.',
   stepsDown: 'A server gives up its role without hearing of a newer term. That costs an election at most.',
+  stepsDownUnseen:
+    'A leader starts an election. If it has stepped down before, the trace does not show what else that changes, such as its vote. Call StateChanged there, so that it can be judged.',
   leadsLate:
     'A candidate has a majority and does not lead yet, which only costs time. If your code leads at once, its call stands before the work.',
   commitsLate:
@@ -204,7 +206,7 @@ const harmless = {
     'A server grants a pre-vote although it has just heard from its leader. No entry gets lost, but a working leader may be replaced.',
   ignoresOldLeader: 'A server does not answer the leader of an older term. That is as if its answer were lost.',
   neverGoesBack:
-    'A leader hears that a follower refuses its entries, and sends neither earlier entries nor a snapshot. No entry gets lost, but this follower does not catch up.',
+    'A leader hears that a follower refuses its entries, and for over a second sends neither earlier entries nor a snapshot. No entry gets lost, but this follower waits.',
 } as const;
 
 const values = {
@@ -279,10 +281,96 @@ const mistakes = {
   stranger:
     'Server {name} takes part, but the Cluster line does not count it. Give that line the number of all servers, or their names.',
   notJson:
-    'This line is not one JSON object of at most 4 MB. If several processes write into one file, give each a file of its own.',
+    'This line is not one JSON object of at most 4 MB. If several processes write into one file, copy the current logger.',
   noSnapshot:
     'The log has lost its beginning, but the state tells of no snapshot that ends there. Add snapshotIndex and snapshotTerm to the state.',
-  noSteps: 'No server does anything. Add the calls TimerFired and MessageReceived, and run a test with an election.',
+  overtaken:
+    'This line shows a change whose own line comes later, at line {laterLine}. So two handlers of this server run at the same time: a lock seems to be missing. Hold one lock in every handler and timer, and call the logger before you release it.',
+  overwritten:
+    'The beginning of the trace is lost: several processes seem to have overwritten each other in this file. Copy the current logger, which lets them share a file, or give each its own with RAFT_TRACE=trace-%p.jsonl.',
+  noFields:
+    '"{name}" has no named fields. An older raftlog.py wrote protobuf messages, classes with __slots__ and tuples that way. Copy the current logger. A message must be an object, a dict or a named tuple.',
+  noSteps:
+    'No server does anything. Add the calls TimerFired and MessageReceived, and run a test with an election. If they are there, no election timer fires: check that it is started, and that no lock stays held.',
+} as const;
+
+/** What keeps a cluster from working, and where to look in the code. */
+const stalls = {
+  silent: {
+    what: '{who} writes nothing after {at}, although it has not been stopped.',
+    hint: 'That is likely a deadlock: even a server that is cut off starts elections. Check what it does after this line: a lock that is not released, a channel or an RPC that waits while the lock is held, or a timer that is not set again. If your test stopped it, write Crashed there.',
+  },
+  silentLeader: {
+    what: '{who} leads, but writes nothing after {at}, although it has not been stopped.',
+    hint: 'Unless your test has cut it off for good, that is likely a deadlock. Check what it does after this line: a lock that is not released, or a channel or an RPC that waits while the lock is held.',
+  },
+  blocks: {
+    what: '{who} does nothing for {quiet}, while a vote request of {peer} waits. Servers are blocked like this {count} times in {for}.',
+    hint: 'Release the lock before an RPC, a sleep or a send on a channel. An RPC to a server that is cut off can take seconds.',
+  },
+  noWinner: {
+    what: '{count} elections in {for} have no winner, although a majority answers. {who} loses the first.',
+    hint: 'The votes are split or refused. Draw a new random timeout for each election, and check that a server with a complete log can time out, too.',
+  },
+  neverLeads: {
+    what: '{who} has the votes of a majority, but does not become leader. {count} elections in {for} have no winner.',
+    hint: 'Check how a candidate counts: its own vote counts, a majority is enough, and it must not wait for all answers.',
+  },
+  refusesVotes: {
+    what: '{who} refuses {peer} a vote that Raft grants. {count} elections in {for} have no winner.',
+    hint: 'Check the vote rule: a newer term clears the vote, and a log that is equally up to date is good enough.',
+  },
+  noHeartbeats: {
+    what: '{who} leads, but {peer} gets no heartbeat for {quiet} and starts an election. {count} leaders are replaced like this.',
+    hint: 'A leader must send to every follower at once, and then again and again, well within the shortest election timeout. A follower whose entries it has discarded gets a snapshot.',
+  },
+  ignoresHeartbeats: {
+    what: '{who} starts an election only {quiet} after it heard from its leader {peer}. {count} leaders in {for} are replaced.',
+    hint: 'Restart the election timer for every AppendEntries of the current leader, and when granting a vote.',
+  },
+  leaderTimesOut: {
+    what: '{who} starts an election while it leads and a majority follows it. {count} leaders in {for} are replaced.',
+    hint: 'A leader must ignore its election timer.',
+  },
+  slowRepair: {
+    what: '{who} repairs the log of {peer} too slowly: it goes back by one entry per reply ({value} to {lastValue} in {for}).',
+    hint: 'Let the follower name the conflicting term and its first index, so that the leader can skip a whole term. Send the next request at once.',
+  },
+  stuckRepair: {
+    what: '{who} does not repair the log of {peer}: {count} requests in {for} are refused, and none goes back beyond index {lastValue}.',
+    hint: 'After a refusal, a leader must lower nextIndex, or send its snapshot if it has discarded those entries.',
+  },
+  refusesFitting: {
+    what: '{who} refuses entries of {peer} that fit its log. It refuses {count} requests in {for}, and accepts none.',
+    hint: 'Check how a follower compares prevLogIndex and prevLogTerm with its log, and that it sets success.',
+  },
+  sendsNoEntries: {
+    what: '{who} has entries after index {value}, but does not send them to {peer}, which answers {count} requests in {for}.',
+    hint: 'Every request, also a heartbeat, should carry the entries from nextIndex on.',
+  },
+  neverCommits: {
+    what: '{who} may commit more, but its commit index stays at {value} for {for}.',
+    hint: 'A leader commits an entry of its term once a majority has it, itself included. A follower takes leaderCommit from every request that it accepts, also from a heartbeat.',
+  },
+  hidesCommit: {
+    what: '{who} has committed more, but sends {peer} leaderCommit {value} for {for}.',
+    hint: 'Every AppendEntries, also a heartbeat, must carry the current commit index.',
+  },
+  neverApplies: {
+    what: '{who} has committed the entry at index {value}, but does not apply it for {for}.',
+    hint: 'Wake the code that applies entries whenever the commit index rises, on leaders and on followers.',
+  },
+} as const;
+
+const ending = {
+  led: 'The trace ends after {end}. A majority last followed a leader at {at}: {who}, in term {term}, with commit index {commitIndex}.',
+  neverLed: 'The trace ends after {end}, and no server has led since the start.',
+  elections: 'Since then, {who} has started {count} {count:election|elections}.',
+  waiting:
+    'If the test went on after the trace, look for a deadlock after the last line of {servers}. A server that does not lead would have started an election.',
+  lastLine: '{who} (line {line} of {file})',
+  quiet:
+    '{who} writes nothing after {at} ({place}). If your test has not cut it off or stopped it, look for a deadlock there.',
 } as const;
 
 /** Texts for checking a trace from the user's own Raft implementation. */
@@ -292,18 +380,28 @@ export const ownRaft = {
   values,
   calls,
   mistakes,
+  stalls,
+  ending,
   line: 'Line {line} of {file}',
   first: '{place} is the first step that Raft would not take.',
   later: '{place} is a later step that Raft would not take. It may follow from the first.',
+  stalled: 'No dangerous step, but the cluster stops working.',
+  stalledAt: '{place} shows what keeps the cluster from working.',
+  stallsTitle: 'Signs that the cluster does not work',
+  breaksFigure2: 'This breaks figure 2 of the Raft paper.',
+  breaksRule: 'This breaks a rule of Raft.',
+  noLoss: 'The trace shows no committed entry that is lost, but another run may go worse.',
+  loss: 'This run loses data ({place}): {who} leads or commits without the entry that was committed at index {index}.',
+  alsoFlawed: 'The trace also has a mistake. The steps after it were not judged.',
   sentence: '{who} {does}.',
   fine: 'No dangerous step in {lines} {lines:line|lines}.',
-  flawed: 'Mend the trace first: as it is, it cannot tell whether your Raft is right.',
+  flawed: 'Fix the trace first: as it is, it cannot tell whether your Raft is right.',
   unjudged: 'Not judged, because the trace has a mistake.',
   cluster: 'Cluster {nth}',
   clusters: 'Clusters of the trace',
   harmlessTitle: 'Harmless differences',
   dangersTitle: 'Dangerous steps',
-  times: '{count} {count:time|times}, first at line {line}',
+  times: '{count} {count:time|times}, first at line {line} of {file}',
   outlived: '{count} {count:line|lines} of servers that had been stopped {count:was|were} left out.',
   fromZero: 'in your trace, which counts from 0',
   inPage: 'To see it in the picture, run "raftlight" and drop the trace on the page.',
@@ -312,7 +410,7 @@ export const ownRaft = {
   yours: 'Your {who}',
   state: '{role}, term {term}, vote: {vote}, committed up to {commitIndex}',
   playOn: 'Play on with Raft',
-  window: 'All lines were checked. The picture has those from line {from} to line {to}.',
+  window: 'All lines were checked. The picture has those from line {line} of {file} to line {lastLine} of {lastFile}.',
   share:
     'A trace does not fit into a link or a scenario. Send its files along: the link asks for them, and then opens this moment of the recorded run.',
   wanted: 'This address leads to a moment of a trace. Open its files, and the page goes there.',

@@ -90,6 +90,8 @@ const harmless = {
   notesLeaderAsVote: '服务器把消息的发送者记为投票对象。没有人会计入这一票。',
   staysCandidate: '本任期已有领导者，候选人却没有退出。它已不可能赢得本任期。',
   stepsDown: '服务器未得知更新的任期就放弃了角色。这最多多花一次选举。',
+  stepsDownUnseen:
+    '领导者发起了选举。如果它此前已经退位，跟踪记录没有显示退位还改变了什么，例如它的投票。请在那里调用 StateChanged，以便作出判断。',
   leadsLate: '候选人已得多数票却尚未领导，这只耗费时间。如果您的代码是立即领导的，说明调用放在了处理之前。',
   commitsLate: '服务器提交得比允许的晚，客户端因此多等一会。如果您的代码是立即提交的，说明调用放在了处理之前。',
   cutsEarly: '跟随者在拒绝请求时就删除了冲突的条目。领导者本来也会替换它们。',
@@ -100,7 +102,7 @@ const harmless = {
   preVotesDespiteLeader: '服务器刚收到领导者的消息，却同意了预投票。不会丢失条目，但正常工作的领导者可能被替换。',
   ignoresOldLeader: '服务器没有回复旧任期的领导者。这相当于回复丢失。',
   neverGoesBack:
-    '领导者得知跟随者拒绝了它的条目，却既不发送更早的条目，也不发送快照。不会丢失条目，但这个跟随者无法追上。',
+    '领导者得知跟随者拒绝了它的条目，却有一秒多既不发送更早的条目，也不发送快照。不会丢失条目，但这个跟随者只能等待。',
 } as const;
 
 const values = {
@@ -168,9 +170,93 @@ const mistakes = {
   unexplained: '{name} 变了，但这一行所述的事不可能是原因。请在代码每个修改它的地方、释放锁之前调用记录器。',
   silentServer: '服务器 {name} 作了回复，却没有行表明它已启动。请同时打开所有服务器的文件，并在每台上写出 Started。',
   stranger: '服务器 {name} 参与其中，但 Cluster 行没有算上它。请在该行写明全部服务器的数量或名称。',
-  notJson: '这一行不是一个不超过 4 MB 的 JSON 对象。如果多个进程写同一个文件，请让它们各写各的。',
+  notJson: '这一行不是一个不超过 4 MB 的 JSON 对象。如果多个进程写同一个文件，请复制最新的记录器。',
   noSnapshot: '日志的开头不见了，但状态中没有止于该处的快照。请在状态中加上 snapshotIndex 和 snapshotTerm。',
-  noSteps: '没有服务器做任何事。请加上 TimerFired 和 MessageReceived 调用，并运行含有选举的测试。',
+  overtaken:
+    '这一行显示了一处变化，而该变化自己的那一行在后面的第 {laterLine} 行。可见这台服务器的两个处理函数在同时运行：似乎缺少锁。请在每个处理函数和计时器中持有同一把锁，并在释放之前调用记录器。',
+  overwritten:
+    '跟踪记录的开头丢失了：似乎有多个进程在这个文件中互相覆盖。请复制最新的记录器，它允许多个进程共用一个文件；或用 RAFT_TRACE=trace-%p.jsonl 让它们各写各的。',
+  noFields:
+    '"{name}" 没有具名字段。旧版 raftlog.py 会这样写出 protobuf 消息、带 __slots__ 的类和元组。请复制最新的记录器。消息必须是对象、字典或具名元组。',
+  noSteps:
+    '没有服务器做任何事。请加上 TimerFired 和 MessageReceived 调用，并运行含有选举的测试。如果调用已存在，则是选举计时器没有触发：请检查它是否已启动，以及是否有锁一直未释放。',
+} as const;
+
+/** 集群为何无法工作，以及应检查哪段代码。 */
+const stalls = {
+  silent: {
+    what: '{who} 没有被停止，却在 {at} 之后再无记录。',
+    hint: '这很可能是死锁：即使连接被切断，服务器也会发起选举。请检查它在这一行之后做了什么：锁没有释放，持锁等待通道或 RPC，或计时器没有重新设置。如果是测试停止了它，请在那里写出 Crashed。',
+  },
+  silentLeader: {
+    what: '{who} 是领导者，没有被停止，却在 {at} 之后再无记录。',
+    hint: '除非测试一直切断着它的连接，否则这很可能是死锁。请检查它在这一行之后做了什么：锁没有释放，或持锁等待通道或 RPC。',
+  },
+  blocks: {
+    what: '{who} 有 {quiet} 什么都没做，而 {peer} 的投票请求一直在等待。{for} 内服务器这样阻塞了 {count} 次。',
+    hint: '请在发起 RPC、休眠或向通道发送之前释放锁。发往连接被切断的服务器的 RPC 可能耗时数秒。',
+  },
+  noWinner: {
+    what: '多数派都有回复，但 {for} 内的 {count} 次选举都没有胜者。{who} 输掉了第一次。',
+    hint: '选票被瓜分或被拒绝。请为每次选举重新随机选取超时，并检查日志完整的服务器是否也会超时。',
+  },
+  neverLeads: {
+    what: '{who} 已得到多数派的选票，却没有成为领导者。{for} 内的 {count} 次选举都没有胜者。',
+    hint: '请检查候选人如何计票：自己的一票也算，多数派即可，且不能等待所有回复。',
+  },
+  refusesVotes: {
+    what: '{who} 拒绝投票给 {peer}，而 Raft 会同意。{for} 内的 {count} 次选举都没有胜者。',
+    hint: '请检查投票规则：更新的任期会清除投票，日志一样新就足够了。',
+  },
+  noHeartbeats: {
+    what: '{who} 是领导者，但 {peer} 有 {quiet} 没有收到心跳，于是发起选举。共有 {count} 位领导者这样被替换。',
+    hint: '领导者必须立即向每个跟随者发送请求，此后不断发送，间隔要远小于最短的选举超时。如果跟随者需要的条目已被丢弃，则发送快照。',
+  },
+  ignoresHeartbeats: {
+    what: '{who} 收到领导者 {peer} 的消息后仅 {quiet} 就发起了选举。{for} 内有 {count} 位领导者被替换。',
+    hint: '每次收到当前领导者的 AppendEntries 以及投出选票时，都要重启选举计时器。',
+  },
+  leaderTimesOut: {
+    what: '{who} 是领导者且有多数派跟随，却发起了选举。{for} 内有 {count} 位领导者被替换。',
+    hint: '领导者必须忽略自己的选举计时器。',
+  },
+  slowRepair: {
+    what: '{who} 修复 {peer} 的日志太慢：每个回复只回退一个条目，用 {for} 从索引 {value} 退到 {lastValue}。',
+    hint: '让跟随者告知冲突的任期及其第一个索引，领导者就能跳过整个任期。请立即发送下一个请求。',
+  },
+  stuckRepair: {
+    what: '{who} 没有修复 {peer} 的日志：{for} 内有 {count} 个请求被拒绝，却没有一个退到索引 {lastValue} 之前。',
+    hint: '被拒绝后，领导者必须降低 nextIndex；如果那些条目已被丢弃，则发送快照。',
+  },
+  refusesFitting: {
+    what: '{who} 拒绝了 {peer} 发来的、与其日志相符的条目。它在 {for} 内拒绝了 {count} 个请求，一个也没有接受。',
+    hint: '请检查跟随者如何将 prevLogIndex 和 prevLogTerm 与日志比较，以及是否设置了 success。',
+  },
+  sendsNoEntries: {
+    what: '{who} 在索引 {value} 之后还有条目，却没有发给 {peer}，而后者在 {for} 内回复了 {count} 个请求。',
+    hint: '每个请求，包括心跳，都应携带从 nextIndex 开始的条目。',
+  },
+  neverCommits: {
+    what: '{who} 可以提交更多条目，但它的提交索引在 {value} 停留了 {for}。',
+    hint: '多数派 (含领导者自己) 拥有本任期的条目后，领导者就提交它。跟随者从它接受的每个请求 (包括心跳) 中获取 leaderCommit。',
+  },
+  hidesCommit: {
+    what: '{who} 已提交更多条目，却在 {for} 内一直向 {peer} 发送 leaderCommit {value}。',
+    hint: '每个 AppendEntries，包括心跳，都必须携带当前的提交索引。',
+  },
+  neverApplies: {
+    what: '{who} 已提交索引 {value} 处的条目，却过了 {for} 仍未应用。',
+    hint: '无论是领导者还是跟随者，提交索引每次增大都要唤醒应用条目的代码。',
+  },
+} as const;
+
+const ending = {
+  led: '跟踪记录在 {end} 后结束。多数派最后一次跟随领导者是在 {at}：{who}，任期 {term}，提交索引 {commitIndex}。',
+  neverLed: '跟踪记录在 {end} 后结束，自开始以来没有服务器成为领导者。',
+  elections: '此后，{who} 发起了 {count} 次选举。',
+  waiting: '如果跟踪记录结束后测试仍在运行，请在 {servers} 的最后一行之后查找死锁。不是领导者的服务器本应发起选举。',
+  lastLine: '{who} ({file} 第 {line} 行)',
+  quiet: '{who} 在 {at} 之后再无记录 ({place})。如果测试没有切断或停止它，请在那里查找死锁。',
 } as const;
 
 /** 自己实现的 Raft 的跟踪记录。 */
@@ -180,9 +266,19 @@ export const ownRaft = {
   values,
   calls,
   mistakes,
+  stalls,
+  ending,
   line: '{file} 第 {line} 行',
   first: '{place}是 Raft 不会走的第一步。',
   later: '{place}是 Raft 不会走的后续一步，可能由第一步引起。',
+  stalled: '没有危险的步骤，但集群停止了工作。',
+  stalledAt: '{place}显示了集群无法工作的原因。',
+  stallsTitle: '集群无法工作的迹象',
+  breaksFigure2: '这违反了 Raft 论文的图 2。',
+  breaksRule: '这违反了 Raft 的一条规则。',
+  noLoss: '跟踪记录中没有已提交的条目丢失，但另一次运行的结果可能更糟。',
+  loss: '这次运行丢失了数据 ({place})：{who} 在缺少索引 {index} 处已提交条目的情况下成为领导者或进行提交。',
+  alsoFlawed: '跟踪记录还有一处错误，其后的步骤未作判断。',
   sentence: '{who} {does}。',
   fine: '{lines} 行中没有危险的步骤。',
   flawed: '请先修正跟踪记录：目前无法据此判断您的 Raft 是否正确。',
@@ -191,7 +287,7 @@ export const ownRaft = {
   clusters: '跟踪记录中的集群',
   harmlessTitle: '无害的差异',
   dangersTitle: '危险的步骤',
-  times: '{count} 次，首次在第 {line} 行',
+  times: '{count} 次，首次在 {file} 第 {line} 行',
   outlived: '已略去已停止的服务器写出的 {count} 行。',
   fromZero: '您的跟踪记录 (从 0 计)',
   inPage: '要在图中查看，请运行 "raftlight" 并把跟踪记录拖到页面上。',
@@ -200,7 +296,7 @@ export const ownRaft = {
   yours: '您的 {who}',
   state: '{role}，任期 {term}，投票：{vote}，已提交到 {commitIndex}',
   playOn: '用 Raft 继续运行',
-  window: '所有行均已检查。图中显示第 {from} 行到第 {to} 行。',
+  window: '所有行均已检查。图中显示 {file} 第 {line} 行到 {lastFile} 第 {lastLine} 行。',
   share: '链接和场景文件装不下跟踪记录。请一并发送文件：链接会要求打开它们，然后显示所记录运行的这一时刻。',
   wanted: '此地址指向跟踪记录的某一时刻。打开它的文件后，页面会跳到那里。',
   title: '您自己的 Raft',
