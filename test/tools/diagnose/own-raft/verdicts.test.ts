@@ -141,6 +141,12 @@ describe('a process for each server', () => {
     expect((await checkTraceLines([...last, ...first.slice(2)])).mistakes).toMatchObject([{ kind: 'overwritten' }]);
   });
 
+  it('nor are servers that have each emptied the shared file', async () => {
+    const { lines } = scriptCommit();
+    const rest = [lines[0] ?? {}, lines[3] ?? {}, { ...lines[9], logFrom: 1 }];
+    expect((await checkTraceLines(rest)).mistakes).toMatchObject([{ kind: 'overwritten' }]);
+  });
+
   it('servers that the Cluster line lists by number keep their numbers', async () => {
     const { lines } = scriptCommit();
     expect((await checkTraceLines([{ ...lines[0], servers: [0, 1, 2] }, ...lines.slice(1)])).names).toEqual([

@@ -376,7 +376,11 @@ class TraceCheckSession {
     if (isOutlived || !open.isKnown) return;
     this.nowUs = Math.max(this.nowUs, atUs);
     const line = this.attempt(
-      (flaw) => check.calls.report(flaw, place),
+      (flaw) => {
+        // The log of a server whose start is lost has no beginning.
+        const isLost = 'name' in flaw && flaw.name === 'logFrom' && !this.runs.has(run);
+        check.calls.report(isLost ? { kind: 'overwritten' } : flaw, place);
+      },
       () => check.parser.parse(json, place, this.nowUs),
     );
     const server = line && check.checkLine(line);

@@ -287,7 +287,7 @@ const mistakes = {
   overtaken:
     'This line shows a change whose own line comes later, at line {laterLine}. So two handlers of this server run at the same time: a lock seems to be missing. Hold one lock in every handler and timer, and call the logger before you release it.',
   overwritten:
-    'The beginning of the trace is lost: several processes seem to have overwritten each other in this file. Copy the current logger, which lets them share a file, or give each its own with RAFT_TRACE=trace-%p.jsonl.',
+    'The beginning of the trace is lost: several processes seem to have overwritten each other in this file. Copy the current logger and write Cluster only in the test, or give each process its own file with RAFT_TRACE=trace-%p.jsonl.',
   noFields:
     '"{name}" has no named fields. An older raftlog.py wrote protobuf messages, classes with __slots__ and tuples that way. Copy the current logger. A message must be an object, a dict or a named tuple.',
   noSteps:
