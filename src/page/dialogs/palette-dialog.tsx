@@ -200,8 +200,10 @@ function sceneItems(store: AppStore): PaletteItem[] {
       const open = (): void => void openSceneByRef({ id, variant });
       return item(`scene.${id}.${variant ?? ''}`, label, palette.groups.scene, open);
     };
+    // A single keyword, such as "PreVote", more likely means a command than a scene.
+    const { topics = [], isPreferred: _, ...searchable } = toSearchableScene(listed, localize);
     return [
-      { ...scene(null, title), ...toSearchableScene(listed, localize) },
+      { ...scene(null, title), ...searchable, topics: topics.filter((topic) => topic.includes(' ')) },
       ...variants.map((variant) => scene(variant.id, palette.variant(localize(title), localize(variant.title)))),
     ];
   });

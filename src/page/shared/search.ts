@@ -8,16 +8,43 @@ export interface SearchableItem {
   readonly also?: string;
   /** Additional searchable text, ranked below the names. */
   readonly said?: string;
+  /** What the item is about. A query that is exactly one of these ranks it above those that only contain the words. */
+  readonly topics?: readonly string[];
+  /** Comes first among equal matches. */
+  readonly isPreferred?: boolean;
 }
 
 /** Builds a scene's search text, shared by the Learn page and the command palette. */
 export function toSearchableScene(scene: ListedScene, localize: (text: string) => string): SearchableItem {
-  const { id, title, goal, slide = '', aliases = [], words = [], variants } = scene;
+  const { id, title, goal, slide = '', aliases = [], words = [], variants, lectureMinutes } = scene;
   const description = [id, goal, slide, ...variants.map((variant) => variant.title)].map(localize).join(' ');
-  return { label: localize(title), also: [...aliases, ...words].join(' '), said: description };
+  return {
+    label: localize(title),
+    also: [...aliases, ...words].join(' '),
+    said: description,
+    topics: [localize(slide), ...words],
+    isPreferred: lectureMinutes !== undefined,
+  };
 }
 
-const STOP_WORDS = /^(a|an|the|of|in|to|is|are|do|does|what|when|how|why|section|raft)$/;
+/** Words that say nothing about a topic: grammar, and the filler of slide titles such as "Terms, cont'd". */
+const STOP_WORDS = new Set(
+  `a an the of in to and from for with if is are be do does can must what when which how why happens
+  section raft basics cont d continued`.split(/\s+/),
+);
+
+/** Returns the words that a query is about. If it has only stop words, those count. */
+function dropStopWords(tokens: readonly string[]): readonly string[] {
+  const significant = tokens.filter((word) => !STOP_WORDS.has(word));
+  return significant.length > 0 ? significant : tokens;
+}
+
+const stem = (word: string): string => word.replace(/(?<=.{4})(ing|ed|ion|ies|ence|le|e|y)?s?$/, '');
+
+/** Equal for two texts with the same significant words, in any order and inflection. */
+function toTopicKey(text: string): string {
+  return dropStopWords(tokenize(text)).map(stem).sort().join(' ');
+}
 
 /** Splits a text into words. A figure reference is one token, so "Figure 7" matches neither "Figure 3.7" nor "§7". */
 function tokenize(text: string): string[] {
@@ -29,7 +56,7 @@ function tokenize(text: string): string[] {
 /** Numbers must match in full. Words match as substrings, ignoring common suffixes. */
 function toWordPattern(word: string): RegExp {
   if (/\d$/.test(word)) return new RegExp(` ${word.replaceAll('.', '\\.')}[ .]`);
-  return new RegExp(word.replace(/(?<=.{4})(ing|ed|ion|ies|ence|le|e|y)?s?$/, ''));
+  return new RegExp(stem(word));
 }
 
 /**
@@ -41,19 +68,20 @@ export function searchItems<T extends SearchableItem>(
   query: string,
 ): { found: T[]; isNear: boolean } {
   const tokens = tokenize(query);
-  const significant = tokens.filter((word) => !STOP_WORDS.test(word));
-  const words = significant.length > 0 ? significant : tokens;
+  const words = dropStopWords(tokens);
+  const topic = toTopicKey(query);
   const phrase = ` ${tokens.join(' ')}`;
   const spaced = (text = ''): string => ` ${tokenize(text).join(' ')} `;
   const indexed = items.map((item) => {
     const label = spaced(item.label);
     const aliasText = spaced(item.also);
     const fits = [label === `${phrase} `, label.includes(phrase) || aliasText.includes(`${phrase} `)];
+    const isTopic = item.topics !== undefined && [item.label, ...item.topics].some((one) => toTopicKey(one) === topic);
     return {
       item,
       names: label + aliasText,
       all: label + aliasText + spaced(item.said),
-      fit: fits.filter(Boolean).length,
+      fit: fits.filter(Boolean).length + (isTopic ? words.length + 1 : 0) + (item.isPreferred === true ? 0.5 : 0),
     };
   });
   const findMatches = (minMatches: number, terms: readonly string[]): T[] => {
