@@ -23,7 +23,7 @@ import {
 import type { LinkProblem } from '../../run/scenario/mangled-link.ts';
 import { failWithLinkProblem } from '../../run/scenario/mangled-link.ts';
 import { parseScenarioFile } from '../../run/scenario/parse.ts';
-import { formatPlaylist, formatSceneRef, hasOwnScenes, type Playlist } from '../../run/scenario/playlist.ts';
+import { formatPlaylist, hasOwnScenes, type Playlist } from '../../run/scenario/playlist.ts';
 import { isPlaylistFile, parsePlaylistFile } from '../../run/scenario/playlist-file.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
@@ -37,13 +37,13 @@ import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { getPageBaseUrl } from '../shared/page-url.ts';
 import { findOriginalSceneBranch, getBranchScenario } from './branching.ts';
 import { getComparedBranches } from './comparison.ts';
-import { getPlaylistLinkView, getPlaylistPosition, getSourceSceneRef, openPlaylist } from './playlist.ts';
+import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from './playlist.ts';
 import { seekToStop } from './presenting.ts';
 import { toScenarioWithActions } from './scenario-actions.ts';
 import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from './screen.ts';
 import { appStore, currentBranch } from './store.ts';
 import { getTools } from './tool.ts';
-import type { AppState, Branch, RunCursor } from './types.ts';
+import type { AppState, Branch, RunCursor, ScenarioOrigin } from './types.ts';
 
 /** The result of opening a link or file. The caller turns it into a notice. */
 export type OpenLinkResult =
@@ -95,27 +95,35 @@ async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCurso
   const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
   const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
   const { source } = id === state.branchId ? state : (setup ?? state);
-  const ref = source.kind === 'custom' ? null : getSourceSceneRef(source);
-  if (ref !== null && parent === null && isUntouched(own, timeline.spec.actions)) {
-    const moment = { position: position.step === 0 && position.offsetUs === 0 ? null : position, fingerprint };
-    const { list = '', ...unlisted } = view;
-    const listed = hasOwnScenes(list) ? getPlaylistPosition({ view, source }) : null;
-    if (listed?.list.some((one) => formatSceneRef(one) === formatSceneRef(ref))) {
-      const hash = await encodeListLink({ ...listed, ...moment, view }, deflateCompression);
-      // If the whole list is too long, the link still opens this moment.
-      if (!isLinkTooLong(getPageBaseUrl().url + hash)) return hash;
-    }
-    if (source.kind === 'scene')
-      return formatSceneLink({
-        scene: ref.id,
-        variant: ref.variant,
-        ...moment,
-        view: hasOwnScenes(list) ? unlisted : view,
-      });
-  }
+  const isScene = ['scene', 'own'].includes(source.kind) && parent === null && isUntouched(own, timeline.spec.actions);
+  const atStart = position.step === 0 && position.offsetUs === 0;
+  const short = isScene
+    ? await buildSceneHash(source, { position: atStart ? null : position, fingerprint, view })
+    : null;
+  if (short !== null) return short;
   const scenario = toScenarioWithActions(own, timeline);
   const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
   return runWork(encodeRunLinkIncrementally(link, deflateCompression));
+}
+
+/**
+ * Links to an unchanged scene, together with its playlist unless that is too long. Null for an own scene without its
+ * playlist, which needs a run link.
+ */
+async function buildSceneHash(
+  source: ScenarioOrigin,
+  link: Pick<SceneLink, 'position' | 'fingerprint' | 'view'>,
+): Promise<string | null> {
+  const { list = '', ...unlisted } = link.view;
+  const listed = hasOwnScenes(list) ? getPlaylistPosition({ view: link.view, source }) : null;
+  // A variant that is not listed has the position of its scene, which a list link would open instead.
+  if (listed !== null && (source.kind !== 'scene' || listed.list[listed.index]?.variant === source.variant)) {
+    const hash = await encodeListLink({ ...listed, ...link }, deflateCompression);
+    if (!isLinkTooLong(getPageBaseUrl().url + hash)) return hash;
+  }
+  if (source.kind !== 'scene') return null;
+  const view = hasOwnScenes(list) ? unlisted : link.view;
+  return formatSceneLink({ ...link, scene: source.id, variant: source.variant, view });
 }
 
 /** Returns the URL hash that opens a playlist at its first scene. With own scenes, it may be too long for a mail. */

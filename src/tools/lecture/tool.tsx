@@ -12,13 +12,14 @@ import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../..
 import { useText, useToolTexts } from '../../page/state/text.ts';
 import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
 import type { AppState } from '../../page/state/types.ts';
+import type * as Editing from './editing.ts';
 import { sceneEditorStore, updateSceneEditor } from './editor-store.ts';
 import { getLectureLabels } from './texts/labels.ts';
 
 const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
 
 /** Shows the pane before its code is there, so that it reports a failed load and tries again. */
-function withEditor(action: (editing: typeof import('./editing.ts')) => unknown): void {
+function withEditor(action: (editing: typeof Editing) => unknown): void {
   updateSceneEditor();
   void loadWithRetry('rest', () => import('./editing.ts')).then(action);
 }

@@ -48,7 +48,8 @@ describe('a playlist with own scenes', () => {
     [fileWith({ ...own, scenario: { ...scenario, servers: 99 } }), /Scene 1 .*servers/],
     [fileWith({ ...own, scenario: badFormula }), /Scene 1 .*beats\[0\]\.tap\.index/],
   ])('says what is wrong with a bad file (%#)', (text, message) => {
-    expect(parsePlaylistFile(text)).toEqual({ ok: false, error: expect.stringMatching(message) });
+    const read = parsePlaylistFile(text);
+    expect(read.ok ? '' : read.error).toMatch(message);
   });
 });
 
