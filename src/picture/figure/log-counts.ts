@@ -101,7 +101,9 @@ export function drawStoredCounts(
     const inside: FigureMark[] = [
       { kind: 'rect', x: box.x, y: grid.bottom + 1, width: box.width, height: 3, radius: 1, fill: `term-${term}` },
     ];
-    if ((index === focusIndex || width <= grid.columnWidth - 2) && reserve(centre - width / 2, width)) {
+    // A neighbour's lock right before "older term" would read as this entry's own.
+    const gap = count.isOlderTerm && !hasSecondLine ? LOCK_WIDTH : 0;
+    if ((index === focusIndex || width <= grid.columnWidth - 2) && reserve(centre - width / 2 - gap, width + gap)) {
       const start = centre - firstWidth / 2;
       if (isLocked) inside.push(drawLock(start + 5, y));
       inside.push(captionAt(start + lockWidth, y, first, isLocked ? { ink: 'text', isStrong: true } : {}));

@@ -44,7 +44,8 @@ export async function buildPrintedStops(
   const timeline = currentTimeline(scene);
   const items = await buildQuizItems(state, words);
   const viewsAt = (json: StopJson, subject: FigureInput): readonly FigureName[] => {
-    if (!isStrip && json.question === undefined) return [];
+    // A figure cannot cover the logs that a question asks about.
+    if (!isStrip && (json.question === undefined || json.focus?.hides === 'logs')) return [];
     return view === null ? chooseFigures(json, subject) : [view];
   };
   return stops.flatMap(({ beat, step, atUs }, nth) => {

@@ -121,7 +121,13 @@ export function buildRandomQuestionScenario(
     }));
     // The question is asked at the end of the history, with only the log that its text names uncovered.
     const servers = question.kind === 'followerLog' ? [formatAddress(question.moment.leader)] : [];
-    const focus: StopJson['focus'] = { servers, columns: ['role', 'term'], cells: 'neutral', hides: 'logs' };
+    const focus: StopJson['focus'] = {
+      servers,
+      table: 'alone',
+      columns: ['role', 'term'],
+      cells: 'neutral',
+      hides: 'logs',
+    };
     return { ...common, ...run, beats: [{ afterStep, ...beat, focus, choices }] };
   }
   const server = formatAddress(question.candidate);
