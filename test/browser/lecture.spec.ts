@@ -107,7 +107,7 @@ test('on a phone, without a keyboard or fullscreen, the presenter can advance an
     await page.goto('about:blank');
     await page.goto(`${baseURL ?? ''}#/scene/old-term-trap?m=${mode}`);
     await page.getByRole('button', { name: speaker.next, exact: true }).tap();
-    await expect(page.locator('.stage-box .headline-main')).toHaveText(/^All five logs/);
+    await expect(page.locator('.stage-box .headline-main')).toHaveText(/^Two entries will compete/);
     await expect(page.getByText(stage.fullScreen)).toHaveCount(0);
     const leave = page.getByRole('button', { name: stage.leave });
     await expect(leave).toBeInViewport({ ratio: 1 });

@@ -91,17 +91,17 @@ test('a scene asks a question, accepts an answer, and shows the outcome of the r
   await openScenePage(page, '#/scene/old-term-trap');
   const card = page.locator('.live');
   await page.locator('.scrub-stop').nth(6).click();
-  await expect(card).toContainText('Is x committed?');
+  await expect(card).toContainText('May S1 commit the entry of term 2 now?');
   await expect(card.locator('.answer.right')).toHaveCount(0);
   await card.locator('.answer').first().click();
-  await expect(card.locator('.answer.right')).toContainText('No, because x is from an older term');
+  await expect(card.locator('.answer.right')).toContainText('No, because S5 could still win');
 });
 
 test('presentation mode asks a question and reveals the answer with a clicker key', async ({ page }) => {
   await openScenePage(page, '#/scene/old-term-trap?m=stage');
   for (let press = 0; press < 14; press++) await page.keyboard.press('PageDown');
-  await expect(page.locator('.stage-box .headline-main')).toHaveText('Is x committed?');
+  await expect(page.locator('.stage-box .headline-main')).toHaveText('May S1 commit the entry of term 2 now?');
   await expect(page.locator('.answer.right')).toHaveCount(0);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.answer.right')).toContainText('No, because x is from an older term');
+  await expect(page.locator('.answer.right')).toContainText('No, because S5 could still win');
 });
