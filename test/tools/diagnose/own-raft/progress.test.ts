@@ -158,6 +158,12 @@ describe('a correct run gets no such claim', () => {
     expect(await findStalls(run)).toEqual([]);
   });
 
+  it('with a stale candidate that is rightly refused again and again', async () => {
+    const run = withLaggingFollower();
+    run.repeat(15, () => run.wait(100).timeOut(2).askVote(2, 0, false).askVote(2, 1, false));
+    expect(await findStalls(run)).toEqual([]);
+  });
+
   it('with a slow repair that finishes', async () => {
     const run = withLaggingFollower();
     expect(

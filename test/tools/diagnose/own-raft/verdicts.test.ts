@@ -66,7 +66,7 @@ describe('dangerous steps', () => {
         JSON.stringify(lines)
           .replace(
             /("(?:\w+Index|leaderCommit)":)(\d+)/g,
-            (_, name: string, index: string) => name + (Number(index) + 1),
+            (_, name: string, index: string) => `${name}${Number(index) + 1}`,
           )
           .replace(/"log":\[(\]?)/g, (_, end: string) => `"log":[{"term":0}${end || ','}`),
       ) as TraceJsonObject[];

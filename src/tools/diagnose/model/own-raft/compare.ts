@@ -311,10 +311,13 @@ function checkResponse({ line: { answer: given }, message, own }: TraceStepCompa
 const HANDLER_US = 20_000;
 
 function checkTimer(step: TraceStepComparison, last?: TracedServerState | null): StepCheckFinding | null {
-  const wasUs = last?.timer?.setUs;
+  return last?.timer ? checkTimerRestart(step, last.timer.setUs) : null;
+}
+
+function checkTimerRestart(step: TraceStepComparison, wasUs: number): StepCheckFinding | null {
   const { line, message, before } = step;
   const tracedTimer = line.state?.timer;
-  if (!tracedTimer || wasUs === undefined || message === null || before.role === 'leader') return null;
+  if (!tracedTimer || message === null || before.role === 'leader') return null;
   const isFromLeader = 'leaderId' in message && message.term >= before.currentTerm;
   if (isFromLeader || (message.type === 'RequestVoteRequest' && acceptsRequest(step))) {
     if (tracedTimer.setUs !== wasUs || tracedTimer.ageUs < HANDLER_US) return null;

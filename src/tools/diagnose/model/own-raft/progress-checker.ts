@@ -1,4 +1,5 @@
 import { isQuorum, quorumIndex } from '../../../../raft/configuration.ts';
+import type { AppendEntriesRequest } from '../../../../raft/messages.ts';
 import type { Server } from '../../../../raft/server.ts';
 import type { StepCheckFinding } from './compare.ts';
 import { compareByTraceLocation, type RunEnding, type Stall, type StallKind } from './findings.ts';
@@ -93,6 +94,7 @@ export class TraceProgressChecker {
   /** True once a heartbeat has followed another request of its leader in time. */
   private hasHeartbeats = false;
   private readonly lastAppends = new Map<number, ParsedTraceLine>();
+  private leaderChangesUs: readonly [number, number] = [0, 0];
   private startUs: number | null = null;
   private lastLine: ParsedTraceLine | null = null;
   /** True if a server can end without a `Crashed` line: it is a process of its own, or one has restarted without. */
@@ -120,17 +122,22 @@ export class TraceProgressChecker {
 
   /** Call it before the timers see the step. */
   checkStep(step: TraceStepComparison, found: StepCheckFinding | null): void {
-    const { line, message, before, own, rights } = step;
+    const { line, message, before, own } = step;
     if (line.type === 'TimerFired' && own.role !== 'follower' && own.role !== 'leader') this.onElection(step);
     else if (message?.type.endsWith('Response')) this.onResponse(step);
     else if (message?.type === 'AppendEntriesRequest' && message.term === own.currentTerm) this.onAppend(step);
     else if (message?.type === 'RequestVoteRequest') this.onVoteRequest(step, message.term);
-    if (found === 'refusesVote' && !this.electionFaults.has(line.peer))
-      this.electionFaults.set(line.peer, sight('refusesVotes', step));
-    if (own.role === 'candidate' && rights.mayLead) this.electionFaults.set(own.id, sight('neverLeads', step));
+    this.noteElectionFault(step, found);
     if (before.role === 'leader' && own.currentTerm > before.currentTerm) this.onDeposed(step);
     if (own.role === 'leader') this.noteLeader(step);
     this.checkCommitAndApply(step);
+  }
+
+  private noteElectionFault(step: TraceStepComparison, found: StepCheckFinding | null): void {
+    const { line, own, rights } = step;
+    if (found === 'refusesVote' && !this.electionFaults.has(line.peer))
+      this.electionFaults.set(line.peer, sight('refusesVotes', step));
+    if (own.role === 'candidate' && rights.mayLead) this.electionFaults.set(own.id, sight('neverLeads', step));
   }
 
   private checkCommitAndApply(step: TraceStepComparison): void {
@@ -155,7 +162,11 @@ export class TraceProgressChecker {
   private onElection(step: TraceStepComparison): void {
     const { line, before, own } = step;
     const count = this.elections.get(own.id) ?? 0;
-    const answered = [own.id, ...(this.answeredUs.get(own.id)?.keys() ?? [])];
+    // An election that a server with a newer log refuses is rightly lost.
+    const answered = [own.id, ...(this.answeredUs.get(own.id)?.keys() ?? [])].filter((id) => {
+      const { lastTerm, lastIndex } = (this.servers.get(id)?.now ?? own).log;
+      return (own.log.lastTerm - lastTerm || own.log.lastIndex - lastIndex) >= 0;
+    });
     if (count > 0 && before.role !== 'pre-candidate' && isQuorum(before.configuration, answered))
       this.extend('elections', this.electionFaults.get(own.id) ?? sight('noWinner', step));
     this.elections.set(own.id, count + 1);
@@ -208,12 +219,7 @@ export class TraceProgressChecker {
   private onAppend(step: TraceStepComparison): void {
     const { line, message, own, raftAnswer } = step;
     if (message?.type !== 'AppendEntriesRequest') return;
-    const last = this.lastAppends.get(own.id);
-    this.lastAppends.set(own.id, line);
-    this.hasHeartbeats ||=
-      message.entries.count === 0 &&
-      last?.message?.term === message.term &&
-      line.atUs - last.atUs < this.timers.shortestIdleUs;
+    this.noteHeartbeat(line, message);
     const leader = this.servers.get(line.peer)?.now;
     const ofLeader = (kind: StallKind, value: number) => ({ kind, line, server: line.peer, peer: own.id, value });
     if (isPositiveResponse(line.answer ?? raftAnswer)) {
@@ -224,6 +230,13 @@ export class TraceProgressChecker {
     // A leader can go back only if it hears of the refusal.
     else if (this.answeredUs.get(line.peer)?.has(own.id))
       this.onMismatch(ofLeader('stuckRepair', message.prevLogIndex));
+  }
+
+  private noteHeartbeat(line: ParsedTraceLine, { entries, term }: AppendEntriesRequest): void {
+    const last = this.lastAppends.get(line.server);
+    this.lastAppends.set(line.server, line);
+    this.hasHeartbeats ||=
+      entries.count === 0 && last?.message?.term === term && line.atUs - last.atUs < this.timers.shortestIdleUs;
   }
 
   /** Follows the lowest prevLogIndex of a repair. Requests may arrive out of order. */
@@ -250,12 +263,42 @@ export class TraceProgressChecker {
       this.elections.clear();
       this.streaks.delete('elections');
     }
+    if (!isSame) this.onNewLeader(atUs);
     this.led = { leader: own, atUs, sinceUs: isSame ? led.sinceUs : atUs };
     if (atUs - this.led.sinceUs > this.silenceUs) for (const key of ['leaders', 'blocks']) this.streaks.delete(key);
   }
 
+  /** A test that drops messages also loses heartbeats, so two leader changes of another kind end that streak. */
+  private onNewLeader(atUs: number): void {
+    const [beforeLastUs, lastUs] = this.leaderChangesUs;
+    const last = this.streaks.get('leaders')?.last;
+    if (last?.kind === 'noHeartbeats' && last.line.atUs < beforeLastUs) this.streaks.delete('leaders');
+    this.leaderChangesUs = [lastUs, atUs];
+  }
+
   private get silenceUs(): number {
     return Math.max(MIN_SILENCE_US, SILENT_TIMEOUTS * this.timers.longestUs);
+  }
+
+  private findSilentServers(startUs: number, endUs: number): Stall[] {
+    return [...this.servers].flatMap(([server, { now, stoppedUs, sentUs }]) => {
+      const line = this.lastLines.get(server);
+      if (line === undefined || !now.configuration.voters.includes(server)) return [];
+      const leads = now.role === 'leader';
+      const forUs = (stoppedUs ?? endUs) - Math.max(line.atUs, leads ? sentUs : 0);
+      const values = { peer: 0, atUs: line.atUs - startUs, forUs, count: 1, value: 0, lastValue: 0 };
+      return forUs < this.silenceUs
+        ? []
+        : { kind: leads ? 'silentLeader' : 'silent', place: line.place, server, ...values };
+    });
+  }
+
+  /** A killed process cannot log its end, and a leader that is cut off has nothing to log but its sends. */
+  private isSilenceExcused({ kind, server }: Stall, endUs: number, logsSends: boolean): boolean {
+    const isStopped = this.servers.get(server)?.stoppedUs !== null;
+    if (!isStopped && this.hasUnloggedStops) return true;
+    const isLeaderless = endUs - (this.led?.atUs ?? 0) > 2 * this.silenceUs;
+    return kind === 'silentLeader' && !logsSends && (isStopped || !isLeaderless);
   }
 
   /** If the test never stopped its servers, returns those whose election timers should have gone on firing. */
@@ -271,23 +314,10 @@ export class TraceProgressChecker {
   finish(calls: ReadonlyMap<string, unknown>): { stalls: Stall[]; ending: RunEnding | null } {
     const { led, lastLine, startUs } = this;
     if (lastLine === null || startUs === null) return { stalls: [], ending: null };
-    const isLeaderless = lastLine.atUs - (led?.atUs ?? startUs) > 2 * this.silenceUs;
-    const stalls: Stall[] = [];
-    const quiet: Stall[] = [];
-    for (const [id, { now, stoppedUs, sentUs }] of this.servers) {
-      const line = this.lastLines.get(id);
-      const forUs = (stoppedUs ?? lastLine.atUs) - Math.max(line?.atUs ?? 0, now.role === 'leader' ? sentUs : 0);
-      if (line === undefined || forUs < this.silenceUs || !now.configuration.voters.includes(id)) continue;
-      // A leader that is cut off has nothing to log but its sends, and a killed process cannot log its end.
-      const isExcused =
-        now.role === 'leader' && !calls.has('MessageSent')
-          ? stoppedUs !== null || !isLeaderless || this.hasUnloggedStops
-          : stoppedUs === null && this.hasUnloggedStops;
-      const kind = now.role === 'leader' ? 'silentLeader' : 'silent';
-      const values = { atUs: line.atUs - startUs, forUs, count: 1, value: 0, lastValue: 0 };
-      if (!isExcused || stoppedUs === null)
-        (isExcused ? quiet : stalls).push({ kind, place: line.place, server: id, peer: 0, ...values });
-    }
+    const silent = this.findSilentServers(startUs, lastLine.atUs);
+    const isExcused = (stall: Stall): boolean => this.isSilenceExcused(stall, lastLine.atUs, calls.has('MessageSent'));
+    const stalls = silent.filter((stall) => !isExcused(stall));
+    const quiet = silent.filter((stall) => isExcused(stall) && this.servers.get(stall.server)?.stoppedUs === null);
     const symptoms = [...this.streaks.values()]
       .filter(
         ({ last }) =>

@@ -343,12 +343,8 @@ class TraceCheckSession {
     const lines = json && this.attempt(null, () => new TraceLineParser(json, counting));
     const check = new ClusterTraceChecker(lines ?? new TraceLineParser({ servers: 1 }, counting));
     check.progress.hasUnloggedStops = this.sources.length > 1;
-    if (json !== null && lines === null) check.calls.report({ kind: 'badMember', name: 'servers' }, place);
-    else if (json === null)
-      check.calls.report(
-        this.sources.some(hasLostStart) ? { kind: 'overwritten' } : { kind: 'missing', call: 'Cluster' },
-        place,
-      );
+    if (lines === null)
+      check.calls.report(json ? { kind: 'badMember', name: 'servers' } : { kind: 'missing', call: 'Cluster' }, place);
     const name = typeof json?.['name'] === 'string' ? json['name'] : '';
     this.nowUs = -Infinity;
     this.open = { check, name, place, isKnown: lines !== null, steps: 0, outlived: 0 };
@@ -366,21 +362,13 @@ class TraceCheckSession {
     if (json === null) return check.calls.report({ kind: 'notJson' }, place);
     const run = `${String(json['server'])} ${String(json['run'])}`;
     const { length: cluster } = this.clusters;
-    if (json['type'] === 'Started') {
-      this.runs.set(run, cluster);
-      open.pid ??= json['pid'];
-      check.progress.hasUnloggedStops ||= json['pid'] !== open.pid;
-    }
+    if (json['type'] === 'Started') this.noteStart(open, run, json['pid']);
     const isOutlived = (this.runs.get(run) ?? cluster) < cluster;
     if (isOutlived) open.outlived++;
     if (isOutlived || !open.isKnown) return;
     this.nowUs = Math.max(this.nowUs, atUs);
     const line = this.attempt(
-      (flaw) => {
-        // The log of a server whose start is lost has no beginning.
-        const isLost = 'name' in flaw && flaw.name === 'logFrom' && !this.runs.has(run);
-        check.calls.report(isLost ? { kind: 'overwritten' } : flaw, place);
-      },
+      (flaw) => check.calls.report(flaw, place),
       () => check.parser.parse(json, place, this.nowUs),
     );
     const server = line && check.checkLine(line);
@@ -388,12 +376,21 @@ class TraceCheckSession {
     if (line !== null && server !== null) this.shouldContinue = this.visit?.(line, server) ?? true;
   }
 
+  private noteStart(open: OpenCluster, run: string, pid: unknown): void {
+    this.runs.set(run, this.clusters.length);
+    open.pid ??= pid;
+    open.check.progress.hasUnloggedStops ||= pid !== open.pid;
+  }
+
   private end(): void {
     if (this.open === null) return;
     const { check, name, place, steps, outlived } = this.open;
     const result = check.finish();
+    const [defect] = result.mistakes;
+    const isOverwritten = defect !== undefined && this.sources.length === 1 && this.sources.some(hasLostStart);
     this.clusters.push({
       ...result,
+      ...(isOverwritten && { mistakes: [{ kind: 'overwritten', place: defect.place }] }),
       ...(steps === 0 && result.mistakes.length === 0 && { mistakes: [{ kind: 'noSteps', place }] }),
       name,
       names: check.parser.names,

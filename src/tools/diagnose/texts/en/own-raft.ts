@@ -310,7 +310,7 @@ const stalls = {
   },
   noWinner: {
     what: '{count} elections in {for} have no winner, although a majority answers. {who} loses the first.',
-    hint: 'The votes are split or refused. Draw a new random timeout for each election, and check that a server with a complete log can time out, too.',
+    hint: 'The votes are split. Draw a new random timeout for each election, from a range that is much longer than an RPC takes.',
   },
   neverLeads: {
     what: '{who} has the votes of a majority, but does not become leader. {count} elections in {for} have no winner.',
@@ -367,7 +367,7 @@ const ending = {
   neverLed: 'The trace ends after {end}, and no server has led since the start.',
   elections: 'Since then, {who} has started {count} {count:election|elections}.',
   waiting:
-    'If the test went on after the trace, look for a deadlock after the last line of {servers}. A server that does not lead would have started an election.',
+    'No line says that the servers were stopped. If your test hung, look for a deadlock after the last line of {servers}: a server that does not lead would have started an election.',
   lastLine: '{who} (line {line} of {file})',
   quiet:
     '{who} writes nothing after {at} ({place}). If your test has not cut it off or stopped it, look for a deadlock there.',

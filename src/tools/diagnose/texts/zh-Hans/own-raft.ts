@@ -198,7 +198,7 @@ const stalls = {
   },
   noWinner: {
     what: '多数派都有回复，但 {for} 内的 {count} 次选举都没有胜者。{who} 输掉了第一次。',
-    hint: '选票被瓜分或被拒绝。请为每次选举重新随机选取超时，并检查日志完整的服务器是否也会超时。',
+    hint: '选票被瓜分了。请为每次选举重新随机选取超时，其范围要远大于一次 RPC 的耗时。',
   },
   neverLeads: {
     what: '{who} 已得到多数派的选票，却没有成为领导者。{for} 内的 {count} 次选举都没有胜者。',
@@ -254,7 +254,8 @@ const ending = {
   led: '跟踪记录在 {end} 后结束。多数派最后一次跟随领导者是在 {at}：{who}，任期 {term}，提交索引 {commitIndex}。',
   neverLed: '跟踪记录在 {end} 后结束，自开始以来没有服务器成为领导者。',
   elections: '此后，{who} 发起了 {count} 次选举。',
-  waiting: '如果跟踪记录结束后测试仍在运行，请在 {servers} 的最后一行之后查找死锁。不是领导者的服务器本应发起选举。',
+  waiting:
+    '没有行表明服务器已停止。如果测试卡住了，请在 {servers} 的最后一行之后查找死锁。不是领导者的服务器本应发起选举。',
   lastLine: '{who} ({file} 第 {line} 行)',
   quiet: '{who} 在 {at} 之后再无记录 ({place})。如果测试没有切断或停止它，请在那里查找死锁。',
 } as const;
