@@ -1,7 +1,7 @@
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { createSampleTrace } from './own-raft/samples.ts';
-import { scriptDeadlock } from './own-raft/scripted-cluster.ts';
+import { ScriptedCluster, scriptDeadlock } from './own-raft/scripted-cluster.ts';
 import { toJsonLines } from './own-raft/trace-writer.ts';
 import { en } from './texts.ts';
 
@@ -38,7 +38,9 @@ test('a trace opens at its first dangerous step, Raft continues from there, and 
 });
 
 test('a trace without a dangerous step opens at what kept the cluster from working', async ({ page }) => {
-  const buffer = Buffer.from(toJsonLines([...createSampleTrace(), ...scriptDeadlock().lines]));
+  const buffer = Buffer.from(
+    toJsonLines([...new ScriptedCluster().elect(0, 1).stopAll().lines, ...scriptDeadlock().lines]),
+  );
   await page.goto('./#/diagnose');
   await page.locator('input[type=file]').setInputFiles({ name: 'my.jsonl', mimeType: 'text/plain', buffer });
   const headline = page.locator('.headline');
