@@ -71,6 +71,12 @@ describe('a list link', () => {
     });
   });
 
+  it('opens in the form in which it was published', async () => {
+    const published =
+      '#/list/v1.VY_NasMwEIRfpcx5Q2yn-akIySsUSumhyUG2V47AkVxpnaQYvXuxQwK9LTM7HzMDulb_tjYK1ICgjbS2Ocn7U8wJsWLHEeobvq1nwuE8k6C7uTcGNMDWUPBXN8tBOFvXy_hc3HM6WP-PPBHFSstQOPSbKssP_WpVmJdtuWtZ1xy283K3ByFyuHCIUAtCyVrGCgO0QC2yjCB8m0qzgwIS4afnKNa7p_h18vvRqE7eVnyPT8ZHjkSPu0A6ErSLVw5QeTqmdEwE62q-TW07H-2DG4U7qDXBGxNZPiPUMhGMdQ2HLlgnUMjyYvG6XK03b7qsajYgXCxfx_zZ1-PwKLphpPQH.e70fda58';
+    expect(await parseLink(published, deflateCompression)).toMatchObject({ value: { ...common, scenario } });
+  });
+
   it('survives line breaks and trailing words, and reports a missing end', async () => {
     const hash = await encode(1);
     const mailed = `${hash.slice(0, 60)}\n${hash.slice(60)}. See you`;

@@ -204,7 +204,9 @@ test('groups with cards play the servers, and the page names the decisions that 
   await advanceUntil(page, headlineIncludes(page, words.unlikeRaft));
   await expect(headline(page)).toContainText(words.raftWould.vote.no('S1, S2, S3, S4'));
   await advanceUntil(page, headlineIncludes(page, 'Election Safety'));
-  await expect(headline(page)).toContainText(`${words.votedTwice('S2 and S3', 'S1', 'S5', 1)} S5 and S1 both lead`);
+  await expect(headline(page)).toContainText(
+    `${words.votedTwice('S2 and S3', 'S1', 'S5', 1)} The result: S5 and S1 both lead`,
+  );
   await takeScreenshots('broken-cards', page);
 });
 

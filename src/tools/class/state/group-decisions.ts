@@ -194,7 +194,8 @@ function getViolationHeadline(state: AppState): ReturnType<NonNullable<ToolPlugi
   // At a stop, the line below the headline holds the stop's text.
   if (getStopAtCursor(state) !== null) return { above: cause };
   const { theClass, invariants, findingOf, betweenSentences } = getClassTexts(state.language);
-  const outcome = broken.invariant === 'termsAndVotes' ? [] : [findingOf(broken, getHostNamer(state.scenario))];
+  const outcome =
+    broken.invariant === 'termsAndVotes' ? [] : [theClass.outcome(findingOf(broken, getHostNamer(state.scenario)))];
   const below = theClass.breaks(invariants[broken.invariant].title);
   return { above: '', main: [cause, ...outcome].join(betweenSentences), below };
 }

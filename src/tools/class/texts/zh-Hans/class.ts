@@ -104,7 +104,8 @@ export const theClass: typeof english = {
     },
   },
   split: (yes, no) => `${yes} 票是，${no} 票否`,
-  byRaft: '没有多数，按 Raft 处理',
+  byRaft: '按 Raft 处理',
+  outcome: (finding) => `结果：${finding}`,
   breaks: (rule) => `这违反了安全规则“${rule}”。`,
   votedTwice: (servers, first, second, term) =>
     `${servers} 在任期 ${term} 投了两次票：先投给 ${first}，又投给 ${second}。`,
