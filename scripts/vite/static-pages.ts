@@ -124,7 +124,6 @@ export function staticPagesPlugin(address: string | undefined): Plugin {
     writeBundle: {
       // After the service worker has listed the app's files: it does not cache these pages.
       order: 'post',
-      sequential: true,
       async handler({ dir = 'dist' }) {
         await build({
           configFile: false,

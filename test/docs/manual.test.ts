@@ -7,6 +7,9 @@ import { PAGES_WITH_TABLES, regenerateTables } from './tables.ts';
 const PAGES = [
   'README.md',
   'CHANGELOG.md',
+  ...readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('README.md'))
+    .map((name) => `src/${name}`),
   ...readdirSync('docs')
     .filter(isPage)
     .map((name) => `docs/${name}`),
@@ -36,6 +39,20 @@ function isValidLink(page: string, link: string): boolean {
 test.each(PAGES_WITH_TABLES)('the tables of %s match the code (npm run docs regenerates them)', (page) => {
   const text = readFileSync(page, 'utf8');
   expect(regenerateTables(text)).toBe(text);
+});
+
+test('the README links to every page of the manual', () => {
+  const readme = readFileSync('README.md', 'utf8');
+  expect(PAGES.filter((page) => page.startsWith('docs/') && !readme.includes(`](${page}`))).toEqual([]);
+});
+
+test('every page of the manual that the source names exists', () => {
+  const sources = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /\.(tsx?|css)$/.test(name),
+  );
+  const named = sources.flatMap((name) => readFileSync(`src/${name}`, 'utf8').match(/docs\/[\w-]+\.md/g) ?? []);
+  expect(named.length).toBeGreaterThan(0);
+  expect(named.filter((page) => !existsSync(page))).toEqual([]);
 });
 
 test('each rare command runs a file that exists', () => {

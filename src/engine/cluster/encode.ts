@@ -40,7 +40,7 @@ import {
 } from './types.ts';
 
 /**
- * The encoding from which `stateHash` is computed (docs/traces.md). Any change here changes
+ * The encoding from which `stateHash` is computed (see README.md). Any change here changes
  * published hashes. The output is plain JSON, with names for addresses and text for commands. Default values are
  * omitted.
  */
@@ -49,7 +49,7 @@ import {
 const STATE_HASH_VERSION = 1;
 
 /**
- * Encodes the state of a run as JSON (docs/traces.md): time, servers with disk and memory, in-flight messages, timers,
+ * Encodes the state of a run as JSON (see README.md): time, servers with disk and memory, in-flight messages, timers,
  * pending writes, clients and cut links. Equal states have equal encodings, regardless of how the run reached them.
  */
 export function encodeWorld(world: World): Json {

@@ -76,7 +76,8 @@ describe('a hand-written link', () => {
   });
 
   it('is fully parsed in every example of the manual', () => {
-    const examples = [...readFileSync('docs/links.md', 'utf8').matchAll(/`(#\/\w+[/?][^`]+)`/g)];
+    const [handwritten = ''] = readFileSync('docs/links.md', 'utf8').split('## Links that the page makes');
+    const examples = [...handwritten.matchAll(/`(#\/\w+[/?][^`]+)`/g)];
     expect(examples.length).toBeGreaterThan(5);
     for (const [, hash = ''] of examples) expect(read(hash).slips, hash).toEqual([]);
   });
