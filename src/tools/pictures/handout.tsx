@@ -104,7 +104,8 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
 function PrintHeader({ kind, title, hash }: Exclude<PrintJob, { readonly kind: 'slide' }>) {
   const { quiz, embed, figures, common } = useToolTexts(getPicturesTexts);
   const { url } = getPageBaseUrl();
-  const link = isLocalUrl(url) || hash === null ? null : url + hash;
+  // Nobody types a link that is too long for a QR code, such as that of a playlist with own scenes.
+  const link = isLocalUrl(url) || hash === null || !fitsInQrCode(url + hash) ? null : url + hash;
   return (
     <header>
       <div>
@@ -112,7 +113,7 @@ function PrintHeader({ kind, title, hash }: Exclude<PrintJob, { readonly kind: '
         {link !== null && <p>{link}</p>}
         {kind === 'handout' && <p className="printed-name">{quiz.sheetHead}</p>}
       </div>
-      {link !== null && fitsInQrCode(link) && <QrCode url={link} label={embed.qrImage(link)} />}
+      {link !== null && <QrCode url={link} label={embed.qrImage(link)} />}
     </header>
   );
 }
