@@ -34,7 +34,8 @@ import type { Scenario, ScheduledActionJson } from './types.ts';
 /**
  * Links keep all their data after the `#`, so that none of it is sent to a server (docs/links.md).
  * `#/scene/<id>` opens a scene of the library; `#/run/v1.<payload>.<checksum>` carries a scenario and a position in its
- * run; `#/list/v1.<payload>.<checksum>` carries a playlist with own scenes. Compression is injected, so that this layer stays pure.
+ * run; `#/list/v1.<payload>.<checksum>` carries a playlist with own scenes. Compression is injected,
+ * so that this layer stays pure.
  */
 
 /** Increased, with a recorded decision, only when the engine runs a published scenario differently. */

@@ -121,7 +121,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
       at: [66, 99],
       holds: `${isDone('C1')} && S3.machine["x"] == 7`,
     },
-    { says: 'that committed the old leader’s', at: [26, 65], atMs: 300, holds: 'leader(S3) && S3.commitIndex == 0' },
+    { says: 'the new leader could not tell that', at: [26, 65], atMs: 300, holds: 'leader(S3) && S3.commitIndex == 0' },
   ],
   'two-leaders': [
     {
