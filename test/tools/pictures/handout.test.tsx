@@ -57,7 +57,7 @@ it('puts one question of each scene on a sheet, and omits everything after the l
 });
 
 it('hides what is committed in the logs of a question', async () => {
-  const logs = (await handoutOf('lagging-commit')).flatMap(({ pictures }) => pictures);
+  const logs = (await handoutOf('old-term-trap')).flatMap(({ pictures }) => pictures);
   expect(logs.length).toBeGreaterThan(0);
   for (const { svg } of logs) expect(svg).not.toMatch(/committed|stored by|dasharray/);
   expect((await stripOf('lagging-commit')).at(-1)?.svg).toMatch(/stored by/);
