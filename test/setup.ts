@@ -24,8 +24,8 @@ afterEach(async () => {
   cleanup();
   closeDialog();
   closeMenu();
-  const { language, languageOfLink, preferences } = appStore.getInitialState();
-  appStore.setState({ view: {}, playing: false, language, languageOfLink, preferences });
+  const { language, languageOfLink, preferences, speed } = appStore.getInitialState();
+  appStore.setState({ view: {}, playing: false, language, languageOfLink, preferences, speed });
   closeRoute();
   localStorage.clear();
   sessionStorage.clear();

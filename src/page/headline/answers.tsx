@@ -45,7 +45,6 @@ function AnswerForm(question: DisplayedQuestion) {
   const right = toCorrectGuess(answer);
   const isWrong = answer !== null && guessed !== REVEALED_WITHOUT_GUESS && !isGuessCorrect(answer, guessed);
   const { tap } = json;
-  const isPresenting = useAppState(isPresentationMode);
   return (
     <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={texts.text.stage.answers}>
       <Choices {...question} guessed={guessed} right={right} />
@@ -56,11 +55,7 @@ function AnswerForm(question: DisplayedQuestion) {
       {tap !== undefined && right !== null && (
         <p className="answer right">{quiz.rightIs(formatGuess(texts, json, right))}</p>
       )}
-      {stage === 'asked' && !isPresenting && (
-        <Button className="quiet answers-skip" onClick={() => void advanceScene()}>
-          {texts.text.beat.skip}
-        </Button>
-      )}
+      {stage === 'asked' && <SkipButton />}
       {stage === 'resolved' && right === null && <p>{quiz.undecided}</p>}
       {stage === 'resolved' && (
         <p className="answers-reply">
@@ -71,6 +66,19 @@ function AnswerForm(question: DisplayedQuestion) {
         </p>
       )}
     </fieldset>
+  );
+}
+
+/** A presenter skips with the clicker, so the room has no button for it. */
+function SkipButton() {
+  const { beat } = useTextContext().text;
+  const isPresenting = useAppState(isPresentationMode);
+  return (
+    !isPresenting && (
+      <Button className="quiet answers-skip" onClick={() => void advanceScene()}>
+        {beat.skip}
+      </Button>
+    )
   );
 }
 

@@ -1,7 +1,6 @@
-import { polygonHull } from 'd3';
 import type { Address } from '../../engine/simulation/types.ts';
-import { type ClusterLayout, getHostPosition } from '../layout/cluster-layout.ts';
-import { polarToPoint } from '../layout/point.ts';
+import type { ClusterLayout } from '../layout/cluster-layout.ts';
+import { buildOutlineAround } from '../layout/partition-shapes.ts';
 import { OUTER_RADIUS } from '../layout/ring.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
 import { buildPolylinePath, type FigureMark } from './mark.ts';
@@ -12,19 +11,11 @@ export interface LabelledMajority {
   readonly label: string;
 }
 
-const POINTS_PER_SERVER = 40;
-
 /** Outlines each majority. The outlines differ in radius and dash, so that both show around a shared server. */
 export function drawMajorityOutlines(scene: ClusterLayout, majorities: readonly LabelledMajority[]): FigureMark[] {
   return majorities.map(({ servers }, nth) => {
     const radius = OUTER_RADIUS * scene.ring.scale + 1 + 4 * nth;
-    const around = servers.flatMap((server) =>
-      Array.from({ length: POINTS_PER_SERVER }, (_, step): [number, number] => {
-        const { x, y } = polarToPoint(getHostPosition(scene, server), radius, (2 * Math.PI * step) / POINTS_PER_SERVER);
-        return [x, y];
-      }),
-    );
-    const outline = (polygonHull(around) ?? []).map(([x, y]) => ({ x, y }));
+    const outline = buildOutlineAround(scene, servers, radius);
     const style = { fill: 'accent', stroke: 'accent', thickness: 1.5, ...(nth > 0 && { dash: [6, 4] }) } as const;
     return { kind: 'path', d: `${buildPolylinePath(outline, false)}Z`, className: 'majority', ...style };
   });

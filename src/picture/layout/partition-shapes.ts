@@ -28,6 +28,14 @@ export function buildPartitionRegionPath(points: readonly Point[]): string {
 /** The fractions from 0 to 1 at which a partition line is sampled. */
 const SAMPLE_FRACTIONS = Array.from({ length: 49 }, (_, nth) => nth / 48);
 
+/** Returns the convex outline that keeps a distance of `radius` from the servers' centres. */
+export function buildOutlineAround(scene: ClusterLayout, servers: readonly number[], radius: number): Point[] {
+  const circles = servers.flatMap((server) =>
+    SAMPLE_FRACTIONS.map((fraction) => polarToPoint(getHostPosition(scene, server), radius, 2 * Math.PI * fraction)),
+  );
+  return convexHull(circles).map(([x, y]) => ({ x, y }));
+}
+
 /** Returns a line around each group except the largest, separating it from the others. A lone server gets a circle. */
 export function buildPartitionLines(
   scene: ClusterLayout,
