@@ -163,7 +163,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     },
     { says: 'By our rule, it is committed', at: 'Any entry', atMs: 120, holds: 'S1.commitIndex == 2' },
     { says: 'With either setting, it is overwritten', holds: 'leader(S5) && count(log[2].term == 3) == 4' },
-    { says: 'The answer is not to promise it', at: 'Entries of its own term', holds: '!broken' },
+    { says: 'The answer is to make no promise', at: 'Entries of its own term', holds: '!broken' },
   ],
   'own-term': [
     { says: 'until S1 lives long enough to send it', at: [0, 150], holds: 'leader(S5) && !broken' },
