@@ -135,6 +135,10 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   });
 });
 
+it('reads a story line that has no value yet', () => {
+  expect(readStories('scene: purpose\n  at 1000:')[0]?.lines).toEqual([['at 1000', '']]);
+});
+
 describe('the library', () => {
   it('gives every scene a unique name that fits into a link', () => {
     const names = [...ALL_SCENES.map(({ name }) => name), ...SCENES.flatMap(({ aliases = [] }) => aliases)];

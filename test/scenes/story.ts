@@ -148,7 +148,8 @@ export function readStories(text: string): readonly Story[] {
     .split('\n\n')
     .map((block) => {
       const [[name, says] = ['', ''], ...lines] = block.split('\n').map((line) => {
-        const end = line.indexOf(': ');
+        // A new query has no value yet, so its line ends with the colon.
+        const end = line.search(/:( |$)/);
         return [line.slice(0, end).trim(), line.slice(end + 2)] as const;
       });
       return { name, says, lines };
