@@ -1,5 +1,7 @@
 import { parseArgs } from 'node:util';
 import { formatMs } from '../../../src/base/time.ts';
+import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
+import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../src/engine/safety/healing.ts';
 import { describeViolation } from '../../../src/engine/safety/invariants.ts';
 import { SWARM_FAULTS } from '../../../src/engine/safety/swarm/faults.ts';
@@ -8,13 +10,22 @@ import { COVERAGE_SITUATIONS, CoverageTally } from './tally.ts';
 
 // npm run more -- random-clusters --seeds 1..10000: simulates random clusters and faults, checks all invariants after
 // every step, and then checks recovery. Ctrl-C stops it after the current seed and prints the counts so far.
+// --broken NAME breaks a rule in every cluster, to find the seeds that expose it.
 
-const { values } = parseArgs({ options: { seeds: { type: 'string', default: '1..1000' } } });
+const { values } = parseArgs({
+  options: { seeds: { type: 'string', default: '1..1000' }, broken: { type: 'string' } },
+});
 const range = /^(\d+)\.\.(\d+)$/.exec(values.seeds);
 if (range === null) {
   console.error(`--seeds ${values.seeds}: write a range of seeds, such as --seeds 1..1000`);
   process.exit(2);
 }
+const broken = BROKEN_RULE_NAMES.filter((name) => name === values.broken);
+if (values.broken !== undefined && broken.length === 0) {
+  console.error(`--broken ${values.broken}: there is no such broken rule; docs/raft.md lists them`);
+  process.exit(2);
+}
+const adjust = broken.length === 0 ? undefined : (spec: ClusterSpec) => ({ ...spec, broken });
 const first = Number(range[1]);
 const last = Number(range[2]);
 
@@ -34,12 +45,14 @@ function add(name: string, count: number): void {
 
 function play(seed: number): void {
   const tally = new CoverageTally();
-  const { violations, healing, faults, steps: taken, spec } = runSwarm(seed, undefined, tally.observe);
+  const { violations, healing, faults, steps: taken, faultySteps, spec } = runSwarm(seed, adjust, tally.observe);
   seedsRun++;
   steps += taken;
   for (const [fault, count] of faults) add(fault, count);
   for (const [situation, count] of tally.counts) add(situation, count);
-  for (const violation of violations) console.log(`seed ${seed}: ${describeViolation(violation)}`);
+  // The tests of broken rules replay only the faulty phase, so a later violation is of no use to them.
+  const shown = violations.filter(({ step }) => adjust === undefined || step <= faultySteps);
+  for (const violation of shown) console.log(`seed ${seed}: ${describeViolation(violation)}`);
   if (violations.length > 0) violated++;
   if (!healing.ok) {
     stuck++;
