@@ -63,6 +63,8 @@ export default defineConfig({
     command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
     url: baseURL,
     timeout: 60_000,
+    // A killed server leaves its lock file behind, which can stop the next run from starting.
+    gracefulShutdown: { signal: 'SIGTERM', timeout: 5000 },
   },
   // Only test/browser/offline.spec.ts tests the service worker; elsewhere it would download the page a second time.
   // Tracing is off because it makes all tests 50% slower. To debug a failure, run the test again with `--trace on`.
