@@ -131,7 +131,7 @@ test('a typed rule plays at once, and a mistake in it is explained', async ({ pa
 });
 
 test.describe('without the engine', () => {
-  test.use({ expectedErrors: [/Failed to/, /^uncaught/] });
+  test.use({ expectedErrors: [/Failed to|^uncaught/] });
 
   test('a figure stays a picture and says why', async ({ page }) => {
     await page.route('**/live-figure-*.js', (route) => route.abort());

@@ -171,18 +171,18 @@ test('typed counts give bars for two rounds, and nothing is sent', async ({ page
   await page.emulateMedia({ media: 'screen' });
   await button(page, en.menus.present).click();
   await advanceToQuestion(page);
-  await page.getByLabel(words.countOf('A')).click();
-  await page.keyboard.type('17\n13+');
+  await page.getByLabel(words.countOf('B')).click();
+  await page.keyboard.type('14\n16+');
   await takeScreenshots('typed', page);
   await page.keyboard.press('PageDown');
   await expect(headline(page)).toContainText(words.talk);
   await expect(bars(page)).toHaveCount(0);
   await button(page, words.more('B')).click();
-  await page.getByLabel(words.countOf('A')).fill('30');
+  await page.getByLabel(words.countOf('C')).fill('30');
   await page.keyboard.press('ArrowRight');
-  await expect(bars(page)).toHaveText([/17/, /30/, /14/, /1$/]);
+  await expect(bars(page)).toHaveText([/ 0$/, / 0$/, /14/, / 1$/, /17/, /30/]);
   await page.keyboard.press('ArrowLeft');
-  await expect(page.getByLabel(words.countOf('A'))).toHaveValue('30');
+  await expect(page.getByLabel(words.countOf('C'))).toHaveValue('30');
   await page.keyboard.press('ArrowRight');
   await advanceUntil(page, isRevealed(page));
   await expect(page.locator('.class-bars .right')).toContainText('No: voting for S1');
@@ -234,13 +234,13 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   if (IS_FULL_LECTURE)
     console.log(`At 400 kbit/s the answers were there after ${Math.round(performance.now() - startMs)} ms.`);
   // A changed answer reaches the lecturer's page shortly afterwards, with no visible signal to wait for.
-  await answer(phone, 0);
+  await answer(phone, 2);
   for (const option of await phone.getByRole('button').all())
     expect((await option.boundingBox())?.height).toBeGreaterThanOrEqual(44);
   expect(await phone.evaluate(() => [document.documentElement.scrollWidth, document.cookie])).toEqual([320, '']);
   await expect(room.locator('.class-head')).toContainText(words.answers(1));
   await room.keyboard.press('PageDown');
-  await expect(bars(room)).toHaveText([/1$/, /0$/]);
+  await expect(bars(room)).toHaveText([/0$/, /0$/, /1$/]);
   await expect(status(phone)).toHaveText(words.phone.troubles.closed);
   await takeScreenshots('narrow', phone);
   const before = (await Promise.all(received.slice(1))).join();
