@@ -102,10 +102,11 @@ function countFrames(thread) {
 }
 
 function splitIntoFrames(thread) {
-  const starts = thread
-    .filter(({ name }) => name === 'FireAnimationFrame')
-    .map(({ ts }) => ts)
-    .sort((a, b) => a - b);
+  const tasks = thread.filter(({ ph, name }) => ph === 'X' && name.endsWith('RunTask'));
+  const callbacks = thread.filter(({ name }) => name === 'FireAnimationFrame').map(({ ts }) => ts);
+  // The page and framer-motion each request frames. All callbacks of one frame run in the same task.
+  const firstCallbacks = tasks.flatMap(({ ts, dur }) => callbacks.find((at) => at >= ts && at <= ts + dur) ?? []);
+  const starts = [...new Set(firstCallbacks)].sort((a, b) => a - b);
   const frames = starts.map((start, nth) => ({
     ms: 0,
     apartMs: ((starts[nth + 1] ?? start) - start) / 1000,
@@ -118,7 +119,6 @@ function splitIntoFrames(thread) {
     if (ph === 'X' && name.endsWith('RunTask')) frame.ms += (tdur ?? 0) / 1000;
     if (name === 'step') frame.hasStep = true;
   }
-  const tasks = thread.filter(({ ph, name }) => ph === 'X' && name.endsWith('RunTask'));
   const longest = Math.max(0, ...tasks.map(({ tdur = 0 }) => tdur / 1000));
   return { frames: frames.slice(1, -1), costs: selfTimeByEvent(thread), longest };
 }
