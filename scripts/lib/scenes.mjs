@@ -91,7 +91,12 @@ function chapters() {
       .filter(({ title }) => title !== undefined);
     if (chapters.at(-1)?.title !== chapter) {
       if (chapters.some((other) => other.title === chapter)) {
-        throw new Error(`${SCENES}/${id}.json: its "place" is not among those of the chapter "${chapter}"`);
+        // Either of the two neighbours can be the misplaced one.
+        const previous = chapters.at(-1);
+        throw new Error(
+          `${SCENES}: the chapter "${chapter}" is interrupted between ${previous.scenes.at(-1).id}.json ` +
+            `("${previous.title}") and ${id}.json. Give one of them a "place" among the scenes of its own chapter.`,
+        );
       }
       chapters.push({ title: chapter, scenes: [] });
     }

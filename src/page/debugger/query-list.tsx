@@ -3,10 +3,12 @@ import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
 import type { parseQuery, Query } from '../../run/query/compile.ts';
 import { getQueryCompletions } from '../../run/query/complete.ts';
+import { listServerNames } from '../../run/query/server-names.ts';
 import { Button } from '../shared/button.tsx';
 import { QueryEditor } from '../shared/query-editor.tsx';
 import { useCurrentTimeline } from '../state/hooks.ts';
 import { type QueryKind, queryFocusRequestStore } from '../state/panels.ts';
+import { getQueryServers } from '../state/query-servers.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 
 interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
@@ -22,14 +24,12 @@ interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse'
 /** A list of queries about the run, with an input field for adding one. */
 export function QueryList({ labels, queries, onChange, renderPrefix, renderDetails, children, ...field }: Props) {
   const { remove, removeThis } = useText().dialogs.breakpoints;
-  const { servers } = useCurrentTimeline().spec;
   return (
     <>
       <QueryField
         {...field}
         label={labels.condition}
         example={labels.example}
-        servers={servers}
         onAdd={(query) => onChange([...queries, query])}
       />
       {queries.length === 0 && <p className="window-note">{labels.about}</p>}
@@ -61,7 +61,6 @@ export function QueryList({ labels, queries, onChange, renderPrefix, renderDetai
 interface QueryFieldProps {
   readonly label: string;
   readonly example: string;
-  readonly servers: number;
   readonly parse: typeof parseQuery;
   readonly kind: QueryKind;
   /** Returns why a syntactically valid query is not allowed here, or null if it is. */
@@ -70,7 +69,7 @@ interface QueryFieldProps {
 }
 
 /** Input field for a query, with completions and an error message that highlights the offending text. */
-function QueryField({ label, example, servers, parse, kind, refuse, onAdd }: QueryFieldProps) {
+function QueryField({ label, example, parse, kind, refuse, onAdd }: QueryFieldProps) {
   const text = useText();
   const labels = text.dialogs.breakpoints;
   const [source, setSource] = useState('');
@@ -82,10 +81,11 @@ function QueryField({ label, example, servers, parse, kind, refuse, onAdd }: Que
     input.current?.focus();
     queryFocusRequestStore.setState(null, true);
   }, [isRequested]);
-  const { recorded } = useCurrentTimeline().spec;
+  const timeline = useCurrentTimeline();
   const name = useHostNamer();
-  const renamed = Array.from({ length: servers }, (_, nth) => nth + 1).flatMap((one) =>
-    name(one) === `S${one}` ? [] : `${name(one)} = S${one}`,
+  const servers = getQueryServers(timeline, name);
+  const renamed = listServerNames(servers).flatMap((inQuery, index) =>
+    name(index + 1) === inQuery ? [] : `${name(index + 1)} = ${inQuery}`,
   );
   const parsed = source === '' ? null : parse(source, servers);
   const problem = parsed !== null && 'problem' in parsed ? parsed.problem : null;
@@ -101,7 +101,9 @@ function QueryField({ label, example, servers, parse, kind, refuse, onAdd }: Que
   };
   return (
     <form className="query-new" onSubmit={add}>
-      {recorded && renamed.length > 0 && <p className="window-note">{labels.calledHere(renamed.join(', '))}</p>}
+      {timeline.spec.recorded && renamed.length > 0 && (
+        <p className="window-note">{labels.calledHere(renamed.join(', '))}</p>
+      )}
       <QueryEditor
         ref={input}
         id={id}

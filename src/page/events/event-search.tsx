@@ -6,6 +6,7 @@ import { getQueryCompletions } from '../../run/query/complete.ts';
 import { SamplingSearch } from '../../run/query/sampling-search.ts';
 import { getHitScan, IncrementalScan } from '../../run/query/scan.ts';
 import type { QueryScope } from '../../run/query/scope.ts';
+import type { QueryServers } from '../../run/query/server-names.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -17,6 +18,7 @@ import { type ScanProgress, ScanProgressBar } from '../shared/scan-progress.tsx'
 import { createCommandContext } from '../state/command.ts';
 import { getWorldAtCursor } from '../state/hooks.ts';
 import { searchFocusRequestStore } from '../state/panels.ts';
+import { getQueryServers } from '../state/query-servers.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { EventListFilter, EventSearchHit } from './event-list.ts';
@@ -123,7 +125,7 @@ interface SearchProps {
   readonly value: string;
   readonly onChange: (value: string) => void;
   readonly problem: QueryProblem | null;
-  readonly servers: number;
+  readonly servers: QueryServers;
   /** Number of hits, or null if no search is active. */
   readonly count: number | null;
   readonly scanning: ScanProgress;
@@ -230,7 +232,7 @@ export function parseEventSearch(
     });
     return { search: createSearch(scan, glance), problem: null };
   }
-  const parsed = parseCondition(value, timeline.spec.servers);
+  const parsed = parseCondition(value, getQueryServers(timeline, name));
   if ('problem' in parsed) return { search: null, problem: parsed.problem };
   return {
     search: createSearch(getHitScan(timeline, parsed.query), new SamplingSearch(timeline, parsed.query)),

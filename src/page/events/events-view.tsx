@@ -16,6 +16,7 @@ import { useSelectedCausalCones } from '../shared/cones.ts';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
 import { useScans } from '../shared/scan-progress.tsx';
 import { useElementSize } from '../shared/use-size.ts';
+import { getQueryServers } from '../state/query-servers.ts';
 import { appStore } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import {
@@ -36,6 +37,7 @@ const DEFAULT_FILTER: EventListFilter = { kind: 'all', host: null, folds: true }
 /** Virtualized list of the run's events that follows the cursor. A click or Enter seeks to an event. */
 export default function EventsView() {
   const { timeline, step } = useDisplayedStep();
+  const name = useHostNamer();
   const [filter, setFilter] = useState<EventListFilter>(DEFAULT_FILTER);
   const [searchInput, setSearchInput] = useState('');
   const [measure, size] = useElementSize<HTMLDivElement>();
@@ -68,7 +70,7 @@ export default function EventsView() {
           value={searchInput}
           onChange={setSearchInput}
           problem={problem}
-          servers={timeline.spec.servers}
+          servers={getQueryServers(timeline, name)}
           count={search === null ? null : listed.count}
           scanning={scanning}
           onEnter={() => seekToRow(listed, 0)}

@@ -6,6 +6,7 @@ import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import { type Address, isClient, type MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName, messagesInFlight } from '../../engine/simulation/world.ts';
 import { parseCondition } from '../../run/query/compile.ts';
+import { type QueryServers, renameServer } from '../../run/query/server-names.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';
 import { StepMark } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -37,6 +38,7 @@ import {
 import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../state/playback-speed.ts';
 import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../state/playlist.ts';
 import { exitPresentationMode } from '../state/presenting.ts';
+import { getQueryServers } from '../state/query-servers.ts';
 import { withLoadError } from '../state/resource-loading.ts';
 import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from '../state/stepping.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../state/store.ts';
@@ -224,7 +226,9 @@ function eventCommands(step: number, i: number, context: CommandContext): readon
     store.seekStep(step);
     store.select({ kind: 'event', step, i });
   };
-  const parsed = parseCondition(buildSimilarEventCondition(step, i, currentTimeline(store)) ?? '');
+  const timeline = currentTimeline(store);
+  const servers = getQueryServers(timeline, context.name);
+  const parsed = parseCondition(buildSimilarEventCondition(step, i, timeline, servers) ?? '', servers);
   return [
     item('goThere', go),
     item(
@@ -242,11 +246,11 @@ function eventCommands(step: number, i: number, context: CommandContext): readon
 }
 
 /** Builds a breakpoint condition that matches events with the same type, server and message type as this one. */
-function buildSimilarEventCondition(step: number, i: number, timeline: Timeline): string | null {
+function buildSimilarEventCondition(step: number, i: number, timeline: Timeline, servers: QueryServers): string | null {
   const event = timeline.eventsOf(step)[i];
   if (event === undefined) return null;
   const { fact, server } = event;
-  const at = server === null ? '' : ` && event.server == ${formatAddress(server)}`;
+  const at = server === null ? '' : ` && event.server == ${renameServer(servers, formatAddress(server))}`;
   const message = 'envelope' in fact ? ` && event.message == "${fact.envelope.message.type}"` : '';
   return `event.type == "${fact.type}"${at}${message}`;
 }

@@ -5,6 +5,7 @@ import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
 import { findQueryField, listQueryFieldNames, SUBSCRIPT_ACCESSORS } from './fields.ts';
 import { deriveStepPrefilter, type StepPrefilter } from './narrow.ts';
 import type { QueryScope } from './scope.ts';
+import { findServerAddress, listServerNames, type QueryServers, renameServer } from './server-names.ts';
 import {
   CLAIM_KEYWORDS,
   type ClaimKeyword,
@@ -90,10 +91,8 @@ export function isQueryFunction(name: string): boolean {
 
 export type QueryParseResult = { readonly query: Query } | { readonly problem: QueryProblem };
 
-/**
- * Parses and type-checks a query about a single moment. A problem includes its position. `servers` is the cluster size.
- */
-export function parseQuery(source: string, servers = 9): QueryParseResult {
+/** Parses and type-checks a query about a single moment. A problem includes its position. */
+export function parseQuery(source: string, servers: QueryServers = 9): QueryParseResult {
   const parsed = parse(source, servers);
   if ('problem' in parsed || parsed.query.claim === null) return parsed;
   const { claim: word } = parsed.query;
@@ -101,12 +100,12 @@ export function parseQuery(source: string, servers = 9): QueryParseResult {
 }
 
 /** Like `parseQuery`, but requires a boolean result. */
-export function parseCondition(source: string, servers = 9): QueryParseResult {
+export function parseCondition(source: string, servers: QueryServers = 9): QueryParseResult {
   return requireBoolean(parseQuery(source, servers), source);
 }
 
 /** Parses a claim about a whole run: `always`, `sometimes` or `eventually`, followed by a condition. */
-export function parseClaim(source: string, servers = 9): QueryParseResult {
+export function parseClaim(source: string, servers: QueryServers = 9): QueryParseResult {
   const parsed = requireBoolean(parse(source, servers), source);
   if ('problem' in parsed || parsed.query.claim !== null) return parsed;
   return { problem: { type: 'noClaim', at: 0, length: source.length } };
@@ -125,16 +124,20 @@ function requireBoolean(parsed: QueryParseResult, source: string): QueryParseRes
   return { problem: { type: 'wrongKind', wanted: 'flag', found: parsed.query.kind, at: 0, length: source.length } };
 }
 
-function parse(source: string, servers: number, isAboutRun = false, perServer = false): QueryParseResult {
+function parse(source: string, servers: QueryServers, isAboutRun = false, perServer = false): QueryParseResult {
   try {
     const compiler = new QueryCompiler(servers, isAboutRun);
     const { claim, node } = parseQuerySyntax(source);
     const { kind, read } = compiler.compile(node, perServer);
     const plain = kind === 'number' || kind === 'text' || kind === 'flag' ? kind : 'any';
     const { usesEvents, usesEveryStep } = compiler;
-    const answer = (scope: QueryScope, self?: ServerHost): QueryScalar => toQueryScalar(read(scope, self ?? null));
+    const isServer = comparableKind(kind) === 'address';
+    const answer = (scope: QueryScope, self?: ServerHost): QueryScalar => {
+      const value = toQueryScalar(read(scope, self ?? null));
+      return isServer ? renameServer(servers, value) : value;
+    };
     const common = { source, kind: plain, claim: claim?.word ?? null, usesEvents, usesEveryStep } as const;
-    return { query: { ...common, narrowed: deriveStepPrefilter(node), read: answer } };
+    return { query: { ...common, narrowed: deriveStepPrefilter(node, servers), read: answer } };
   } catch (error) {
     if (error instanceof QueryError) return { problem: error.problem };
     throw error;
@@ -147,7 +150,7 @@ function parse(source: string, servers: number, isAboutRun = false, perServer = 
  */
 export function inferTrailingExpression(
   before: string,
-  servers: number,
+  servers: QueryServers,
 ): Pick<CompiledExpression, 'kind' | 'words'> | null {
   const part = /(?:[A-Za-z_][A-Za-z0-9_]*)(?:\.[A-Za-z_][A-Za-z0-9_]*|\[[^[\]]*\])*$/.exec(before)?.[0];
   if (part === undefined || CLAIM_KEYWORDS.some((word) => word === part)) return null;
@@ -166,12 +169,12 @@ const COMPARABLE: readonly QueryKind[] = ['number', 'text', 'flag', 'address', '
 export class QueryCompiler {
   usesEvents = false;
   usesEveryStep = false;
-  private readonly servers: number;
+  private readonly servers: QueryServers;
   private readonly isAboutRun: boolean;
   /** The only names that a custom rule may use. Null for a query about the cluster. */
   private readonly inputs: InputTypes | null;
 
-  constructor(servers: number, isAboutRun = false, inputs: InputTypes | null = null) {
+  constructor(servers: QueryServers, isAboutRun = false, inputs: InputTypes | null = null) {
     this.inputs = inputs;
     this.servers = servers;
     this.isAboutRun = isAboutRun;
@@ -238,12 +241,12 @@ export class QueryCompiler {
     if (inside && this.isAboutRun && name === 'couldWin') {
       return { kind: 'flag', read: ({ run }, self) => self !== null && run?.couldWin(self.address) === true };
     }
-    if (/^S[1-9]$/.test(name) && Number(name.slice(1)) <= this.servers) return serverExpression(Number(name.slice(1)));
+    const address = findServerAddress(this.servers, name);
+    if (address !== null) return serverExpression(address);
     if (findQueryField('server', name) !== null) throw new QueryError({ type: 'onlyInside', name, at, length });
-    const servers = Array.from({ length: this.servers }, (_, index) => `S${index + 1}`);
     const near = isQueryFunction(name)
       ? `${name}(…)`
-      : findClosestName(name, [...listGlobalQueryNames(inside), ...servers]);
+      : findClosestName(name, [...listGlobalQueryNames(inside), ...listServerNames(this.servers)]);
     throw new QueryError({ type: 'unknownName', name, near, at, length });
   }
 

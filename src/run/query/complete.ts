@@ -1,6 +1,7 @@
 import { INVARIANTS } from '../../engine/safety/invariants.ts';
 import { inferTrailingExpression, isQueryFunction, listGlobalQueryNames } from './compile.ts';
 import { listQueryFieldNames } from './fields.ts';
+import { listServerNames, type QueryServers } from './server-names.ts';
 import { CLAIM_KEYWORDS } from './syntax.ts';
 
 /** The autocomplete suggestions at the caret. `from` is the start of the word being typed. */
@@ -10,10 +11,15 @@ export interface QueryCompletion {
 }
 
 /**
- * Returns the names that are valid at the caret and start with the word being typed. `servers` is the cluster size.
+ * Returns the names that are valid at the caret and start with the word being typed.
  * With `claims`, the query may start with `always`, `sometimes` or `eventually`.
  */
-export function getQueryCompletions(source: string, caret: number, servers: number, claims = false): QueryCompletion {
+export function getQueryCompletions(
+  source: string,
+  caret: number,
+  servers: QueryServers,
+  claims = false,
+): QueryCompletion {
   const before = source.slice(0, caret);
   const word = /"?[A-Za-z_][A-Za-z0-9_-]*$|"$/.exec(before)?.[0] ?? '';
   const from = caret - word.length;
@@ -22,8 +28,8 @@ export function getQueryCompletions(source: string, caret: number, servers: numb
   return { from, words: listCandidates(before.slice(0, from), servers, claims).filter(matches) };
 }
 
-function listCandidates(before: string, servers: number, claims: boolean): readonly string[] {
-  const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
+function listCandidates(before: string, servers: QueryServers, claims: boolean): readonly string[] {
+  const names = listServerNames(servers);
   if (before.endsWith('.')) {
     const kind = inferTrailingExpression(before.slice(0, -1), servers)?.kind;
     return kind === undefined ? [] : listQueryFieldNames(kind);

@@ -1,5 +1,6 @@
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
+import { runPaletteCommand } from '../../browser/palette.ts';
 import { createSampleTrace } from './own-raft/samples.ts';
 import { ScriptedCluster, scriptDeadlock } from './own-raft/scripted-cluster.ts';
 import { toJsonLines } from './own-raft/trace-writer.ts';
@@ -51,4 +52,21 @@ test('a trace without a dangerous step opens at what kept the cluster from worki
   expect(await findAxeViolations(page)).toEqual([]);
   await card.getByRole('button', { name: /^Line \d+ of my.jsonl$/ }).click();
   await expect(headline).toContainText('S2 leads, but writes nothing after 1.3 s');
+});
+
+test('watches and the event search use the numbers of the trace', async ({ page }) => {
+  const buffer = Buffer.from(toJsonLines(new ScriptedCluster().elect(0, 1).stopAll().lines));
+  await page.goto('./#/diagnose');
+  await page.locator('input[type=file]').setInputFiles({ name: 'my.jsonl', mimeType: 'text/plain', buffer });
+  await expect(page.locator('.trace-card')).toBeVisible();
+  await page.keyboard.press('e');
+  const search = page.getByRole('combobox', { name: en.events.search });
+  await search.fill('event.type == "TimerFired" && event.server == S0');
+  await expect(page.getByText(en.events.found(1))).toBeVisible();
+  await search.press('Enter');
+  await runPaletteCommand(page, en.menus.watches);
+  const field = page.getByLabel(en.watches.condition, { exact: true });
+  await field.fill('S0.votedFor');
+  await field.press('Enter');
+  await expect(page.locator('.watches output')).toHaveText('S0');
 });
