@@ -46,6 +46,19 @@ it.each([
   ).toContain(`no leader for 1.5 s, from 08:00:10.0 on. The process of a1, the leader, ended: ${reason}.`);
 });
 
+it('allows for the missing fraction if only the end of an outage is logged in whole seconds', () => {
+  const old = ([second, text]: Line): string => `raft2026/03/01 08:00:${Math.floor(second)} INFO: ${text}`;
+  const lines = [
+    old([10, 'raft.node: b2 elected leader a1 at term 2']),
+    '2026-03-01 08:00:19.300000 W | rafthttp: failed to read a1 on stream Message (unexpected EOF)',
+    ...leaderLines('b2', 20.9, 3).toSpliced(3, 0, [20.9, 'raft.node: b2 lost leader a1 at term 3']).map(old),
+    '2026-03-01 08:00:25.100000 W | rafthttp: health check for peer a1 could not connect: connection refused',
+  ];
+  const report = analyzeSampleLogs([{ name: 'n2.log', lines }]);
+  expect(outagesToJson(report)).toMatchObject([{ leastSeconds: 0.7, mostSeconds: 1.7 }]);
+  expect(toEnglishReportText(report).summary).toContain('no leader for 700 ms to 1.7 s');
+});
+
 it('does not mistake the exit of another service for that of the server', () => {
   expect(
     analyzeSampleLogs([journal('n1', ...leaderLines('a1', 1, 2), [10, KILLED.replace('etcd', 'etcd-backup')])])

@@ -100,6 +100,41 @@ it('an outage does not span lines in which the leader replicates to a majority',
   expect(outages[0]?.from).toBeGreaterThanOrEqual(150);
 });
 
+describe("one follower's log", () => {
+  const unreachable = (second: number, peer: number): string =>
+    at(second, `raft: failed to make requestVote RPC: target=${voter(peer)} error="connect: connection refused"`);
+  const searches = (second: number, leader: number | null, lengthSeconds: number, ...during: string[]): string[] => [
+    timesOut(second, leader),
+    stands(second, 2, 3),
+    ...during,
+    follows(second + lengthSeconds, 2),
+  ];
+
+  it('shows no outage where it wakes from a freeze and hears from its leader at once', () => {
+    expect(listBounds(logOf(2, startsRaft(0, 2), searches(40, 1, 0.002)))).toEqual([]);
+    expect(listBounds(logOf(2, startsRaft(0, 2), searches(40, 1, 0.8)))).toHaveLength(1);
+  });
+
+  const restarted = [
+    startsRaft(0, 2),
+    searches(40, 3, 0.3),
+    startsRaft(100, 2),
+    searches(101.5, null, 0.3, unreachable(101.5, 3)),
+  ].flat();
+
+  it("does not date a leader's exit by the refusal that it gets after its own restart", () => {
+    const [first] = listBounds(logOf(2, restarted));
+    expect(first?.from).toBeLessThan(40);
+    expect(textOf(logOf(2, restarted))).not.toMatch(/10:01:41\.5 No leader/);
+  });
+
+  it('does not blame a server that it last missed minutes ago', () => {
+    const log = logOf(2, restarted, searches(400, 1, 0.5, unreachable(400, 1)));
+    const last = listOutages(analyzeSampleLogs([log])).at(-1)?.finding;
+    expect(last).toMatchObject({ before: 's1', lacksMajority: false });
+  });
+});
+
 describe('Vault', () => {
   const banner = (second: number): string[] => [
     '==> Vault server configuration:',

@@ -201,12 +201,12 @@ describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJ
 it.each([
   [
     'hashicorp-cluster',
-    'There was no leader 3 times, for 7 s in all. The longest of these times lasted 3.2 s, from 03:45:20.6 on. server-1, the leader, had lost contact with server-2 and server-3.',
+    'There was no leader 3 times, for 7 to 8.9 s in all. The longest of these times lasted 3.2 s, from 03:45:20.6 on. server-1, the leader, had lost contact with server-2 and server-3.',
   ],
   // The final shutdown does not count as an outage.
   [
     'etcd-cluster',
-    'There was no leader 2 times, for 1.9 s in all. The longest of these times lasted 1 to 1.9 s, from 03:41:36.0 on. n1, the leader, did nothing: its process was paused, or its machine was. When the logs end, no server leads, because n1, n2, n3 and n6 were told to stop.',
+    'There was no leader 2 times, for 1.9 to 2.8 s in all. The longest of these times lasted 1 to 1.9 s, from 03:41:36.0 on. n1, the leader, did nothing: its process was paused, or its machine was. When the logs end, no server leads, because n1, n2, n3 and n6 were told to stop.',
   ],
   [
     'etcd-shutdown',

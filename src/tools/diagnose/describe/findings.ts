@@ -2,6 +2,7 @@ import { fillTemplate } from '../../../texts/text.ts';
 import type { LostElectionStreak } from '../model/conclusions/lost-elections.ts';
 import {
   type ElectionWinner,
+  getMaxOutageUs,
   isReportableOutage,
   type LeaderChangeFinding,
   type LogFinding,
@@ -199,12 +200,20 @@ const NEGLIGIBLE_RANGE_US = 500_000;
 
 /** Formats how long there was no leader, for example `3.3 s`, `11 to 13 s` or `at least 2.5 s`. */
 export function formatOutageDuration(change: LeaderChangeFinding, endUs: number, texts: DiagnoseTexts): string {
-  const { fromUs, toUs, earliestUs, latestUs, before } = change;
+  return formatDurationBounds((change.toUs ?? endUs) - change.fromUs, [change], texts);
+}
+
+/** Formats the total length of some outages, of which `minUs` is proven. */
+export function formatDurationBounds(
+  minUs: number,
+  changes: readonly LeaderChangeFinding[],
+  texts: DiagnoseTexts,
+): string {
   const { lengths } = texts.clusterLogs;
-  const minUs = (toUs ?? endUs) - fromUs;
-  const maxUs = (latestUs ?? Infinity) - earliestUs;
+  const maxUs = changes.reduce((sum, change) => sum + getMaxOutageUs(change), 0);
   const least = formatReportDuration(minUs);
-  if (latestUs === null || (before === null && earliestUs === fromUs))
+  const isStartUnknown = changes.some(({ before, earliestUs, fromUs }) => before === null && earliestUs === fromUs);
+  if (maxUs === Infinity || isStartUnknown)
     return minUs < MIN_OUTAGE_US ? lengths.unknown : fillTemplate(lengths.atLeast, { least });
   const most = formatReportDuration(maxUs);
   if (maxUs - minUs < NEGLIGIBLE_RANGE_US || most === least) return least;

@@ -1,4 +1,9 @@
-import { type ClusterLogReport, type LeaderChangeFinding, listLeaderlessPeriods } from '../model/conclusions/report.ts';
+import {
+  type ClusterLogReport,
+  getMaxOutageUs,
+  type LeaderChangeFinding,
+  listLeaderlessPeriods,
+} from '../model/conclusions/report.ts';
 import { IntervalIndex, type ServerFault } from '../model/conclusions/server-faults.ts';
 import type { ServerKey } from '../model/recording.ts';
 
@@ -12,7 +17,7 @@ export function outagesToJson(report: ClusterLogReport) {
   const truncationOffsetUs = (us: number): number => (isCoarse && us % 1e6 === 0 ? 500_000 : 0);
   const lost = new IntervalIndex(report.findings.flatMap((finding) => ('lost' in finding ? finding.lost : [])));
   return listLeaderlessPeriods(report).map(({ finding, fromUs, toUs }) => {
-    const { earliestUs, latestUs } = finding;
+    const { latestUs } = finding;
     const [cause, blamed] = attributeOutage(finding);
     // If a server rejoined with a higher term, it may have got that term from others that were isolated with it, so
     // also blame the servers that were losing elections just before the outage.
@@ -33,7 +38,7 @@ export function outagesToJson(report: ClusterLogReport) {
           ? null
           : formatIsoTimestamp(toUs + afterUs),
       leastSeconds: (toUs - fromUs) / 1e6,
-      mostSeconds: latestUs === null ? null : (latestUs - earliestUs) / 1e6,
+      mostSeconds: latestUs === null ? null : getMaxOutageUs(finding) / 1e6,
       cause: [...new Set(cause)].slice(0, 2),
       who: servers.flatMap(({ key, label }) => (who.includes(key) ? [label] : [])),
     };

@@ -16,8 +16,8 @@ import {
   describeOutageCause,
   describeOutageRecovery,
   type FormattedFinding,
+  formatDurationBounds,
   formatOutageDuration,
-  formatReportDuration,
   type ReportFormatContext,
 } from './findings.ts';
 import { describeLoggedViolations, summarizeLogSafety } from './violations.ts';
@@ -181,7 +181,11 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
   return [
     fillTemplate(showsEveryGap ? summary.leaderless : summary.leaderlessAtLeast, {
       count: times.length,
-      total: formatReportDuration(total),
+      total: formatDurationBounds(
+        total,
+        times.map(({ finding }) => finding),
+        context.texts,
+      ),
     }),
     fillTemplate(which, time),
     ...whole,

@@ -329,7 +329,7 @@ export function correlateSimultaneousExits(
 
 /** Infers exits and restarts from peers' logs, for the time after the server's own log ends or if it has no log. */
 function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): ServerFault[] {
-  const { log, mentions, timeoutUs } = serverEvidence;
+  const { log, logs, mentions, timeoutUs } = serverEvidence;
   if ((log.length === 0 && !mentions.some(showsLife)) || endsSealed(log)) return [];
   const absences: { readonly aliveUs: number; readonly lines: ClusterLogEvent[] }[] = [{ aliveUs: lastUs, lines: [] }];
   for (const event of sliceByTime(mentions, lastUs, Infinity)) {
@@ -346,16 +346,18 @@ function inferExitsAfterLog(lastUs: number, serverEvidence: ServerEvidence): Ser
     );
     if (end === undefined) return [];
     // The server may have lost its network before its process exited.
-    const silence = findSilenceOnset(
-      lines,
-      Math.max(aliveUs, end.us - Math.max(SHUTDOWN_GRACE_US + timeoutUs, getMaxFollowerWaitUs(serverEvidence))),
-      end.us + 1,
-      serverEvidence,
+    const noticeUs = Math.max(SHUTDOWN_GRACE_US + timeoutUs, getMaxFollowerWaitUs(serverEvidence));
+    // A peer that has only just started cannot tell for how long the server has been gone.
+    const isFromNewProcess = sliceByTime(logs.get(end.server) ?? [], end.us - noticeUs, end.us).some((event) =>
+      isEventType(event, 'started'),
     );
+    const searchFromUs = isFromNewProcess ? aliveUs : Math.max(aliveUs, end.us - noticeUs);
+    const silence = findSilenceOnset(lines, searchFromUs, end.us + 1, serverEvidence);
     const { sinceUs: fromUs, earliestUs } = silence ?? { sinceUs: end.us, earliestUs: aliveUs };
     let missedUs = end.us;
     for (const line of lines)
-      if (isEventType(line, 'contactLost') && line.us - missedUs < ETCD_PROBE_DELAY_US + timeoutUs) missedUs = line.us;
+      if (isEventType(line, 'contactLost') && line.us - missedUs < ETCD_PROBE_DELAY_US + timeoutUs)
+        missedUs = Math.max(missedUs, line.us);
     const evidence = toUniqueLineLocations(log.at(-1), silence?.event, end);
     const fault = {
       ...createUnexplainedExit(fromUs, earliestUs, serverEvidence),

@@ -6,7 +6,7 @@ import {
   showsPeerContact,
   showsPeerExit,
 } from '../evidence/contact-signals.ts';
-import { type ClusterLogEvent, entersRole, isEventType, sliceByTime } from '../evidence/events.ts';
+import { type ClusterLogEvent, ETCD_PROBE_DELAY_US, entersRole, isEventType, sliceByTime } from '../evidence/events.ts';
 import type { ServerLogTimeSpan } from '../evidence/evidence.ts';
 import { toUniqueLineLocations } from '../recording.ts';
 import { SHUTDOWN_GRACE_US } from './absences.ts';
@@ -26,6 +26,9 @@ import { isFaultActiveAt, isProcessExit, type ServerFault } from './server-fault
 
 /** Servers that can reach each other elect a leader within this many election timeouts. */
 const MAX_TIMEOUTS_TO_ELECT = 4;
+
+/** A follower that resumes from a freeze times out, and within this time reads the heartbeats that were waiting. */
+const WAKE_UP_US = 50_000;
 
 /**
  * The interval from the start of one leader period to the start of the next. `reign` is undefined for the first
@@ -252,6 +255,8 @@ function findClusterWidePart(
     search.last.fact.term === null;
   if (isElected ? isLed && end !== null : isLed || !isOver()) return [];
   const lines = sliceByTime(logs.get(search.server) ?? [], search.fromUs, search.toUs);
+  const isContested = lines.some((event) => isEventType(event, 'newerTerm', 'voteGranted', 'voteRefused'));
+  if (!isElected && !isContested && search.toUs - search.fromUs < WAKE_UP_US) return [];
   const isNamed = lines.some((one) => end ?? getImpliedLeader(one));
   const isFresh =
     isNamed &&
@@ -297,6 +302,10 @@ function buildLeaderChange(
     before,
     context,
   );
+  const earliestUs = findEarliestStartUs(Math.min(fromUs, end.earliestUs), succession, context);
+  // etcd 3.4 logs elections in whole seconds and lost connections in microseconds, which makes outages look too short.
+  // If both ends are truncated, the error has no direction.
+  const isEndTruncated = context.recording.files.some(({ isCoarse }) => isCoarse) && earliestUs % US_PER_SECOND !== 0;
   return {
     type: 'leaderChange',
     before,
@@ -304,8 +313,9 @@ function buildLeaderChange(
     after: latestUs === succession.toUs ? after : null,
     fromUs,
     toUs: isOpen ? null : interval.toUs,
-    earliestUs: findEarliestStartUs(Math.min(fromUs, end.earliestUs), succession, context),
+    earliestUs,
     latestUs: isOpen || latestUs === Infinity ? null : latestUs,
+    truncationUs: isEndTruncated && latestUs < Infinity ? US_PER_SECOND - (latestUs % US_PER_SECOND) : 0,
     ...obstacles,
     evidence: toUniqueLineLocations(...end.evidence, ...evidence),
   };
@@ -362,8 +372,15 @@ function findElectionObstacles(
 ) {
   const voters = context.voters(fromUs);
   const near = context.troubles.during(fromUs, toUs + SHUTDOWN_GRACE_US);
+  // A server that only its peers reported as lost may have returned without a line, so require a recent report.
+  const isStillMissed = ({ server, missedUs }: ServerFault): boolean =>
+    missedUs === undefined ||
+    server === before ||
+    sliceByTime(context.allMentions.get(server) ?? [], fromUs - ETCD_PROBE_DELAY_US, toUs + SHUTDOWN_GRACE_US).some(
+      (event) => isEventType(event, 'contactLost'),
+    );
   const absent = near.filter(
-    (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs,
+    (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs && isStillMissed(one),
   );
   // Counts the servers that were unavailable at a time. If only a server's restart is known (its fault has zero
   // length), it counts as down until then.

@@ -88,6 +88,8 @@ export type LogFindingDetail =
       readonly type: 'leaderChange';
       readonly earliestUs: number;
       readonly latestUs: number | null;
+      /** How much later than `latestUs` the outage may have ended because timestamps are truncated to seconds. */
+      readonly truncationUs: number;
       /** The servers that were unavailable, whether too few were left to elect a leader, and the failed elections. */
       readonly absent: readonly ServerFault[];
       readonly lacksMajority: boolean;
@@ -228,6 +230,11 @@ export function isPlannedOutage({ finding }: Pick<LeaderlessPeriod, 'finding'>):
   return (
     cause.kind === 'stopped' || cause.kind === 'shutdown' || (cause.kind === 'handOver' && cause.isOrdered === false)
   );
+}
+
+/** Returns the upper bound of an outage's length, or Infinity if the logs do not show its end. */
+export function getMaxOutageUs({ earliestUs, latestUs, truncationUs }: LeaderChangeFinding): number {
+  return (latestUs ?? Infinity) + truncationUs - earliestUs;
 }
 
 /**
