@@ -3,19 +3,21 @@ import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { parseQuery } from '../../../src/run/query/compile.ts';
 import { getQueryCompletions } from '../../../src/run/query/complete.ts';
 import { findHitsBetween, getWatchScan } from '../../../src/run/query/scan.ts';
+import type { QueryServers } from '../../../src/run/query/server-names.ts';
 import { runTimeline } from '../../run-timeline.ts';
 
 const timeline = runTimeline(runSwarm(2).spec, { steps: 400 });
 const FROM_ZERO = ['S1', 'S2', 'S0'];
 const FROM_TWO = ['S2', 'S3', 'S4'];
 
-function parse(source, servers) {
+function parse(source: string, servers: QueryServers) {
   const parsed = parseQuery(source, servers);
   if ('problem' in parsed) throw new Error(JSON.stringify(parsed.problem));
   return parsed.query;
 }
 
-const hits = (source, servers) => findHitsBetween(timeline, parse(source, servers), 1, timeline.steps);
+const hits = (source: string, servers: QueryServers) =>
+  findHitsBetween(timeline, parse(source, servers), 1, timeline.steps);
 
 it.each([
   ['S0', FROM_ZERO, 'S3'],
