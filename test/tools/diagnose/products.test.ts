@@ -133,6 +133,18 @@ describe("one follower's log", () => {
     const last = listOutages(analyzeSampleLogs([log])).at(-1)?.finding;
     expect(last).toMatchObject({ before: 's1', lacksMajority: false });
   });
+
+  it('does not count itself as cut off because a request timed out minutes ago', () => {
+    const timedOut = (peer: number): string =>
+      at(50, `raft: failed to make requestVote RPC: target=${voter(peer)} error="i/o timeout"`);
+    const refuses = at(
+      399.5,
+      `raft: rejecting vote request since we have a leader: from=${address(1)} leader=${address(3)}`,
+    );
+    const later = searches(400, 3, 0.5, unreachable(400, 3));
+    const log = logOf(2, startsRaft(0, 2), searches(40, 1, 3), timedOut(1), timedOut(3), refuses, later);
+    expect(listOutages(analyzeSampleLogs([log])).at(-1)?.finding).toMatchObject({ before: 's3', lacksMajority: false });
+  });
 });
 
 describe('Vault', () => {

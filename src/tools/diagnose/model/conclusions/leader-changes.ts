@@ -5,8 +5,16 @@ import {
   showsLeaderOrQuorumTimeout,
   showsPeerContact,
   showsPeerExit,
+  showsPeerUnreachable,
 } from '../evidence/contact-signals.ts';
-import { type ClusterLogEvent, ETCD_PROBE_DELAY_US, entersRole, isEventType, sliceByTime } from '../evidence/events.ts';
+import {
+  type ClusterLogEvent,
+  ETCD_PROBE_DELAY_US,
+  entersRole,
+  isEventType,
+  type LogEventList,
+  sliceByTime,
+} from '../evidence/events.ts';
 import type { ServerLogTimeSpan } from '../evidence/evidence.ts';
 import { toUniqueLineLocations } from '../recording.ts';
 import { SHUTDOWN_GRACE_US } from './absences.ts';
@@ -372,15 +380,16 @@ function findElectionObstacles(
 ) {
   const voters = context.voters(fromUs);
   const near = context.troubles.during(fromUs, toUs + SHUTDOWN_GRACE_US);
-  // A server that only its peers reported as lost may have returned without a line, so require a recent report.
-  const isStillMissed = ({ server, missedUs }: ServerFault): boolean =>
-    missedUs === undefined ||
+  // A fault that only failed connections reveal may have ended without a line, so require a recent failure.
+  const recent = (events: LogEventList = []): LogEventList =>
+    sliceByTime(events, fromUs - ETCD_PROBE_DELAY_US, toUs + SHUTDOWN_GRACE_US);
+  const isCurrent = ({ server, kind, missedUs }: ServerFault): boolean =>
+    (missedUs === undefined && kind !== 'cutOff') ||
     server === before ||
-    sliceByTime(context.allMentions.get(server) ?? [], fromUs - ETCD_PROBE_DELAY_US, toUs + SHUTDOWN_GRACE_US).some(
-      (event) => isEventType(event, 'contactLost'),
-    );
+    recent(context.allMentions.get(server)).some((event) => isEventType(event, 'contactLost')) ||
+    recent(context.logs.get(server)).some(showsPeerUnreachable);
   const absent = near.filter(
-    (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs && isStillMissed(one),
+    (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs && isCurrent(one),
   );
   // Counts the servers that were unavailable at a time. If only a server's restart is known (its fault has zero
   // length), it counts as down until then.
