@@ -35,9 +35,6 @@ import { isFaultActiveAt, isProcessExit, type ServerFault } from './server-fault
 /** Servers that can reach each other elect a leader within this many election timeouts. */
 const MAX_TIMEOUTS_TO_ELECT = 4;
 
-/** A follower that resumes from a freeze times out, and within this time reads the heartbeats that were waiting. */
-const WAKE_UP_US = 50_000;
-
 /**
  * The interval from the start of one leader period to the start of the next. `reign` is undefined for the first
  * interval, and `next` for the last.
@@ -256,15 +253,14 @@ function findClusterWidePart(
         )
       : search.fromUs < end.earliestUs;
   const isElected = isSeen && Math.abs(search.toUs - toUs) <= US_PER_SECOND;
+  const lines = sliceByTime(logs.get(search.server) ?? [], search.fromUs, search.toUs);
   const isOver = (): boolean =>
     getImpliedLeader(search.first) === reign?.leader &&
     search.server !== reign.leader &&
     entersRole(search.last, 'follower') &&
-    search.last.fact.term === null;
+    search.last.fact.term === null &&
+    !mayBeWakeUp(search, lines);
   if (isElected ? isLed && end !== null : isLed || !isOver()) return [];
-  const lines = sliceByTime(logs.get(search.server) ?? [], search.fromUs, search.toUs);
-  const isContested = lines.some((event) => isEventType(event, 'newerTerm', 'voteGranted', 'voteRefused'));
-  if (!isElected && !isContested && search.toUs - search.fromUs < WAKE_UP_US) return [];
   const isNamed = lines.some((one) => end ?? getImpliedLeader(one));
   const isFresh =
     isNamed &&
@@ -281,6 +277,16 @@ function findClusterWidePart(
   if (!isElected) return rival ? [{ fromUs: rival.us, toUs: search.toUs }] : [];
   const moments = heard.map(({ us }) => ({ fromUs: us, toUs: us }));
   return mergeTimeIntervals(moments, 2 * timeoutUs + US_PER_SECOND).slice(-1);
+}
+
+/** A follower that resumes from a freeze times out, and within this time reads the heartbeats that were waiting. */
+const WAKE_UP_US = 50_000;
+
+/** Whether the search is so short and uncontested that the leader may have been in office throughout. */
+function mayBeWakeUp({ fromUs, toUs }: LeaderSearchInterval, lines: LogEventList): boolean {
+  return (
+    toUs - fromUs < WAKE_UP_US && !lines.some((event) => isEventType(event, 'newerTerm', 'voteGranted', 'voteRefused'))
+  );
 }
 
 function buildLeaderChange(
@@ -311,9 +317,6 @@ function buildLeaderChange(
     context,
   );
   const earliestUs = findEarliestStartUs(Math.min(fromUs, end.earliestUs), succession, context);
-  // etcd 3.4 logs elections in whole seconds and lost connections in microseconds, which makes outages look too short.
-  // If both ends are truncated, the error has no direction.
-  const isEndTruncated = context.recording.files.some(({ isCoarse }) => isCoarse) && earliestUs % US_PER_SECOND !== 0;
   return {
     type: 'leaderChange',
     before,
@@ -323,10 +326,20 @@ function buildLeaderChange(
     toUs: isOpen ? null : interval.toUs,
     earliestUs,
     latestUs: isOpen || latestUs === Infinity ? null : latestUs,
-    truncationUs: isEndTruncated && latestUs < Infinity ? US_PER_SECOND - (latestUs % US_PER_SECOND) : 0,
+    truncationUs: getEndTruncationUs(earliestUs, latestUs, context),
     ...obstacles,
     evidence: toUniqueLineLocations(...end.evidence, ...evidence),
   };
+}
+
+/**
+ * Returns the fraction of a second that the timestamp of an outage's end may lack. etcd 3.4 logs elections in whole
+ * seconds and lost connections in microseconds, which makes outages look too short. If the start is truncated too, the
+ * error has no direction.
+ */
+function getEndTruncationUs(earliestUs: number, latestUs: number, { recording }: DiagnosisContext): number {
+  const isTruncated = recording.files.some(({ isCoarse }) => isCoarse) && earliestUs % US_PER_SECOND !== 0;
+  return isTruncated && latestUs < Infinity ? US_PER_SECOND - (latestUs % US_PER_SECOND) : 0;
 }
 
 /** Returns when the last leader may have taken office. If only a follower's timeout names it, that is an estimate. */
