@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../src/engine/cluster/encode.ts';
 import { canonicalScenario } from '../../src/run/scenario/format.ts';
-import { parseLink } from '../../src/run/scenario/link.ts';
+import { type PageLink, parseLink } from '../../src/run/scenario/link.ts';
+import { applyScenarioPatch } from '../../src/run/scenario/link-screen.ts';
+import { restorePlaylist } from '../../src/run/scenario/playlist.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { deflateCompression } from '../../src/runner/compression.ts';
 import { GOLDEN_LINK_SOURCES } from './links.ts';
@@ -17,16 +19,38 @@ interface GoldenLink {
 
 const links = JSON.parse(readFileSync('test/golden/links.json', 'utf8')) as readonly GoldenLink[];
 
+async function openLink(name: string): Promise<Extract<PageLink, { kind: 'run' }>> {
+  const outcome = await parseLink(links.find((link) => link.name === name)?.hash ?? '', deflateCompression);
+  if (!outcome.ok || outcome.value.kind !== 'run') throw new Error('expected a run');
+  return outcome.value;
+}
+
 describe('a published link', () => {
-  it.each(links)('still opens on the same state: $name', async ({ name, step, stateHash: expected, hash }) => {
-    const outcome = await parseLink(hash, deflateCompression);
-    if (!outcome.ok || outcome.value.kind !== 'run') throw new Error('expected a run');
-    const { scenario, position, fingerprint } = outcome.value;
+  it.each(links)('still opens on the same state: $name', async ({ name, step, stateHash: expected }) => {
+    const { scenario, position, fingerprint } = await openLink(name);
     expect(position).toEqual({ step, offsetUs: 0 });
     expect(fingerprint).toBe(expected);
     expect(stateHash(simulateToStep(scenarioToSpec(scenario), step))).toBe(expected);
     const made = GOLDEN_LINK_SOURCES.find((golden) => golden.name === name);
-    expect(made && canonicalScenario(made.scenario)).toEqual(scenario);
+    expect(made && canonicalScenario(made.scenario)).toEqual(made?.playlist ? canonicalScenario(scenario) : scenario);
+  });
+
+  const comparisons = GOLDEN_LINK_SOURCES.flatMap(({ name, beside }) => (beside ? { name, beside } : []));
+  it.each(comparisons)('still has its second run: $name', async ({ name, beside }) => {
+    const { scenario, screen } = await openLink(name);
+    if (screen === 'damaged' || screen?.beside === undefined) throw new Error('expected a comparison');
+    const { patch, step, fingerprint } = screen.beside;
+    const second = applyScenarioPatch(scenario, patch);
+    if (!second.ok) throw new Error('expected a valid second run');
+    expect(canonicalScenario(second.value)).toEqual(canonicalScenario(beside));
+    expect(stateHash(simulateToStep(scenarioToSpec(second.value), step))).toBe(fingerprint);
+  });
+
+  const playlists = GOLDEN_LINK_SOURCES.flatMap(({ name, playlist }) => (playlist ? { name, playlist } : []));
+  it.each(playlists)('still has all its scenes: $name', async ({ name, playlist }) => {
+    const { view, ownScene } = await openLink(name);
+    expect(restorePlaylist(view.list ?? '')).toEqual(playlist);
+    expect(ownScene).toBe(playlist.at(-1)?.id);
   });
 
   it('exists for every golden link source', () => {

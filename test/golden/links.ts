@@ -1,15 +1,47 @@
 import { defaultScenario } from '../../src/run/scenario/defaults.ts';
 import { loadLesson } from '../../src/run/scenario/lessons.ts';
+import type { Playlist } from '../../src/run/scenario/playlist.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 
 // One scenario uses a lesson protocol, which must be loaded before it runs.
 await loadLesson({ lesson: { protocol: 'bully' } });
 
+export interface GoldenLinkSource {
+  readonly name: string;
+  readonly scenario: Scenario;
+  readonly step: number;
+  /** The second run of a comparison, at the same step. */
+  readonly beside?: Scenario;
+  /** A playlist whose last scene, an own one, has `scenario`. */
+  readonly playlist?: Playlist;
+}
+
+const LOSES_ITS_LEADER: Scenario = {
+  raftlight: 1,
+  seed: 5,
+  servers: 3,
+  actions: [
+    { at: 400, do: 'submit', client: 'C1', command: 'set x 1' },
+    { at: 500, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
+    { at: 600, do: 'crash', server: 'S2' },
+    { at: 900, do: 'restart', server: 'S2' },
+  ],
+};
+
+const OWN_SCENE: Scenario = {
+  ...LOSES_ITS_LEADER,
+  title: 'Week 3: 选举',
+  beats: [
+    { at: 450, text: { en: 'A client has written x.' } },
+    { at: 700, text: { en: 'No two servers can talk.' } },
+  ],
+};
+
 /**
  * The scenarios from which the golden links were made. The links themselves are in links.json and are never
  * regenerated.
  */
-export const GOLDEN_LINK_SOURCES: readonly { readonly name: string; readonly scenario: Scenario; readonly step: number }[] = [
+export const GOLDEN_LINK_SOURCES: readonly GoldenLinkSource[] = [
   { name: 'the first page after a second', scenario: defaultScenario, step: 200 },
   {
     name: 'loss, duplicates, slow disks, and commands',
@@ -165,5 +197,45 @@ export const GOLDEN_LINK_SOURCES: readonly { readonly name: string; readonly sce
         { at: 20, do: 'act', server: 'S1', what: 'notice' },
       ],
     },
+  },
+  {
+    name: 'custom rules for all seven decisions',
+    step: 150,
+    scenario: {
+      ...LOSES_ITS_LEADER,
+      rules: {
+        stepDown: 'term > currentTerm',
+        vote: '(votedFor == none || votedFor == candidateId) && lastLogIndex >= myLastLogIndex',
+        win: 'votes > servers / 2',
+        accept: 'prevLogIndex <= myLastLogIndex',
+        truncate: 'newTerm != myTerm',
+        commit: 'copies * 2 > servers',
+        followerCommit: 'max(0, min(leaderCommit, lastNewIndex) - 1)',
+      },
+    },
+  },
+  {
+    name: 'a comparison with another switch, and with a kept, a moved, a removed and a new action',
+    step: 120,
+    scenario: LOSES_ITS_LEADER,
+    beside: {
+      ...LOSES_ITS_LEADER,
+      raft: { preVote: true },
+      actions: [
+        { at: 400, do: 'submit', client: 'C1', command: 'set x 1' },
+        { at: 550, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
+        { at: 600, do: 'crash', server: 'S3' },
+      ],
+    },
+  },
+  {
+    name: 'a playlist with a scene, a variant and an own scene',
+    step: 40,
+    scenario: OWN_SCENE,
+    playlist: [
+      { id: 'first-election', variant: null },
+      { id: 'old-term-trap', variant: 'off' },
+      { id: 'own-1', variant: null, own: { minutes: 4, scenario: OWN_SCENE } },
+    ],
   },
 ];
