@@ -90,8 +90,8 @@ function percentile(values: readonly number[], share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
 }
 
-function print(name: string, figure: string, wanted: string): void {
-  console.log(`${name.padEnd(58)} ${figure.padStart(26)}   ${wanted}`);
+function print(name: string, figure: string): void {
+  console.log(`${name.padEnd(58)} ${figure.padStart(26)}`);
 }
 
 setFlagsFromString('--expose-gc');
@@ -117,11 +117,11 @@ function benchIdle(): void {
     calibration.push(calibrate());
   }
   const perSecond = median(warm);
-  print('idle, simulated seconds per second, first run (cold)', (60_000 / cold).toFixed(0), '');
-  print('idle, warm, median of 40', perSecond.toFixed(0), 'wanted 10,000, aim 20,000');
-  print('idle, warm, best of 40', percentile(warm, 1).toFixed(0), '');
-  print('calibration, operations per ms, warm', median(calibration).toFixed(0), '');
-  print('idle, warm, per calibration unit', (perSecond / median(calibration)).toFixed(2), '');
+  print('idle, simulated seconds per second, first run (cold)', (60_000 / cold).toFixed(0));
+  print('idle, warm, median of 40', perSecond.toFixed(0));
+  print('idle, warm, best of 40', percentile(warm, 1).toFixed(0));
+  print('calibration, operations per ms, warm', median(calibration).toFixed(0));
+  print('idle, warm, per calibration unit', (perSecond / median(calibration)).toFixed(2));
 }
 
 function benchIdleMemory(): void {
@@ -130,8 +130,8 @@ function benchIdleMemory(): void {
   const early = heapBytes();
   timeline.extendTo({ atUs: 600 * SECOND });
   const bytes = (heapBytes() - early) / 600;
-  print('idle, history bytes per simulated second', bytes.toFixed(0), 'wanted at most 16,000');
-  print('a fresh timeline, bytes', (early - before).toFixed(0), '');
+  print('idle, history bytes per simulated second', bytes.toFixed(0));
+  print('a fresh timeline, bytes', (early - before).toFixed(0));
   if (timeline.violations.length > 0) throw new Error('a plain run broke an invariant');
 }
 
@@ -142,9 +142,9 @@ function benchLoad(): void {
     const { ms, value: steps } = timed(() => timeline.extendTo({ atUs: 20 * SECOND }));
     rates.push((steps / ms) * 1000);
   }
-  print('load 1,000 commands/s, 1 % loss: steps/s, first run', (rates[0] ?? 0).toFixed(0), '');
-  print('load, steps/s, median of the next 15', median(rates.slice(1)).toFixed(0), 'wanted 300,000');
-  print('load, steps/s, best of them', percentile(rates, 1).toFixed(0), '');
+  print('load 1,000 commands/s, 1 % loss: steps/s, first run', (rates[0] ?? 0).toFixed(0));
+  print('load, steps/s, median of the next 15', median(rates.slice(1)).toFixed(0));
+  print('load, steps/s, best of them', percentile(rates, 1).toFixed(0));
 }
 
 function benchLoadMemory(): void {
@@ -153,7 +153,7 @@ function benchLoadMemory(): void {
   const early = heapBytes();
   const steps = timeline.extendTo({ atUs: 60 * SECOND });
   const bytes = (heapBytes() - early) / steps;
-  print(`load, history bytes per step (${steps} steps)`, bytes.toFixed(0), 'wanted at most 350');
+  print(`load, history bytes per step (${steps} steps)`, bytes.toFixed(0));
   if (timeline.violations.length > 0) throw new Error('a plain run broke an invariant');
 }
 
@@ -171,7 +171,7 @@ function benchLinearizability(): void {
       const [withoutFirst = 1, allSecond = 0] = measureMonitorCpu(spec, [others, INVARIANTS_IN_CHECK_ORDER]);
       return (all + allSecond) / (without + withoutFirst);
     });
-    print(`${name}: time with / without checked answers`, median(ratios.slice(2)).toFixed(2), 'wanted at most 1.10');
+    print(`${name}: time with / without checked answers`, median(ratios.slice(2)).toFixed(2));
   }
 }
 
@@ -212,8 +212,7 @@ function benchScans(): void {
       const { ms } = timed(() => findHitsBetween(timeline, parsed.query, 0, timeline.steps));
       rates.push((timeline.steps / ms) * 1000);
     }
-    const wanted = name === 'event' ? '' : 'wanted 100,000';
-    print(`scan for a breakpoint, ${name}: steps/s, best of 4`, percentile(rates, 1).toFixed(0), wanted);
+    print(`scan for a breakpoint, ${name}: steps/s, best of 4`, percentile(rates, 1).toFixed(0));
   }
 }
 
@@ -226,10 +225,10 @@ function benchMillionSteps(): void {
     marks.push({ steps: goal, us: (ms * 1000) / (timeline.steps - from) });
   }
   const figures = marks.slice(1).map((mark) => `${mark.steps / 1000}k ${mark.us.toFixed(2)}`);
-  print('cost per step (us) up to', figures.join(' '), '');
+  print('cost per step (us) up to', figures.join(' '));
   const early = marks[1]?.us ?? 1;
   const worst = Math.max(...marks.slice(2).map((mark) => mark.us));
-  print('cost per step, worst later stretch / 10k-50k', (worst / early).toFixed(2), 'wanted within 1.5');
+  print('cost per step, worst later stretch / 10k-50k', (worst / early).toFixed(2));
   benchSeeks(timeline);
 }
 
@@ -245,7 +244,6 @@ function benchSeeks(timeline: Timeline): void {
   print(
     `seek in ${timeline.steps} steps, median / 99th percentile (ms)`,
     `${median(times).toFixed(3)} / ${percentile(times, 0.99).toFixed(3)}`,
-    'wanted under 0.5',
   );
 }
 
@@ -284,9 +282,9 @@ function benchBranches(): void {
   }
   const figure = (values: readonly number[]): string =>
     `${median(values).toFixed(1)} / ${percentile(values, 1).toFixed(1)}`;
-  print('branch in the middle of 2,000 events, median / worst (ms)', figure(branching), '');
-  print('compare the two runs, median / worst (ms)', figure(comparing), 'together wanted under 100');
-  print('edit at the start of 20,000 events, median / worst (ms)', figure(editing), 'wanted under 300');
+  print('branch in the middle of 2,000 events, median / worst (ms)', figure(branching));
+  print('compare the two runs, median / worst (ms)', figure(comparing));
+  print('edit at the start of 20,000 events, median / worst (ms)', figure(editing));
 }
 
 console.log(`node ${process.version}, one core, switches: ${preset.title}`);
