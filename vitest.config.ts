@@ -9,6 +9,7 @@ export default defineConfig(({ mode }) => {
   const shared = {
     env: { FULL_SUITE: String(mode === 'full') }, // read by test/full-suite.ts
     testTimeout: 120_000, // tests run in virtual time, so a busy machine's speed must not decide their result
+    passWithNoTests: mode !== 'full', // a file or group may have only heavy tests
     isolate: false, // tests share no mutable state, so each worker loads the modules only once
     // The engine allocates many short-lived objects, so a larger young generation avoids most garbage collections.
     execArgv: ['--max-semi-space-size=64'],

@@ -1,8 +1,14 @@
-/**
- * True in `npm run test:heavy`, which runs Vitest with `--mode full` on every test file that imports this module.
- * Sampled tests then use all their cases, and tests that are too slow for `npm test` run too.
- */
+import { test } from 'vitest';
+
+/** True in `npm run test:heavy`, which runs Vitest with `--mode full`. Sampled tests then use all their cases. */
 export const isFullSuite = process.env['FULL_SUITE'] === 'true';
+
+type HeavyTest = Pick<typeof test, 'each'> & ((name: string, body: () => unknown, timeoutMs?: number) => void);
+
+const ignore = (): void => undefined;
+
+/** Declares a test that is too slow for `npm test`. Only `npm run test:heavy` collects it. */
+export const heavyTest: HeavyTest = isFullSuite ? test : Object.assign(() => undefined, { each: () => ignore });
 
 /** Returns the number of cases for a test: `few` in `npm test`, `all` in `npm run test:heavy`. */
 export function caseCount(few: number, all: number): number {

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { testWithEachInputMethod } from './each-input-method.ts';
+import { testWithInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod, type InputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS } from './moments.ts';
@@ -28,7 +28,7 @@ async function verifyAction(action: UserActionCase, input: InputMethod, page: Pa
 }
 
 for (const story of USER_ACTION_SEQUENCES) {
-  testWithEachInputMethod(`what can be done to ${story.about}`, async (input, page) => {
+  testWithInputMethod(story.inputMethod, `what can be done to ${story.about}`, async (input, page) => {
     await openMoment(page, await createMomentLink(story.scenario, story.atMs));
     for (const action of story.deeds) await test.step(action.name, () => verifyAction(action, input, page));
   });

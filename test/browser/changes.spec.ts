@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { findAxeViolations } from './axe.ts';
-import { testWithEachInputMethod } from './each-input-method.ts';
+import { testWithInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';
 import type { InputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
@@ -28,7 +28,7 @@ async function actionsOf(page: Page): Promise<unknown[]> {
   return [...((await getPageScenario(page)).actions ?? [])];
 }
 
-testWithEachInputMethod('undo and redo of an action', async (input, page) => {
+testWithInputMethod('keys', 'undo and redo of an action', async (input, page) => {
   const moment = await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS);
   await openMoment(page, moment);
   await input.choose(serverTarget(3), menus.crash);
@@ -52,7 +52,7 @@ async function forkInThePast(input: InputMethod, page: Page): Promise<void> {
   await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
 }
 
-testWithEachInputMethod('an action in the past keeps the old future on a branch', async (input, page) => {
+testWithInputMethod('pointer', 'an action in the past keeps the old future on a branch', async (input, page) => {
   await forkInThePast(input, page);
   const forked = await getStateHash(page);
   if (input.name === 'keys') await page.keyboard.press('o');
@@ -91,7 +91,7 @@ test('a past action is disabled by keyboard, and the two runs are compared side 
   await expect(comparison.getByText(en.branches.side.differences(0))).toBeVisible();
 });
 
-testWithEachInputMethod('number of servers, seed, timer ranges and switches', async (input, page) => {
+testWithInputMethod('keys', 'number of servers, seed, timer ranges and switches', async (input, page) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
   await input.choose('cluster', menus.settings);
   const { settings } = dialogs;
@@ -118,7 +118,7 @@ testWithEachInputMethod('number of servers, seed, timer ranges and switches', as
   expect(atUs).toBeLessThanOrEqual(400_000);
 });
 
-testWithEachInputMethod('copying a link that opens elsewhere at the same state', async (input, page) => {
+testWithInputMethod('keys', 'copying a link that opens elsewhere at the same state', async (input, page) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 230));
   await input.choose(serverTarget(2), menus.crash);
@@ -139,7 +139,7 @@ testWithEachInputMethod('copying a link that opens elsewhere at the same state',
   await other.context().close();
 });
 
-testWithEachInputMethod('saving as a file and opening it again', async (input, page) => {
+testWithInputMethod('touch', 'saving as a file and opening it again', async (input, page) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 230));
   await input.press(page.getByRole('button', { name: topbar.share, exact: true }));
   const download = page.waitForEvent('download');

@@ -9,19 +9,17 @@ const SCREENS: { readonly [H in InputMethodName]: { viewport: { width: number; h
     keys: { viewport: { width: 1366, height: 768 }, hasTouch: false },
   };
 
-/** With EVERY_WAY set, each test runs with all three input methods, which takes three times as long. */
-function pickInputMethods(title: string): readonly InputMethodName[] {
-  const all = Object.keys(SCREENS) as InputMethodName[];
-  const index = title.length % all.length;
-  return process.env['EVERY_WAY'] === undefined ? all.slice(index, index + 1) : all;
-}
-
 /**
- * Declares a test that must work by mouse, by touch on a tablet, and by keyboard. By default each test uses one of
- * them.
+ * Declares a test that must work by mouse, by touch on a tablet, and by keyboard. It runs with `method`, or with all
+ * three if EVERY_WAY is set.
  */
-export function testWithEachInputMethod(title: string, body: (input: InputMethod, page: Page) => Promise<void>): void {
-  for (const name of pickInputMethods(title)) {
+export function testWithInputMethod(
+  method: InputMethodName,
+  title: string,
+  body: (input: InputMethod, page: Page) => Promise<void>,
+): void {
+  const names = process.env['EVERY_WAY'] === undefined ? [method] : (Object.keys(SCREENS) as InputMethodName[]);
+  for (const name of names) {
     test.describe(name, () => {
       test.use(SCREENS[name]);
       test(`${title}, by ${name}`, ({ page }) => body(createInputMethod(name, page), page));

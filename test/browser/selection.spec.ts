@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { testWithEachInputMethod } from './each-input-method.ts';
+import { testWithInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
 import { openMoment } from './raftlight.ts';
@@ -70,7 +70,7 @@ async function show(page: Page, name: string): Promise<void> {
   await arrow.click();
 }
 
-testWithEachInputMethod('whatever is selected shows every field in the inspector', async (hand, page) => {
+testWithInputMethod('touch', 'whatever is selected shows every field in the inspector', async (hand, page) => {
   for (const { what, atMs, thing, shows, noKeys } of SELECTIONS) {
     // Links cannot be selected by keyboard; they are edited from the command palette.
     if (noKeys === true && hand.name === 'keys') continue;
@@ -85,7 +85,7 @@ testWithEachInputMethod('whatever is selected shows every field in the inspector
   }
 });
 
-testWithEachInputMethod('an event of the list explains itself', async (hand, page) => {
+testWithInputMethod('pointer', 'an event of the list explains itself', async (hand, page) => {
   const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);
   await openMoment(page, moment);
   await page.keyboard.press('p');

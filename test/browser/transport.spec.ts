@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { FactType } from '../../src/engine/cluster/types.ts';
 import { en } from '../../src/texts/en/index.ts';
-import { testWithEachInputMethod } from './each-input-method.ts';
+import { testWithInputMethod } from './each-input-method.ts';
 import { expect } from './fixture.ts';
 import type { InputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
@@ -25,7 +25,7 @@ async function expectStep(page: Page, step: number): Promise<void> {
   await expect.poll(() => getCursorStep(page)).toBe(step);
 }
 
-testWithEachInputMethod('one event forward and back', async (input, page) => {
+testWithInputMethod('keys', 'one event forward and back', async (input, page) => {
   const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
   await openMoment(page, moment);
   await pressOr('ArrowLeft', transport.stepBack, input, page);
@@ -36,7 +36,7 @@ testWithEachInputMethod('one event forward and back', async (input, page) => {
   await expectStep(page, moment.step + 1);
 });
 
-testWithEachInputMethod('play and pause', async (input, page) => {
+testWithInputMethod('keys', 'play and pause', async (input, page) => {
   const moment = await createMomentLink(defaultScenarioWith(), 300);
   await openMoment(page, moment);
   await pressOr(']', transport.play, input, page);
@@ -60,7 +60,7 @@ const JUMPS: readonly { kind: keyof typeof transport.kinds; type: FactType }[] =
   { kind: 'clientAnswered', type: 'OperationFinished' },
 ];
 
-testWithEachInputMethod('jumps to the next and previous event of each kind', async (input, page) => {
+testWithInputMethod('touch', 'jumps to the next and previous event of each kind', async (input, page) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 100));
   await runPaletteCommand(page, en.menus.searchEvents);
   await input.press(page.getByRole('button', { name: en.events.tools, exact: true }));
@@ -83,7 +83,7 @@ testWithEachInputMethod('jumps to the next and previous event of each kind', asy
   }
 });
 
-testWithEachInputMethod('scrubbing', async (input, page) => {
+testWithInputMethod('pointer', 'scrubbing', async (input, page) => {
   const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 600);
   await openMoment(page, moment);
   const scrubber = page.getByRole('slider', { name: transport.scrubber });
@@ -109,7 +109,7 @@ testWithEachInputMethod('scrubbing', async (input, page) => {
   await expect(scrubber).toHaveAttribute('aria-valuenow', String(await getCursorStep(page)));
 });
 
-testWithEachInputMethod('speed', async (input, page) => {
+testWithInputMethod('keys', 'speed', async (input, page) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), 200));
   await expect(page.locator('.transport-speed b')).toHaveText('1/100×');
   if (input.name === 'keys') {
@@ -124,7 +124,7 @@ testWithEachInputMethod('speed', async (input, page) => {
   await expect(page.locator('.transport-speed b')).toHaveText('1×');
 });
 
-testWithEachInputMethod('a jump to a broken safety rule, which is shown', async (input, page) => {
+testWithInputMethod('touch', 'a jump to a broken safety rule, which is shown', async (input, page) => {
   await openMoment(
     page,
     await createMomentLink(defaultScenarioWith([], { broken: ['replyBeforeDurable'], disks: { writeMs: 5 } }), 10),

@@ -28,6 +28,7 @@ export interface UserActionCase {
 /** Actions performed in sequence, each in the state left by the previous one. */
 export interface UserActionSequence {
   readonly about: string;
+  readonly inputMethod: InputMethodName;
   readonly scenario: Scenario;
   readonly atMs: number;
   readonly deeds: readonly UserActionCase[];
@@ -61,6 +62,7 @@ const firedByHand = { type: 'TimerFired', byHand: true } as const;
 /** S3 is a follower; S1 leads. */
 const onServers: UserActionSequence = {
   about: 'servers',
+  inputMethod: 'pointer',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
   deeds: [
@@ -128,6 +130,7 @@ const worse = { latencyMs: [20, 35.5], lossPercent: 12.5, duplicatePercent: 3, c
 /** Uses a link between two followers, where no message covers it. */
 const onLinks: UserActionSequence = {
   about: 'links',
+  inputMethod: 'touch',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
   deeds: [
@@ -161,6 +164,7 @@ const onLinks: UserActionSequence = {
 /** S1's heartbeats are halfway to their receivers. */
 const onMessages: UserActionSequence = {
   about: 'messages',
+  inputMethod: 'touch',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
   deeds: [
@@ -210,6 +214,7 @@ const halves = [
 
 const onCluster: UserActionSequence = {
   about: 'the cluster',
+  inputMethod: 'keys',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
   deeds: [

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
-import { testWithEachInputMethod } from './each-input-method.ts';
+import { testWithInputMethod } from './each-input-method.ts';
 import { expect } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
 import { getCursorStep, openMoment } from './raftlight.ts';
@@ -10,7 +10,8 @@ const { whyNot } = en;
 
 const answer = (page: Page) => page.getByRole('region', { name: whyNot.region });
 
-testWithEachInputMethod(
+testWithInputMethod(
+  'keys',
   'asks why a server does not lead, makes true what is missing, and goes to since when',
   async (hand, page) => {
     await openMoment(page, await createMomentLink(defaultScenarioWith(), 400));

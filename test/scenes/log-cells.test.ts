@@ -5,7 +5,7 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { StopFinder } from '../../src/run/timeline/stop-finder.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
-import { isFullSuite } from '../full-suite.ts';
+import { heavyTest } from '../full-suite.ts';
 import { ALL_SCENES, type AnswerKey, computeAnswer, getAnswerKeys } from './answer-keys.ts';
 import { varyEditedEntries, varyInitialLogs, varyLogsAfterStep, varySubmittedCommands } from './log-changes.ts';
 import { loadScene } from './support.ts';
@@ -112,7 +112,7 @@ function decidingChange(asked: Asked): number | null {
 
 /** The logs are shown so that students read them. If no cell mattered, the question would not be about the logs. */
 describe('the answer to a question', () => {
-  it.runIf(isFullSuite).each(QUESTIONS.filter(({ name }) => !EXCUSED.includes(name)))(
+  heavyTest.each(QUESTIONS.filter(({ name }) => !EXCUSED.includes(name)))(
     '$name changes with some single log cell',
     (asked) => {
       const place = decidingChange(asked);

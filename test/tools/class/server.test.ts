@@ -10,7 +10,7 @@ import { ClassRegistry } from '../../../src/tools/class/command/class-registry.t
 import { createLocalhostListener, createPublicListener } from '../../../src/tools/class/command/server.ts';
 import { formatStartupMessage, listServerUrls } from '../../../src/tools/class/command.ts';
 import type { LecturerResponse, PhoneResponse } from '../../../src/tools/class/model/protocol.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { heavyTest } from '../../full-suite.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { sendRandomRequests } from '../../package/cli/random-requests.ts';
 import { createInvalidRequestBodies, postJson } from './class-harness.ts';
@@ -161,7 +161,7 @@ describe('the servers', () => {
     ).toBe(500);
   });
 
-  it.runIf(isFullSuite)('survive random requests, which change no count', async () => {
+  heavyTest('survive random requests, which change no count', async () => {
     const { code } = await lead(createPollScreen('random'));
     const { token } = (await postJson(`${phones}phone`, { class: code, answer: { poll: 'random', value: 2 } }))
       .body as PhoneResponse;

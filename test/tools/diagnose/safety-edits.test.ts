@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { heavyTest } from '../../full-suite.ts';
 import { loadEtcdRaftTrace, parseSampleLogs } from './samples.ts';
 
 const { name, lines } = loadEtcdRaftTrace('trace.ndjson');
@@ -81,7 +81,7 @@ function isPossible(what: string, line: number, event: TracedEvent): boolean {
   return next === undefined || JSON.stringify(next.state) === JSON.stringify(event.state);
 }
 
-it.runIf(isFullSuite)('detects a single changed value in a legal trace, unless the change is undetectable', () => {
+heavyTest('detects a single changed value in a legal trace, unless the change is undetectable', () => {
   const seeds = Array.from({ length: 2000 }, (_, seed) => seed);
   const found = { asViolation: 0, asGap: 0, possible: 0 };
   const missed: string[] = [];

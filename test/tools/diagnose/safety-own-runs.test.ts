@@ -6,7 +6,7 @@ import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
 import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
 import type { LoggedViolationDetail } from '../../../src/tools/diagnose/model/safety/violations.ts';
 import { withBrokenRules } from '../../engine/safety/spec.ts';
-import { caseCount, isFullSuite } from '../../full-suite.ts';
+import { caseCount, heavyTest } from '../../full-suite.ts';
 import { parseSampleLogs } from './samples.ts';
 
 /** The trace of a random run with faults, with these rules broken. */
@@ -23,7 +23,7 @@ function violationsIn(lines: readonly string[]) {
   return checkLogsForViolations(parseSampleLogs([{ name: 'trace.jsonl', lines }])).violations;
 }
 
-it.runIf(isFullSuite).each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>([
+heavyTest.each<readonly [BrokenRuleName, seed: number, LoggedViolationDetail['type']]>([
   ['voteTwice', 28, 'twoLeaders'],
   ['longerLogWins', 107, 'olderLogElected'],
   ['alwaysTruncate', 72, 'committedMissing'],

@@ -5,7 +5,7 @@ import {
   measureRuns,
 } from '../../../src/tools/experiment/model/experiment.ts';
 import { firstTimeoutProbability, splitVoteProbability } from '../../../src/tools/experiment/model/published.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { heavyTest } from '../../full-suite.ts';
 
 const RUNS = 1000;
 
@@ -36,7 +36,7 @@ it('starts the first election as early as the dissertation predicts', () => {
   }
 });
 
-it.runIf(isFullSuite).each([
+heavyTest.each([
   { servers: 5, crashed: 1 },
   { servers: 5, crashed: 2 },
   { servers: 9, crashed: 4 },

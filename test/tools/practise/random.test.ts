@@ -19,7 +19,7 @@ import {
   type RandomQuestion,
   type RandomQuestionKind,
 } from '../../../src/tools/practise/model/random/question.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { heavyTest, isFullSuite } from '../../full-suite.ts';
 import { computeAnswer } from '../../scenes/answer-keys.ts';
 import { en, zhHans } from './texts.ts';
 
@@ -122,7 +122,7 @@ describe('the answer keys, verified independently', () => {
     },
   );
 
-  it.runIf(isFullSuite)('of all small histories, one leads to the right log and none to the others', () => {
+  heavyTest('of all small histories, one leads to the right log and none to the others', () => {
     const pairs = new Set<string>();
     const alone = new Set<string>();
     for (const { logs, leader } of allHistories(3, 5)) {

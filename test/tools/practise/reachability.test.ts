@@ -10,7 +10,7 @@ import {
 } from '../../../src/tools/practise/model/possible/reachability.ts';
 import { buildLogPrefixTree } from '../../../src/tools/practise/model/possible/tree.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
-import { caseCount, isFullSuite } from '../../full-suite.ts';
+import { caseCount, heavyTest, isFullSuite } from '../../full-suite.ts';
 
 /** Each digit is the term of an entry. */
 const termsOf = (text: string): number[] => text.split('').map(Number);
@@ -88,7 +88,7 @@ describe('reachability', () => {
     });
   });
 
-  test.runIf(isFullSuite)('agrees with an exhaustive search of the runs of three servers', () => {
+  heavyTest('agrees with an exhaustive search of the runs of three servers', () => {
     const commands = isFullSuite ? 2 : 1;
     const reached = new Set<string>();
     const search = new ExhaustiveSearch(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findFirstDeviation, judgeRules } from '../../../src/run/search/rule-verdict.ts';
 import { EXERCISES, listDecidingInputs, NAIVE_RULES } from '../../../src/tools/rules/model/exercises.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { heavyTest, isFullSuite } from '../../full-suite.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 import { findFirstCounterexample, replayCounterexample } from '../../run/search/counterexample.ts';
 
@@ -33,7 +33,7 @@ test('search exits with 0 for the same rule as Raft, and for one that it cannot 
   expect(output).toMatch(/^NOTHING FOUND.*no proof\.\nIt is not Raft: for /);
 });
 
-test.runIf(isFullSuite).each([
+heavyTest.each([
   ['votes >= servers / 2', 'unsafe'],
   ['votes == servers', 'stuck'],
 ])('search exits with 3 for the rule %s, which is %s', async (win, verdict) => {

@@ -1,41 +1,35 @@
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { findRun } from '../../../src/tools/search/texts/en/find-run.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { heavyTest } from '../../full-suite.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
 
 const THREE_SERVERS = { 'cluster.json': {} };
 
-test.runIf(isFullSuite)(
-  'without a rule it finds a run, and saves it as a scenario that breaks the same safety rule',
-  async () => {
-    const { exit, output, desk } = await runCliInMemory(
-      'search cluster.json --break voteTwice --rule I7 -o found.json',
-      THREE_SERVERS,
-    );
-    expect(output).toMatch(/^Found a run of 4 events\. Its last event breaks the safety rule “Terms and votes”\.\n/);
-    expect(output.split('\n').filter((line) => /^ {2}\d {2}S\d /.test(line))).toHaveLength(4);
-    expect(exit).toBe(3);
-    const played = await runCliInMemory('run found.json --steps 4', { 'found.json': desk.files.get('found.json') });
-    expect(played.output).toContain('VIOLATION I7 Terms and votes');
-    const { title, beats } = JSON.parse(desk.files.get('found.json') ?? '') as Scenario;
-    expect(title).toBe('A server votes for every candidate that asks');
-    expect(beats?.at(-1)).toMatchObject({ afterStep: 3 });
-    expect(beats?.at(-1)?.text.en).toContain('The next event breaks the safety rule “Terms and votes”.');
-    expect(played.exit).toBe(3);
-  },
-);
+heavyTest('without a rule it finds a run, and saves it as a scenario that breaks the same safety rule', async () => {
+  const { exit, output, desk } = await runCliInMemory(
+    'search cluster.json --break voteTwice --rule I7 -o found.json',
+    THREE_SERVERS,
+  );
+  expect(output).toMatch(/^Found a run of 4 events\. Its last event breaks the safety rule “Terms and votes”\.\n/);
+  expect(output.split('\n').filter((line) => /^ {2}\d {2}S\d /.test(line))).toHaveLength(4);
+  expect(exit).toBe(3);
+  const played = await runCliInMemory('run found.json --steps 4', { 'found.json': desk.files.get('found.json') });
+  expect(played.output).toContain('VIOLATION I7 Terms and votes');
+  const { title, beats } = JSON.parse(desk.files.get('found.json') ?? '') as Scenario;
+  expect(title).toBe('A server votes for every candidate that asks');
+  expect(beats?.at(-1)).toMatchObject({ afterStep: 3 });
+  expect(beats?.at(-1)?.text.en).toContain('The next event breaks the safety rule “Terms and votes”.');
+  expect(played.exit).toBe(3);
+});
 
-test.runIf(isFullSuite)(
-  'prints the first violation before it searches on for one that a client can observe',
-  async () => {
-    const { exit, output } = await runCliInMemory('search cluster.json --break voteTwice --seconds 2', THREE_SERVERS);
-    const [first, rest] = output.split(findRun.seekingHarm);
-    expect(first).toMatch(/^Found a run of \d+ events\. Its last event breaks the safety rule “Terms and votes”/);
-    expect(rest).toMatch(/^\n(Found a run|No such run)/);
-    expect(exit).toBe(3);
-  },
-);
+heavyTest('prints the first violation before it searches on for one that a client can observe', async () => {
+  const { exit, output } = await runCliInMemory('search cluster.json --break voteTwice --seconds 2', THREE_SERVERS);
+  const [first, rest] = output.split(findRun.seekingHarm);
+  expect(first).toMatch(/^Found a run of \d+ events\. Its last event breaks the safety rule “Terms and votes”/);
+  expect(rest).toMatch(/^\n(Found a run|No such run)/);
+  expect(exit).toBe(3);
+});
 
 test('finds a run that breaks a property, from a moment on', async () => {
   const property = 'always all(currentTerm < 3)';
@@ -52,12 +46,12 @@ test('finds a run that breaks a property, from a moment on', async () => {
   expect(before.output).not.toContain('currentTerm 3');
 });
 
-test.runIf(isFullSuite)('finds two leaders in the six events that they need', async () => {
+heavyTest('finds two leaders in the six events that they need', async () => {
   const line = ['search', 'cluster.json', '--property', 'always count(role == "leader") <= 1'];
   expect((await runCliInMemory(line, THREE_SERVERS)).output).toMatch(/^Found a run of 6 events\./);
 });
 
-test.runIf(isFullSuite)('reports which settings it chose, and which server is removed or added', async () => {
+heavyTest('reports which settings it chose, and which server is removed or added', async () => {
   const { output } = await runCliInMemory(
     'search cluster.json --break stackChanges --rule oneChangeAtATime',
     THREE_SERVERS,
@@ -66,7 +60,7 @@ test.runIf(isFullSuite)('reports which settings it chose, and which server is re
   expect(output).toMatch(/It needs a cluster with these settings: membership "\w+"\n$/);
 });
 
-test.runIf(isFullSuite)('finds nothing in Raft, and reports what was tried', async () => {
+heavyTest('finds nothing in Raft, and reports what was tried', async () => {
   const { exit, output } = await runCliInMemory('search cluster.json --seconds 1', THREE_SERVERS);
   expect(output).toMatch(/No run was found that breaks a safety rule\.\nTried: [\d,]+ random events in \d+ s\./);
   expect(exit).toBe(0);

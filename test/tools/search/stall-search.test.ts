@@ -6,7 +6,7 @@ import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { detectPermanentStall, THOROUGH_STALL_CHECK } from '../../../src/run/search/lasting-harm.ts';
 import { describeDecisiveEvent } from '../../../src/tools/search/describe.ts';
-import { caseCount, isFullSuite } from '../../full-suite.ts';
+import { caseCount, heavyTest } from '../../full-suite.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
 import { en } from './texts.ts';
 
@@ -31,7 +31,7 @@ function harmAtEnd(scenario: Scenario) {
   return detectPermanentStall(spec, run.world(), THOROUGH_STALL_CHECK);
 }
 
-test.runIf(isFullSuite)('an ignored server in a newer term is left out, and the others do not stall', () => {
+heavyTest('an ignored server in a newer term is left out, and the others do not stall', () => {
   const harm = harmAtEnd({
     ...emptyClusterScenario(5),
     raft: { stickiness: true },
@@ -73,7 +73,7 @@ test('a cluster that would also stall with all rules intact is not blamed on the
   expect(harmAtEnd({ ...split, network: { latencyMs: 400 } })).toBeNull();
 });
 
-test.runIf(isFullSuite)('the stall that is found persists whenever commands arrive, and Raft does better', () => {
+heavyTest('the stall that is found persists whenever commands arrive, and Raft does better', () => {
   const search = createRandomHarmSearch('candidateWaits', 1);
   while (search.progress.foundRun === null) search.advance(1);
   const { foundRun } = search.progress;

@@ -3,7 +3,7 @@ import { runToCompletionAsync } from '../../../../src/base/work.ts';
 import type { BrokenRuleName } from '../../../../src/engine/broken-rules/broken-rules.ts';
 import { scenarioToSpec } from '../../../../src/run/scenario/spec.ts';
 import { checkTraces } from '../../../../src/tools/diagnose/model/own-raft/read-trace.ts';
-import { isFullSuite, sampleCases } from '../../../full-suite.ts';
+import { heavyTest, sampleCases } from '../../../full-suite.ts';
 import { createSampleTrace } from './samples.ts';
 import {
   checkTraceLines,
@@ -99,7 +99,7 @@ describe('a bug that only prevents progress is listed as harmless', () => {
   const kindsIn = async (lines: readonly TraceJsonObject[]) =>
     (await checkTraceLines(lines)).harmless.map(({ kind }) => kind);
 
-  it.runIf(isFullSuite).each<[BrokenRuleName, number, string]>([
+  heavyTest.each<[BrokenRuleName, number, string]>([
     ['preVoteIgnoresLeader', 11, 'preVotesDespiteLeader'],
     ['preCandidateTrustsLeader', 5, 'refusesVote'],
     ['dropStaleAppends', 5, 'ignoresOldLeader'],
@@ -132,7 +132,7 @@ describe('a file for each process, with clocks that differ by hours', () => {
     return [...files.values()].reverse();
   };
 
-  it.runIf(isFullSuite)('raises no false alarm', async () => {
+  heavyTest('raises no false alarm', async () => {
     for (const lines of [correctTrace, minimalTrace, createRandomTrace(2).lines, createRandomTrace(3).lines])
       expect(await runToCompletionAsync(checkTraces(await createTraceSources(...filesOf(lines))))).toMatchObject([
         CLEAN,
@@ -185,7 +185,7 @@ describe('an error in the trace is reported, and no server is blamed', () => {
     expect(await checkTraceLines(bare)).toMatchObject({ dangers: [], mistakes: [{ kind: 'noRequest' }] });
   });
 
-  it.runIf(isFullSuite)('any value in any member yields a result', async () => {
+  heavyTest('any value in any member yields a result', async () => {
     const place = correctTrace.findIndex((line) => callOf(line) === 'AppendEntriesResponse');
     for (const member of Object.keys(correctTrace[place] ?? {})) {
       for (const value of [null, -7, 1e15, 'x', [[]], { toString: 1 }]) {

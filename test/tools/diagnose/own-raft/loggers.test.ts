@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { isFullSuite } from '../../../full-suite.ts';
+import { describe, expect, onTestFinished } from 'vitest';
+import { heavyTest } from '../../../full-suite.ts';
 import type { TraceJsonObject } from './trace-writer.ts';
 
 /** For each language, the command that builds its driver and the one that runs it. */
@@ -13,10 +13,10 @@ const LANGUAGES = [
   ['javac', 'Driver.java RaftLog.java', 'java Driver'],
 ] as const;
 
-describe.runIf(isFullSuite).each(LANGUAGES)('the logger for %s', (tool, build, start) => {
-  const isInstalled = spawnSync(tool, ['--version']).error === undefined;
+const INSTALLED = LANGUAGES.filter(([tool]) => spawnSync(tool, ['--version']).error === undefined);
 
-  it.runIf(isInstalled)('lets processes share a file, and writes awkward values', { timeout: 120_000 }, () => {
+describe.each(INSTALLED)('the logger for %s', (tool, build, start) => {
+  heavyTest('lets processes share a file, and writes awkward values', () => {
     const cwd = mkdtempSync(join(tmpdir(), 'raftlog-'));
     onTestFinished(() => rmSync(cwd, { recursive: true }));
     for (const folder of ['docs/loggers', 'test/tools/diagnose/own-raft/loggers'])
