@@ -151,11 +151,15 @@ export async function appendLinkScreen(hash: string, screen: LinkScreen, compres
   return `${hash}${hash.includes('?') ? '&' : '?'}show=${packed}${computeChecksum(packed)}`;
 }
 
+/** The name of that parameter, in which a mail program may have put line breaks or invisible characters. */
+const SCREEN_PARAMETER = new RegExp(['[?&]', ...'show'.split(''), '(?==)'].join('(?:=\\r?\\n|[^A-Za-z0-9?&=])*'));
+
 /** Splits a scene or run link before that parameter. The value keeps its `=`, which mail programs write as `=3D`. */
 function splitOffScreen(hash: string): readonly [run: string, screen: string] | null {
-  const start = hash.search(/[?&]show=/);
-  const run = hash.slice(0, start);
-  return start >= 0 && /scene\/|(run|list)\/v/.test(run) ? [run, hash.slice(start + '&show'.length)] : null;
+  const found = SCREEN_PARAMETER.exec(hash);
+  if (found === null) return null;
+  const run = hash.slice(0, found.index);
+  return /scene\/|(run|list)\/v/.test(run) ? [run, hash.slice(found.index + found[0].length)] : null;
 }
 
 const MAX_TRAILING_CHARACTERS = 200;

@@ -59,7 +59,7 @@ export function visitRecordedSteps(
       around: { before, after },
       addresses: run.hosts.map(({ address }) => address),
       events: [...run.events],
-      broken: spec.broken,
+      broken: spec.rules === undefined ? spec.broken : [...spec.broken, 'custom'],
     });
     before = after;
   }
