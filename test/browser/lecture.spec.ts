@@ -2,9 +2,10 @@ import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { speaker } from '../../src/tools/lecture/texts/en/speaker.ts';
 import { practise } from '../../src/tools/practise/texts/en/practise.ts';
+import { randomQuestions } from '../../src/tools/practise/texts/en/random-questions.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
-import { advanceToQuestion, getCursorPosition, getStateHash, openScenePage } from './raftlight.ts';
+import { advanceToQuestion, getCursorPosition, getStateHash } from './raftlight.ts';
 
 const { stage } = en;
 
@@ -120,11 +121,8 @@ test('on a phone, without a keyboard or fullscreen, the presenter can advance an
 test('a question sheet is printed in full, without the rest of the page', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 300 });
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
-  await openScenePage(page, '#/scene/term-is-a-clock');
-  await page.keyboard.press('Control+k');
-  await page.getByRole('dialog').getByRole('combobox').fill(en.quiz.window);
-  await expect(page.getByRole('option', { selected: true })).toContainText(en.quiz.window);
-  await page.keyboard.press('Enter');
+  await page.goto('/#/practise/questions');
+  await page.getByRole('button', { name: randomQuestions.sheet }).click();
   await page.getByRole('button', { name: en.quiz.printKey }).click();
   await page.emulateMedia({ media: 'print' });
   const paper = await page.evaluate(() => {

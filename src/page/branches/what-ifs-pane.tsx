@@ -1,32 +1,22 @@
 import { Button } from '../shared/button.tsx';
 import './branches.css';
 import '../dialogs/dialogs.css';
-import { type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
-import { formatMs, usToMs } from '../../base/time.ts';
+import { useEffect, useRef, useState } from 'react';
+import { formatMs } from '../../base/time.ts';
 import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
-import { type BranchMap, type BranchMapLine, layOutBranchMap } from '../../picture/layout/branch-map.ts';
-import { SvgCanvas } from '../../picture/marks/drawing.tsx';
-import { scheduledActionsFromJson, scheduledActionToJson } from '../../run/scenario/action-json.ts';
-import { parseScenario } from '../../run/scenario/parse.ts';
-import { formatScenarioProblem } from '../../run/scenario/problem.ts';
-import type { ScheduledActionJson } from '../../run/scenario/types.ts';
 import { listActionsInRunOrder, type PlannedAction } from '../../run/timeline/edit.ts';
 import { toLeftOutLapse } from '../../run/timeline/lapsed-actions.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { ValidationErrorList } from '../dialogs/modal-dialog.tsx';
-import { ariaRoleProps } from '../gestures/pointing.ts';
 import { useLapsedActions } from '../shared/use-lapsed-actions.ts';
-import { useElementSize } from '../shared/use-size.ts';
 import { editActions, isEditable } from '../state/action-edit.ts';
 import { compareWith } from '../state/comparison.ts';
 import { useAppState } from '../state/hooks.ts';
-import { toScenarioWithActions } from '../state/scenario-actions.ts';
 import { appStore, currentBranch } from '../state/store.ts';
 import { useHostNamer, useText } from '../state/text.ts';
 import type { Branch } from '../state/types.ts';
 
-/** Shows the branch tree on a time axis and lists the actions of the current branch. Fills and scrolls its container. */
+/** Lists the branches, and the actions of the current one. Fills and scrolls its container. */
 export function WhatIfsPane() {
   const labels = useText().branches;
   const branches = useAppState((state) => state.branches);
@@ -38,7 +28,11 @@ export function WhatIfsPane() {
   return (
     <div className="what-ifs">
       {branches.length === 1 && <p className="window-note">{labels.about}</p>}
-      <BranchLines branches={branches} shown={currentId} />
+      <ul>
+        {branches.map((branch) => (
+          <BranchRow key={branch.id} branch={branch} />
+        ))}
+      </ul>
       <p role="status" className="window-note">
         {status}
       </p>
@@ -55,7 +49,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
   const isBeside = useAppState((state) => state.besideId === id);
   const { renameBranch, switchBranch, removeBranch } = appStore.getState();
   return (
-    <div className="branch-row">
+    <li className="branch-row">
       <input
         className="text-input"
         aria-label={labels.name(name)}
@@ -98,72 +92,7 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
       <small>
         {parentName === undefined ? labels.root(timeline.steps) : labels.fork(parentName, forkStep, timeline.steps)}
       </small>
-    </div>
-  );
-}
-
-/** In CSS pixels: a line for the name, and one for the buttons, which are taller on a touch screen. */
-const ROW_HEIGHT = matchMedia('(pointer: coarse)').matches ? 92 : 56;
-
-/** Draws the branches like a transit map: each action is a dot, and each invariant violation a red bar. */
-function BranchLines({ branches, shown: currentId }: { readonly branches: readonly Branch[]; readonly shown: number }) {
-  const labels = useText().branches;
-  const [box, size] = useElementSize<HTMLDivElement>();
-  const map = layOutBranchMap(branches.map(toBranchSpan), size.width, ROW_HEIGHT);
-  const rows = map.lines.flatMap((line) =>
-    branches.filter(({ id }) => id === line.id).map((branch) => ({ id: branch.id, line, branch })),
-  );
-  return (
-    <div className="branch-map">
-      <ul>
-        {rows.map(({ id, branch }) => (
-          <li key={id} style={{ height: ROW_HEIGHT }}>
-            <BranchRow branch={branch} />
-          </li>
-        ))}
-      </ul>
-      <div ref={box} style={{ height: map.height }}>
-        <SvgCanvas width={size.width} height={map.height} {...ariaRoleProps('img', labels.map(branches.length))}>
-          {rows.map(({ id, line, branch }) => (
-            <Line key={id} map={map} line={line} branch={branch} isShown={id === currentId} />
-          ))}
-        </SvgCanvas>
-      </div>
-    </div>
-  );
-}
-
-function toBranchSpan({ id, parent, forkStep, timeline }: Branch) {
-  const forkUs = parent === null ? 0 : timeline.index.atUs(Math.min(forkStep, timeline.steps));
-  return { id, parent, forkUs, endUs: timeline.endUs };
-}
-
-interface LineProps {
-  readonly map: BranchMap;
-  readonly line: BranchMapLine;
-  readonly branch: Branch;
-  readonly isShown: boolean;
-}
-
-function Line({ map, line, branch, isShown }: LineProps) {
-  const { timeline, forkStep, parent } = branch;
-  const y = line.y;
-  // Deduplicates by pixel, because thousands of commands can map to a few hundred x positions.
-  const distinctXPositions = (items: readonly { readonly step: number }[]): number[] => {
-    const own = items.filter(({ step }) => parent === null || step > forkStep);
-    return [...new Set(own.map(({ step }) => Math.round(map.xOf(timeline.index.atUs(step)))))];
-  };
-  return (
-    <g className={isShown ? 'branch-line shown' : 'branch-line'}>
-      <path d={line.path} />
-      {distinctXPositions(timeline.appliedActions).map((x) => (
-        <circle key={x} cx={x} cy={y} r={4} />
-      ))}
-      {distinctXPositions(timeline.violations).map((x) => (
-        <rect key={x} className="branch-broken" x={x - 2} y={y - 9} width={4} height={18} />
-      ))}
-      {isShown && <circle className="branch-end" cx={line.endX} cy={y} r={6} />}
-    </g>
+    </li>
   );
 }
 
@@ -176,7 +105,7 @@ interface ActionListProps {
   readonly onEdited: (status: string) => void;
 }
 
-/** Lists the actions of a branch. Disabling, editing, moving or removing one creates a new branch. */
+/** Lists the actions of a branch. Disabling or removing one creates a new branch. */
 function ActionList({ branch, onEdited }: ActionListProps) {
   const text = useText();
   const labels = text.branches;
@@ -242,7 +171,6 @@ interface RowProps {
 
 function ActionRow({ item, description, lapse, branch, onRun }: RowProps) {
   const labels = useText().branches;
-  const [isEditing, setEditing] = useState(false);
   const { placed, step } = item;
   const isOff = placed.off === true;
   const { off: _, ...on } = placed;
@@ -264,13 +192,6 @@ function ActionRow({ item, description, lapse, branch, onRun }: RowProps) {
       </label>
       <span className="text-buttons">
         {step !== null && <Button onClick={() => appStore.getState().seekStep(step)}>{labels.goTo(step)}</Button>}
-        <Button
-          aria-expanded={isEditing}
-          aria-label={labels.editThis(description)}
-          onClick={() => setEditing(!isEditing)}
-        >
-          {labels.edit}
-        </Button>
         {isEditable(placed) && (
           <Button aria-label={labels.leaveOutThis(description)} onClick={() => onRun([], labels.without(description))}>
             {labels.leaveOut}
@@ -278,16 +199,6 @@ function ActionRow({ item, description, lapse, branch, onRun }: RowProps) {
         )}
       </span>
       {lapse !== undefined && <p className="window-note deed-lapse">{lapse}</p>}
-      {isEditing && (
-        <ActionEditor
-          placed={placed}
-          branch={branch}
-          onApply={(replacement) => {
-            setEditing(false);
-            onRun(replacement, labels.changed(description));
-          }}
-        />
-      )}
     </li>
   );
 }
@@ -301,75 +212,4 @@ function ActionTime({ item, branch }: { readonly item: PlannedAction; readonly b
   if (placed.off === true) return <time>{labels.off}</time>;
   if ('atUs' in place) return <time>{labels.at(formatMs(place.atUs))}</time>;
   return <time>{'when' in place ? labels.waits : labels.toCome}</time>;
-}
-
-interface EditorProps {
-  readonly placed: ClusterPlacedAction;
-  readonly branch: Branch;
-  readonly onApply: (replacement: readonly ClusterPlacedAction[]) => void;
-}
-
-/** Edits an action as JSON, in the format of a scenario file. */
-function ActionEditor({ placed, branch, onApply }: EditorProps) {
-  const labels = useText().branches;
-  const id = useId();
-  const [draft, setDraft] = useState(() => formatActionJson(scheduledActionToJson(placed)));
-  const [problems, setProblems] = useState<readonly string[]>([]);
-  const atUs = useAppState((state) => state.cursor.atUs);
-  const apply = (event: SubmitEvent): void => {
-    event.preventDefault();
-    const result = parseEditedAction(draft, placed, branch, labels.notJson);
-    if ('problems' in result) setProblems(result.problems);
-    else onApply(result.replacement);
-  };
-  const moveHere = (): void => {
-    const { afterStep: _, when: __, at: ___, ...rest } = scheduledActionToJson(placed);
-    setDraft(formatActionJson({ at: usToMs(atUs), ...rest }));
-  };
-  return (
-    <form className="deed-editor" onSubmit={apply}>
-      <label htmlFor={id}>{labels.written}</label>
-      <textarea
-        id={id}
-        rows={2}
-        className="share-link share-code"
-        spellCheck={false}
-        value={draft}
-        onChange={(event) => setDraft(event.target.value)}
-        aria-invalid={problems.length > 0}
-      />
-      <ValidationErrorList problems={problems} />
-      <span className="text-buttons">
-        <Button onClick={moveHere}>{labels.moveHere}</Button>
-        <button type="submit">{labels.apply}</button>
-      </span>
-    </form>
-  );
-}
-
-function formatActionJson(json: ScheduledActionJson): string {
-  return JSON.stringify(json, null, 1).replace(/\n\s*/g, ' ');
-}
-
-type ParsedAction = { readonly replacement: readonly ClusterPlacedAction[] } | { readonly problems: readonly string[] };
-
-/** Parses the edited JSON and validates it as part of the whole scenario, like a scenario file. */
-function parseEditedAction(draft: string, placed: ClusterPlacedAction, branch: Branch, notJson: string): ParsedAction {
-  let json: unknown;
-  try {
-    json = JSON.parse(draft);
-  } catch {
-    json = null;
-  }
-  if (typeof json !== 'object' || json === null || Array.isArray(json)) return { problems: [notJson] };
-  const { scenario } = appStore.getState();
-  const index = branch.timeline.spec.actions.indexOf(placed);
-  const actions = (toScenarioWithActions(scenario, branch.timeline).actions ?? []).with(
-    index,
-    json as ScheduledActionJson,
-  );
-  const parsed = parseScenario({ ...scenario, actions });
-  if (!parsed.ok) return { problems: parsed.error.map(formatScenarioProblem) };
-  const accepted = parsed.value.actions?.[index];
-  return accepted === undefined ? { problems: [notJson] } : { replacement: scheduledActionsFromJson(accepted) };
 }

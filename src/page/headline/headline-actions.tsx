@@ -48,9 +48,6 @@ export function HeadlineActions() {
           {narration.goThere}
         </Button>
       )}
-      {broken !== null && broken.step > 0 && (
-        <ToolSlot at="violation" timeline={timeline} rule={broken.invariant} step={broken.step} />
-      )}
       {stall !== null && (
         <Button className="quiet" onClick={() => askWhyNot(stall.question)}>
           {narration.standstill.why}

@@ -8,7 +8,6 @@ import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { FirstSteps } from '../first-visit/first-steps.tsx';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
-import { ToolSlot } from '../shared/tool-slot.tsx';
 import { growFromClickedCard, useEnterAnimation } from '../shell/motion.ts';
 import { useAppState, useAppStateShallow } from '../state/hooks.ts';
 import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../state/quiz.ts';
@@ -68,7 +67,6 @@ export function Headline() {
             <Sentence>{`${small} ${below}`}</Sentence>
           </p>
         )}
-        {paced.timeline.violations.length > 0 && <ToolSlot at="sentence" {...paced} />}
         {isFirstVisit && <FirstSteps />}
       </section>
       <LiveRegion content={content} />

@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
@@ -89,14 +88,10 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   /** `speaker` replaces the page in the speaker's window; `speakerNotes` appears there above the notes. */
   speaker: object;
   speakerNotes: object;
-  /** `event` is beside an event's description, `sentence` inside it, and `violation` beside a violated invariant. */
+  /** Beside an event's description. */
   event: { readonly timeline: Timeline; readonly step: number };
-  sentence: { readonly timeline: Timeline; readonly step: number };
-  violation: { readonly timeline: Timeline; readonly step: number; readonly rule: InvariantName };
   /** Beside each check in the event pane. */
   decision: { readonly timeline: Timeline; readonly step: number; readonly decision: StepDecision };
-  /** Behind the timeline's marks. `width` and `base` are in pixels, and `span` is its duration in microseconds. */
-  timeline: { readonly timeline: Timeline; readonly span: number; readonly width: number; readonly base: number };
   /**
    * Beside the name of an invariant, property or rule, for a button that searches for a run that reaches `goal`.
    * `breaking` is a rule to break on purpose in that search.

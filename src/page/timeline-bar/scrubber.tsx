@@ -8,7 +8,6 @@ import type { StopJson } from '../../run/scenario/types.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
 import { useDisplayedStep } from '../shared/displayed-step.ts';
-import { ToolSlot } from '../shared/tool-slot.tsx';
 import { useElementSize } from '../shared/use-size.ts';
 import { useWork } from '../shared/use-work.ts';
 import { findOriginalSceneBranch } from '../state/branching.ts';
@@ -142,9 +141,6 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
       }}
     >
       <svg width="100%" height={HEIGHT} aria-hidden="true">
-        {broken.length > 0 && (
-          <ToolSlot at="timeline" timeline={timeline} width={width} base={TERMS_Y - 6} span={span} />
-        )}
         <path className="scrub-violation" d={broken.map(({ atUs }) => `M${xOf(atUs)} 2V${HEIGHT - 2}`).join('')} />
         <Forks xOf={xOf} />
         <FirstDifferenceMark xOf={xOf} />

@@ -16,12 +16,12 @@ const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 const PNG_SCALE = 2;
 
 /**
- * Writes each element's computed style as attributes, since a file has no stylesheet. `original` must be in the
+ * Writes each element's computed style as attributes, since a file has no stylesheet. `svg` must be in the
  * document.
  */
-export function inlineComputedStyles(svg: SVGSVGElement, original = svg): void {
+export function inlineComputedStyles(svg: SVGSVGElement): void {
   const elements = [...svg.querySelectorAll('*')];
-  const styles = [...original.querySelectorAll('*')].map((node) => {
+  const styles = elements.map((node) => {
     const style = getComputedStyle(node);
     if (style.display === 'none') return null;
     return INLINED_PROPERTIES.map((property) => [property, style.getPropertyValue(property)] as const);
@@ -79,7 +79,7 @@ export function captureAsSvg(node: HTMLElement): SVGSVGElement {
   }
 }
 
-export function setAttributes(element: Element, attributes: { readonly [name: string]: string | number }): void {
+function setAttributes(element: Element, attributes: { readonly [name: string]: string | number }): void {
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
 }
 

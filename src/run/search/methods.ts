@@ -5,7 +5,6 @@ import type { ConfigurationChange } from '../../raft/configuration.ts';
 import { ClientHarmSearch } from './client-harm.ts';
 import { ExhaustiveSearch, type ExhaustiveSearchBounds } from './exhaustive/exhaustive.ts';
 import type { SearchGoalPredicate, SearchStartPoint } from './moves.ts';
-import { OutcomeProbabilitySampler } from './outcome-probability.ts';
 import { createBrokenRuleSearch, createRandomSearch } from './random.ts';
 import type { ExhaustiveSearchCoverage, IncrementalSearch, SearchProgress } from './search.ts';
 import { ClusterStallSearch } from './stall-search.ts';
@@ -51,9 +50,6 @@ export const SEARCH_METHODS = {
     const [plain = start] = breaking === null ? [] : listStartPointsForBrokenRule(breaking, start.spec);
     return new IterativeWideningSearch(plain, wanted);
   },
-  /** Finds no run, but estimates at which event the given run's outcome was decided. */
-  chances: ({ wanted, seed, ...run }: SearchRequest): IncrementalSearch =>
-    new OutcomeProbabilitySampler(run, wanted, seed),
 } as const;
 export type SearchMethodName = keyof typeof SEARCH_METHODS;
 

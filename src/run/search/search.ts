@@ -21,15 +21,6 @@ export interface SearchProgress {
   readonly isComplete: boolean;
   /** For an exhaustive search, the widest bounds that it has explored completely. */
   readonly all?: ExhaustiveSearchCoverage | null;
-  /** For the outcome probability sampler, the rollout counts of each step. */
-  readonly chances?: readonly StepRolloutCounts[];
-}
-
-/** How many of the random rollouts from a step reached the goal. */
-export interface StepRolloutCounts {
-  readonly step: number;
-  readonly futures: number;
-  readonly hits: number;
 }
 
 /** The bounds within which all runs were explored, and the number of distinct states reached. */

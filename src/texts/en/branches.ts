@@ -47,8 +47,7 @@ export const actionTexts = {
 export const branches = {
   title: 'What-ifs',
   about:
-    'When you change the past, a what-if begins and the old run is kept. Below you can also change or leave out anything that was done.',
-  map: (count: number) => fillTemplate('{count} {count:run|runs} over time', { count }),
+    'When you change the past, a what-if begins and the old run is kept. Below you can also leave out anything that was done.',
   name: (name: string) => `Name of ${name}`,
   switchTo: 'Show',
   switchToName: (name: string) => `Show ${name}`,
@@ -69,17 +68,10 @@ export const branches = {
   toCome: 'to come',
   off: 'off',
   goTo: (step: number) => `Event ${step}`,
-  edit: 'Edit…',
-  editThis: (deed: string) => `Edit “${deed}”`,
   leaveOut: 'Leave out',
   leaveOutThis: (deed: string) => `Leave out “${deed}”`,
-  moveHere: 'Move to the current moment',
-  written: 'As in a scenario file',
-  apply: 'Run it this way',
-  notJson: 'This is not a JSON object. It should look like { "at": 812.5, "do": "crash", "server": "S1" }.',
   without: (deed: string) => `without: ${deed}`,
   with: (deed: string) => `with: ${deed}`,
-  changed: (deed: string) => `changed: ${deed}`,
   opened: (branch: string, step: number, old: string) =>
     `The what-if “${branch}” is the same as ${old} up to event ${step}, and was played again from there.`,
 

@@ -47,8 +47,7 @@ export const actionTexts = {
 /** The tree of what-ifs, what was done in each, and two of them side by side. */
 export const branches: Messages['branches'] = {
   title: '假设',
-  about: '在过去做的操作会开出一个假设，原来的未来仍然保留。运行中的每个操作都可以改。',
-  map: (count) => `${count} 个假设，按虚拟时间排列`,
+  about: '在过去做的操作会开出一个假设，原来的未来仍然保留。运行中的每个操作都可以去掉。',
   name: (name) => normalizeCjkSpacing(`假设${name}的名字`),
   switchTo: '显示',
   switchToName: (name) => normalizeCjkSpacing(`显示${name}`),
@@ -69,17 +68,10 @@ export const branches: Messages['branches'] = {
   toCome: '尚未到来',
   off: '关',
   goTo: (step) => `事件 ${step}`,
-  edit: '编辑…',
-  editThis: (deed) => `编辑“${deed}”`,
   leaveOut: '去掉',
   leaveOutThis: (deed) => `去掉“${deed}”`,
-  moveHere: '移到时间光标处',
-  written: '与剧本文件中的写法相同',
-  apply: '这样运行',
-  notJson: '这不是 JSON 对象。应当类似 { "at": 812.5, "do": "crash", "server": "S1" }。',
   without: (deed) => `去掉：${deed}`,
   with: (deed) => `加上：${deed}`,
-  changed: (deed) => `改为：${deed}`,
   opened: (branch, step, old) =>
     normalizeCjkSpacing(`新假设“${branch}”：到事件 ${step} 为止与${old}相同，之后重新推演。`),
 

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { escapeHtml } from '../../base/escape-html.ts';
 import type { AsyncWork } from '../../base/work.ts';
 import { ModalDialog, SandboxWarning } from '../../page/dialogs/modal-dialog.tsx';
-import { downloadFile } from '../../page/dialogs/save-file.ts';
+import { downloadFile, getCsvSeparator } from '../../page/dialogs/save-file.ts';
 import { type TextContext, useTextContext } from '../../page/headline/headline-content.ts';
 import { Button } from '../../page/shared/button.tsx';
 import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../../page/shared/page-url.ts';
@@ -62,7 +62,12 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
     [quiz.saveGift, () => downloadFile(`${file}.gift.txt`, gift())],
     [
       quiz.saveCsv,
-      () => downloadFile(`${file}.csv`, quizToCsv(quiz.columns, scenes.flatMap(getQuizItems)), 'text/csv'),
+      () =>
+        downloadFile(
+          `${file}.csv`,
+          quizToCsv(quiz.columns, scenes.flatMap(getQuizItems), getCsvSeparator()),
+          'text/csv',
+        ),
     ],
     [handout.print.handout, () => setPaper({ kind: 'handout', title: name, hash, scenes })],
     [handout.print.key, () => setPaper({ kind: 'key', title: name, hash, scenes })],

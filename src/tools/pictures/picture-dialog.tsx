@@ -10,10 +10,10 @@ import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/pi
 import { svgTextToPng } from '../../picture/marks/svg-file.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';
 import {
+  buildExportedSvg,
   getCurrentFigureSubject,
   getPictureFileName,
   type PictureExportSettings,
-  useExportedSvg,
   usePictureExportSettings,
 } from './picture-settings.tsx';
 import { AnimationExportSection } from './recording-section.tsx';
@@ -30,7 +30,7 @@ export default function PictureExportDialog() {
   const [problem, setProblem] = useState<string | null>(null);
   const [settings, fields] = usePictureExportSettings();
   const { source } = settings;
-  const svg = useExportedSvg(settings, () => setProblem(figures.picture.failed));
+  const svg = buildExportedSvg(settings);
   const [paper, setPaper] = useState<PrintJob | null>(null);
   return (
     <ModalDialog title={figures.title} wide>

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useState } from 'react';
 import { SelectField } from '../../page/dialogs/fields.tsx';
 import { getSceneDiagram, getTimestampMode } from '../../page/state/diagram-options.ts';
 import { appStore, currentTimeline } from '../../page/state/store.ts';
@@ -14,17 +14,15 @@ import {
 import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
 import { captureAsSvg, serializeSvg } from '../../picture/marks/svg-file.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
-import { capturePresentationSvg } from './presentation-svg.ts';
 import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 
-const PRESENTATION_VIEW = Symbol('room');
 const SCENE_PICTURE = Symbol('the picture that a scene brings');
 const findScenePicture = () => document.querySelector<HTMLElement>('.picture:has(svg)');
 
-/** Something that can be exported: a figure, a scene's own picture, or the whole presentation view. */
+/** Something that can be exported: a figure, or a scene's own picture. */
 interface ExportSource {
   readonly name: string;
-  readonly source: FigureName | typeof SCENE_PICTURE | typeof PRESENTATION_VIEW;
+  readonly source: FigureName | typeof SCENE_PICTURE;
 }
 
 /** What an exported picture or recording shows. */
@@ -96,27 +94,16 @@ function listExportSources(text: PicturesTexts): readonly ExportSource[] {
   return [
     ...(Object.keys(FIGURE_BUILDERS) as FigureName[]).map((source) => ({ name: names[source], source })),
     ...parts,
-    { name: text.figures.picture.room, source: PRESENTATION_VIEW },
   ];
 }
 
-export function getPictureFileName({ name, source }: PictureExportSettings): string {
-  return `raftlight-${source === PRESENTATION_VIEW ? 'room' : name.toLowerCase().replaceAll(' ', '-')}`;
+export function getPictureFileName({ name }: PictureExportSettings): string {
+  return `raftlight-${name.toLowerCase().replaceAll(' ', '-')}`;
 }
 
-/** Returns the SVG to export and preview. The presentation view is captured asynchronously and is null until ready. */
-export function useExportedSvg(settings: PictureExportSettings, onFailed: () => void): string | null {
+/** Returns the SVG to export and preview. Null if the scene's picture has left the page. */
+export function buildExportedSvg(settings: PictureExportSettings): string | null {
   const { source, theme } = settings;
-  const [room, setRoom] = useState<{ readonly theme: FigureTheme; readonly svg: string } | null>(null);
-  const failed = useEffectEvent(onFailed);
-  useEffect(() => {
-    if (source === PRESENTATION_VIEW)
-      capturePresentationSvg(theme).then(
-        (svg) => setRoom({ theme, svg }),
-        () => failed(),
-      );
-  }, [source, theme]);
-  if (source === PRESENTATION_VIEW) return room?.theme === theme ? room.svg : null;
   if (source !== SCENE_PICTURE) return FIGURE_EXPORTERS.svg(getCurrentFigureSubject(settings), { view: source, theme });
   const part = findScenePicture();
   return part === null ? null : serializeSvg(captureAsSvg(part));

@@ -2,8 +2,7 @@ import type { InvariantName } from '../../engine/safety/invariants.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
 import type { MinimizationTarget } from '../../run/search/minimize-run.ts';
 import type { ClientVisibleHarm } from '../../run/search/moves.ts';
-import { type findDecisiveStep, getRolloutHitRate } from '../../run/search/outcome-probability.ts';
-import type { ExhaustiveSearchCoverage, StepRolloutCounts } from '../../run/search/search.ts';
+import type { ExhaustiveSearchCoverage } from '../../run/search/search.ts';
 import { formatListWithAnd } from '../../texts/describe/event-context.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -76,18 +75,4 @@ export function describeExhaustiveCoverage(
   );
   const tried = fillTemplate(findRun.triedAll, { servers, bounds, states: states.toLocaleString('en') });
   return lateMessages ? tried : `${tried} ${findRun.lateLeftOut}`;
-}
-
-/** Describes how much an event raised the probability of an invariant violation. */
-export function describeProbabilityJump(
-  { before, after }: NonNullable<ReturnType<typeof findDecisiveStep>>,
-  rule: InvariantName,
-  { findRun, invariants }: Pick<SearchTexts, 'findRun' | 'invariants'>,
-): string {
-  const percent = (chance: StepRolloutCounts): number => Math.round(getRolloutHitRate(chance) * 100);
-  return fillTemplate(findRun.decidedBy, {
-    rule: invariants[rule].title,
-    before: percent(before),
-    after: percent(after),
-  });
 }

@@ -25,21 +25,6 @@ export const searchTool: ToolPlugin = {
       'part',
       renderNothing,
     ),
-    sentence: lazyComponent(
-      async () => ({ default: (await loadComponents()).DecisiveStepNote }),
-      'part',
-      renderNothing,
-    ),
-    violation: lazyComponent(
-      async () => ({ default: (await loadComponents()).FindDecisiveStepButton }),
-      'part',
-      renderNothing,
-    ),
-    timeline: lazyComponent(
-      async () => ({ default: (await loadComponents()).ViolationProbabilityStrip }),
-      'part',
-      renderNothing,
-    ),
     rule: lazyComponent(async () => ({ default: (await loadComponents()).FindRunButton }), 'part', renderNothing),
   },
   commands: searchCommands,

@@ -3,16 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { currentBranch } from '../../../src/page/state/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import {
-  app,
-  applyActions,
-  openDefaultRun,
-  renderDialog,
-  replaceFieldText,
-  seekToMs,
-  serverUpStates,
-  timeline,
-} from '../page.tsx';
+import { app, applyActions, openDefaultRun, renderDialog, seekToMs, serverUpStates } from '../page.tsx';
 
 /** Sets up a run of half a second in which S1 and S2 crash. */
 beforeEach(() => {
@@ -38,7 +29,7 @@ describe('a past action', () => {
     await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Do “crash S1”' }));
     expect(servers()).toEqual([false, false]);
     expect(app().branches).toHaveLength(3);
-    expect(within(dialog).getByRole('img', { name: en.branches.map(3) })).toBeVisible();
+    expect(within(dialog).getAllByRole('textbox')).toHaveLength(3);
   });
 
   it('can be removed', async () => {
@@ -46,24 +37,6 @@ describe('a past action', () => {
     await userEvent.click(within(dialog).getByRole('button', { name: 'Leave out “crash S2”' }));
     expect(servers()).toEqual([false, true]);
     expect(within(dialog).queryByText('crash S2')).toBeNull();
-  });
-
-  it('is edited in its file syntax, and parse errors are reported with their position', async () => {
-    const dialog = await renderDialog({ kind: 'branches' }, en.branches.title);
-    await userEvent.click(within(dialog).getByRole('button', { name: 'Edit “crash S1”' }));
-    const field = within(dialog).getByRole('textbox', { name: en.branches.written });
-    const runAs = async (text: string): Promise<void> => {
-      await replaceFieldText(field, text.replace(/[{[]/g, '$&$&'));
-      await userEvent.click(within(dialog).getByRole('button', { name: en.branches.apply }));
-    };
-    await runAs('crash S3');
-    expect(within(dialog).getByRole('alert')).toHaveTextContent(en.branches.notJson);
-    await runAs('{ "at": 300, "do": "crash", "server": "S9" }');
-    expect(within(dialog).getByRole('alert')).toHaveTextContent('there is no server S9');
-    expect(app().branches).toHaveLength(1);
-    await runAs('{ "at": 310, "do": "pause", "server": "S3" }');
-    expect(servers()).toEqual([true, false]);
-    expect(timeline().appliedActions.map(({ action }) => action.do)).toEqual(['pause', 'crash']);
   });
 });
 

@@ -52,22 +52,10 @@ test('a picture that only the page can draw is saved as displayed', async ({ pag
   expect(svg).not.toMatch(/var\(--|class=/);
 });
 
-test('the presentation view is saved with its headline, as SVG and on a slide, and the page is unchanged', async ({
-  page,
-}) => {
+test('a picture is printed on one slide', async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
   await page.goto('/#/scene/old-term-trap?stop=2');
   await openDialog(page);
-  const headline = await page.locator('.headline-main').innerText();
-  await page.getByLabel('Picture of').selectOption(en.figures.picture.room);
-  const svg = String((await save(page, 'SVG')).bytes);
-  expect(svg).toContain('width="1920" height="1080"');
-  expect(svg).not.toMatch(/var\(--|class=|foreignObject/);
-  const lines = [...svg.matchAll(/<text[^>]*>([^<]*)/g)].map(([, line]) => line);
-  // A server's name is a text element of its own, and positions stand for the spaces around it.
-  expect(lines.join('').replace(/\s/g, '')).toContain(headline.replace(/\s/g, ''));
-  expect(lines).toContain('S5');
-  await expect(page.locator('.stage')).toHaveCount(0);
   await page.getByRole('button', { name: 'PDF' }).click();
   const pdf = String(await page.pdf({ preferCSSPageSize: true }));
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);

@@ -10,6 +10,7 @@ import { getHostNamer } from '../../../src/page/state/text.ts';
 import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { getMessages } from '../../../src/texts/index.ts';
+import { QuestionSheet } from '../../../src/tools/practise/view/question-sheet.tsx';
 import { SceneQuestionList } from '../../../src/tools/practise/view/questions.tsx';
 import { app, applyActions, goToNextStop, openSceneAt, timeline } from '../../page/page.tsx';
 
@@ -96,7 +97,7 @@ it('prints the sheet or the answer key, even if the browser renders the print la
   await openSceneAt('old-term-trap');
   const print = vi.fn();
   vi.stubGlobal('print', print);
-  const { unmount } = render(<SceneQuestionList />);
+  const { unmount } = render(<QuestionSheet title="Questions" items={await items()} />);
   await userEvent.click(await screen.findByRole('button', { name: 'Print the key' }));
   expect(print).toHaveBeenCalledOnce();
   expect(document.documentElement).toHaveAttribute('data-print', 'key');
@@ -106,20 +107,11 @@ it('prints the sheet or the answer key, even if the browser renders the print la
   expect(document.documentElement).not.toHaveAttribute('data-print');
 });
 
-it('lists the given answers, and exports the questions with the answer key that the run computed', async () => {
+it('lists the given answers', async () => {
   await openSceneAt('old-term-trap');
   goToNextStop(7);
   render(<LivePicture />);
   await userEvent.click(screen.getByRole('button', { name: /^No, because S5 could still win/ }));
-  const { container } = render(<SceneQuestionList />);
-  await userEvent.click(await screen.findByRole('button', { name: 'Save as GIFT' }));
-  expect(container).toHaveTextContent('1 of 1 question right');
-  const reader = new FileReader();
-  const read = new Promise((resolve) => {
-    reader.onload = () => resolve(reader.result);
-  });
-  reader.readAsText(saved[0] as Blob);
-  const text = await read;
-  expect(text).toContain('\t=No, because S5 could still win and replace it');
-  expect(text).toContain('\t~Yes, because a majority of the servers has stored it');
+  render(<SceneQuestionList />);
+  expect(await screen.findByText('1 of 1 question right')).toBeVisible();
 });

@@ -25,7 +25,7 @@ import {
   useQuizScore,
 } from '../state/quiz-session.ts';
 import { getPractiseTexts, type PractiseTexts } from '../texts/index.ts';
-import { QuizExportButtons, type QuizItemWithResult } from './questions.tsx';
+import { QuestionSheet, type SheetItem } from './question-sheet.tsx';
 
 const QUESTIONS_PER_SHEET = 10;
 
@@ -34,7 +34,7 @@ export function QuizSetupForm() {
   const words = useTextContext();
   const { randomQuestions, practise } = useToolTexts(getPractiseTexts);
   const { about, level } = useStore(quizPreferencesStore);
-  const [items, setItems] = useState<readonly QuizItemWithResult[]>([]);
+  const [items, setItems] = useState<readonly SheetItem[]>([]);
   const subjects = [
     { value: '', label: practise.anything },
     ...QUIZ_CHAPTERS.map(({ title }) => ({ value: title, label: words.localize(title) })),
@@ -69,7 +69,7 @@ export function QuizSetupForm() {
           {randomQuestions.sheet}
         </Button>
       </div>
-      {items.length > 0 && <QuizExportButtons title={randomQuestions.window} items={items} />}
+      {items.length > 0 && <QuestionSheet title={randomQuestions.window} items={items} />}
     </section>
   );
 }
@@ -79,15 +79,15 @@ async function generateSheetItems(
   state: AppState,
   first: RandomQuestionSource,
   words: TextContext,
-): Promise<readonly QuizItemWithResult[]> {
-  const items: QuizItemWithResult[] = [];
+): Promise<readonly SheetItem[]> {
+  const items: SheetItem[] = [];
   let source = first;
   while (items.length < QUESTIONS_PER_SHEET) {
     const scenario = await loadRandomQuestionScenario(source.order);
     const [item] = await buildQuizItems({ ...withReplacedScenario(state, scenario), source }, words);
     if (item !== undefined) {
       const text = [item.text, describeInitialLogs(scenario, getPractiseTexts(state.language))].join(' ').trim();
-      items.push({ ...item, text, beat: items.length, wasRight: null });
+      items.push({ ...item, text, beat: items.length });
     }
     source = nextRandomQuestionSource(source);
   }

@@ -3,114 +3,14 @@ import { createStore } from 'zustand/vanilla';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
 import { Button } from '../../../page/shared/button.tsx';
 import { useCurrentTimeline } from '../../../page/state/hooks.ts';
-import { appStore, currentTimeline } from '../../../page/state/store.ts';
+import { appStore } from '../../../page/state/store.ts';
 import { useToolTexts } from '../../../page/state/text.ts';
 import type { ToolSlotProps } from '../../../page/state/tool.ts';
-import type { AppState } from '../../../page/state/types.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { ClientVisibleHarm } from '../../../run/search/moves.ts';
-import { findDecisiveStep, getRolloutHitRate } from '../../../run/search/outcome-probability.ts';
-import type { StepRolloutCounts } from '../../../run/search/search.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
-import type { BackgroundJobHandle } from '../../../runner/background-job.ts';
-import { fillTemplate } from '../../../texts/text.ts';
-import { describeProbabilityJump } from '../describe.ts';
-import { createSearchTask, openSearchPage, startSearchWorker } from '../state/search-store.ts';
+import { openSearchPage } from '../state/search-store.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
-
-/** The state of the analysis that finds the event at which a run's outcome was decided. */
-interface DecisiveStepAnalysis {
-  readonly timeline: Timeline;
-  /** The step that violated the invariant. */
-  readonly step: number;
-  readonly chances: readonly StepRolloutCounts[];
-  readonly isOver: boolean;
-}
-
-const analysisStore = createStore<{ readonly now: DecisiveStepAnalysis | null }>()(() => ({ now: null }));
-
-let runningAnalysis: BackgroundJobHandle | null = null;
-
-/** Returns the current analysis if it belongs to this timeline, otherwise null. */
-function useAnalysis(timeline: Timeline): DecisiveStepAnalysis | null {
-  return useStore(analysisStore, ({ now }) => (now?.timeline === timeline ? now : null));
-}
-
-/** Starts simulating random rollouts from each step before this one, replacing any earlier analysis. */
-function startAnalysis(state: AppState, goal: SearchGoal, step: number): void {
-  stopDecisiveStepAnalysis();
-  const timeline = currentTimeline(state);
-  const initial: DecisiveStepAnalysis = { timeline, step, chances: [], isOver: false };
-  analysisStore.setState({ now: initial });
-  runningAnalysis = startSearchWorker(
-    { ...createSearchTask(state, goal, null), step, way: 'chances' },
-    ({ chances = [], isComplete }) => {
-      analysisStore.setState({ now: { ...initial, chances, isOver: isComplete } });
-      if (isComplete) stopDecisiveStepAnalysis();
-    },
-  );
-}
-
-/** Stops the analysis and keeps its results so far. */
-export function stopDecisiveStepAnalysis(): void {
-  runningAnalysis?.stop();
-}
-
-/** A button next to a violation that finds the event that made it likely, and then jumps to that event. */
-export function FindDecisiveStepButton({ timeline, rule, step }: ToolSlotProps['violation']) {
-  const text = useToolTexts(getSearchTexts);
-  const { findRun: messages } = text;
-  const analysis = useAnalysis(timeline);
-  const isAsked = analysis?.step === step;
-  const decision = isAsked ? findDecisiveStep(analysis.chances) : null;
-  if (timeline.spec.recorded !== undefined) return null;
-  return (
-    <Button
-      className="quiet"
-      aria-busy={isAsked && !analysis.isOver}
-      title={decision === null ? messages.decidedAbout : describeProbabilityJump(decision, rule, text)}
-      onClick={() => {
-        const state = appStore.getState();
-        if (decision === null) startAnalysis(state, { kind: 'rule', rule }, step);
-        else state.seekStep(decision.after.step);
-      }}
-    >
-      {decision === null ? messages.whenDecided : fillTemplate(messages.decidedAt, { step: decision.after.step })}
-    </Button>
-  );
-}
-
-/** At the decisive event, shows how much it raised the probability of the violation. */
-export function DecisiveStepNote({ timeline, step }: ToolSlotProps['sentence']) {
-  const text = useToolTexts(getSearchTexts);
-  const analysis = useAnalysis(timeline);
-  const decision = analysis === null ? null : findDecisiveStep(analysis.chances);
-  const violation = timeline.violations.find((other) => other.step === analysis?.step);
-  if (decision?.after.step !== step || violation === undefined) return null;
-  return <small>{describeProbabilityJump(decision, violation.invariant, text)}</small>;
-}
-
-/**
- * Draws the probability of the violation after each event as a step chart over the timeline, from 0 at `base` to 1 at
- * the top.
- */
-export function ViolationProbabilityStrip({ timeline, span, width, base }: ToolSlotProps['timeline']) {
-  const chances = useAnalysis(timeline)?.chances ?? [];
-  const [first] = chances;
-  if (first === undefined) return null;
-  const toX = (step: number): number => Math.round((timeline.index.atUs(step) / span) * width * 10) / 10;
-  const line = chances
-    .map((chance) => `H${toX(chance.step)}V${Math.round(base * (1 - getRolloutHitRate(chance)) * 10) / 10}`)
-    .join('');
-  return (
-    <path
-      fill="var(--violation)"
-      fillOpacity={0.25}
-      stroke="var(--violation)"
-      d={`M${toX(first.step)} ${base}${line}V${base}Z`}
-    />
-  );
-}
 
 /** A button next to a rule or property that searches for a matching run. `what` names the rule for screen readers. */
 export function FindRunButton({ goal, breaking, what, isShort = false }: ToolSlotProps['rule']) {

@@ -10,7 +10,6 @@ export const figures = {
     heading: 'Picture of this moment',
     about: 'SVG and TikZ, which is for LaTeX, are sharp at any size. Mermaid and Markdown list the messages.',
     of: 'Picture of',
-    room: 'All that a room sees, with the headline',
     failed: 'The browser could not make this picture. Try the other kind of file.',
     ground: 'Background',
     grounds: { light: 'light', dark: 'dark' },

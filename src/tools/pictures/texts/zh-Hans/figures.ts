@@ -8,7 +8,6 @@ export const figures: typeof english = {
   open: labels.open,
   /** A view as a file. */
   picture: {
-    room: '教室里看到的全部画面，连同标题',
     heading: '此刻的图片',
     about: 'SVG 与用于 LaTeX 的 TikZ 在任何尺寸下都清晰。Mermaid 和 Markdown 列出消息。',
     of: '内容',

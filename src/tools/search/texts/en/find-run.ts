@@ -170,9 +170,4 @@ export const findRun = {
   branch: (what: string) => `breaks ${what}`,
   branchNeeded: 'only what is needed',
   branchShows: (what: string) => `shows ${what}`,
-
-  whenDecided: 'When was this decided?',
-  decidedAbout: 'Plays random futures from each earlier event, and looks when most of them begin to end like this.',
-  decidedAt: 'Decided at event {step}',
-  decidedBy: 'Before this event {before} % of random futures broke “{rule}”, after it {after} %.',
 };

@@ -148,9 +148,4 @@ export const findRun: typeof english = {
   branch: (what) => normalizeCjkSpacing(`违反${what}`),
   branchNeeded: '只有所需的事件',
   branchShows: (what) => normalizeCjkSpacing(`发生 ${what}`),
-
-  whenDecided: '何时已成定局？',
-  decidedAbout: '从之前的每个事件开始播放随机的后续，看从何时起多数后续都会这样结束。',
-  decidedAt: '事件 {step} 使它成为定局',
-  decidedBy: '在这个事件之前，{before}% 的随机后续违反“{rule}”；之后是 {after}%。',
 };
