@@ -13,7 +13,7 @@ const allowedImporters = {
   react: ['picture/marks', 'page', 'tools'],
   'react-dom': ['page', 'tools'],
   'framer-motion': ['page', 'tools'],
-  d3: ['picture/layout', 'page/gestures', 'tools'],
+  d3: ['picture/layout', 'page/controls', 'tools'],
   'react-resizable-panels': ['page/debugger'],
   zustand: ['page', 'tools'],
   valibot: ['run/scenario', 'run/timeline', 'tools/class'],

@@ -1,11 +1,11 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
-import { closeDialog } from '../src/page/state/open-dialog.ts';
-import { closeMenu } from '../src/page/state/open-menu.ts';
-import { closeRoute } from '../src/page/state/route.ts';
-import { appStore } from '../src/page/state/store.ts';
-import { registerTools } from '../src/page/state/tool.ts';
+import { closeDialog } from '../src/page/store/open-dialog.ts';
+import { closeMenu } from '../src/page/store/open-menu.ts';
+import { closeRoute } from '../src/page/store/route.ts';
+import { appStore } from '../src/page/store/store.ts';
+import { registerTools } from '../src/page/store/tool.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
 registerTools(TOOLS);

@@ -1,9 +1,9 @@
 // Runs in jsdom at build time (first-frame.ts), and renders the first visit with the page's own components.
 import { createRoot } from 'react-dom/client';
-import { openFirstVisitRun } from '../../src/page/first-visit/first-run.ts';
+import { openFirstVisitRun } from '../../src/page/scene/first-run.ts';
+import { waitForCompletePicture } from '../../src/page/shell/first-frame.ts';
 import { AppShell } from '../../src/page/shell/shell.tsx';
-import { waitForCompletePicture } from '../../src/page/start/first-frame.ts';
-import { appStore } from '../../src/page/state/store.ts';
+import { appStore } from '../../src/page/store/store.ts';
 
 /** Returns a copy of the rendered page. No frame loop runs, so the run plays but stays at its first moment. */
 export async function renderFirstVisit(): Promise<HTMLElement> {

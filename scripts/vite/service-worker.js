@@ -12,7 +12,7 @@ const IS_LOCAL = ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname)
 
 addEventListener('install', (event) => event.waitUntil(precache().then(() => IS_LOCAL && skipWaiting())));
 addEventListener('activate', (event) => event.waitUntil(activate()));
-// Sent by a tab that needs the new version to open a link (src/page/start/offline.ts).
+// Sent by a tab that needs the new version to open a link (src/page/sharing/offline.ts).
 addEventListener('message', (event) => event.data === 'skipWaiting' && event.waitUntil(skipWaiting()));
 addEventListener('fetch', (event) => {
   const { request } = event;

@@ -1,19 +1,19 @@
-import './styles/index.css';
+import './controls/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { loadMessages } from '../texts/index.ts';
-import { openFirstVisitRun } from './first-visit/first-run.ts';
-import { ErrorBoundary } from './shared/error-boundary.tsx';
-import { preloadAll } from './shared/lazy-component.ts';
+import { ErrorBoundary } from './controls/error-boundary.tsx';
+import { preloadAll } from './controls/lazy-component.ts';
+import { openFirstVisitRun } from './scene/first-run.ts';
+import { removeFirstFrame, waitForCompletePicture } from './shell/first-frame.ts';
+import { startFrameLoop } from './shell/frame-loop.ts';
 import { AppShell } from './shell/shell.tsx';
-import { removeFirstFrame, waitForCompletePicture } from './start/first-frame.ts';
-import { startFrameLoop } from './start/frame-loop.ts';
-import { applyPreferencesToDocument, retryFailedStylesheets } from './start/theme.ts';
-import { loadWithRetry } from './state/resource-loading.ts';
-import { parseRouteHash, routeStore } from './state/route.ts';
-import { isOpeningLinkStore } from './state/startup.ts';
-import { appStore, isEmbedded } from './state/store.ts';
-import { registerTools } from './state/tool.ts';
+import { applyPreferencesToDocument, retryFailedStylesheets } from './shell/theme.ts';
+import { loadWithRetry } from './store/resource-loading.ts';
+import { parseRouteHash, routeStore } from './store/route.ts';
+import { isOpeningLinkStore } from './store/startup.ts';
+import { appStore, isEmbedded } from './store/store.ts';
+import { registerTools } from './store/tool.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
@@ -35,7 +35,7 @@ async function loadDeferredModules(isHome: boolean, hash: string): Promise<void>
   const isFrame = location.hash.includes('m=embed');
   if (isFrame) parent.postMessage({ raftlight: 'loading' }, '*');
   const [deferred, { TOOLS }] = await Promise.all([
-    loadWithRetry('rest', () => import('./start/deferred.ts')),
+    loadWithRetry('rest', () => import('./shell/deferred.ts')),
     loadWithRetry('rest', () => import('../tools/list.ts')),
   ]);
   registerTools(TOOLS);

@@ -5,7 +5,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { expect } from './fixture.ts';
 import type { MomentLink } from './moments.ts';
 
-/** The page's console API (src/page/start/console.ts), as the tests use it. */
+/** The page's console API (src/page/shell/console.ts), as the tests use it. */
 interface Raftlight {
   position(): CursorPosition;
   stateHash(): string;

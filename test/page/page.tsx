@@ -1,12 +1,12 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type { ClusterAction, FactType } from '../../src/engine/cluster/types.ts';
-import { DialogHost } from '../../src/page/dialogs/dialogs.tsx';
+import { DialogHost } from '../../src/page/shell/dialog-host.tsx';
 import PlacePage from '../../src/page/shell/route-page.tsx';
-import { type DialogRequest, openDialog } from '../../src/page/state/open-dialog.ts';
-import { openRoute, type RouteName } from '../../src/page/state/route.ts';
-import { appStore, currentTimeline } from '../../src/page/state/store.ts';
-import type { Selection } from '../../src/page/state/types.ts';
+import { type DialogRequest, openDialog } from '../../src/page/store/open-dialog.ts';
+import { openRoute, type RouteName } from '../../src/page/store/route.ts';
+import { appStore, currentTimeline } from '../../src/page/store/store.ts';
+import type { Selection } from '../../src/page/store/types.ts';
 import type { Server } from '../../src/raft/server.ts';
 import { defaultScenario } from '../../src/run/scenario/defaults.ts';
 import { loadSceneScenario } from '../../src/run/scenario/scene.ts';

@@ -1,4 +1,4 @@
-import { appStore } from '../../src/page/state/store.ts';
+import { appStore } from '../../src/page/store/store.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 
 /** Puts the store into the state of a fresh page that shows this scenario. */

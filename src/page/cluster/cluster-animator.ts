@@ -13,10 +13,10 @@ import {
 import { getAreasOccupiedByHosts, type OccupiedAreas } from '../../picture/layout/cluster-layout.ts';
 import { angleTo, boxAround, expandBox, ORIGIN } from '../../picture/layout/point.ts';
 import { createSvgElement, patchMarksIntoElement } from '../../picture/marks/drawing.tsx';
-import type { StopFocus } from '../state/focus.ts';
-import { subscribeFrame } from '../state/frame.ts';
-import { appStore } from '../state/store.ts';
-import type { AnimationFrameState, Selection } from '../state/types.ts';
+import type { StopFocus } from '../scene/focus.ts';
+import { subscribeFrame } from '../store/frame.ts';
+import { appStore } from '../store/store.ts';
+import type { AnimationFrameState, Selection } from '../store/types.ts';
 
 function messageId({ from, to, ordinal, copy }: MessageRef): string {
   return `${from} ${to} ${ordinal} ${copy}`;

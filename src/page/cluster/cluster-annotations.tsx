@@ -4,11 +4,11 @@ import { buildClusterAnnotations, buildProcessFigure, listViolatingServers } fro
 import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../picture/figure/connections.ts';
 import type { ClusterDrawContext } from '../../picture/figure/hosts.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
-import { useSelectableProps } from '../gestures/pointing.ts';
-import type { RenderedStep } from '../shared/displayed-step.ts';
-import type { StopFocus } from '../state/focus.ts';
-import { useAppState } from '../state/hooks.ts';
-import { useSceneTextLocalizer } from '../state/text.ts';
+import type { RenderedStep } from '../controls/displayed-step.ts';
+import { useSelectableProps } from '../controls/pointing.ts';
+import type { StopFocus } from '../scene/focus.ts';
+import { useAppState } from '../store/hooks.ts';
+import { useSceneTextLocalizer } from '../store/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { GaugeNode, HostNode } from './host-node.tsx';
 

@@ -5,8 +5,12 @@ import type { ClusterLayout } from '../../picture/layout/cluster-layout.ts';
 import type { Point, Size } from '../../picture/layout/point.ts';
 import { SvgCanvas } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
-import type { ServerDrag } from '../gestures/drag-server.ts';
-import { watchLongPress } from '../gestures/long-press.ts';
+import { findActionRefusal } from '../commands/action-command.ts';
+import { previewMessage } from '../commands/message-preview.ts';
+import { Button } from '../controls/button.tsx';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import type { ServerDrag } from '../controls/drag-server.ts';
+import { watchLongPress } from '../controls/long-press.ts';
 import {
   ariaRoleProps,
   findSelectionForElement,
@@ -14,23 +18,19 @@ import {
   isContextMenuKey,
   openMenuAtPointer,
   selectAndOpenMenu,
-} from '../gestures/pointing.ts';
-import type { ZoomController } from '../gestures/zoom.ts';
-import { findActionRefusal } from '../menus/action-command.ts';
-import { Button } from '../shared/button.tsx';
-import { useDisplayedStep } from '../shared/displayed-step.ts';
-import { useElementSize } from '../shared/use-size.ts';
-import { createCommandContext } from '../state/command.ts';
-import { getStopFocus } from '../state/focus.ts';
-import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
-import { type MenuTarget, openMenu } from '../state/open-menu.ts';
-import { loadWithRetry } from '../state/resource-loading.ts';
-import { appStore } from '../state/store.ts';
-import { useText } from '../state/text.ts';
-import type { Selection } from '../state/types.ts';
+} from '../controls/pointing.ts';
+import { useElementSize } from '../controls/use-size.ts';
+import type { ZoomController } from '../controls/zoom.ts';
+import { getStopFocus } from '../scene/focus.ts';
+import { createCommandContext } from '../store/command.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { type MenuTarget, openMenu } from '../store/open-menu.ts';
+import { loadWithRetry } from '../store/resource-loading.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import type { Selection } from '../store/types.ts';
 import { ClusterAnimator } from './cluster-animator.ts';
 import ServerDragLayer from './dragging.tsx';
-import { previewMessage } from './message-preview.ts';
 import { ClusterRing, useClusterLayout } from './ring.tsx';
 
 /** In a container larger than this, the whole picture is scaled up, including text and messages. */
@@ -99,7 +99,7 @@ function useTouchGestures(svg: React.RefObject<SVGSVGElement | null>, drawing: R
   useEffect(() => {
     let isUnmounted = false;
     const stopPresses = svg.current === null ? undefined : watchLongPress(svg.current);
-    void loadWithRetry('picture', () => import('../gestures/zoom.ts')).then(({ watchZoom }) => {
+    void loadWithRetry('picture', () => import('../controls/zoom.ts')).then(({ watchZoom }) => {
       if (isUnmounted || svg.current === null) return;
       zooming.current = watchZoom(svg.current, (transform, zoomed) => {
         drawing.current?.setAttribute('transform', transform);

@@ -8,9 +8,9 @@ import { clampInsideBounds, type Point } from '../../picture/layout/point.ts';
 import { OUTER_RADIUS } from '../../picture/layout/ring.ts';
 import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
-import { type ServerDrag, watchServerDrag } from '../gestures/drag-server.ts';
-import { appStore } from '../state/store.ts';
-import { useHostNamer, useText } from '../state/text.ts';
+import { type ServerDrag, watchServerDrag } from '../controls/drag-server.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
 
 type Groups = readonly (readonly Address[])[];
 

@@ -6,11 +6,11 @@ import { getHostPosition } from '../../picture/layout/cluster-layout.ts';
 import { expandBox, ORIGIN } from '../../picture/layout/point.ts';
 import { clientBox, OUTER_RADIUS, SERVER_RADIUS } from '../../picture/layout/ring.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
-import { getPredictedLeader, leaderBetStore } from '../first-visit/bet.ts';
-import { useSelectableProps } from '../gestures/pointing.ts';
-import { useCausalConeClassName } from '../shared/cones.ts';
-import type { StopFocus } from '../state/focus.ts';
-import { useAppState } from '../state/hooks.ts';
+import { useCausalConeClassName } from '../controls/cones.ts';
+import { useSelectableProps } from '../controls/pointing.ts';
+import { getPredictedLeader, leaderBetStore } from '../scene/bet.ts';
+import type { StopFocus } from '../scene/focus.ts';
+import { useAppState } from '../store/hooks.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import { useRoleChangeMotion } from './role-motion.ts';
 

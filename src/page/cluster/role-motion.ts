@@ -1,7 +1,7 @@
 import { animate } from 'framer-motion/dom/mini';
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import type { ServerDiscStyle } from '../../picture/figure/hosts.ts';
-import { appStore } from '../state/store.ts';
+import { appStore } from '../store/store.ts';
 
 /** Above this playback speed, roles change faster than an animation lasts. */
 const MAX_ANIMATED_SPEED = 0.1;

@@ -1,20 +1,20 @@
-import '../dialogs/controls.css';
+import '../controls/controls.css';
 import './lists-pane.css';
 import type { ComponentType } from 'react';
 import { useStore } from 'zustand';
-import EventsView from '../events/events-view.tsx';
-import { ErrorBoundary } from '../shared/error-boundary.tsx';
-import { lazyComponent } from '../shared/lazy-component.ts';
-import { TabList } from '../shared/tab-list.tsx';
-import { useAppState } from '../state/hooks.ts';
-import { bringPanelToFront, type ListPaneId, panelOverridesStore } from '../state/panels.ts';
-import { useText } from '../state/text.ts';
-import { useTools } from '../state/tool.ts';
+import { ErrorBoundary } from '../controls/error-boundary.tsx';
+import { lazyComponent } from '../controls/lazy-component.ts';
+import { TabList } from '../controls/tab-list.tsx';
+import { useAppState } from '../store/hooks.ts';
+import { bringPanelToFront, type ListPaneId, panelOverridesStore } from '../store/panels.ts';
+import { useText } from '../store/text.ts';
+import { useTools } from '../store/tool.ts';
+import EventsView from './events-view.tsx';
 
 const BreakpointsPane = lazyComponent(() => import('./breakpoints-pane.tsx'));
 const WatchesPane = lazyComponent(() => import('./watches-pane.tsx'));
 const WhatIfsPane = lazyComponent(async () => ({
-  default: (await import('../branches/what-ifs-pane.tsx')).WhatIfsPane,
+  default: (await import('./what-ifs-pane.tsx')).WhatIfsPane,
 }));
 
 interface ListPane {

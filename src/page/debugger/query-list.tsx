@@ -4,12 +4,12 @@ import { Icon } from '../../picture/marks/icons.tsx';
 import type { parseQuery, Query } from '../../run/query/compile.ts';
 import { getQueryCompletions } from '../../run/query/complete.ts';
 import { listServerNames } from '../../run/query/server-names.ts';
-import { Button } from '../shared/button.tsx';
-import { QueryEditor } from '../shared/query-editor.tsx';
-import { useCurrentTimeline } from '../state/hooks.ts';
-import { type QueryKind, queryFocusRequestStore } from '../state/panels.ts';
-import { getQueryServers } from '../state/query-servers.ts';
-import { useHostNamer, useText } from '../state/text.ts';
+import { Button } from '../controls/button.tsx';
+import { QueryEditor } from '../controls/query-editor.tsx';
+import { useCurrentTimeline } from '../store/hooks.ts';
+import { type QueryKind, queryFocusRequestStore } from '../store/panels.ts';
+import { getQueryServers } from '../store/query-servers.ts';
+import { useHostNamer, useText } from '../store/text.ts';
 
 interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
   readonly labels: Record<'about' | 'condition' | 'example', string>;

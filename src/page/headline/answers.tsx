@@ -3,10 +3,9 @@ import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { getChoiceText, isClaimChoice } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
-import { interceptSelectionClicks } from '../gestures/pointing.ts';
-import { Button } from '../shared/button.tsx';
-import { useAppState, useAppStateShallow, useWorldAtCursor } from '../state/hooks.ts';
-import { advanceScene } from '../state/presenting.ts';
+import { Button } from '../controls/button.tsx';
+import { interceptSelectionClicks } from '../controls/pointing.ts';
+import { advanceScene } from '../scene/presenting.ts';
 import {
   computeCorrectAnswer,
   type DisplayedQuestion,
@@ -15,9 +14,11 @@ import {
   resetQuestion,
   revealAnswerWithoutGuess,
   submitGuess,
-} from '../state/quiz.ts';
-import { appStore, isPresentationMode } from '../state/store.ts';
-import { listWrongGuessFeedback, useTextContext } from './headline-content.ts';
+} from '../scene/quiz.ts';
+import { useAppState, useAppStateShallow, useWorldAtCursor } from '../store/hooks.ts';
+import { appStore, isPresentationMode } from '../store/store.ts';
+import { useTextContext } from '../store/text.ts';
+import { listWrongGuessFeedback } from './headline-content.ts';
 
 /** Answer options for the headline's question. One click submits a guess, and the run then reveals the answer. */
 export function QuestionAnswers() {

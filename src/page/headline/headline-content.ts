@@ -9,34 +9,23 @@ import { detectStallAt, getLeadershipStatus, type LeadershipStatus } from '../..
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { describeFirstVisit } from '../first-visit/first-headline.ts';
-import type { TimelineStep } from '../shared/displayed-step.ts';
-import { findOriginalSceneBranch } from '../state/branching.ts';
-import { getWorldAtCursor } from '../state/hooks.ts';
+import type { TimelineStep } from '../controls/displayed-step.ts';
 import {
   compareCursors,
   computeCorrectAnswer,
   type DisplayedQuestion,
   getDisplayedQuestion,
   REVEALED_WITHOUT_GUESS,
-} from '../state/quiz.ts';
-import { getStopAtCursor, getStopFinder, sceneHasQuestions } from '../state/scene-stops.ts';
-import { currentTimeline, isPresentationMode } from '../state/store.ts';
-import { useHostNamer, useSceneTextLocalizer, useText } from '../state/text.ts';
-import { getTools } from '../state/tool.ts';
-import type { AppState, AppStore } from '../state/types.ts';
+} from '../scene/quiz.ts';
+import { findOriginalSceneBranch } from '../store/branching.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
+import { getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
+import { currentTimeline, isPresentationMode } from '../store/store.ts';
+import type { TextContext } from '../store/text.ts';
+import { getTools } from '../store/tool.ts';
+import type { AppState, AppStore } from '../store/types.ts';
 import { describeLeaderActivity } from './activity.ts';
-
-/** Everything needed to build UI text: the message table, a localizer for scene texts, and host names. */
-export interface TextContext {
-  readonly text: Messages;
-  readonly localize: ReturnType<typeof useSceneTextLocalizer>;
-  readonly name: HostNamer;
-}
-
-export function useTextContext(): TextContext {
-  return { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
-}
+import { describeFirstVisit } from './first-headline.ts';
 
 /** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */
 export function listWrongGuessFeedback(

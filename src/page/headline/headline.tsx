@@ -6,16 +6,18 @@ import { countDisplayColumns } from '../../picture/layout/text-metrics.ts';
 import { ViolationIcon } from '../../picture/marks/icons.tsx';
 import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
-import { FirstSteps } from '../first-visit/first-steps.tsx';
-import { useDisplayedStep } from '../shared/displayed-step.ts';
-import { growFromClickedCard, useEnterAnimation } from '../shell/motion.ts';
-import { useAppState, useAppStateShallow } from '../state/hooks.ts';
-import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../state/quiz.ts';
-import { getStopAtCursor } from '../state/scene-stops.ts';
-import { appStore } from '../state/store.ts';
-import { useTools } from '../state/tool.ts';
-import type { AppStore, Selection } from '../state/types.ts';
-import { buildHeadline, type HeadlineContent, type TextContext, useTextContext } from './headline-content.ts';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { growFromClickedCard, useEnterAnimation } from '../controls/motion.ts';
+import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
+import { useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { getStopAtCursor } from '../store/scene-stops.ts';
+import { appStore } from '../store/store.ts';
+import type { TextContext } from '../store/text.ts';
+import { useTextContext } from '../store/text.ts';
+import { useTools } from '../store/tool.ts';
+import type { AppStore, Selection } from '../store/types.ts';
+import { FirstSteps } from './first-steps.tsx';
+import { buildHeadline, type HeadlineContent } from './headline-content.ts';
 import { Sentence } from './sentence.tsx';
 
 /** Number of characters that fill two lines in the large font. */

@@ -1,12 +1,12 @@
-import { Button } from '../shared/button.tsx';
-import { useSceneTitle } from '../shared/playlist-schedule.ts';
-import { useAppStateShallow } from '../state/hooks.ts';
-import { getNextSceneForReader, openSceneByRef } from '../state/playlist.ts';
-import { advanceScene, isAtSceneEnd } from '../state/presenting.ts';
-import { getDisplayedQuestion } from '../state/quiz.ts';
-import { isEmbedded } from '../state/store.ts';
-import { useText } from '../state/text.ts';
-import { type SceneFollowUp, useTools } from '../state/tool.ts';
+import { Button } from '../controls/button.tsx';
+import { getNextSceneForReader, openSceneByRef } from '../scene/playlist.ts';
+import { useSceneTitle } from '../scene/playlist-schedule.ts';
+import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';
+import { getDisplayedQuestion } from '../scene/quiz.ts';
+import { useAppStateShallow } from '../store/hooks.ts';
+import { isEmbedded } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import { type SceneFollowUp, useTools } from '../store/tool.ts';
 
 /**
  * Advances through a scene, and then to a tool's follow-up or the next scene. It is absent while a question is open, so

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { Button } from '../shared/button.tsx';
-import { useCurrentTimeline } from '../state/hooks.ts';
-import { appStore } from '../state/store.ts';
-import { useHostNamer, useText } from '../state/text.ts';
-import { useWhyNotForecast } from '../why-not/why-not-panel.tsx';
+import { Button } from '../controls/button.tsx';
+import { useCurrentTimeline } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import { useWhyNotForecast } from './use-why-not-forecast.ts';
 
 const ANY_LEADER = { kind: 'anyLeader' } as const;
 const MAX_SUGGESTED_REPAIRS = 3;

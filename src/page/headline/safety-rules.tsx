@@ -1,11 +1,11 @@
 import { useId } from 'react';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
-import { Button } from '../shared/button.tsx';
-import { ToolSlot } from '../shared/tool-slot.tsx';
-import { useAppState, useAppStateShallow } from '../state/hooks.ts';
-import { appStore, currentTimeline } from '../state/store.ts';
-import { useText } from '../state/text.ts';
-import type { AppState } from '../state/types.ts';
+import { Button } from '../controls/button.tsx';
+import { ToolSlot } from '../controls/tool-slot.tsx';
+import { useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import type { AppState } from '../store/types.ts';
 
 const RULES = Object.keys(INVARIANTS) as InvariantName[];
 

@@ -1,12 +1,12 @@
 import './sentence.css';
 import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
 import { listMentions, type Mention, splitMentions } from '../../picture/layout/mentions.ts';
-import { useDisplayedStep } from '../shared/displayed-step.ts';
-import { isCommitmentHidden } from '../state/focus.ts';
-import { useAppState } from '../state/hooks.ts';
-import { appStore } from '../state/store.ts';
-import { useHostNamer } from '../state/text.ts';
-import type { Selection } from '../state/types.ts';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { isCommitmentHidden } from '../scene/focus.ts';
+import { useAppState } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer } from '../store/text.ts';
+import type { Selection } from '../store/types.ts';
 
 /**
  * A text in which servers and entries look as they do in the picture. They are plain spans, so screen readers and the

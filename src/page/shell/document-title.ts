@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { useAppState } from '../state/hooks.ts';
-import { useRoute } from '../state/route.ts';
-import { isOpeningLinkStore } from '../state/startup.ts';
-import { useScenarioTitle, useText } from '../state/text.ts';
+import { useAppState } from '../store/hooks.ts';
+import { useRoute } from '../store/route.ts';
+import { isOpeningLinkStore } from '../store/startup.ts';
+import { useScenarioTitle, useText } from '../store/text.ts';
 
 /** The title of index.html. */
 const APP_NAME = document.title;

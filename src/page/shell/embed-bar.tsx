@@ -1,12 +1,12 @@
 import { type MouseEvent, useEffect, useState, useSyncExternalStore } from 'react';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { Button } from '../shared/button.tsx';
-import { enableSandboxedFormSubmit, getPageBaseUrl, isSandboxed } from '../shared/page-url.ts';
-import { useAppState } from '../state/hooks.ts';
-import { openDialog } from '../state/open-dialog.ts';
-import { toggleFullScreen } from '../state/presenting.ts';
-import { buildShareUrl } from '../state/share.ts';
-import { useScenarioTitle, useText } from '../state/text.ts';
+import { Button } from '../controls/button.tsx';
+import { enableSandboxedFormSubmit, getPageBaseUrl, isSandboxed } from '../controls/page-url.ts';
+import { toggleFullScreen } from '../scene/presenting.ts';
+import { buildShareUrl } from '../sharing/share.ts';
+import { useAppState } from '../store/hooks.ts';
+import { openDialog } from '../store/open-dialog.ts';
+import { useScenarioTitle, useText } from '../store/text.ts';
 import NotRaft from './not-raft.tsx';
 
 /** Replaces the top bar in an embedded page (docs/embedding.md) with the title and a link to the full page. */

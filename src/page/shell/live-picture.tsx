@@ -1,22 +1,22 @@
 import './live-picture.css';
 import { type CSSProperties, Fragment, type TouchEvent, useRef, useSyncExternalStore } from 'react';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
-import { ActionBar } from '../action-bar/action-bar.tsx';
+import { LegendButton } from '../cluster/legend-button.tsx';
+import { ActionBar } from '../commands/action-bar.tsx';
+import { ErrorBoundary } from '../controls/error-boundary.tsx';
+import { lazyComponent } from '../controls/lazy-component.ts';
+import { ToolSlot } from '../controls/tool-slot.tsx';
 import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, SceneBranchActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
-import { LegendButton } from '../legend/legend-button.tsx';
-import { ErrorBoundary } from '../shared/error-boundary.tsx';
-import { lazyComponent } from '../shared/lazy-component.ts';
-import { ToolSlot } from '../shared/tool-slot.tsx';
-import { getBesideBranch } from '../state/comparison.ts';
-import { getWorldAtCursor, useAppState } from '../state/hooks.ts';
-import { useIsWorkbenchOpen } from '../state/panels.ts';
-import { navigateByArrowKey } from '../state/presenting.ts';
-import { isEmbedded, isPresentationMode } from '../state/store.ts';
-import { useTools } from '../state/tool.ts';
-import type { AppStore } from '../state/types.ts';
+import { navigateByArrowKey } from '../scene/presenting.ts';
+import { getBesideBranch } from '../store/comparison.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { useIsWorkbenchOpen } from '../store/panels.ts';
+import { isEmbedded, isPresentationMode } from '../store/store.ts';
+import { useTools } from '../store/tool.ts';
+import type { AppStore } from '../store/types.ts';
 import {
   DebuggerButton,
   PanelSlot,
@@ -67,7 +67,7 @@ export default function LivePicture({ layout: given }: Props) {
   return isComparing ? <ComparisonPicture layout={layout} /> : <RunPicture layout={layout} />;
 }
 
-const ComparisonPicture = lazyComponent(() => import('../branches/comparison-picture.tsx'));
+const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
 function RunPicture({ layout }: Required<Props>) {
   const isTall = useSyncExternalStore(onResize, () => matchesMedia('(min-height: 600px)'));

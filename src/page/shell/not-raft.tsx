@@ -1,7 +1,7 @@
 import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
-import { useAppState } from '../state/hooks.ts';
-import { currentTimeline } from '../state/store.ts';
-import { useText } from '../state/text.ts';
+import { useAppState } from '../store/hooks.ts';
+import { currentTimeline } from '../store/store.ts';
+import { useText } from '../store/text.ts';
 
 /** Warns beside the title that the run is not correct Raft: a rule is broken on purpose, or a value has been edited. */
 export default function NotRaftWarning() {

@@ -2,14 +2,16 @@ import { type ComponentType, type ReactNode, useDeferredValue, useId, useSyncExt
 import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
-import { LogsView } from '../logs/logs-view.tsx';
-import { Button } from '../shared/button.tsx';
-import { ErrorBoundary } from '../shared/error-boundary.tsx';
-import { lazyComponent, preload } from '../shared/lazy-component.ts';
-import { TabList } from '../shared/tab-list.tsx';
-import { getSceneDiagram, useSceneDiagram } from '../state/diagram-options.ts';
-import { getTablePlacement } from '../state/focus.ts';
-import { useAppState, useAppStateShallow } from '../state/hooks.ts';
+import { LogsView } from '../cluster/logs-view.tsx';
+import { Button } from '../controls/button.tsx';
+import { ErrorBoundary } from '../controls/error-boundary.tsx';
+import { lazyComponent, preload } from '../controls/lazy-component.ts';
+import { slideInFromRight, useEnterAnimation } from '../controls/motion.ts';
+import { TabList } from '../controls/tab-list.tsx';
+import { getSceneDiagram, useSceneDiagram } from '../scene/diagram-options.ts';
+import { getTablePlacement } from '../scene/focus.ts';
+import { getDisplayedQuestion } from '../scene/quiz.ts';
+import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import {
   bringPanelToFront,
   DEBUGGER_PANELS,
@@ -21,20 +23,18 @@ import {
   setPanelsOpen,
   setTableFolded,
   useIsWorkbenchOpen,
-} from '../state/panels.ts';
-import { getDisplayedQuestion } from '../state/quiz.ts';
-import { getLastReachedStop } from '../state/scene-stops.ts';
-import { appStore, isEmbedded, isPresentationMode, isRunLong } from '../state/store.ts';
-import { useText } from '../state/text.ts';
-import type { AppStore } from '../state/types.ts';
-import { slideInFromRight, useEnterAnimation } from './motion.ts';
+} from '../store/panels.ts';
+import { getLastReachedStop } from '../store/scene-stops.ts';
+import { appStore, isEmbedded, isPresentationMode, isRunLong } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import type { AppStore } from '../store/types.ts';
 
 /** The layout for the available screen space. 'sideways' is a phone in landscape. */
 export type ScreenLayout = 'wide' | 'laptop' | 'tablet' | 'phone' | 'sideways' | 'room';
 
 type View = PanelId | 'cluster';
 
-const ProcessesView = lazyComponent(() => import('../protocols/processes-view.tsx'));
+const ProcessesView = lazyComponent(() => import('../diagrams/processes-view.tsx'));
 
 const isLesson = ({ scenario }: AppStore): boolean => scenario.lesson !== undefined;
 
@@ -43,9 +43,9 @@ function LogsOrProcesses() {
   return useAppState(isLesson) ? <ProcessesView /> : <LogsView />;
 }
 
-const Workbench = preload(lazyComponent(() => import('../debugger/workbench.tsx')));
+const Workbench = preload(lazyComponent(() => import('../debugger/debugger.tsx')));
 const ListsPane = preload(lazyComponent(() => import('../debugger/lists-pane.tsx')));
-const EventsView = lazyComponent(() => import('../events/events-view.tsx'));
+const EventsView = lazyComponent(() => import('../debugger/events-view.tsx'));
 
 /** A frame that asks for the events gets only those. A phone gets the other lists with them. */
 function EventsOrLists() {
@@ -54,12 +54,12 @@ function EventsOrLists() {
 
 const VIEWS: { readonly [V in View]: ComponentType } = {
   cluster: ClusterView,
-  picture: lazyComponent(() => import('../protocols/picture-panel.tsx')),
+  picture: lazyComponent(() => import('../diagrams/picture-panel.tsx')),
   logs: LogsOrProcesses,
-  spaceTime: preload(lazyComponent(() => import('../space-time/space-time-view.tsx'))),
+  spaceTime: preload(lazyComponent(() => import('../diagrams/space-time-view.tsx'))),
   events: EventsOrLists,
-  details: preload(lazyComponent(() => import('../details/inspector.tsx'))),
-  rules: lazyComponent(() => import('../rules/summary-view.tsx')),
+  details: preload(lazyComponent(() => import('../debugger/inspector.tsx'))),
+  rules: lazyComponent(() => import('../debugger/summary-view.tsx')),
 };
 
 /** Maps the view names used in links and scenarios to views. */

@@ -1,14 +1,14 @@
 import { type PointerEvent, useEffect, useRef } from 'react';
-import { Button } from '../shared/button.tsx';
-import { ToolSlot } from '../shared/tool-slot.tsx';
-import { useElementSize } from '../shared/use-size.ts';
-import { syncPresentationWindows } from '../state/audience.ts';
-import { useAppState } from '../state/hooks.ts';
-import { clearPenStrokes, type OverlayPoint, overlayStore, useOverlayState } from '../state/presentation-overlay.ts';
-import { exitPresentationMode, navigateByArrowKey } from '../state/presenting.ts';
-import { appStore, isAudienceWindow } from '../state/store.ts';
-import { useScenarioTitle, useText } from '../state/text.ts';
-import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
+import { Button } from '../controls/button.tsx';
+import { ToolSlot } from '../controls/tool-slot.tsx';
+import { useElementSize } from '../controls/use-size.ts';
+import { syncPresentationWindows } from '../scene/audience.ts';
+import { exitPresentationMode, navigateByArrowKey } from '../scene/presenting.ts';
+import { useAppState } from '../store/hooks.ts';
+import { clearPenStrokes, type OverlayPoint, overlayStore, useOverlayState } from '../store/presentation-overlay.ts';
+import { appStore, isAudienceWindow } from '../store/store.ts';
+import { useScenarioTitle, useText } from '../store/text.ts';
+import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import LivePicture from './live-picture.tsx';
 // Must be imported after the live picture's styles, some of which it overrides.
 import './room.css';

@@ -1,15 +1,15 @@
-import '../dialogs/controls.css';
-import '../dialogs/dialogs.css';
+import '../controls/controls.css';
+import '../controls/dialogs.css';
 import './places.css';
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { getMessages } from '../../texts/index.ts';
-import { lazyComponent } from '../shared/lazy-component.ts';
-import { getPageBaseUrl } from '../shared/page-url.ts';
-import { ToolSlot } from '../shared/tool-slot.tsx';
-import { useAppState } from '../state/hooks.ts';
-import { formatRouteHash, type RouteLocation, useRoute } from '../state/route.ts';
-import { appStore } from '../state/store.ts';
-import { useText } from '../state/text.ts';
+import { lazyComponent } from '../controls/lazy-component.ts';
+import { getPageBaseUrl } from '../controls/page-url.ts';
+import { ToolSlot } from '../controls/tool-slot.tsx';
+import { useAppState } from '../store/hooks.ts';
+import { formatRouteHash, type RouteLocation, useRoute } from '../store/route.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
 
 /** Renders the open route, whose content comes from the tools, in place of the picture and the timeline. */
 export default function RoutePage() {

@@ -13,7 +13,7 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
-import { useText } from '../state/text.ts';
+import { useText } from '../store/text.ts';
 
 /** Thumbnails are built one at a time, so that the page stays responsive. */
 let queue: Promise<unknown> = Promise.resolve();

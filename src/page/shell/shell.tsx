@@ -1,30 +1,30 @@
 import './shell.css';
 import type { MouseEvent } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../shared/button.tsx';
-import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, NOTICE_AREA_ID } from '../shared/error-boundary.tsx';
-import { lazyComponent, preload } from '../shared/lazy-component.ts';
-import { ToolSlot } from '../shared/tool-slot.tsx';
-import { useAppState } from '../state/hooks.ts';
-import { closeDialog, openDialogStore } from '../state/open-dialog.ts';
-import { closeMenu, openMenuStore } from '../state/open-menu.ts';
-import { overlayStore, useOverlayState } from '../state/presentation-overlay.ts';
-import { type LoadableResource, useLoadFailures } from '../state/resource-loading.ts';
-import { useRoute } from '../state/route.ts';
-import { isOpeningLinkStore } from '../state/startup.ts';
-import { appStore } from '../state/store.ts';
-import { useText } from '../state/text.ts';
-import type { AppState } from '../state/types.ts';
-import { PlaybackBar } from '../timeline-bar/timeline-bar.tsx';
+import { Button } from '../controls/button.tsx';
+import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, NOTICE_AREA_ID } from '../controls/error-boundary.tsx';
+import { lazyComponent, preload } from '../controls/lazy-component.ts';
+import { ToolSlot } from '../controls/tool-slot.tsx';
+import { useAppState } from '../store/hooks.ts';
+import { closeDialog, openDialogStore } from '../store/open-dialog.ts';
+import { closeMenu, openMenuStore } from '../store/open-menu.ts';
+import { overlayStore, useOverlayState } from '../store/presentation-overlay.ts';
+import { type LoadableResource, useLoadFailures } from '../store/resource-loading.ts';
+import { useRoute } from '../store/route.ts';
+import { isOpeningLinkStore } from '../store/startup.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import type { AppState } from '../store/types.ts';
+import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import { useDocumentTitle } from './document-title.ts';
 import LivePicture from './live-picture.tsx';
 import { TopBar } from './top-bar.tsx';
 
 const ContextMenu = lazyComponent(
-  async () => ({ default: (await import('../menus/context-menu.tsx')).ContextMenu }),
+  async () => ({ default: (await import('../commands/context-menu.tsx')).ContextMenu }),
   'menu',
 );
-const Dialogs = lazyComponent(async () => ({ default: (await import('../dialogs/dialogs.tsx')).DialogHost }), 'window');
+const Dialogs = lazyComponent(async () => ({ default: (await import('./dialog-host.tsx')).DialogHost }), 'window');
 const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));

@@ -1,16 +1,16 @@
 import './topbar.css';
 import type { ComponentProps } from 'react';
 import { Icon, Logo } from '../../picture/marks/icons.tsx';
-import { LegendButton } from '../legend/legend-button.tsx';
-import { Button } from '../shared/button.tsx';
-import { lazyComponent } from '../shared/lazy-component.ts';
-import { ToolSlot } from '../shared/tool-slot.tsx';
-import { useAppState } from '../state/hooks.ts';
-import { openDialog } from '../state/open-dialog.ts';
-import { openMenu } from '../state/open-menu.ts';
-import { closeRoute, formatRouteHash, openRoute, ROUTE_NAMES, type RouteName, useRoute } from '../state/route.ts';
-import { useScenarioTitle, useText } from '../state/text.ts';
-import { useTools } from '../state/tool.ts';
+import { LegendButton } from '../cluster/legend-button.tsx';
+import { Button } from '../controls/button.tsx';
+import { lazyComponent } from '../controls/lazy-component.ts';
+import { ToolSlot } from '../controls/tool-slot.tsx';
+import { useAppState } from '../store/hooks.ts';
+import { openDialog } from '../store/open-dialog.ts';
+import { openMenu } from '../store/open-menu.ts';
+import { closeRoute, formatRouteHash, openRoute, ROUTE_NAMES, type RouteName, useRoute } from '../store/route.ts';
+import { useScenarioTitle, useText } from '../store/text.ts';
+import { useTools } from '../store/tool.ts';
 
 const NotRaftWarning = lazyComponent(() => import('./not-raft.tsx'), 'rest');
 

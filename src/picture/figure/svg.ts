@@ -85,7 +85,7 @@ function escapeXml(text: string): string {
 }
 
 /**
- * The colours of exported figures. They match src/page/styles/tokens.css, except that the background is white so that a
+ * The colours of exported figures. They match src/page/controls/tokens.css, except that the background is white so that a
  * figure blends into a document.
  */
 const COLOURS = {

@@ -1,8 +1,8 @@
 import './links.css';
-import { createMenuCommand } from '../../page/state/command.ts';
-import { useAppState } from '../../page/state/hooks.ts';
-import { useToolTexts } from '../../page/state/text.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
+import { createMenuCommand } from '../../page/store/command.ts';
+import { useAppState } from '../../page/store/hooks.ts';
+import { useToolTexts } from '../../page/store/text.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
 import { getSiteUrl, toScenePageUrl } from './address.ts';
 import { getArticleLabels } from './texts/labels.ts';
 

@@ -1,16 +1,16 @@
 import { useEffect } from 'react';
-import { Button } from '../../page/shared/button.tsx';
-import { lazyComponent } from '../../page/shared/lazy-component.ts';
-import { createMenuCommand } from '../../page/state/command.ts';
-import { useAppState } from '../../page/state/hooks.ts';
-import { openDialog } from '../../page/state/open-dialog.ts';
-import { isAudienceWindow } from '../../page/state/store.ts';
-import { useToolTexts } from '../../page/state/text.ts';
-import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { lazyComponent } from '../../page/controls/lazy-component.ts';
+import { createMenuCommand } from '../../page/store/command.ts';
+import { useAppState } from '../../page/store/hooks.ts';
+import { openDialog } from '../../page/store/open-dialog.ts';
+import { isAudienceWindow } from '../../page/store/store.ts';
+import { useToolTexts } from '../../page/store/text.ts';
+import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
 import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
 import { getClassLabels } from './texts/labels.ts';
 
-declare module '../../page/state/open-dialog.ts' {
+declare module '../../page/store/open-dialog.ts' {
   interface DialogParams {
     class: object;
     cards: object;

@@ -1,12 +1,12 @@
-import { lazyComponent } from '../../page/shared/lazy-component.ts';
-import { lazyModule } from '../../page/shared/lazy-module.ts';
-import { createRouteCommand } from '../../page/state/command.ts';
-import { useAppState } from '../../page/state/hooks.ts';
-import { closeDialog } from '../../page/state/open-dialog.ts';
-import { openRoute, routeStore } from '../../page/state/route.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
+import { lazyComponent } from '../../page/controls/lazy-component.ts';
+import { lazyModule } from '../../page/controls/lazy-module.ts';
+import { createRouteCommand } from '../../page/store/command.ts';
+import { useAppState } from '../../page/store/hooks.ts';
+import { closeDialog } from '../../page/store/open-dialog.ts';
+import { openRoute, routeStore } from '../../page/store/route.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
 
-declare module '../../page/state/types.ts' {
+declare module '../../page/store/types.ts' {
   interface ScenarioOriginParams {
     trace: { readonly openedMs: number };
   }

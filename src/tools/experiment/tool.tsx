@@ -1,7 +1,7 @@
-import { lazyComponent } from '../../page/shared/lazy-component.ts';
-import { createRouteCommand } from '../../page/state/command.ts';
-import { openRoute } from '../../page/state/route.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
+import { lazyComponent } from '../../page/controls/lazy-component.ts';
+import { createRouteCommand } from '../../page/store/command.ts';
+import { openRoute } from '../../page/store/route.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
 
 const ExperimentPage = lazyComponent(() => import('./view/experiment-page.tsx'));
 

@@ -1,9 +1,9 @@
-import { getPlaylistPosition, openSceneByRef } from '../../page/state/playlist.ts';
-import { isAtSceneEnd, seekToStop } from '../../page/state/presenting.ts';
-import { openRoute } from '../../page/state/route.ts';
-import { getStopAtCursor } from '../../page/state/scene-stops.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
-import type { AppState } from '../../page/state/types.ts';
+import { getPlaylistPosition, openSceneByRef } from '../../page/scene/playlist.ts';
+import { isAtSceneEnd, seekToStop } from '../../page/scene/presenting.ts';
+import { openRoute } from '../../page/store/route.ts';
+import { getStopAtCursor } from '../../page/store/scene-stops.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
+import type { AppState } from '../../page/store/types.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { getLearnLabels } from './texts/labels.ts';
 

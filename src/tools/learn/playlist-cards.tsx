@@ -1,24 +1,24 @@
 import './playlists.css';
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { OpenFileButton } from '../../page/dialogs/open-file-button.tsx';
-import { downloadFile } from '../../page/dialogs/save-file.ts';
-import { Button } from '../../page/shared/button.tsx';
-import { getPageBaseUrl } from '../../page/shared/page-url.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
-import { ToolSlot } from '../../page/shared/tool-slot.tsx';
-import { copyLinkToClipboard } from '../../page/shell/route-page.tsx';
-import { useAppState } from '../../page/state/hooks.ts';
-import { openDialog } from '../../page/state/open-dialog.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { getPageBaseUrl } from '../../page/controls/page-url.ts';
+import { ToolSlot } from '../../page/controls/tool-slot.tsx';
 import {
   getActivePlaylist,
   leavePlaylist,
   openPlaylist,
   persistedUserPlaylist,
   updateUserPlaylist,
-} from '../../page/state/playlist.ts';
-import { buildPlaylistHash } from '../../page/state/share.ts';
-import { appStore } from '../../page/state/store.ts';
-import { useToolTexts } from '../../page/state/text.ts';
+} from '../../page/scene/playlist.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '../../page/scene/playlist-schedule.ts';
+import { OpenFileButton } from '../../page/sharing/open-file-button.tsx';
+import { downloadFile } from '../../page/sharing/save-file.ts';
+import { buildPlaylistHash } from '../../page/sharing/share.ts';
+import { copyLinkToClipboard } from '../../page/shell/route-page.tsx';
+import { useAppState } from '../../page/store/hooks.ts';
+import { openDialog } from '../../page/store/open-dialog.ts';
+import { appStore } from '../../page/store/store.ts';
+import { useToolTexts } from '../../page/store/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { isLinkTooLong } from '../../run/scenario/link.ts';
 import {

@@ -1,15 +1,15 @@
 import { useSyncExternalStore } from 'react';
-import { Button } from '../../page/shared/button.tsx';
-import { useSceneTitle } from '../../page/shared/playlist-schedule.ts';
-import { RouteLink } from '../../page/shell/top-bar.tsx';
-import { useAppState } from '../../page/state/hooks.ts';
+import { Button } from '../../page/controls/button.tsx';
 import {
   getPlaylistPosition,
   openSceneByRef,
   persistedUserPlaylist,
   updateUserPlaylist,
-} from '../../page/state/playlist.ts';
-import { useToolTexts } from '../../page/state/text.ts';
+} from '../../page/scene/playlist.ts';
+import { useSceneTitle } from '../../page/scene/playlist-schedule.ts';
+import { RouteLink } from '../../page/shell/top-bar.tsx';
+import { useAppState } from '../../page/store/hooks.ts';
+import { useToolTexts } from '../../page/store/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { getLearnTexts } from './texts/index.ts';

@@ -1,12 +1,12 @@
 import './recap.css';
 import { CLAUSES } from '../../engine/cluster/clauses.ts';
-import { Button } from '../../page/shared/button.tsx';
-import { useSceneTitle } from '../../page/shared/playlist-schedule.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { openSceneByRef } from '../../page/scene/playlist.ts';
+import { useSceneTitle } from '../../page/scene/playlist-schedule.ts';
+import { seekToStop } from '../../page/scene/presenting.ts';
 import { RoutePageHeader } from '../../page/shell/route-page.tsx';
-import { openSceneByRef } from '../../page/state/playlist.ts';
-import { seekToStop } from '../../page/state/presenting.ts';
-import { openRoute } from '../../page/state/route.ts';
-import { useToolTexts } from '../../page/state/text.ts';
+import { openRoute } from '../../page/store/route.ts';
+import { useToolTexts } from '../../page/store/text.ts';
 import { RECAP_MOMENTS } from './recap-moments.ts';
 import { getLearnTexts } from './texts/index.ts';
 

@@ -1,7 +1,7 @@
-import { lazyComponent, preload } from '../../page/shared/lazy-component.ts';
-import { createRouteCommand } from '../../page/state/command.ts';
-import { useAppState } from '../../page/state/hooks.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
+import { lazyComponent, preload } from '../../page/controls/lazy-component.ts';
+import { createRouteCommand } from '../../page/store/command.ts';
+import { useAppState } from '../../page/store/hooks.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
 import { getLearningPathFollowUp, getLearningPathHeadline } from './path.ts';
 
 const PlaylistNavigation = lazyComponent(() => import('./playlists.tsx'), 'rest');

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, useId, useState } from 'react';
 import { omit } from '../../base/omit.ts';
-import { SelectField } from '../../page/dialogs/fields.tsx';
-import { Button } from '../../page/shared/button.tsx';
-import { useCurrentTimeline } from '../../page/state/hooks.ts';
-import { useToolTexts } from '../../page/state/text.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { SelectField } from '../../page/controls/fields.tsx';
+import { useCurrentTimeline } from '../../page/store/hooks.ts';
+import { useToolTexts } from '../../page/store/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { parseQuestionQuery } from '../../run/questions/question.ts';
 import {

@@ -1,6 +1,5 @@
 import { hash64 } from '../../base/hash.ts';
 import { omit } from '../../base/omit.ts';
-import { buildPlaylistSchedule } from '../../page/shared/playlist-schedule.ts';
 import {
   activatePlaylist,
   getActivePlaylist,
@@ -8,13 +7,14 @@ import {
   openPlaylist,
   persistedUserPlaylist,
   toSceneOrigin,
-} from '../../page/state/playlist.ts';
-import { exitPresentationMode } from '../../page/state/presenting.ts';
-import { closeRoute, openRoute } from '../../page/state/route.ts';
-import { toScenarioWithActions } from '../../page/state/scenario-actions.ts';
-import { getStopFinder } from '../../page/state/scene-stops.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../../page/state/store.ts';
-import type { AppState, ScenarioOrigin } from '../../page/state/types.ts';
+} from '../../page/scene/playlist.ts';
+import { buildPlaylistSchedule } from '../../page/scene/playlist-schedule.ts';
+import { exitPresentationMode } from '../../page/scene/presenting.ts';
+import { closeRoute, openRoute } from '../../page/store/route.ts';
+import { toScenarioWithActions } from '../../page/store/scenario-actions.ts';
+import { getStopFinder } from '../../page/store/scene-stops.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../../page/store/store.ts';
+import type { AppState, ScenarioOrigin } from '../../page/store/types.ts';
 import { validateScene } from '../../run/questions/check.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';

@@ -1,32 +1,31 @@
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { useTextContext } from '../../page/headline/headline-content.ts';
-import { listServerAddresses } from '../../page/menus/topology.ts';
-import { Button } from '../../page/shared/button.tsx';
-import { buildPlaylistSchedule, useSceneTitle } from '../../page/shared/playlist-schedule.ts';
-import { ToolSlot } from '../../page/shared/tool-slot.tsx';
-import { PresentationPicture } from '../../page/shell/presentation-view.tsx';
-import { openAudienceWindow, syncPresentationWindows } from '../../page/state/audience.ts';
-import { findOriginalSceneBranch } from '../../page/state/branching.ts';
-import { useAppState, useWorldAtCursor } from '../../page/state/hooks.ts';
-import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '../../page/state/playlist.ts';
-import {
-  clearPenStrokes,
-  overlayStore,
-  toggleAnnotationTool,
-  useOverlayState,
-} from '../../page/state/presentation-overlay.ts';
+import { listServerAddresses } from '../../page/commands/topology.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { ToolSlot } from '../../page/controls/tool-slot.tsx';
+import { openAudienceWindow, syncPresentationWindows } from '../../page/scene/audience.ts';
+import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '../../page/scene/playlist.ts';
+import { buildPlaylistSchedule, useSceneTitle } from '../../page/scene/playlist-schedule.ts';
 import {
   exitPresentationMode,
   findStopAtOrBeforeCursor,
   navigateByArrowKey,
   returnToOriginalScene,
   seekToStop,
-} from '../../page/state/presenting.ts';
-import { computeCorrectAnswer } from '../../page/state/quiz.ts';
-import { appStore } from '../../page/state/store.ts';
-import { useScenarioTitle, useSceneTextLocalizer, useToolTexts } from '../../page/state/text.ts';
+} from '../../page/scene/presenting.ts';
+import { computeCorrectAnswer } from '../../page/scene/quiz.ts';
+import { PresentationPicture } from '../../page/shell/presentation-view.tsx';
+import { findOriginalSceneBranch } from '../../page/store/branching.ts';
+import { useAppState, useWorldAtCursor } from '../../page/store/hooks.ts';
+import {
+  clearPenStrokes,
+  overlayStore,
+  toggleAnnotationTool,
+  useOverlayState,
+} from '../../page/store/presentation-overlay.ts';
+import { appStore } from '../../page/store/store.ts';
+import { useScenarioTitle, useSceneTextLocalizer, useTextContext, useToolTexts } from '../../page/store/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';

@@ -1,11 +1,11 @@
 import './pictures.css';
 import { useState } from 'react';
-import { SelectField } from '../../page/dialogs/fields.tsx';
-import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/dialogs/modal-dialog.tsx';
-import { downloadFile } from '../../page/dialogs/save-file.ts';
-import { Button } from '../../page/shared/button.tsx';
-import { appStore } from '../../page/state/store.ts';
-import { useToolTexts } from '../../page/state/text.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { SelectField } from '../../page/controls/fields.tsx';
+import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/controls/modal-dialog.tsx';
+import { downloadFile } from '../../page/sharing/save-file.ts';
+import { appStore } from '../../page/store/store.ts';
+import { useToolTexts } from '../../page/store/text.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/picture.ts';
 import { svgTextToPng } from '../../picture/marks/svg-file.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';

@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { SelectField } from '../../page/dialogs/fields.tsx';
-import { getSceneDiagram, getTimestampMode } from '../../page/state/diagram-options.ts';
-import { appStore, currentTimeline } from '../../page/state/store.ts';
-import { useToolTexts } from '../../page/state/text.ts';
+import { SelectField } from '../../page/controls/fields.tsx';
+import { getSceneDiagram, getTimestampMode } from '../../page/scene/diagram-options.ts';
+import { appStore, currentTimeline } from '../../page/store/store.ts';
+import { useToolTexts } from '../../page/store/text.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,

@@ -1,10 +1,10 @@
 import { formatMs } from '../../base/time.ts';
-import { buildQuizItems } from '../../page/dialogs/quiz-items.ts';
-import type { TextContext } from '../../page/headline/headline-content.ts';
-import { getTimestampMode } from '../../page/state/diagram-options.ts';
-import { findAllSceneStops, withUnmodifiedScene } from '../../page/state/quiz.ts';
-import { currentTimeline } from '../../page/state/store.ts';
-import type { AppState } from '../../page/state/types.ts';
+import { getTimestampMode } from '../../page/scene/diagram-options.ts';
+import { findAllSceneStops, withUnmodifiedScene } from '../../page/scene/quiz.ts';
+import { buildQuizItems } from '../../page/sharing/quiz-items.ts';
+import { currentTimeline } from '../../page/store/store.ts';
+import type { TextContext } from '../../page/store/text.ts';
+import type { AppState } from '../../page/store/types.ts';
 import { listKnownPeers } from '../../picture/figure/connections.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from '../../picture/figure/picture.ts';

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
-import { SelectField } from '../../page/dialogs/fields.tsx';
-import { downloadFile } from '../../page/dialogs/save-file.ts';
-import { Button } from '../../page/shared/button.tsx';
-import { useToolTexts } from '../../page/state/text.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { SelectField } from '../../page/controls/fields.tsx';
+import { downloadFile } from '../../page/sharing/save-file.ts';
+import { useToolTexts } from '../../page/store/text.ts';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';

@@ -1,12 +1,12 @@
-import { Button } from '../../page/shared/button.tsx';
-import { lazyComponent } from '../../page/shared/lazy-component.ts';
-import { useAppState } from '../../page/state/hooks.ts';
-import { openDialog } from '../../page/state/open-dialog.ts';
-import { useScenarioTitle, useText, useToolTexts } from '../../page/state/text.ts';
-import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { lazyComponent } from '../../page/controls/lazy-component.ts';
+import { useAppState } from '../../page/store/hooks.ts';
+import { openDialog } from '../../page/store/open-dialog.ts';
+import { useScenarioTitle, useText, useToolTexts } from '../../page/store/text.ts';
+import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
 import { getPicturesLabels } from './texts/labels.ts';
 
-declare module '../../page/state/open-dialog.ts' {
+declare module '../../page/store/open-dialog.ts' {
   interface DialogParams {
     picture: object;
     course: ToolSlotProps['scenes'];

@@ -1,24 +1,24 @@
-import { lazyComponent, preload } from '../../page/shared/lazy-component.ts';
-import { lazyModule } from '../../page/shared/lazy-module.ts';
+import { lazyComponent, preload } from '../../page/controls/lazy-component.ts';
+import { lazyModule } from '../../page/controls/lazy-module.ts';
 import {
   type CommandContext,
   createMenuCommand,
   createRouteCommand,
   type MenuCommand,
-} from '../../page/state/command.ts';
-import { useAppState } from '../../page/state/hooks.ts';
-import type { MenuTarget } from '../../page/state/open-menu.ts';
-import { openRoute } from '../../page/state/route.ts';
-import { sceneHasQuestions } from '../../page/state/scene-stops.ts';
-import { appStore } from '../../page/state/store.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
-import type { ScenarioOrigin } from '../../page/state/types.ts';
+} from '../../page/store/command.ts';
+import { useAppState } from '../../page/store/hooks.ts';
+import type { MenuTarget } from '../../page/store/open-menu.ts';
+import { openRoute } from '../../page/store/route.ts';
+import { sceneHasQuestions } from '../../page/store/scene-stops.ts';
+import { appStore } from '../../page/store/store.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
+import type { ScenarioOrigin } from '../../page/store/types.ts';
 import type { LabOutcome } from './model/lab.ts';
 import { PATH_TASKS } from './model/path-tasks.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';
 import { getPractiseLabels } from './texts/labels.ts';
 
-declare module '../../page/state/types.ts' {
+declare module '../../page/store/types.ts' {
   interface ScenarioOriginParams {
     /** A random question. If `inTurn` is true, the next one is of another kind. */
     random: { readonly order: RandomQuestionParams; readonly inTurn: boolean };

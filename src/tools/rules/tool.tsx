@@ -1,17 +1,17 @@
 import { useStore } from 'zustand';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
-import { Button } from '../../page/shared/button.tsx';
-import { lazyComponent } from '../../page/shared/lazy-component.ts';
-import { lazyModule } from '../../page/shared/lazy-module.ts';
-import { createMenuCommand } from '../../page/state/command.ts';
-import { buildScenarioLinkHash } from '../../page/state/share.ts';
-import { appStore } from '../../page/state/store.ts';
-import { useToolTexts } from '../../page/state/text.ts';
-import type { ToolPlugin, ToolSlotProps } from '../../page/state/tool.ts';
+import { Button } from '../../page/controls/button.tsx';
+import { lazyComponent } from '../../page/controls/lazy-component.ts';
+import { lazyModule } from '../../page/controls/lazy-module.ts';
+import { buildScenarioLinkHash } from '../../page/sharing/share.ts';
+import { createMenuCommand } from '../../page/store/command.ts';
+import { appStore } from '../../page/store/store.ts';
+import { useToolTexts } from '../../page/store/text.ts';
+import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
 import { ruleEditorStore } from './state/editor-store.ts';
 import { getRuleLabels } from './texts/labels.ts';
 
-declare module '../../page/state/types.ts' {
+declare module '../../page/store/types.ts' {
   interface ScenarioOriginParams {
     /** A counterexample to a custom rule, or a plain cluster that uses the rule. */
     rule: object;

@@ -1,13 +1,13 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { lazyComponent } from '../../page/shared/lazy-component.ts';
+import { lazyComponent } from '../../page/controls/lazy-component.ts';
 import {
   type CommandContext,
   createMenuCommand,
   type MenuCommand,
   replayBlockedReason,
-} from '../../page/state/command.ts';
-import type { MenuTarget } from '../../page/state/open-menu.ts';
-import type { ToolPlugin } from '../../page/state/tool.ts';
+} from '../../page/store/command.ts';
+import type { MenuTarget } from '../../page/store/open-menu.ts';
+import type { ToolPlugin } from '../../page/store/tool.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 

@@ -2,9 +2,9 @@ import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import Roles from '../../../src/page/protocols/roles.tsx';
-import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
-import { appStore } from '../../../src/page/state/store.ts';
+import Roles from '../../../src/page/diagrams/roles.tsx';
+import { notifyFrameListeners } from '../../../src/page/store/frame.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, factTypesAtCursor, openDefaultRun, seekToMs, world } from '../page.tsx';

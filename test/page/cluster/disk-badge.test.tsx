@@ -1,7 +1,7 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { notifyFrameListeners } from '../../../src/page/state/frame.ts';
+import { notifyFrameListeners } from '../../../src/page/store/frame.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';

@@ -1,7 +1,7 @@
 import { act, render } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
-import { appStore } from '../../../src/page/state/store.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { openDefaultRun, seekToMs } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 

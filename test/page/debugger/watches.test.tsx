@@ -2,7 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import WatchesPane from '../../../src/page/debugger/watches-pane.tsx';
-import { setWatches } from '../../../src/page/state/debug-queries.ts';
+import { setWatches } from '../../../src/page/store/debug-queries.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep } from '../page.tsx';
 

@@ -1,11 +1,11 @@
 import { act, render } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { advanceScene } from '../../../src/page/scene/presenting.ts';
+import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '../../../src/page/scene/quiz.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import Room from '../../../src/page/shell/presentation-view.tsx';
-import { advanceScene } from '../../../src/page/state/presenting.ts';
-import { getActiveQuestion, revealAnswerWithoutGuess, submitGuess } from '../../../src/page/state/quiz.ts';
-import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
-import { appStore } from '../../../src/page/state/store.ts';
+import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import type { StopJson } from '../../../src/run/scenario/types.ts';
 import { getChoiceText } from '../../../src/run/scenario/types.ts';
 import { app, goToNextStop, openSceneAt, playUntilPaused } from '../page.tsx';

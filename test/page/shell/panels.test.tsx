@@ -2,8 +2,8 @@ import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { openPanel } from '../../../src/page/state/panels.ts';
-import { appStore } from '../../../src/page/state/store.ts';
+import { openPanel } from '../../../src/page/store/panels.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { openDefaultRun, openSceneAt } from '../page.tsx';
 

@@ -2,8 +2,8 @@ import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { TopBar } from '../../../src/page/shell/top-bar.tsx';
-import { openDialogStore } from '../../../src/page/state/open-dialog.ts';
-import { openMenuStore } from '../../../src/page/state/open-menu.ts';
+import { openDialogStore } from '../../../src/page/store/open-dialog.ts';
+import { openMenuStore } from '../../../src/page/store/open-menu.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';
 

@@ -78,7 +78,7 @@ it('notes in every format that a run with a broken rule is not Raft', () => {
 });
 
 it('has the colours of the page', () => {
-  const tokens = readFileSync('src/page/styles/tokens.css', 'utf8');
+  const tokens = readFileSync('src/page/controls/tokens.css', 'utf8');
   const tokenOf = (name: string, from = 0): string => {
     const value = new RegExp(`${name}: ([^;]+);`).exec(tokens.slice(from))?.[1] ?? '';
     const inner = /^var\((.+)\)$/.exec(value)?.[1];

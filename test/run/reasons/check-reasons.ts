@@ -9,7 +9,7 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterRun, ClusterSpec, TraceEvent } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { explainEvent } from '../../../src/page/details/reason.ts';
+import { explainEvent } from '../../../src/page/debugger/reason.ts';
 import type { Decision } from '../../../src/raft/rules.ts';
 import type { Switches } from '../../../src/raft/switches.ts';
 import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { Fact } from '../../../src/engine/cluster/types.ts';
-import { type EventExplanation, explainEvent } from '../../../src/page/details/reason.ts';
+import { type EventExplanation, explainEvent } from '../../../src/page/debugger/reason.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { caseCount } from '../../full-suite.ts';
 import { runTimeline } from '../../run-timeline.ts';

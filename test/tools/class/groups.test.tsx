@@ -1,9 +1,9 @@
 import { act, render } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { Headline } from '../../../src/page/headline/headline.tsx';
-import { findOriginalSceneBranch } from '../../../src/page/state/branching.ts';
-import { openSceneByRef } from '../../../src/page/state/playlist.ts';
-import { appStore, currentTimeline, seekToCursor } from '../../../src/page/state/store.ts';
+import { openSceneByRef } from '../../../src/page/scene/playlist.ts';
+import { findOriginalSceneBranch } from '../../../src/page/store/branching.ts';
+import { appStore, currentTimeline, seekToCursor } from '../../../src/page/store/store.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
 import { getRoundPosition, NO_OPTION, YES_OPTION } from '../../../src/tools/class/model/decisions.ts';
 import type { AnswerCounts } from '../../../src/tools/class/model/protocol.ts';

@@ -1,7 +1,7 @@
 import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { appStore } from '../../../src/page/state/store.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { openDefaultRun, renderRoute, replaceFieldText } from '../../page/page.tsx';
 
 beforeEach(() => openDefaultRun({}, 0));

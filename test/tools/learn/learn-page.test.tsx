@@ -3,17 +3,17 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import NextButton from '../../../src/page/headline/next-button.tsx';
-import { buildPlaylistSchedule } from '../../../src/page/shared/playlist-schedule.ts';
-import { persistedAnswers, saveAnswerResult } from '../../../src/page/state/answers.ts';
+import { persistedAnswers, saveAnswerResult } from '../../../src/page/scene/answers.ts';
 import {
   getNextSceneForReader,
   leavePlaylist,
   openPlaylist,
   openSceneByRef,
-} from '../../../src/page/state/playlist.ts';
-import { seekToStop } from '../../../src/page/state/presenting.ts';
-import { routeStore } from '../../../src/page/state/route.ts';
-import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
+} from '../../../src/page/scene/playlist.ts';
+import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
+import { seekToStop } from '../../../src/page/scene/presenting.ts';
+import { routeStore } from '../../../src/page/store/route.ts';
+import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { getLearningPathHeadline } from '../../../src/tools/learn/path.ts';
 import { labels } from '../../../src/tools/learn/texts/en/labels.ts';

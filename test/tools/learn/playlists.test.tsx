@@ -7,8 +7,8 @@ import {
   leavePlaylist,
   openPlaylist,
   persistedUserPlaylist,
-} from '../../../src/page/state/playlist.ts';
-import { buildLinkHash, openScenarioFile, openUrlHash } from '../../../src/page/state/share.ts';
+} from '../../../src/page/scene/playlist.ts';
+import { buildLinkHash, openScenarioFile, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { formatPlaylistFile } from '../../../src/run/scenario/playlist-file.ts';
 import PlaylistWay from '../../../src/tools/learn/playlists.tsx';

@@ -1,7 +1,6 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { buildPlaylistSchedule } from '../../../src/page/shared/playlist-schedule.ts';
 import {
   getAdjacentScene,
   getPlaylistPosition,
@@ -9,9 +8,10 @@ import {
   openPlaylist,
   openSceneByRef,
   persistedUserPlaylist,
-} from '../../../src/page/state/playlist.ts';
-import { computeCorrectAnswer, getDisplayedQuestion } from '../../../src/page/state/quiz.ts';
-import { buildScenarioFile } from '../../../src/page/state/share.ts';
+} from '../../../src/page/scene/playlist.ts';
+import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
+import { computeCorrectAnswer, getDisplayedQuestion } from '../../../src/page/scene/quiz.ts';
+import { buildScenarioFile } from '../../../src/page/sharing/share.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { NAMED_PLAYLISTS, type SceneRef } from '../../../src/run/scenario/playlist.ts';
 import { closeSceneEditor } from '../../../src/tools/lecture/editor-store.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getHostNamer } from '../../../src/page/state/text.ts';
+import { getHostNamer } from '../../../src/page/store/text.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { loadLessonTexts } from '../../../src/texts/lessons.ts';
 import {

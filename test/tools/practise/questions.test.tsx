@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import BreakpointsPane from '../../../src/page/debugger/breakpoints-pane.tsx';
 import WatchesPane from '../../../src/page/debugger/watches-pane.tsx';
-import { setClaims } from '../../../src/page/state/debug-queries.ts';
+import { setClaims } from '../../../src/page/store/debug-queries.ts';
 import { app, factTypesAt, openDefaultRun, replaceFieldText, seekStep, timeline } from '../../page/page.tsx';
 
 beforeEach(() => {

@@ -1,12 +1,12 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { buildQuizItems } from '../../../src/page/dialogs/quiz-items.ts';
-import { downloadFile } from '../../../src/page/dialogs/save-file.ts';
+import { getActiveQuestion } from '../../../src/page/scene/quiz.ts';
+import { buildQuizItems } from '../../../src/page/sharing/quiz-items.ts';
+import { downloadFile } from '../../../src/page/sharing/save-file.ts';
+import { openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { getActiveQuestion } from '../../../src/page/state/quiz.ts';
-import { openUrlHash } from '../../../src/page/state/share.ts';
-import { getHostNamer } from '../../../src/page/state/text.ts';
+import { getHostNamer } from '../../../src/page/store/text.ts';
 import type { QuizItem } from '../../../src/run/questions/answer.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { getMessages } from '../../../src/texts/index.ts';

@@ -1,10 +1,10 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
+import { advanceScene } from '../../../src/page/scene/presenting.ts';
+import { computeCorrectAnswer, getActiveQuestion, submitGuess } from '../../../src/page/scene/quiz.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { advanceScene } from '../../../src/page/state/presenting.ts';
-import { computeCorrectAnswer, getActiveQuestion, submitGuess } from '../../../src/page/state/quiz.ts';
-import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import { formatScenario } from '../../../src/run/scenario/format.ts';
 import { isClaimChoice } from '../../../src/run/scenario/types.ts';
 import { QuizSetupForm } from '../../../src/tools/practise/view/quiz-setup.tsx';

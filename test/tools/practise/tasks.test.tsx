@@ -1,10 +1,10 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { leavePlaylist, openPlaylist } from '../../../src/page/scene/playlist.ts';
+import { seekToStop } from '../../../src/page/scene/presenting.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { leavePlaylist, openPlaylist } from '../../../src/page/state/playlist.ts';
-import { seekToStop } from '../../../src/page/state/presenting.ts';
-import { buildLinkHash, openUrlHash } from '../../../src/page/state/share.ts';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { getStopAtCursor } from '../../../src/page/state/scene-stops.ts';
-import { buildScenarioFile } from '../../../src/page/state/share.ts';
-import { appStore, currentTimeline } from '../../../src/page/state/store.ts';
+import { buildScenarioFile } from '../../../src/page/sharing/share.ts';
+import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { appStore, currentTimeline } from '../../../src/page/store/store.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
-import { currentBranch } from '../../../src/page/state/store.ts';
+import { currentBranch } from '../../../src/page/store/store.ts';
 import { openSearchPage, type SearchPageRequest } from '../../../src/tools/search/state/search-store.ts';
 import { app, getFirstPaletteResult, getRaftState, openDefaultRun, renderRoute, timeline } from '../../page/page.tsx';
 import { en } from './texts.ts';

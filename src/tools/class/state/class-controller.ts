@@ -1,10 +1,10 @@
-import { takeWindowSyncLead } from '../../../page/state/audience.ts';
-import { overlayStore } from '../../../page/state/presentation-overlay.ts';
-import { hasJustAutoPaused } from '../../../page/state/presenting.ts';
-import { compareCursors } from '../../../page/state/quiz.ts';
-import { appStore, currentTimeline, isAudienceWindow, isPresentationMode } from '../../../page/state/store.ts';
-import { notifyToolsChanged } from '../../../page/state/tool.ts';
-import type { AppState } from '../../../page/state/types.ts';
+import { takeWindowSyncLead } from '../../../page/scene/audience.ts';
+import { hasJustAutoPaused } from '../../../page/scene/presenting.ts';
+import { compareCursors } from '../../../page/scene/quiz.ts';
+import { overlayStore } from '../../../page/store/presentation-overlay.ts';
+import { appStore, currentTimeline, isAudienceWindow, isPresentationMode } from '../../../page/store/store.ts';
+import { notifyToolsChanged } from '../../../page/store/tool.ts';
+import type { AppState } from '../../../page/store/types.ts';
 import { getRoundPosition } from '../model/decisions.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, classToolHooks, updateClassroomState } from './class-store.ts';

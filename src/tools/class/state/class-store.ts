@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { getStorageKey } from '../../../page/state/persisted.ts';
-import { overlayStore } from '../../../page/state/presentation-overlay.ts';
-import { appStore } from '../../../page/state/store.ts';
-import type { ToolPlugin } from '../../../page/state/tool.ts';
-import type { RunCursor } from '../../../page/state/types.ts';
+import { getStorageKey } from '../../../page/store/persisted.ts';
+import { overlayStore } from '../../../page/store/presentation-overlay.ts';
+import { appStore } from '../../../page/store/store.ts';
+import type { ToolPlugin } from '../../../page/store/tool.ts';
+import type { RunCursor } from '../../../page/store/types.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import type { Mistake } from '../model/mistakes.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';

@@ -1,11 +1,11 @@
 import { stateHash } from '../../../engine/cluster/encode.ts';
-import { overlayStore } from '../../../page/state/presentation-overlay.ts';
-import { compareCursors } from '../../../page/state/quiz.ts';
-import { toScenarioWithActions } from '../../../page/state/scenario-actions.ts';
-import { getStopFinder } from '../../../page/state/scene-stops.ts';
-import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { createSceneTextLocalizer } from '../../../page/state/text.ts';
-import type { AppState } from '../../../page/state/types.ts';
+import { compareCursors } from '../../../page/scene/quiz.ts';
+import { overlayStore } from '../../../page/store/presentation-overlay.ts';
+import { toScenarioWithActions } from '../../../page/store/scenario-actions.ts';
+import { getStopFinder } from '../../../page/store/scene-stops.ts';
+import { appStore, currentTimeline } from '../../../page/store/store.ts';
+import { createSceneTextLocalizer } from '../../../page/store/text.ts';
+import type { AppState } from '../../../page/store/types.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
 import { deflateCompression } from '../../../runner/compression.ts';

@@ -1,9 +1,9 @@
 import './class.css';
 import { useState } from 'react';
-import { ModalDialog } from '../../../page/dialogs/modal-dialog.tsx';
-import { Button } from '../../../page/shared/button.tsx';
-import { PrintOnlyContent } from '../../../page/shared/print-layout.tsx';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { ModalDialog } from '../../../page/controls/modal-dialog.tsx';
+import { PrintOnlyContent } from '../../../page/controls/print-layout.tsx';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { getClassTexts } from '../texts/index.ts';
 
 /**

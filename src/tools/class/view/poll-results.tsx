@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
-import { Button } from '../../../page/shared/button.tsx';
-import { navigateByArrowKey } from '../../../page/state/presenting.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { navigateByArrowKey } from '../../../page/scene/presenting.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
 import { classroomStore, updateClassroomState } from '../state/class-store.ts';
 import type { ClassPoll } from '../state/questions.ts';

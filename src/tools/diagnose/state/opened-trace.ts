@@ -1,7 +1,7 @@
 import { type AsyncWork, mapProgress, type Work } from '../../../base/work.ts';
-import { closeRoute, routeStore } from '../../../page/state/route.ts';
-import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import type { AppState } from '../../../page/state/types.ts';
+import { closeRoute, routeStore } from '../../../page/store/route.ts';
+import { appStore, currentTimeline } from '../../../page/store/store.ts';
+import type { AppState } from '../../../page/store/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { delay } from '../../../runner/run-work.ts';
 import { loadMessages } from '../../../texts/index.ts';

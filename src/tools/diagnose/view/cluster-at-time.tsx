@@ -1,6 +1,6 @@
-import { ariaRoleProps } from '../../../page/gestures/pointing.ts';
-import { useElementSize } from '../../../page/shared/use-size.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { ariaRoleProps } from '../../../page/controls/pointing.ts';
+import { useElementSize } from '../../../page/controls/use-size.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { drawServerDisc } from '../../../picture/figure/hosts.ts';
 import { SERVER_RADIUS } from '../../../picture/layout/ring.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { Button } from '../../../page/shared/button.tsx';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { useToolTexts } from '../../../page/store/text.ts';
 import type { ClusterLogReport } from '../model/conclusions/report.ts';
 import type { LogLineLocation } from '../model/recording.ts';
 import { getLineLocationKey, type LogLineTextByLocation } from '../state/analyze-logs.ts';

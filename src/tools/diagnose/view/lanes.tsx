@@ -9,11 +9,11 @@ import {
   useMemo,
   useRef,
 } from 'react';
-import { ariaRoleProps } from '../../../page/gestures/pointing.ts';
-import { type TimeZoomController, watchTimeZoom } from '../../../page/gestures/time-window.ts';
-import { Button } from '../../../page/shared/button.tsx';
-import { useElementSize } from '../../../page/shared/use-size.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { ariaRoleProps } from '../../../page/controls/pointing.ts';
+import { type TimeZoomController, watchTimeZoom } from '../../../page/controls/time-window.ts';
+import { useElementSize } from '../../../page/controls/use-size.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { drawLanes } from '../../../picture/figure/lanes.ts';
 import type { Size } from '../../../picture/layout/point.ts';
 import {

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { SelectField, TextField } from '../../../page/dialogs/fields.tsx';
-import { downloadFile } from '../../../page/dialogs/save-file.ts';
-import { Button } from '../../../page/shared/button.tsx';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { SelectField, TextField } from '../../../page/controls/fields.tsx';
+import { downloadFile } from '../../../page/sharing/save-file.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { describeLineRuleError } from '../describe/custom-format.ts';
 import {

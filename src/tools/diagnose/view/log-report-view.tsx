@@ -1,9 +1,9 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { CheckboxField } from '../../../page/dialogs/fields.tsx';
-import { Button } from '../../../page/shared/button.tsx';
-import { closeRoute } from '../../../page/state/route.ts';
-import { appStore } from '../../../page/state/store.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { CheckboxField } from '../../../page/controls/fields.tsx';
+import { closeRoute } from '../../../page/store/route.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import {

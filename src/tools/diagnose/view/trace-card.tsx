@@ -1,11 +1,11 @@
 import './own-raft.css';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { Button } from '../../../page/shared/button.tsx';
-import { useAppState } from '../../../page/state/hooks.ts';
-import { showRuleInSummary } from '../../../page/state/panels.ts';
-import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
-import type { AppState } from '../../../page/state/types.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { showRuleInSummary } from '../../../page/store/panels.ts';
+import { appStore, currentTimeline } from '../../../page/store/store.ts';
+import { useHostNamer, useToolTexts } from '../../../page/store/text.ts';
+import type { AppState } from '../../../page/store/types.ts';
 import { drawEntryCell } from '../../../picture/figure/entry-cell.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { fillTemplate } from '../../../texts/text.ts';

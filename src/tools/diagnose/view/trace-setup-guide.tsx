@@ -1,8 +1,8 @@
 import './own-raft.css';
 import { type ReactNode, useState } from 'react';
-import { Button } from '../../../page/shared/button.tsx';
-import { useRoute } from '../../../page/state/route.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { useRoute } from '../../../page/store/route.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 
 /** The source code of the trace loggers, which lives in the manual. */

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
-import { SelectField, TextField } from '../../../page/dialogs/fields.tsx';
-import { ValidationErrorList } from '../../../page/dialogs/modal-dialog.tsx';
-import { Button } from '../../../page/shared/button.tsx';
+import { Button } from '../../../page/controls/button.tsx';
+import { SelectField, TextField } from '../../../page/controls/fields.tsx';
+import { ValidationErrorList } from '../../../page/controls/modal-dialog.tsx';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { useAppState } from '../../../page/state/hooks.ts';
-import { appStore } from '../../../page/state/store.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';

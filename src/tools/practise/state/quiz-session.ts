@@ -1,12 +1,12 @@
 import { CHAPTERS, LIBRARY, type ListedScene } from 'virtual:library';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { persistedAnswers } from '../../../page/state/answers.ts';
-import { seekToStop } from '../../../page/state/presenting.ts';
-import { withLoadError } from '../../../page/state/resource-loading.ts';
-import { closeRoute } from '../../../page/state/route.ts';
-import { appStore } from '../../../page/state/store.ts';
-import type { ScenarioOrigin } from '../../../page/state/types.ts';
+import { persistedAnswers } from '../../../page/scene/answers.ts';
+import { seekToStop } from '../../../page/scene/presenting.ts';
+import { withLoadError } from '../../../page/store/resource-loading.ts';
+import { closeRoute } from '../../../page/store/route.ts';
+import { appStore } from '../../../page/store/store.ts';
+import type { ScenarioOrigin } from '../../../page/store/types.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { listLanguages, loadMessages } from '../../../texts/index.ts';

@@ -1,9 +1,9 @@
-import { SandboxWarning } from '../../../page/dialogs/modal-dialog.tsx';
-import { downloadFile, getCsvSeparator } from '../../../page/dialogs/save-file.ts';
-import { Button } from '../../../page/shared/button.tsx';
-import { openPrintDialog, PrintOnlyContent } from '../../../page/shared/print-layout.tsx';
-import { titleToFileName } from '../../../page/state/share.ts';
-import { useText } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { SandboxWarning } from '../../../page/controls/modal-dialog.tsx';
+import { openPrintDialog, PrintOnlyContent } from '../../../page/controls/print-layout.tsx';
+import { downloadFile, getCsvSeparator } from '../../../page/sharing/save-file.ts';
+import { titleToFileName } from '../../../page/sharing/share.ts';
+import { useText } from '../../../page/store/text.ts';
 import type { QuizItem } from '../../../run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
 export interface SheetItem extends QuizItem {

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
-import { buildQuizItems } from '../../../page/dialogs/quiz-items.ts';
-import { Button } from '../../../page/shared/button.tsx';
-import { getSceneAnswerKey, persistedAnswers } from '../../../page/state/answers.ts';
-import { seekToStop } from '../../../page/state/presenting.ts';
-import { closeRoute } from '../../../page/state/route.ts';
-import { appStore } from '../../../page/state/store.ts';
-import { useHostNamer, useScenarioTitle, useSceneTextLocalizer, useText } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { getSceneAnswerKey, persistedAnswers } from '../../../page/scene/answers.ts';
+import { seekToStop } from '../../../page/scene/presenting.ts';
+import { buildQuizItems } from '../../../page/sharing/quiz-items.ts';
+import { closeRoute } from '../../../page/store/route.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useHostNamer, useScenarioTitle, useSceneTextLocalizer, useText } from '../../../page/store/text.ts';
 import type { QuizItem } from '../../../run/questions/answer.ts';
 
 interface QuizItemWithResult extends QuizItem {

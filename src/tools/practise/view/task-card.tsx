@@ -1,16 +1,16 @@
 import './practise.css';
 import { useEffect, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
-import { TextField } from '../../../page/dialogs/fields.tsx';
-import { Button } from '../../../page/shared/button.tsx';
-import { getPageBaseUrl } from '../../../page/shared/page-url.ts';
-import { useSceneTitle } from '../../../page/shared/playlist-schedule.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { TextField } from '../../../page/controls/fields.tsx';
+import { getPageBaseUrl } from '../../../page/controls/page-url.ts';
+import { openSceneByRef } from '../../../page/scene/playlist.ts';
+import { useSceneTitle } from '../../../page/scene/playlist-schedule.ts';
 import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
-import { useAppState, useCurrentTimeline } from '../../../page/state/hooks.ts';
-import { openSceneByRef } from '../../../page/state/playlist.ts';
-import { openRoute } from '../../../page/state/route.ts';
-import { appStore } from '../../../page/state/store.ts';
-import { useHostNamer, useToolTexts } from '../../../page/state/text.ts';
+import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
+import { openRoute } from '../../../page/store/route.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useHostNamer, useToolTexts } from '../../../page/store/text.ts';
 import {
   countMovesInBestSolution,
   createTaskScenarioWithMoves,

@@ -1,9 +1,9 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import { persistedValue } from '../../../page/state/persisted.ts';
-import { closeRoute } from '../../../page/state/route.ts';
-import { appStore, isPresentationMode } from '../../../page/state/store.ts';
-import { notifyToolsChanged } from '../../../page/state/tool.ts';
-import { openBesideVariant, openVariant, withRaftRules } from '../../../page/state/variants.ts';
+import { persistedValue } from '../../../page/store/persisted.ts';
+import { closeRoute } from '../../../page/store/route.ts';
+import { appStore, isPresentationMode } from '../../../page/store/store.ts';
+import { notifyToolsChanged } from '../../../page/store/tool.ts';
+import { openBesideVariant, openVariant, withRaftRules } from '../../../page/store/variants.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { findFirstDeviation, type RuleVerdict } from '../../../run/search/rule-verdict.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import { formatAddress } from '../../../engine/cluster/names.ts';
-import { Button } from '../../../page/shared/button.tsx';
-import { useAppState } from '../../../page/state/hooks.ts';
-import { openDialog } from '../../../page/state/open-dialog.ts';
-import { appStore } from '../../../page/state/store.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { useAppState } from '../../../page/store/hooks.ts';
+import { openDialog } from '../../../page/store/open-dialog.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { RULE_SEARCH_EVENTS, type RuleCounterexample } from '../../../run/search/rule-verdict.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';

@@ -1,5 +1,5 @@
 import { INVARIANTS, type InvariantName } from '../../../engine/safety/invariants.ts';
-import { appStore } from '../../../page/state/store.ts';
+import { appStore } from '../../../page/store/store.ts';
 import { parseClaim } from '../../../run/query/compile.ts';
 import { claimToSearchGoal, type SearchGoal } from '../../../run/query/goal.ts';
 import { findWordIgnoringCase } from '../../../run/scenario/handwritten-link.ts';

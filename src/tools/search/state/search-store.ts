@@ -1,11 +1,11 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { closeDialog } from '../../../page/state/open-dialog.ts';
-import { openRoute, routeStore } from '../../../page/state/route.ts';
-import { toScenarioWithActions } from '../../../page/state/scenario-actions.ts';
-import { currentTimeline } from '../../../page/state/store.ts';
-import type { AppState } from '../../../page/state/types.ts';
+import { closeDialog } from '../../../page/store/open-dialog.ts';
+import { openRoute, routeStore } from '../../../page/store/route.ts';
+import { toScenarioWithActions } from '../../../page/store/scenario-actions.ts';
+import { currentTimeline } from '../../../page/store/store.ts';
+import type { AppState } from '../../../page/store/types.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';
 import {
   createBrokenRuleSearchTask,

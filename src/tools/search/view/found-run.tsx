@@ -1,8 +1,13 @@
 import { useMemo } from 'react';
-import { type FormFieldSpec, type FormSchema, type RawFieldInput, toRawFormInput } from '../../../page/state/form.ts';
-import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../../../page/state/settings-form.ts';
-import { appStore, currentTimeline } from '../../../page/state/store.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../../../page/commands/settings-form.ts';
+import {
+  type FormFieldSpec,
+  type FormSchema,
+  type RawFieldInput,
+  toRawFormInput,
+} from '../../../page/controls/form.ts';
+import { appStore, currentTimeline } from '../../../page/store/store.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario, serverCount } from '../../../run/scenario/types.ts';

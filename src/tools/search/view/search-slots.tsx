@@ -1,11 +1,11 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import { Button } from '../../../page/shared/button.tsx';
-import { useCurrentTimeline } from '../../../page/state/hooks.ts';
-import { appStore } from '../../../page/state/store.ts';
-import { useToolTexts } from '../../../page/state/text.ts';
-import type { ToolSlotProps } from '../../../page/state/tool.ts';
+import { Button } from '../../../page/controls/button.tsx';
+import { useCurrentTimeline } from '../../../page/store/hooks.ts';
+import { appStore } from '../../../page/store/store.ts';
+import { useToolTexts } from '../../../page/store/text.ts';
+import type { ToolSlotProps } from '../../../page/store/tool.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { ClientVisibleHarm } from '../../../run/search/moves.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';

@@ -1,0 +1,77 @@
+import { type ToggleEvent, useId, useRef } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { ColumnChoices } from '../../picture/figure/logs.ts';
+import { COUNT_LINE_HEIGHT, type LogGrid } from '../../picture/layout/log-grid.ts';
+import type { TableColumn } from '../../run/scenario/types.ts';
+import { Button } from '../controls/button.tsx';
+import { useAppState } from '../store/hooks.ts';
+import { setTableFolded, useIsWorkbenchOpen } from '../store/panels.ts';
+import { isEmbedded } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+
+/** The columns that the viewer has switched on or off. They override those of every scene. */
+export const columnChoicesStore = createStore<ColumnChoices>()(() => ({}));
+
+/** The approximate height of the open menu, in px. */
+const MENU_HEIGHT = 290;
+
+interface Props {
+  readonly grid: LogGrid;
+  readonly zoom: number;
+  /** The columns that the scene, the debugger or the viewer has asked for. */
+  readonly columns: ColumnChoices;
+}
+
+/** A button below the commitIndex column that opens the list of optional columns. */
+export function ColumnsMenu({ grid, zoom, columns }: Props) {
+  const { table } = useText();
+  const id = useId();
+  const button = useRef<HTMLButtonElement>(null);
+  const choices = useStore(columnChoicesStore);
+  const isInWorkbench = useIsWorkbenchOpen();
+  const isFrame = useAppState(isEmbedded);
+  const width = grid.sideColumns.find((column) => column.id === 'commitIndex')?.width ?? 0;
+  const position = { left: (grid.right + width / 2) * zoom, top: (grid.bottom + COUNT_LINE_HEIGHT / 2 + 3) * zoom };
+  const isShown = (column: TableColumn): boolean =>
+    column === 'progress' ? columns.progress === true : grid.sideColumns.some((shown) => shown.id === column);
+  const placeMenu = ({ currentTarget: { style } }: ToggleEvent<HTMLElement>): void => {
+    const box = button.current?.getBoundingClientRect();
+    if (box === undefined) return;
+    // Below the button, the menu leaves the columns in view while they change.
+    const isAbove = innerHeight - box.bottom < Math.min(MENU_HEIGHT, box.top);
+    style.right = `${Math.max(8, innerWidth - box.right)}px`;
+    style.top = isAbove ? 'auto' : `${box.bottom}px`;
+    style.bottom = isAbove ? `${innerHeight - box.top}px` : 'auto';
+    style.maxHeight = `${(isAbove ? box.top : innerHeight - box.bottom) - 8}px`;
+  };
+  return (
+    <>
+      <button
+        type="button"
+        ref={button}
+        className="columns-button"
+        style={{ ...position, fontSize: 12 * zoom }}
+        popoverTarget={id}
+      >
+        {table.menu}
+      </button>
+      <fieldset id={id} className="columns-menu" popover="auto" aria-label={table.menu} onBeforeToggle={placeMenu}>
+        {(Object.keys(table.columns) as TableColumn[]).map((column) => (
+          <label key={column}>
+            <input
+              type="checkbox"
+              checked={choices[column] ?? isShown(column)}
+              onChange={({ target }) => columnChoicesStore.setState({ [column]: target.checked })}
+            />
+            {table.columns[column]}
+          </label>
+        ))}
+        {Object.keys(choices).length > 0 && (
+          <Button onClick={() => columnChoicesStore.setState({}, true)}>{table.automatic}</Button>
+        )}
+        {!isFrame && !isInWorkbench && <Button onClick={() => setTableFolded(true)}>{table.fold}</Button>}
+      </fieldset>
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { isCommitmentHidden } from '../scene/focus.ts';
+import { useAppState } from '../store/hooks.ts';
+import { useText } from '../store/text.ts';
+import { listLegendSections } from './legend-items.ts';
+
+/** Layout, tabs, folding and free space all decide what is drawn, so the drawing itself is asked. */
+function isDrawn(selector: string): boolean {
+  return document.querySelector(selector) !== null;
+}
+
+/** Explains the marks of the current view. */
+export default function Legend() {
+  const text = useText();
+  const { world, timeline, step } = useDisplayedStep();
+  const scenario = useAppState((state) => state.scenario);
+  const hasCluster = isDrawn('.cluster-drawing');
+  const sections = listLegendSections({
+    world,
+    spec: timeline.spec,
+    text,
+    // With neither on the screen, as on another tab of a phone, it explains the cluster.
+    hasCluster: hasCluster || !isDrawn('.log-table'),
+    hasTable: isDrawn('.log-table'),
+    hasProgressPointers: isDrawn('.log-table .next-index'),
+    hidesCommitment: useAppState(isCommitmentHidden),
+    isRaft: listNotRaftReasons(scenario, timeline, step, text).length === 0,
+  });
+  return (
+    <>
+      <div className="legend-sections">
+        {sections.map(({ id, items }) => (
+          <div key={id}>
+            <h2>{text.legend.sections[id]}</h2>
+            <ul>
+              {items.map(([item, marks]) => (
+                <li key={item}>
+                  <SvgCanvas width={52} height={34} viewBox="-26 -17 52 34" aria-hidden="true">
+                    <SvgMarks marks={marks} />
+                  </SvgCanvas>
+                  {text.legend.items[item]}
+                </li>
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+      {hasCluster && <p className="legend-hint">{text.legend.hint}</p>}
+    </>
+  );
+}

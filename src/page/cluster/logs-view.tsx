@@ -1,0 +1,349 @@
+import './logs.css';
+import {
+  type ComponentProps,
+  type KeyboardEvent,
+  type MouseEvent,
+  memo,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react';
+import { useStore } from 'zustand';
+import { formatRole } from '../../picture/figure/log-columns.ts';
+import { listLogRows } from '../../picture/figure/log-facts.ts';
+import {
+  drawLogCell,
+  drawLogs,
+  isLogHidden,
+  type LogCell,
+  type LogsDrawing,
+  type LogViewOptions,
+  requestColumns,
+} from '../../picture/figure/logs.ts';
+import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
+import { getLogCellBox, type LogGrid } from '../../picture/layout/log-grid.ts';
+import { expandBox, type Size } from '../../picture/layout/point.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import { runToFirstLogDivergence } from '../commands/stepping.ts';
+import { Button } from '../controls/button.tsx';
+import { useCausalConeClassName } from '../controls/cones.ts';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { watchLongPress } from '../controls/long-press.ts';
+import {
+  ariaRoleProps,
+  findSelectionForElement,
+  getElementCentre,
+  isContextMenuKey,
+  openMenuAtPointer,
+  selectAndOpenMenu,
+  useSelectableProps,
+  useSelectionHighlight,
+} from '../controls/pointing.ts';
+import { useElementSize } from '../controls/use-size.ts';
+import {
+  areCellsNeutral,
+  getHiddenByQuestion,
+  getStopFocus,
+  getTablePlacement,
+  isCommitmentHidden,
+  listSceneColumns,
+} from '../scene/focus.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { openMenu } from '../store/open-menu.ts';
+import { panelOverridesStore, persistedOpenPanels } from '../store/panels.ts';
+import { appStore, isEmbedded, isPresentationMode } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import { ColumnsMenu, columnChoicesStore } from './columns-menu.tsx';
+import type { TableMotion } from './table-motion.tsx';
+
+/** Height of the toolbar below the logs, in px. */
+const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
+
+/** Logs with more entries than this get a slider for the visible range. */
+const LONG_LOG_ENTRIES = 16;
+
+/** Shows the server table. The layout adapts to the container's size. */
+export function LogsView() {
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const isDebugging = useIsDebugging();
+  useSvgPatterns();
+  useEffect(() => (box.current === null ? undefined : watchLongPress(box.current)), [box]);
+  return (
+    <div className="logs-view" ref={box}>
+      {size.width > 0 && size.height > 0 && <Logs {...size} isDebugging={isDebugging} />}
+    </div>
+  );
+}
+
+/** Returns whether the Details or Events panel is open. Always false on the first visit and in presentation mode. */
+function useIsDebugging(): boolean {
+  const { chosen, latest } = useStore(panelOverridesStore);
+  const persisted = useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
+  const open = useAppState(isEmbedded) ? latest : [...latest, ...persisted];
+  const hasPanel = (['details', 'events'] as const).some((panel) => chosen[panel] ?? open.includes(panel));
+  return useAppState((state) => hasPanel && !isPresentationMode(state) && !state.firstVisit);
+}
+
+function useLogViewOptions(isDebugging: boolean): LogViewOptions {
+  const drawn = useDisplayedStep('picture');
+  const { timeline, step } = drawn;
+  const text = useText();
+  const scenario = useAppState((state) => state.scenario);
+  const playing = useAppState((state) => state.playing);
+  const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
+  const isAlone = useAppState((state) => getTablePlacement(state) === 'alone');
+  const progress = scenario.raft?.pipelining === true || (isDebugging && selected !== null);
+  return {
+    ...drawn,
+    columns: {
+      ...((isAlone || isDebugging) && { role: true }),
+      ...(isDebugging && { term: true }),
+      progress,
+      ...requestColumns(useAppStateShallow(listSceneColumns)),
+      ...useStore(columnChoicesStore),
+    },
+    name: useHostNamer(),
+    text,
+    events: useMemo(() => (playing ? [] : timeline.eventsOf(step)), [playing, timeline, step]),
+    broken: timeline.violations.filter((violation) => violation.step === step),
+    selected,
+    isWhole: scenario.beats !== undefined,
+    isAsking: useAppState(isAwaitingAnswer),
+    isCommitmentHidden: useAppState(isCommitmentHidden),
+    isVoteHidden: useAppState(getHiddenByQuestion) === 'votedFor',
+    areLogsHidden: useAppState(getHiddenByQuestion) === 'logs',
+    isNeutral: useAppState(areCellsNeutral) && !isDebugging,
+    locksOnlyKnownCommits: useAppState((state) => state.firstVisit),
+    isCommitFinal: listNotRaftReasons(scenario, timeline, step, text).length === 0,
+    focus: useAppState(getStopFocus),
+  };
+}
+
+/**
+ * The first visible index if the user has scrolled, else null. Reset when playback starts, to follow the commit line.
+ */
+function useFirstVisibleIndex() {
+  const [from, setFrom] = useState<number | null>(null);
+  useEffect(
+    () =>
+      appStore.subscribe(({ playing, source }, before) => {
+        if ((playing && !before.playing) || source !== before.source) setFrom(null);
+      }),
+    [],
+  );
+  return [from, setFrom] as const;
+}
+
+function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boolean }) {
+  const options = useLogViewOptions(isDebugging);
+  const [from, setFrom] = useFirstVisibleIndex();
+  const isPresenting = useAppState(isPresentationMode);
+  const isFrame = useAppState(isEmbedded);
+  const isLong = listLogRows(options.world).some(({ member }) => member.raft.log.lastIndex > LONG_LOG_ENTRIES);
+  const hasTools = !isPresenting && (isDebugging || isLong);
+  // On a large screen, the table scales up like the servers. When debugging, the space is used for more entries.
+  const zoom = isDebugging || isFrame ? 1 : Math.max(1, Math.min(1.5, width / 620, height / 300));
+  const size = { width: width / zoom, height: (height - (hasTools ? TOOLBAR_HEIGHT : 0)) / zoom };
+  const picture = drawLogs({ ...options, from, omitsKey: isPresenting }, size);
+  const { grid, rows, lastIndex } = picture;
+  const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
+
+  const text = options.text.logs;
+  const lastFrom = lastIndex - (grid.last - grid.first);
+  const slide = (by: number): void => setFrom(Math.max(1, Math.min(lastFrom, (from ?? grid.first) + by)));
+  return (
+    <div className="log-frame">
+      <SvgCanvas
+        ref={svg}
+        className="log-table"
+        width={width}
+        height={grid.height * zoom}
+        viewBox={`0 0 ${size.width} ${grid.height}`}
+        {...ariaRoleProps('group', text.grid)}
+        onClick={(event) => onClick(event, grid, slide)}
+        onContextMenu={(event) => openMenuAtPointer(event, findSelectionForElement(event.target))}
+        onKeyDown={onKeyDown}
+        onWheel={({ deltaX, deltaY }) => lastFrom > 1 && slide(Math.sign(deltaX || deltaY))}
+      >
+        <SvgMarks marks={picture.backdrop} />
+        {rows.map((rowData, row) => (
+          <RowHeader key={rowData.address} rowData={rowData} grid={grid} row={row} />
+        ))}
+        <g {...ariaRoleProps('grid', text.grid, { 'aria-colcount': Math.max(lastIndex, grid.last) })}>
+          {rows.map((rowData, row) => (
+            <Row key={rowData.address} rowData={rowData} row={row} focus={focus} options={options} />
+          ))}
+        </g>
+        <g pointerEvents="none">
+          <SvgMarks marks={rows.flatMap(({ head }) => head.filter(({ x }) => x >= grid.left))} />
+          <SvgMarks marks={picture.marks} />
+          <Pointers picture={picture} timeline={options.timeline} step={options.step} />
+        </g>
+      </SvgCanvas>
+      {!isPresenting && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
+      {hasTools && (
+        <div className="log-tools">
+          {isDebugging && <Button onClick={() => runToFirstLogDivergence()}>{text.toDifference}</Button>}
+          {lastFrom > 1 && (
+            <input
+              type="range"
+              aria-label={text.firstInSight}
+              min={1}
+              max={lastFrom}
+              value={grid.first}
+              onChange={({ target }) => setFrom(Number(target.value))}
+            />
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Row({
+  rowData,
+  row,
+  focus,
+  options,
+}: RowProps & { readonly focus: LogCell | undefined; readonly options: LogViewOptions }) {
+  const { address, member, cells } = rowData;
+  const { currentTerm, log, commitIndex, lastApplied } = member.raft;
+  const { logs: text, common } = options.text;
+  if (isLogHidden(options, address)) return null;
+  const labelParts = [text.row(options.name(address), formatRole(rowData, options.text), currentTerm, log.lastIndex)];
+  if (!options.isCommitmentHidden) labelParts.push(text.short(commitIndex, lastApplied));
+  return (
+    <g {...ariaRoleProps('row', labelParts.join(common.signs.part))}>
+      {cells.map(({ x, y, ...cell }, nth) => (
+        <g key={cell.index} transform={`translate(${x} ${y})`}>
+          <Cell {...cell} row={row} isTabStop={cells[nth] === focus} />
+        </g>
+      ))}
+    </g>
+  );
+}
+
+interface RowProps {
+  readonly rowData: LogsDrawing['rows'][number];
+  readonly row: number;
+}
+
+/** Handles a click. Clicking a collapsed range scrolls its entries into view. */
+function onClick(event: MouseEvent<SVGSVGElement>, grid: LogGrid, slide: (by: number) => void): void {
+  const item = findSelectionForElement(event.target);
+  if (item !== null) return selectAndOpenMenu(item, event.target as Element);
+  appStore.getState().select(null);
+  const { left, width } = event.currentTarget.getBoundingClientRect();
+  const x = ((event.clientX - left) * event.currentTarget.viewBox.baseVal.width) / width;
+  const { first, last } = grid;
+  if (first > 1 && x < getLogCellBox(grid, 0, first).x) slide(first - last);
+  else if (x > getLogCellBox(grid, 0, last + 1).x && x < grid.right) slide(last - first);
+}
+
+function RowHeader(props: RowProps & { readonly grid: LogGrid }) {
+  const { address, member, head } = props.rowData;
+  const text = useText();
+  const { common, cluster } = text;
+  const role = formatRole(props.rowData, text);
+  const selectableProps = useSelectableProps({
+    item: { kind: 'server', id: address },
+    label: [useHostNamer()(address), role, cluster.term(member.raft.currentTerm)].join(common.signs.part),
+    classes: ['row-label', useCausalConeClassName(address)],
+    isTabStop: true,
+  });
+  const { top, left, rowHeight } = props.grid;
+  return (
+    <g {...selectableProps} data-server={address}>
+      <rect className="log-light" x={1} y={top + props.row * rowHeight} width={left - 3} height={rowHeight} rx={5} />
+      <SvgMarks marks={head.filter(({ x }) => x < left)} />
+    </g>
+  );
+}
+
+/**
+ * A log cell. An entry with the same index and term is highlighted in every row. The parent positions the cell, so that
+ * it can move without re-rendering.
+ */
+const Cell = memo(function Cell(
+  cell: Omit<LogCell, 'x' | 'y'> & { readonly row: number; readonly isTabStop: boolean },
+) {
+  const { index, term, command, look, isDimmed, width, height } = cell;
+  const text = useText().logs;
+  const { isSelected, lights } = useSelectionHighlight(
+    { kind: 'entry', index, term },
+    'log-cell',
+    look,
+    isDimmed && 'dimmed',
+  );
+  const label = term === 0 ? text.empty(index) : text.entry(index, term, command, text.states[look]);
+  return (
+    <g
+      {...(term > 0 && { ...lights, 'data-entry': `${index} ${term}` })}
+      {...ariaRoleProps('gridcell', label, { 'aria-selected': isSelected })}
+      data-cell={`${cell.row} ${index}`}
+      tabIndex={cell.isTabStop ? 0 : -1}
+    >
+      <SvgMarks marks={drawLogCell(cell)} />
+      <rect className="log-light" {...expandBox({ x: 0, y: 0, width, height }, 1.5)} rx={5} />
+    </g>
+  );
+});
+
+/** Draws static pointers until the animations have loaded. The table is complete without those, so failure is ignored. */
+function Pointers(props: ComponentProps<typeof TableMotion>) {
+  const [module, setModule] = useState<{ readonly TableMotion: typeof TableMotion } | null>(null);
+  useEffect(() => {
+    import('./table-motion.tsx').then(setModule, () => undefined);
+  }, []);
+  return module === null ? <SvgMarks marks={props.picture.pointers} /> : <module.TableMotion {...props} />;
+}
+
+/** The row and index offsets by which each key moves the focus. */
+const MOVES: { readonly [key: string]: readonly [number, number] } = {
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
+};
+
+/**
+ * Roving tab index: Tab reaches one cell and the arrow keys the others. A collapsed cell is scrolled into view first.
+ */
+function useCellKeys({ grid, rows, lastIndex }: LogsDrawing, setFrom: (index: number) => void) {
+  const svg = useRef<SVGSVGElement>(null);
+  const [focused, setFocused] = useState<{ readonly row: number; readonly index: number } | null>(null);
+  useEffect(() => {
+    if (focused !== null)
+      svg.current?.querySelector<SVGElement>(`[data-cell="${focused.row} ${focused.index}"]`)?.focus();
+  }, [focused]);
+  const moveTo = (wantedRow: number, wantedIndex: number): void => {
+    const row = Math.max(0, Math.min(rows.length - 1, wantedRow));
+    const minIndex = (rows[row]?.member.raft.log.baseIndex ?? 0) + 1;
+    const index = Math.max(minIndex, Math.min(Math.max(lastIndex, grid.last), wantedIndex));
+    setFocused({ row, index });
+    if (index < grid.first) setFrom(index);
+    if (index > grid.last) setFrom(index - (grid.last - grid.first));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const target = event.target as SVGElement;
+    const item = findSelectionForElement(target);
+    const move = event.shiftKey ? undefined : MOVES[event.key];
+    const [row, index = 0] = target.dataset['cell']?.split(' ').map(Number) ?? [];
+    if (move !== undefined && row !== undefined && !isPresentationMode(appStore.getState()))
+      moveTo(row + move[0], index + move[1]);
+    else if (item === null) return;
+    else if (isContextMenuKey(event)) openMenu(item, getElementCentre(target));
+    else if (event.key === 'Enter') selectAndOpenMenu(item, target);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const chosen = rows[focused?.row ?? 0]?.cells.find(({ index }) => index === focused?.index);
+  return { svg, focus: chosen ?? rows.find(({ cells }) => cells.length > 0)?.cells[0], onKeyDown };
+}

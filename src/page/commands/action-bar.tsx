@@ -1,0 +1,200 @@
+import './action-bar.css';
+import { type ComponentProps, type MouseEvent, type SubmitEvent, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { formatOperation } from '../../engine/cluster/command-text.ts';
+import { parseOperation } from '../../engine/cluster/parse-command.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { Button } from '../controls/button.tsx';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { type CommandContext, createCommandContext, type MenuCommand } from '../store/command.ts';
+import { useAppState } from '../store/hooks.ts';
+import { type ActionMenuName, openMenu, openMenuStore } from '../store/open-menu.ts';
+import { appStore, isPresentationMode } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import {
+  getCrashCommand,
+  getHealCommand,
+  getPartitionBlockedReason,
+  getRestartCommand,
+  getSendCommand,
+} from './bar-commands.ts';
+import { listLeaders, pickClient, suggestOperation } from './client-commands.ts';
+
+/**
+ * The controls for sending a command, crashing a server and partitioning the network. The compact bar of phones and of
+ * the room has no command field, and shows Heal in place of Partition.
+ */
+export function ActionBar({ isCompact }: { readonly isCompact: boolean }) {
+  const { actionBar: text, menus } = useText();
+  const context = useCommandContext();
+  const isResting = usePointerRest(useAppState(isPresentationMode));
+  const crash = getCrashCommand(context);
+  const restart = getRestartCommand(context);
+  const heal = getHealCommand(context, isCompact && restart !== null);
+  return (
+    <fieldset
+      className="action-bar"
+      aria-label={text.region}
+      data-compact={isCompact}
+      data-resting={isResting}
+      onClickCapture={keepFocusInBar}
+    >
+      {context.store.scenario.lesson === undefined && <SendControl context={context} isCompact={isCompact} />}
+      <div className="action-group">
+        {crash !== null && <CommandButton command={crash} />}
+        <MenuButton menu="crash" label={crash === null ? menus.crash : undefined} />
+      </div>
+      {restart !== null && <CommandButton command={restart} />}
+      {!(isCompact && heal !== null) && (
+        <MenuButton menu="partition" label={text.partition} reasonIfNot={getPartitionBlockedReason(context)} />
+      )}
+      {heal !== null && <CommandButton command={heal} />}
+    </fieldset>
+  );
+}
+
+/** Returns the context for the step that the picture shows, so that a label and the picture name the same leader. */
+function useCommandContext(): CommandContext {
+  const { world } = useDisplayedStep('picture');
+  useAppState((state) => state.selection);
+  // A tool announces that it restricts other actions by a new revision.
+  useAppState((state) => (state.playing ? null : state.revision));
+  return createCommandContext(world, appStore.getState());
+}
+
+/** A button can disappear with its own action. The focus then goes to the bar's button that has taken its position. */
+function keepFocusInBar({ currentTarget: bar }: MouseEvent<HTMLElement>): void {
+  const index = [...bar.querySelectorAll('button')].findIndex((button) => button.matches(':focus'));
+  if (index === -1) return;
+  requestAnimationFrame(() => {
+    if (document.activeElement !== document.body) return;
+    const buttons = [...bar.querySelectorAll('button')];
+    (buttons[index] ?? buttons.at(-1))?.focus();
+  });
+}
+
+const POINTER_REST_MS = 3000;
+
+/** Returns whether the pointer has not moved for a while. Always false unless `isEnabled`. */
+function usePointerRest(isEnabled: boolean): boolean {
+  const [isResting, setResting] = useState(false);
+  useEffect(() => {
+    if (!isEnabled) return;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const wake = (): void => {
+      setResting(false);
+      clearTimeout(timer);
+      timer = setTimeout(setResting, POINTER_REST_MS, true);
+    };
+    wake();
+    const controller = new AbortController();
+    for (const type of ['pointermove', 'pointerdown']) addEventListener(type, wake, { signal: controller.signal });
+    return () => {
+      controller.abort();
+      clearTimeout(timer);
+    };
+  }, [isEnabled]);
+  return isEnabled && isResting;
+}
+
+/** The command field with its buttons. The field shows a suggestion until the user edits it. */
+function SendControl({ context, isCompact }: { readonly context: CommandContext; readonly isCompact: boolean }) {
+  const { world, store, name } = context;
+  const text = context.text.actionBar;
+  const [draft, setDraft] = useState<string | null>(null);
+  const suggestion = suggestOperation(world);
+  const parsed = draft === null || isCompact ? null : parseOperation(draft);
+  const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
+  const send = (): void => {
+    if (parsed?.ok === false) return store.setNotice({ kind: 'problem', text: `${parsed.error}.` });
+    command.run();
+    setDraft(null);
+    const client = pickClient(world);
+    if (client !== null && listLeaders(world).length === 0)
+      store.setNotice({ kind: 'info', text: text.noLeader(name(client)) });
+  };
+  const onSubmit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (command.enabled) send();
+  };
+  return (
+    <form className="action-group action-send" onSubmit={onSubmit}>
+      {!isCompact && (
+        <input
+          aria-label={text.field}
+          aria-invalid={parsed?.ok === false}
+          value={draft ?? formatOperation(suggestion)}
+          disabled={!command.enabled}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoComplete="off"
+          onChange={({ target }) => setDraft(target.value)}
+        />
+      )}
+      <CommandButton command={{ ...command, run: send }} />
+      {!isCompact && <MenuButton menu="send" reasonIfNot={command.reasonIfNot} />}
+    </form>
+  );
+}
+
+function CommandButton({ command: { label, run, reasonIfNot } }: { readonly command: MenuCommand }) {
+  return (
+    <BarButton reasonIfNot={reasonIfNot} onClick={run}>
+      {label}
+    </BarButton>
+  );
+}
+
+interface MenuButtonProps {
+  readonly menu: ActionMenuName;
+  /** Without a label, the button is the arrow of a split button. */
+  readonly label?: string | undefined;
+  readonly reasonIfNot?: string | null;
+}
+
+function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
+  const title = useText().actionBar.menus[menu];
+  const isOpen = useStore(
+    openMenuStore,
+    (request) => request?.target.kind === 'actions' && request.target.menu === menu,
+  );
+  const open = ({ currentTarget }: MouseEvent): void => {
+    const { left, top } = (currentTarget.closest('.action-group') ?? currentTarget).getBoundingClientRect();
+    openMenu({ kind: 'actions', menu }, { x: left, y: top - 4 });
+  };
+  return (
+    <BarButton
+      className={label === undefined ? 'action-arrow' : undefined}
+      aria-label={label === undefined ? title : undefined}
+      aria-haspopup="menu"
+      aria-expanded={isOpen}
+      reasonIfNot={reasonIfNot}
+      onClick={open}
+    >
+      {label}
+      <Icon name="down" />
+    </BarButton>
+  );
+}
+
+/**
+ * A disabled button stays focusable and gives its reason when pressed, since touch screens show no tooltip. A mouse
+ * click does not take the focus, so that Space and the arrow keys keep controlling the run.
+ */
+function BarButton({
+  reasonIfNot,
+  onClick,
+  ...button
+}: ComponentProps<typeof Button> & { readonly reasonIfNot: string | null }) {
+  const { unavailable } = useText().actionBar;
+  const reason = reasonIfNot === null ? undefined : unavailable(reasonIfNot);
+  return (
+    <Button
+      {...button}
+      aria-disabled={reason !== undefined}
+      title={reason}
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={reason === undefined ? onClick : () => appStore.getState().setNotice({ kind: 'info', text: reason })}
+    />
+  );
+}

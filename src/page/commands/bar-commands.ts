@@ -1,0 +1,155 @@
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import type { ClusterHost } from '../../engine/cluster/types.ts';
+import { type Address, isClient } from '../../engine/simulation/types.ts';
+import type { Operation } from '../../raft/command.ts';
+import { type CommandContext, createMenuCommand, type MenuCommand } from '../store/command.ts';
+import { openDialog } from '../store/open-dialog.ts';
+import type { ActionMenuName } from '../store/open-menu.ts';
+import { createActionCommand, findActionRefusal } from './action-command.ts';
+import { createSendCommand, listLeaders, pickLeader, suggestOperation } from './client-commands.ts';
+import { listServerCommands } from './server-commands.ts';
+import { listServerAddresses } from './topology.ts';
+
+/** The commands of the action bar's buttons and menus. */
+
+const BURST_SIZE = 5;
+
+function listServers({ world }: CommandContext): ClusterHost[] {
+  return world.hosts.filter(({ address }) => !isClient(address));
+}
+
+function findSelectedServer(context: CommandContext): ClusterHost | undefined {
+  const { selection } = context.store;
+  return listServers(context).find(({ address }) => selection?.kind === 'server' && selection.id === address);
+}
+
+/** Returns the commands with these ids from a server's own menu. */
+function pickServerCommands(host: ClusterHost, context: CommandContext, ids: readonly string[]): MenuCommand[] {
+  return listServerCommands(host, context).filter(({ id }) => ids.includes(id));
+}
+
+/** Crashes a running server, or restarts a crashed one. */
+function createCrashOrRestart({ address: server, up }: ClusterHost, context: CommandContext): MenuCommand {
+  const what = up ? 'crash' : 'restart';
+  const label = context.text.actionBar[what](context.name(server));
+  return createActionCommand(context, `${what}.${server}`, label, [{ do: what, server }]);
+}
+
+/** Sends the operation to the leader. The short label names the operation, for bars without a command field. */
+export function getSendCommand(context: CommandContext, operation: Operation, isShort: boolean): MenuCommand {
+  const { world, store, name } = context;
+  const text = context.text.actionBar;
+  const leader = pickLeader(world, store.selection);
+  const written = formatCommandLabel({ kind: 'client', operation });
+  const getLabel = (): string => {
+    if (leader !== null && listLeaders(world).length > 1)
+      return isShort ? text.sendShortTo(written, name(leader)) : text.sendTo(name(leader));
+    if (isShort) return text.sendShort(written);
+    return leader === null ? text.waitsForLeader : text.send;
+  };
+  return createSendCommand(context, 'send', getLabel(), leader, [operation]);
+}
+
+/** Crashes the selected server, else the leader. Null if there is neither, so that the user has to choose. */
+export function getCrashCommand(context: CommandContext): MenuCommand | null {
+  const selected = findSelectedServer(context);
+  const leader = pickLeader(context.world, null);
+  const host = selected?.up === true ? selected : listServers(context).find(({ address }) => address === leader);
+  return host === undefined ? null : createCrashOrRestart(host, context);
+}
+
+/** Restarts the selected server if it has crashed, else the first crashed one. Null if all are running. */
+export function getRestartCommand(context: CommandContext): MenuCommand | null {
+  const selected = findSelectedServer(context);
+  const host = selected?.up === false ? selected : listServers(context).find(({ up }) => !up);
+  return host === undefined ? null : createCrashOrRestart(host, context);
+}
+
+/** Null if nothing is cut. */
+export function getHealCommand(context: CommandContext, isShort: boolean): MenuCommand | null {
+  const { heal, healShort } = context.text.actionBar;
+  if (!context.world.links.some(({ cut }) => cut)) return null;
+  return createActionCommand(context, 'healAll', isShort ? healShort : heal, [{ do: 'healAll' }]);
+}
+
+/** Returns why the network cannot be partitioned, or null if it can. */
+export function getPartitionBlockedReason(context: CommandContext): string | null {
+  if (listServers(context).length < 2) return context.why.alone;
+  return findActionRefusal(context, [{ do: 'partition', groups: [] }]);
+}
+
+export function listActionMenuCommands(menu: ActionMenuName, context: CommandContext): readonly MenuCommand[] {
+  return { send: sendCommands, crash: serverCommands, partition: partitionCommands }[menu](context);
+}
+
+function sendCommands(context: CommandContext): readonly MenuCommand[] {
+  const { world, store, name } = context;
+  const text = context.text.actionBar;
+  const leader = pickLeader(world, store.selection);
+  const leaders = listLeaders(world);
+  const burst = Array.from({ length: BURST_SIZE }, (_, offset) => suggestOperation(world, offset));
+  const read = createSendCommand(context, 'read', text.read('x'), leader, [{ kind: 'get', key: 'x' }]);
+  const choose = (): void => openDialog({ kind: 'command', client: null, server: leader });
+  return [
+    ...(leaders.length > 1 ? leaders : []).map((server) =>
+      createSendCommand(context, `send.${server}`, text.sendTo(name(server)), server),
+    ),
+    read,
+    createSendCommand(context, 'burst', text.burst(BURST_SIZE), leader, burst),
+    createMenuCommand('sendCommand', text.chooseTarget, choose, read.reasonIfNot),
+  ];
+}
+
+/** Crash or restart for every server, followed by freezing and timing out, which the menu puts into submenus. */
+function serverCommands(context: CommandContext): readonly MenuCommand[] {
+  const { name, text } = context;
+  const servers = listServers(context);
+  const describeState = ({ up, paused, state }: ClusterHost): string | null => {
+    if (!up) return text.common.down;
+    if (paused) return text.common.paused;
+    return state.kind === 'server' ? text.common.roles[state.raft.role] : null;
+  };
+  const crashes = servers.map((host) => {
+    const command = createCrashOrRestart(host, context);
+    const state = describeState(host);
+    return state === null ? command : { ...command, label: text.actionBar.withState(command.label, state) };
+  });
+  const others = servers.flatMap((host) =>
+    pickServerCommands(host, context, ['pause', 'resume', 'timeOut']).map((command) => ({
+      ...command,
+      id: `${command.id}.${host.address}`,
+      label: name(host.address) + text.common.signs.colon + command.label,
+    })),
+  );
+  return [...crashes, ...others];
+}
+
+function partitionCommands(context: CommandContext): readonly MenuCommand[] {
+  const { world, name } = context;
+  const text = context.text.actionBar;
+  const servers = listServerAddresses(world);
+  const leader = pickLeader(world, null);
+  const selected = findSelectedServer(context)?.address;
+  const first = leader ?? selected ?? servers[0] ?? 0;
+  const isolate = (server: Address): MenuCommand[] =>
+    listServers(context)
+      .filter(({ address }) => address === server)
+      .flatMap((host) => pickServerCommands(host, context, ['cutOff']))
+      .map((command) => ({
+        ...command,
+        id: `isolate.${server}`,
+        label: (server === leader ? text.isolateLeader : text.isolate)(name(server)),
+      }));
+  // The largest minority, made of neighbours on the ring.
+  const start = servers.indexOf(first);
+  const minority = [...servers.slice(start), ...servers].slice(0, Math.floor((servers.length - 1) / 2));
+  const groups = [minority.toSorted((a, b) => a - b), servers.filter((server) => !minority.includes(server))];
+  const splitLabel = (leader === null ? text.split : text.minority)(minority.map(name));
+  const split = createActionCommand(context, 'minority', splitLabel, [{ do: 'partition', groups }]);
+  return [
+    ...isolate(first),
+    ...(minority.length > 1 ? [split] : []),
+    ...(selected === undefined || selected === first ? [] : isolate(selected)),
+    createMenuCommand('partition', text.custom, () => openDialog({ kind: 'partition' }), split.reasonIfNot),
+  ];
+}

@@ -1,0 +1,58 @@
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import type { ClientMember, ClusterAction, World } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { Operation } from '../../raft/command.ts';
+import type { CommandContext, MenuCommand } from '../store/command.ts';
+import type { Selection } from '../store/types.ts';
+import { createActionCommand } from './action-command.ts';
+
+function listClients({ hosts }: World): ClientMember[] {
+  return hosts.flatMap(({ state }) => (state.kind === 'client' ? [state] : []));
+}
+
+/** Returns the first client that waits for no reply or, if all are busy, the first client. */
+export function pickClient(world: World): Address | null {
+  const clients = listClients(world);
+  return (clients.find(({ urgent }) => urgent === null) ?? clients[0])?.address ?? null;
+}
+
+/** Returns the running servers that consider themselves leader. After a partition there can be several. */
+export function listLeaders({ hosts }: World): Address[] {
+  return hosts.flatMap(({ address, up, state }) =>
+    up && state.kind === 'server' && state.raft.role === 'leader' ? [address] : [],
+  );
+}
+
+/** Returns the selected server if it leads, else the leader of the newest term. */
+export function pickLeader(world: World, selection: Selection | null): Address | null {
+  if (selection?.kind === 'server' && listLeaders(world).includes(selection.id)) return selection.id;
+  return findCurrentLeader(world)?.host.address ?? null;
+}
+
+/** Suggests a write that differs from the earlier suggestions of the run, so that its entry is easy to follow. */
+export function suggestOperation(world: World, offset = 0): Operation {
+  const count = listClients(world).reduce((sum, { requestCount }) => sum + requestCount, offset);
+  return { kind: 'set', key: count % 2 === 0 ? 'x' : 'y', value: Math.max(1, count) };
+}
+
+/** Returns the actions with which a free client sends the operations. Empty if the cluster has no client. */
+export function buildSendActions(
+  world: World,
+  server: Address | null,
+  operations: readonly Operation[],
+): ClusterAction[] {
+  const address = pickClient(world);
+  return address === null ? [] : operations.map((operation) => ({ do: 'tell', address, order: { operation, server } }));
+}
+
+/** Creates a command that sends the operations to a server, or to a random one if `server` is null. */
+export function createSendCommand(
+  context: CommandContext,
+  id: string,
+  label: string,
+  server: Address | null,
+  operations: readonly Operation[] = [suggestOperation(context.world)],
+): MenuCommand {
+  const actions = buildSendActions(context.world, server, operations);
+  return createActionCommand(context, id, label, actions, actions.length === 0 ? context.why.noClient : null);
+}

@@ -1,0 +1,212 @@
+import './context-menu.css';
+import { Fragment, type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { Button } from '../controls/button.tsx';
+import { SELECTABLE_ELEMENT_SELECTOR } from '../controls/pointing.ts';
+import { createCommandContext } from '../store/command.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { cancelMenu, closeMenu, type MenuRequest, openMenuStore } from '../store/open-menu.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import { describeMenuTarget } from './commands.ts';
+import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './menu-entries.ts';
+import { runCommand, useDismissal } from './menu-lifecycle.ts';
+import { listCardMessages, MessageCard } from './message-card.tsx';
+
+/** Up to this viewport width in px, the top bar has no space for the four navigation links. */
+const MAX_PHONE_WIDTH = 700;
+
+/** Renders the menu requested with `openMenu`. Messages in flight get a card instead. Mounted once per page. */
+export function ContextMenu() {
+  const request = useStore(openMenuStore);
+  if (request === null) return null;
+  if (listCardMessages(request.target, getWorldAtCursor(appStore.getState())).length > 0)
+    return <MessageCard key={JSON.stringify(request.target)} request={request} />;
+  return <Menu key={JSON.stringify([request.target, request.at, request.isSmall])} request={request} />;
+}
+
+function Menu({ request }: { readonly request: MenuRequest }) {
+  const { menus } = useText();
+  // Subscribes to the whole store, because undo history, selection and more determine which commands are enabled.
+  const store = useAppState((state) => state);
+  const [isSmall, setSmall] = useState(request.isSmall);
+  // Ids of the open submenus, outermost first.
+  const [path, setPath] = useState<readonly string[]>([]);
+  const menu = useMenuPlacement(request, isSmall, path);
+  const { target } = request;
+  const context = createCommandContext(getWorldAtCursor(store), store);
+  const targetName = describeMenuTarget(target, context);
+  const all = buildMenuEntries(target, context, { isSmall, hasPlaces: innerWidth <= MAX_PHONE_WIDTH });
+  const { label, entries } = path.reduce(findSubmenu, { id: '', label: targetName, entries: all });
+  const isInGroup = path.length > 0;
+  const isPage = target.kind === 'page';
+  const back = (): void => setPath(path.slice(0, -1));
+  const choose = (entry: MenuEntry): void => {
+    if (entry.id === FULL_MENU_ENTRY_ID) setSmall(false);
+    else if ('entries' in entry) setPath([...path, entry.id]);
+    else if (entry.enabled) runCommand(entry.run, request);
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
+    const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
+    const hinted = entries.find((entry) => 'hint' in entry && entry.hint?.toLowerCase() === event.key.toLowerCase());
+    if (isPlain && hinted !== undefined) choose(hinted);
+    else if (isInGroup && event.key === 'ArrowLeft') back();
+    // Other keys close the menu and reach the page, so the user can keep stepping after clicking on something.
+    else if (!isPlain || !handleMenuKey(event, isSmall && !isInGroup)) return closeMenu();
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div
+      ref={menu}
+      className={store.view.mode === 'stage' ? 'menu menu-large' : 'menu'}
+      role="menu"
+      aria-label={isPage || target.kind === 'speed' || target.kind === 'actions' ? targetName : menus.title(targetName)}
+      onKeyDown={onKeyDown}
+      tabIndex={-1}
+    >
+      {isInGroup && (
+        <Button role="menuitem" tabIndex={-1} className="menu-title" aria-label={menus.back(label)} onClick={back}>
+          <Icon name="previous" /> <span>{label}</span>
+        </Button>
+      )}
+      {entries.map((entry, index) => {
+        // Links and messages are easy to confuse with their neighbours, so even their compact menu has a title.
+        const isNamed = !isInGroup && !isPage && (!isSmall || target.kind === 'link' || target.kind === 'message');
+        const heading = index === 0 && isNamed ? targetName : entry.heading;
+        return (
+          <Fragment key={entry.id}>
+            {heading !== undefined && (
+              <div className="menu-title" aria-hidden="true">
+                {heading}
+              </div>
+            )}
+            <Item entry={entry} onChoose={() => choose(entry)} />
+          </Fragment>
+        );
+      })}
+    </div>
+  );
+}
+
+function findSubmenu(outer: Submenu, id: string): Submenu {
+  return outer.entries.filter((entry) => 'entries' in entry).find((group) => group.id === id) ?? outer;
+}
+
+function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoose: () => void }) {
+  const { menus } = useText();
+  const isGroup = 'entries' in entry;
+  const { reasonIfNot = null, hint = null, unsafe = false, isChosen } = isGroup ? {} : entry;
+  return (
+    <Button
+      role="menuitem"
+      tabIndex={-1}
+      className="menu-item"
+      aria-haspopup={isGroup ? 'menu' : undefined}
+      aria-disabled={reasonIfNot !== null}
+      aria-current={isChosen}
+      onClick={onChoose}
+    >
+      <span>{entry.label}</span> {unsafe && <small>{menus.unsafe}</small>}{' '}
+      {reasonIfNot !== null && <small className="menu-reason">{menus.notNow(reasonIfNot)}</small>}
+      {hint !== null && reasonIfNot === null && (
+        <small aria-hidden="true">
+          <kbd>{hint}</kbd>
+        </small>
+      )}
+      {isGroup && entry.label !== menus.more && <Icon name="next" />}
+    </Button>
+  );
+}
+
+/** Handles a key press in the menu. Returns false if the key should go to the page instead. */
+function handleMenuKey({ key, currentTarget }: KeyboardEvent<HTMLElement>, isSmall: boolean): boolean {
+  const items = [...currentTarget.querySelectorAll('button')];
+  const index = items.findIndex((item) => item.matches(':focus'));
+  const item = items[index];
+  if (key === 'ArrowDown') items[(index + 1) % items.length]?.focus();
+  else if (key === 'ArrowUp') items.at(Math.max(0, index) - 1)?.focus();
+  else if (key === 'Escape' || key === 'Tab') cancelMenu();
+  else if (item === undefined) return false;
+  else if (isActivationKey(key, item)) item.click();
+  else if (['Home', 'End'].includes(key)) items.at(key === 'Home' ? 0 : -1)?.focus();
+  else if (isSmall) return false;
+  else {
+    const order = [...items.slice(index + 1), ...items];
+    order.find(({ textContent }) => textContent.trim().charAt(0).toLowerCase() === key.toLowerCase())?.focus();
+  }
+  return true;
+}
+
+function isActivationKey(key: string, item: Element): boolean {
+  return key === 'Enter' || key === ' ' || (key === 'ArrowRight' && item.hasAttribute('aria-haspopup'));
+}
+
+/** Minimum margin around a menu, in px. */
+const MARGIN = 8;
+const AVOID_COVERING_SELECTOR = `:is(${SELECTABLE_ELEMENT_SELECTOR}):not([data-link]), svg text, h1, h2, p, button, .inspector, .scrubber`;
+
+/** Positions and focuses the menu, and closes it on an outside click or when the window loses the focus. */
+function useMenuPlacement(
+  request: MenuRequest,
+  isSmall: boolean,
+  path: readonly string[],
+): RefObject<HTMLDivElement | null> {
+  const menu = useRef<HTMLDivElement>(null);
+  // A submenu opens at the same position as its parent menu, so that it stays under the pointer.
+  const corner = useRef<MenuRequest['at'] | null>(null);
+  useLayoutEffect(() => {
+    const element = menu.current;
+    if (element === null) return;
+    const { offsetWidth: width, offsetHeight: height } = element;
+    const { at, target, opener } = request;
+    corner.current ??= isSmall ? findBestPosition(element, request) : at;
+    const x = corner.current.x - (target.kind === 'page' || target.kind === 'speed' ? width : 0);
+    const y = corner.current.y - (target.kind === 'speed' || target.kind === 'actions' ? height : 0);
+    element.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - width - MARGIN))}px`;
+    element.style.top = `${Math.max(MARGIN, Math.min(y, innerHeight - height - MARGIN))}px`;
+    const first = element.querySelector<HTMLElement>('[aria-current="true"]') ?? element.querySelector('.menu-item');
+    // After a click, focus the menu rather than its first item. Otherwise Space would run that item, such as "Crash",
+    // instead of resuming playback.
+    (isSmall && opener === null && path.length === 0 ? element : first)?.focus();
+  }, [request, isSmall, path]);
+  useDismissal(menu);
+  return menu;
+}
+
+/** Copies a DOMRect into a plain object, because its getters are slow and are read thousands of times. */
+const toPlainRect = ({ left, right, top, bottom }: DOMRect) => ({ left, right, top, bottom });
+
+/** Finds the menu position that minimizes a cost made of the distance to the target and the content covered. */
+function findBestPosition(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
+  const { offsetWidth: width, offsetHeight: height } = menu;
+  const anchor = toPlainRect(beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1));
+  const others = [...document.querySelectorAll(AVOID_COVERING_SELECTOR)]
+    .filter((other) => !menu.contains(other))
+    // Covering the picture or the headline costs more than covering other content.
+    .map((other) => ({ box: toPlainRect(other.getBoundingClientRect()), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
+    .filter(({ box }) => box.right - box.left > 1);
+  const gapTo = (box: typeof anchor, x: number, y: number): number =>
+    Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);
+  let best = { ...at, cost: Infinity };
+  const columns = Array.from({ length: (innerWidth - width) / MARGIN - 1 }, (_, nth) => (nth + 1) * MARGIN);
+  const offCentre = (x: number): number => Math.abs(x + width / 2 - at.x);
+  // Try the nearest columns first, so that most of the others can be pruned.
+  for (const x of columns.sort((a, b) => offCentre(a) - offCentre(b))) {
+    if (Math.max(anchor.left - x - width, x - anchor.right, 0) + offCentre(x) / 4 >= best.cost) continue;
+    const inColumn = others.filter(({ box }) => box.left < x + width && box.right > x);
+    for (let y = MARGIN; y + height + MARGIN <= innerHeight; y += MARGIN) {
+      const gap = gapTo(anchor, x, y);
+      if (gap < MARGIN || gap >= best.cost) continue;
+      let cost = gap + Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y) / 4;
+      for (const { box, weight } of inColumn) {
+        if (cost >= best.cost) break;
+        if (box.top < y + height && box.bottom > y) cost += weight * (width - gapTo(box, x, y));
+      }
+      if (cost < best.cost) best = { x, y, cost };
+    }
+  }
+  return best;
+}

@@ -1,0 +1,163 @@
+import './message-card.css';
+import { type KeyboardEvent, type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { usToMs } from '../../base/time.ts';
+import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
+import { toMessageRef } from '../../engine/simulation/world.ts';
+import { getMessageName } from '../../picture/figure/message-appearance.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { Button } from '../controls/button.tsx';
+import { isCommitmentHidden } from '../scene/focus.ts';
+import { type CommandContext, createCommandContext, type MenuCommand } from '../store/command.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { cancelMenu, closeMenu, type MenuRequest, type MenuTarget } from '../store/open-menu.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { placeCard } from './card-placement.ts';
+import { findMessageInFlight, listMenuCommands } from './commands.ts';
+import { runCommand, useDismissal } from './menu-lifecycle.ts';
+import { listMessageFields } from './message-fields.ts';
+import { pinPreview, watchPreview } from './message-preview.ts';
+
+const MAIN_COMMANDS: readonly string[] = ['drop', 'hold', 'release', 'deliver', 'duplicate'];
+/** A longer value gets a row of its own. */
+const MAX_SHORT_VALUE_LENGTH = 10;
+
+/** Returns the messages in flight that a menu target stands for. */
+export function listCardMessages(target: MenuTarget, world: World): ClusterEnvelope[] {
+  const refs = target.kind === 'message' ? [target.ref] : target.kind === 'messages' ? target.refs : [];
+  return refs.flatMap((ref) => findMessageInFlight(world, ref) ?? []);
+}
+
+/** Shows a message's fields and what can be done with it. For a glyph with a count, it pages through the messages. */
+export function MessageCard({ request }: { readonly request: MenuRequest }) {
+  const store = useAppState((state) => state);
+  const [index, setIndex] = useState(0);
+  const [isExpanded, setExpanded] = useState(false);
+  const card = useCardLifecycle(request);
+  const context = createCommandContext(getWorldAtCursor(store), store);
+  const { text, name, world } = context;
+  const envelopes = listCardMessages(request.target, world);
+  const envelope = envelopes[index];
+  if (envelope === undefined) return null;
+  const { message, from, to } = envelope;
+  const hidesCommitment = isCommitmentHidden(store);
+  const labels = text.messageCard;
+  const title = labels.title(getMessageName(message, text, hidesCommitment), name(from), name(to));
+  const commands = listMenuCommands({ kind: 'message', ref: toMessageRef(envelope) }, context);
+  const shown = isExpanded ? commands : commands.filter(({ id }) => MAIN_COMMANDS.includes(id));
+  const reasons = new Set(shown.flatMap(({ reasonIfNot }) => reasonIfNot ?? []));
+  const choose = ({ enabled, run }: MenuCommand): void => {
+    if (enabled) runCommand(run, request);
+  };
+  const turnPage = (by: number): void => setIndex((index + by + envelopes.length) % envelopes.length);
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
+    const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
+    const hinted = commands.find(({ hint }) => hint?.toLowerCase() === event.key.toLowerCase());
+    if (isPlain && hinted !== undefined) choose(hinted);
+    // As with a menu, other keys close the card and reach the page.
+    else if (!isPlain || !handleCardKey(event)) return closeMenu();
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return (
+    <div
+      ref={card}
+      className={isPresentationMode(store) ? 'message-card message-card-large' : 'message-card'}
+      role="dialog"
+      aria-label={title}
+      tabIndex={-1}
+      onKeyDown={onKeyDown}
+      onPointerDown={pinPreview}
+    >
+      <div className="message-card-head">
+        <strong>{title}</strong> <span>{describeDelivery(envelope, context)}</span>
+      </div>
+      {envelopes.length > 1 && (
+        <div className="message-card-pages">
+          <Button aria-label={labels.previous} onClick={() => turnPage(-1)}>
+            <Icon name="previous" />
+          </Button>
+          <span role="status">{labels.position(index + 1, envelopes.length)}</span>
+          <Button aria-label={labels.next} onClick={() => turnPage(1)}>
+            <Icon name="next" />
+          </Button>
+        </div>
+      )}
+      <dl>
+        {listMessageFields(message, text, name, hidesCommitment).map(([field, value]) => (
+          <div key={field} className={value.length > MAX_SHORT_VALUE_LENGTH ? 'wide' : undefined}>
+            <dt>{field}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <div className="message-card-actions">
+        {shown.map((command) => (
+          <Button
+            key={command.id}
+            className="button"
+            aria-disabled={!command.enabled}
+            aria-description={command.reasonIfNot ?? undefined}
+            aria-keyshortcuts={command.hint ?? undefined}
+            onClick={() => choose(command)}
+          >
+            {command.label}
+          </Button>
+        ))}
+        <Button className="message-card-more" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? labels.fewer : text.menus.more}
+        </Button>
+      </div>
+      {[...reasons].map((reason) => (
+        <p key={reason}>{text.menus.notNow(reason)}</p>
+      ))}
+    </div>
+  );
+}
+
+function describeDelivery(envelope: ClusterEnvelope, { world, store, text }: CommandContext): string {
+  const { fates } = text.inspector;
+  if (world.hosts.some(({ inbox }) => inbox.some((item) => item === envelope))) return fates.waiting;
+  if (envelope.held) return fates.held;
+  if (envelope.doomed) return fates.doomed;
+  return text.messageCard.arrivesIn(usToMs(Math.max(0, envelope.arriveAtUs - store.cursor.atUs)).toFixed(1));
+}
+
+/** Handles a key press in the card. Returns false if the key should go to the page instead. */
+function handleCardKey({ key, shiftKey, currentTarget }: KeyboardEvent<HTMLElement>): boolean {
+  const buttons = [...currentTarget.querySelectorAll('button')];
+  const index = buttons.findIndex((button) => button.matches(':focus'));
+  if (key === 'Escape') cancelMenu();
+  else if (key === 'ArrowDown' || (key === 'Tab' && !shiftKey)) buttons[(index + 1) % buttons.length]?.focus();
+  else if (key === 'ArrowUp' || key === 'Tab') buttons.at(Math.max(0, index) - 1)?.focus();
+  else if (index >= 0 && (key === 'Enter' || key === ' ')) buttons[index]?.click();
+  else return false;
+  return true;
+}
+
+/** Positions and focuses the card, and closes it when the moment that it describes has passed. */
+function useCardLifecycle(request: MenuRequest): RefObject<HTMLDivElement | null> {
+  const card = useRef<HTMLDivElement>(null);
+  useDismissal(card);
+  // On every render, because paging and expanding change the card's size.
+  useLayoutEffect(() => {
+    if (card.current !== null) placeCard(card.current, request);
+  });
+  useEffect(() => {
+    const element = card.current;
+    if (element === null) return;
+    if (request.isPreview === true) return watchPreview(element, request.beside);
+    // The card itself takes the focus, so that Space resumes playback and does not drop the message.
+    element.focus();
+    return undefined;
+  }, [request]);
+  useEffect(
+    () =>
+      appStore.subscribe((state, before) => {
+        if (currentTimeline(state) !== currentTimeline(before)) cancelMenu();
+        else if (state.playing || state.cursor.step !== before.cursor.step) closeMenu();
+      }),
+    [],
+  );
+  return card;
+}

@@ -1,0 +1,363 @@
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import {
+  type ClusterAction,
+  type ClusterHost,
+  ELECTION_TIMER,
+  HEARTBEAT_TIMER,
+  type World,
+} from '../../engine/cluster/types.ts';
+import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
+import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
+import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
+import { findOriginalSceneBranch } from '../store/branching.ts';
+import {
+  type CommandContext,
+  createMenuCommand,
+  getHostUnavailableReason,
+  type MenuCommand,
+  type MenuLabelKey,
+  replayBlockedReason,
+} from '../store/command.ts';
+import { openDialog } from '../store/open-dialog.ts';
+import { currentTimeline } from '../store/store.ts';
+import { createActionCommand } from './action-command.ts';
+import { createSendCommand, listLeaders } from './client-commands.ts';
+import { withAnotherServer } from './settings-form.ts';
+import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
+
+/** Returns the actions that cut or heal the given directed links, skipping those already in that state. */
+export function buildLinkActions(
+  world: World,
+  what: 'cut' | 'heal',
+  links: readonly (readonly [from: Address, to: Address])[],
+): ClusterAction[] {
+  return links
+    .filter(([from, to]) => isLinkCut(world, from, to) === (what === 'heal'))
+    .map(([from, to]) => ({ do: what, from, to }));
+}
+
+/** Returns the menu commands for a server or a lesson process. */
+export function listServerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const { store, item } = context;
+  if (host.state.kind === 'process') {
+    return [
+      ...lessonCommands(host, context),
+      ...processCommands(host, context),
+      ...connectionCommands(host, context),
+      ...clockCommands(host, context),
+    ];
+  }
+  const wipe = item('wipe', () => store.act({ do: 'wipe', server: host.address }));
+  const edit = item(
+    'edit',
+    () => openDialog({ kind: 'edit', server: host.address }),
+    getHostUnavailableReason(host, context),
+  );
+  const send = createSendCommand(context, 'send', context.text.actionBar.send, host.address);
+  return [
+    ...(listLeaders(context.world).includes(host.address) ? [send] : []),
+    ...processCommands(host, context),
+    ...timerCommands(host, context),
+    ...transferCommands(host, context),
+    ...membershipCommands(host, context),
+    ...snapshotCommands(host, context),
+    ...readCommands(host, context),
+    ...connectionCommands(host, context),
+    ...clockCommands(host, context),
+    ...diskCommands(host, context),
+    { ...edit, unsafe: true },
+    { ...wipe, unsafe: true },
+  ];
+}
+
+function processCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const create = (what: 'crash' | 'restart' | 'pause' | 'resume', reason: string | null = null): MenuCommand =>
+    createActionCommand(context, what, context.text.menus[what], [{ do: what, server: host.address }], reason);
+  return [
+    create(host.up ? 'crash' : 'restart'),
+    host.paused ? create('resume') : create('pause', host.up ? null : context.why.down),
+  ];
+}
+
+function timerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const { store, text } = context;
+  const { menus } = text;
+  const server = host.address;
+  const leads = host.state.kind === 'server' && host.state.raft.role === 'leader';
+  const timer = leads ? HEARTBEAT_TIMER : ELECTION_TIMER;
+  const frozen = host.frozen[timer] === true;
+  const stopped = getHostUnavailableReason(host, context);
+  const [freeze, unfreeze, now] = leads
+    ? [menus.freezeHeartbeat, menus.unfreezeHeartbeat, menus.heartbeatNow]
+    : [menus.freeze, menus.unfreeze, menus.timeOut];
+  return [
+    createActionCommand(context, 'timeOut', now, [{ do: 'fireTimer', server, timer }], stopped),
+    frozen
+      ? createMenuCommand('unfreeze', unfreeze, () => store.act({ do: 'unfreezeTimer', server, timer }), stopped)
+      : createMenuCommand('freeze', freeze, () => store.act({ do: 'freezeTimer', server, timer }), stopped),
+  ];
+}
+
+const CLOCK_RATES = [
+  ['clockFast', 1_100_000],
+  ['clockSlow', 900_000],
+  ['clockTrue', NOMINAL_CLOCK_RATE_PPM],
+] as const;
+
+const JUMP_US = -5_000_000;
+
+/** Always enabled, because a server's clock keeps running while the server is down. */
+function clockCommands(
+  { address: server, clock }: ClusterHost,
+  { store, item }: CommandContext,
+): readonly MenuCommand[] {
+  const rates = CLOCK_RATES.filter(([, ratePpm]) => ratePpm !== getClockRate(clock));
+  return [
+    ...rates.map(([id, ratePpm]) => item(id, () => store.act({ do: 'setClock', server, ratePpm }))),
+    item('clockBack', () => store.act({ do: 'setClock', server, jumpUs: JUMP_US })),
+  ];
+}
+
+const SLOW_DISK = { lowUs: 100_000, highUs: 100_000 };
+
+function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item }: CommandContext): MenuCommand[] {
+  const set = (id: 'diskHangs' | 'diskSlow' | 'diskWorks', speed: DiskSpeed | null): MenuCommand =>
+    item(id, () => store.act({ do: 'setDisk', server, speed }));
+  if (diskSpeed !== null) return [set('diskWorks', null)];
+  return [set('diskSlow', SLOW_DISK), set('diskHangs', 'hangs')];
+}
+
+/**
+ * Commands to transfer leadership to this server or, on the leader, to abort a transfer. Empty if the feature is off.
+ */
+function transferCommands(
+  host: ClusterHost,
+  { world, store, text, name, item, why }: CommandContext,
+): readonly MenuCommand[] {
+  const { menus } = text;
+  if (store.scenario.raft?.leadershipTransfer !== true) return [];
+  const to = host.address;
+  const leader = findCurrentLeader(world);
+  if (leader === null) return [item('takeOver', () => undefined, why.noLeader)];
+  const { address } = leader.host;
+  const order = (): void => store.act({ do: 'tell', address, order: { type: 'TransferLeadership', to } });
+  const paused = leader.host.paused ? why.leaderPaused : null;
+  const { transfer } = leader.raft;
+  if (address === to) {
+    return transfer === null
+      ? []
+      : [createMenuCommand('keepLeading', menus.keepLeading(name(transfer.to)), order, paused)];
+  }
+  const already = transfer?.to === to ? why.takesOverAlready : null;
+  return [createMenuCommand('takeOver', menus.takeOverFrom(name(address)), order, paused ?? already)];
+}
+
+/** Offers "take snapshot" only if snapshots are enabled or some server already has one. */
+function snapshotCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const { world, store, item, why } = context;
+  const concerned = (store.scenario.raft?.snapshotEntries ?? 0) > 0 || world.hosts.some(hasSnapshot);
+  if (host.state.kind !== 'server' || !concerned) return [];
+  const { lastApplied, snapshot } = host.state.raft;
+  const covered = lastApplied > (snapshot?.lastIndex ?? 0) ? null : why.nothingApplied;
+  const order = (): void => store.act({ do: 'tell', address: host.address, order: { type: 'TakeSnapshot' } });
+  return [item('snapshot', order, getHostUnavailableReason(host, context) ?? covered)];
+}
+
+/** Offers reading at this server, unless reads go through the log, where the server makes no difference. */
+function readCommands(
+  { address: server }: ClusterHost,
+  { world, store, item, why }: CommandContext,
+): readonly MenuCommand[] {
+  const { reads = 'log' } = store.scenario.raft ?? {};
+  if (reads === 'log') return [];
+  const open = (): void => openDialog({ kind: 'command', client: null, server, written: 'get x' });
+  return [item('readHere', open, listClientAddresses(world).length === 0 ? why.noClient : null)];
+}
+
+function hasSnapshot({ state }: ClusterHost): boolean {
+  return state.kind === 'server' && state.raft.snapshot !== null;
+}
+
+function connectionCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const { world, item, why } = context;
+  const create = (id: MenuLabelKey, actions: readonly ClusterAction[], reason: string | null): MenuCommand =>
+    createActionCommand(context, id, context.text.menus[id], actions, reason);
+  const server = host.address;
+  const others = listServerAddresses(world).filter((other) => other !== server);
+  const incoming = others.map((other) => [other, server] as const);
+  const outgoing = others.map((other) => [server, other] as const);
+  const cutOutgoing = buildLinkActions(world, 'cut', outgoing);
+  const cutIncoming = buildLinkActions(world, 'cut', incoming);
+  const healed = buildLinkActions(world, 'heal', [...incoming, ...outgoing]);
+  const alone = others.length === 0 ? why.alone : null;
+  const already = (...cuts: readonly ClusterAction[]): string | null =>
+    alone ?? (cuts.length === 0 ? why.cutAlready : null);
+  const send = item(
+    'sendCommand',
+    () => openDialog({ kind: 'command', client: null, server }),
+    listClientAddresses(world).length === 0 ? why.noClient : null,
+  );
+  return [
+    ...(host.state.kind === 'process' ? [] : [send]),
+    create('cutOff', buildCutOffActions(world, server), already(...cutIncoming, ...cutOutgoing)),
+    create('cutIncoming', cutIncoming, already(...cutIncoming)),
+    create('cutOutgoing', cutOutgoing, already(...cutOutgoing)),
+    create('healServer', healed, alone ?? (healed.length === 0 ? why.notCut : null)),
+  ];
+}
+
+/**
+ * Isolates a server. Uses one partition action if the links among the others are intact, else cuts only this server's
+ * links.
+ */
+function buildCutOffActions(world: World, server: Address): ClusterAction[] {
+  const others = listServerAddresses(world).filter((other) => other !== server);
+  const isIntact = others.every((from) => others.every((to) => from === to || !isLinkCut(world, from, to)));
+  if (isIntact) return [{ do: 'partition', groups: [[server], others] }];
+  const links = others.flatMap((other) => [[server, other] as const, [other, server] as const]);
+  return buildLinkActions(world, 'cut', links);
+}
+
+const MAX_SERVERS = 9;
+
+function isMembershipChangeEnabled({ store }: CommandContext): boolean {
+  return (store.scenario.raft?.membership ?? 'off') !== 'off';
+}
+
+/** Returns why the leader cannot take a request right now, or null if it can. */
+function getLeaderUnavailableReason({ world, why }: CommandContext): string | null {
+  const leader = findCurrentLeader(world);
+  if (leader === null) return why.noLeaderToAsk;
+  return leader.host.paused ? why.leaderPaused : null;
+}
+
+function requestChange({ world }: CommandContext, change: ConfigurationChange): ClusterAction[] {
+  const leader = findCurrentLeader(world);
+  if (leader === null) return [];
+  return [{ do: 'tell', address: leader.host.address, order: { type: 'ChangeConfiguration', change } }];
+}
+
+/** Commands that ask the leader to add, remove, promote or demote a server. Empty if membership changes are off. */
+function membershipCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  if (!isMembershipChangeEnabled(context)) return [];
+  const { menus } = context.text;
+  const server = host.address;
+  const configuration = findCurrentLeader(context.world)?.raft.configuration;
+  const reason = getLeaderUnavailableReason(context);
+  const ask = (kind: Exclude<ConfigurationChange['kind'], 'setVoters'>, label: string): MenuCommand =>
+    createMenuCommand(kind, label, () => context.store.act(...requestChange(context, { kind, server })), reason);
+  if (configuration !== undefined && isVoter(configuration, server)) {
+    return [ask('removeServer', menus.removeServer), ask('demote', menus.demote)];
+  }
+  if (configuration?.learners.includes(server) === true) {
+    return [ask('promote', menus.promote), ask('removeServer', menus.removeServer)];
+  }
+  return [ask('addServer', menus.addServer), ask('addLearner', menus.addLearner)];
+}
+
+/**
+ * Commands that start a new server and ask the leader to add it. If membership changes are off, the run restarts with
+ * one more server instead.
+ */
+export function listAddServerCommands(context: CommandContext): readonly MenuCommand[] {
+  if (context.store.scenario.lesson !== undefined) return [];
+  const { world, store, text, item, why } = context;
+  const next: Address = listServerAddresses(world).length + 1;
+  const full = next > MAX_SERVERS ? why.noMoreServers : replayBlockedReason(context);
+  if (!isMembershipChangeEnabled(context)) {
+    const startLarger = (): void => {
+      store.changeScenario(withAnotherServer);
+      store.play();
+    };
+    const isScene = store.scenario.beats !== undefined || findOriginalSceneBranch(store) !== null;
+    return [createMenuCommand('newServer', text.menus.startLarger, startLarger, isScene ? why.fixedServers : full)];
+  }
+  const joins: ClusterAction = { do: 'join', server: next };
+  const change: ConfigurationChange = { kind: 'addServer', server: next };
+  return [
+    item(
+      'newServer',
+      () => store.act(joins, ...requestChange(context, change)),
+      full ?? getLeaderUnavailableReason(context),
+    ),
+    item('newWaitingServer', () => store.act(joins), full),
+  ];
+}
+
+/**
+ * An action that a lesson process can be told to perform. `what` is its name in the protocol, and `toOthers` means that
+ * it needs a target process.
+ */
+interface LessonAction {
+  readonly what: string;
+  readonly toOthers?: boolean;
+  /** If set, only this process offers the action. */
+  readonly only?: Address;
+}
+
+type Protocol = NonNullable<CommandContext['store']['scenario']['lesson']>['protocol'];
+
+/** Actions of the lesson protocols that do not provide `offers` themselves. */
+const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
+  events: [{ what: 'event' }, { what: 'event', toOthers: true }],
+  'drifting-clocks': [{ what: 'event' }, { what: 'event', toOthers: true }],
+  'averaging-clocks': [{ what: 'poll', only: 1 }, { what: 'lie' }],
+  bully: [{ what: 'notice' }],
+  ring: [{ what: 'notice' }],
+  'lock-server': [{ what: 'enter' }, { what: 'leave' }],
+  accounts: [{ what: 'pay', toOthers: true }, { what: 'record' }, { what: 'snapshot' }],
+  replicas: [
+    { what: 'add 2', only: 1 },
+    { what: 'times 3', only: 1 },
+    { what: 'random', only: 1 },
+  ],
+  paxos: [{ what: 'propose x=1' }, { what: 'propose x=2' }, { what: 'lead' }, { what: 'forget' }],
+};
+
+/** Returns the actions that a lesson process can perform now. Empty for Raft servers. */
+function lessonCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+  const { world, store, text, name } = context;
+  const { lesson } = store.scenario;
+  if (lesson === undefined) return [];
+  const server = host.address;
+  const others = world.hosts.map(({ address }) => address).filter((other) => other !== server && !isClient(other));
+  const tell = (what: string, to: Address | null, label: string): MenuCommand => {
+    const run = (): void => {
+      const named = what === 'event' ? nextEventName(store) : what;
+      store.act({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });
+    };
+    return createMenuCommand(`tell.${what}.${to ?? ''}`, label, run, getHostUnavailableReason(host, context));
+  };
+  const running = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'process' ? [state] : []));
+  const self = running.find(({ address }) => address === server);
+  const { offers } = currentTimeline(store).spec.lesson ?? {};
+  if (offers !== undefined) {
+    if (self === undefined) return [];
+    return offers(self, running).map(({ what, to = null }) =>
+      tell(what, to, text.actText(what, to === null ? null : name(to))),
+    );
+  }
+  return (LESSON_ACTIONS[lesson.protocol] ?? [])
+    .filter(({ only = server }) => only === server)
+    .flatMap(({ what, toOthers = false }) =>
+      toOthers
+        ? others.map((other) => tell(what, other, text.actText(what, name(other))))
+        : [tell(what, null, text.actText(what, null))],
+    );
+}
+
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+
+/** Returns the first letter that is not yet used as an event name, such as g after a to f. */
+function nextEventName(store: CommandContext['store']): string {
+  const timeline = currentTimeline(store);
+  const used = new Set<string>();
+  timeline.visitEvents(0, timeline.steps, (_, events) => {
+    for (const { fact } of events) if (fact.type === 'Did') used.add(fact.event);
+  });
+  for (let index = 0; index < LETTERS.length; index++) {
+    const letter = LETTERS.charAt(index);
+    if (!used.has(letter)) return letter;
+  }
+  return `e${used.size}`;
+}

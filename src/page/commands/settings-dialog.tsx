@@ -1,0 +1,226 @@
+import { type SubmitEvent, useState } from 'react';
+import {
+  BROKEN_RULE_GROUPS,
+  BROKEN_RULE_NAMES,
+  type BrokenRuleName,
+  getBrokenRule,
+} from '../../engine/broken-rules/broken-rules.ts';
+import { SWITCH_NAMES, SWITCHES } from '../../raft/switches.ts';
+import { findMatchingPreset, PRESETS } from '../../run/scenario/presets.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
+import type { Messages } from '../../texts/index.ts';
+import { CheckboxField, FormFields, SelectField } from '../controls/fields.tsx';
+import { parseFormInput, type RawFormInput, toRawFormInput } from '../controls/form.ts';
+import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { ToolSlot } from '../controls/tool-slot.tsx';
+import { closeDialog } from '../store/open-dialog.ts';
+import { toScenarioWithActions } from '../store/scenario-actions.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
+import { useSceneTextLocalizer, useText } from '../store/text.ts';
+import { openVariant } from '../store/variants.ts';
+import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings, withSettings } from './settings-form.ts';
+
+const GROUPS = {
+  cluster: ['servers', 'clients', 'load', 'seed'],
+  timers: ['election', 'heartbeat', 'clientTimeout', 'frozen', 'hold'],
+  network: ['latency', 'loss', 'duplicates', 'write'],
+  rules: SWITCH_NAMES,
+} as const;
+
+interface FormProps {
+  readonly form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>;
+  readonly onChange: (form: RawFormInput<typeof CLUSTER_SETTINGS_FIELDS>) => void;
+}
+
+function useLabels() {
+  const { settings } = useText().dialogs;
+  return { ...settings, ...settings.switches };
+}
+
+/** Dialog for the cluster's size, timing, network and rules. Applying it opens a what-if with the same actions. */
+export default function ClusterSettingsDialog() {
+  const text = useText();
+  const labels = useLabels();
+  const [scenario] = useState(() =>
+    toScenarioWithActions(appStore.getState().scenario, currentTimeline(appStore.getState())),
+  );
+  const [form, setForm] = useState(() => toRawFormInput(CLUSTER_SETTINGS_FIELDS, getScenarioSettings(scenario)));
+  const [broken, setBroken] = useState(scenario.broken ?? []);
+  const [rules, setRules] = useState(scenario.rules ?? {});
+  const [problems, setProblems] = useState<readonly string[]>([]);
+  const apply = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const read = parseFormInput(CLUSTER_SETTINGS_FIELDS, form, labels, text);
+    if ('problems' in read) return setProblems(read.problems);
+    const change = (current: Scenario): Scenario => withCustomRules(withSettings(current, read.values, broken), rules);
+    const changes = describeChanges(scenario, change(scenario), labels, text);
+    const refused = changes.length === 0 ? [] : openVariant(change, text.branches.variant.name(changes));
+    if (refused.length > 0) setProblems(refused.map(formatScenarioProblem));
+    else closeDialog();
+  };
+  const formProps: FormProps = { form, onChange: setForm };
+  return (
+    <ModalDialog title={labels.title} wide>
+      <form onSubmit={apply}>
+        <p className="window-note">{labels.about}</p>
+        <div className="window-columns">
+          <div>
+            <Group name="cluster" {...formProps} />
+            <Group name="timers" {...formProps} />
+          </div>
+          <div>
+            <Group name="network" {...formProps} />
+            <Group name="rules" {...formProps} />
+          </div>
+        </div>
+        {scenario.secret !== true && <BrokenRules broken={broken} onChange={setBroken} />}
+        <CustomRules all={scenario.rules ?? {}} kept={rules} onChange={setRules} />
+        <ValidationErrorList problems={problems} />
+        <DialogFooter submitLabel={labels.apply} />
+      </form>
+    </ModalDialog>
+  );
+}
+
+/** Names what differs between two scenarios, for the name of the what-if. */
+function describeChanges(
+  before: Scenario,
+  after: Scenario,
+  labels: ReturnType<typeof useLabels>,
+  text: Messages,
+): string[] {
+  const { variant } = text.branches;
+  const old = getScenarioSettings(before);
+  const settings = getScenarioSettings(after);
+  const changed = Object.values(GROUPS)
+    .flat()
+    .filter((name) => String(old[name]) !== String(settings[name]))
+    .map((name) => {
+      const value = settings[name];
+      // A label may go on to explain the setting.
+      const label = labels[name].replace(/\s*[:(：（].*/, '');
+      return typeof value === 'boolean' ? variant.flag(label, value) : variant.value(label, [value].flat().join('–'));
+    });
+  const isBroken = ({ broken = [] }: Scenario, name: BrokenRuleName): boolean => broken.includes(name);
+  const rules = BROKEN_RULE_NAMES.filter((name) => isBroken(before, name) !== isBroken(after, name)).map((name) =>
+    variant.rule(text.ruleTitle(getBrokenRule(name).breaks), isBroken(after, name)),
+  );
+  const custom = Object.keys(before.rules ?? {}).filter((name) => !(name in (after.rules ?? {})));
+  return [...rules, ...custom.map(variant.raftRule), ...changed];
+}
+
+type CustomRuleSources = NonNullable<Scenario['rules']>;
+
+interface CustomRulesProps {
+  readonly all: CustomRuleSources;
+  readonly kept: CustomRuleSources;
+  readonly onChange: (kept: CustomRuleSources) => void;
+}
+
+/** Lists the scenario's custom rules. Clearing one puts Raft's own rule in its place. */
+function CustomRules({ all, kept, onChange }: CustomRulesProps) {
+  const { variant } = useText().branches;
+  const rules = Object.entries(all);
+  if (rules.length === 0) return null;
+  const keep = (name: string, isKept: boolean): void =>
+    onChange(Object.fromEntries(rules.filter(([other]) => (other === name ? isKept : other in kept))));
+  return (
+    <fieldset className="window-group not-raft">
+      <legend>{variant.customRules}</legend>
+      {rules.map(([name, source]) => (
+        <CheckboxField
+          key={name}
+          label={`${name}: ${source}`}
+          checked={name in kept}
+          onChange={(isKept) => keep(name, isKept)}
+        />
+      ))}
+    </fieldset>
+  );
+}
+
+function withCustomRules({ rules: _, ...scenario }: Scenario, rules: CustomRuleSources): Scenario {
+  return Object.keys(rules).length === 0 ? scenario : { ...scenario, rules };
+}
+
+function Group({ name, ...formProps }: FormProps & { readonly name: keyof typeof GROUPS }) {
+  const labels = useLabels();
+  return (
+    <fieldset className="window-group">
+      <legend>{labels[name]}</legend>
+      {name === 'rules' && <PresetField {...formProps} />}
+      <FormFields fields={CLUSTER_SETTINGS_FIELDS} names={GROUPS[name]} labels={labels} {...formProps} />
+    </fieldset>
+  );
+}
+
+/** Selects a preset, which sets all Raft switches at once. */
+function PresetField({ form, onChange }: FormProps) {
+  const text = useText();
+  const labels = useLabels();
+  const localize = useSceneTextLocalizer();
+  const read = parseFormInput(SWITCHES, form, labels, text);
+  const preset = 'values' in read ? findMatchingPreset(read.values) : null;
+  const presets = PRESETS.map(({ id, title }) => ({ value: id, label: localize(title) }));
+  return (
+    <SelectField
+      label={labels.preset}
+      value={preset?.id ?? ''}
+      options={preset === null ? [{ value: '', label: labels.ownChoice }, ...presets] : presets}
+      onChange={(id) => {
+        const chosen = PRESETS.find((other) => other.id === id);
+        if (chosen !== undefined) onChange({ ...form, ...toRawFormInput(SWITCHES, chosen.raft) });
+      }}
+    />
+  );
+}
+
+interface BrokenProps {
+  readonly broken: readonly BrokenRuleName[];
+  readonly onChange: (broken: readonly BrokenRuleName[]) => void;
+}
+
+type GroupName = keyof typeof BROKEN_RULE_GROUPS;
+
+function BrokenRules(props: BrokenProps) {
+  const labels = useText().dialogs.settings;
+  return (
+    <fieldset className="window-group not-raft">
+      <legend>{labels.broken}</legend>
+      <p className="window-note">{labels.brokenAbout}</p>
+      {(Object.keys(BROKEN_RULE_GROUPS) as GroupName[]).map((group) => (
+        <BrokenGroup key={group} group={group} {...props} />
+      ))}
+    </fieldset>
+  );
+}
+
+/** Starts collapsed unless one of its rules is broken, because there are too many rules to tab through. */
+function BrokenGroup({ group, broken, onChange }: BrokenProps & { readonly group: GroupName }) {
+  const text = useText();
+  const labels = text.dialogs.settings;
+  const names = Object.keys(BROKEN_RULE_GROUPS[group]) as BrokenRuleName[];
+  const [isOpen] = useState(() => names.some((name) => broken.includes(name)));
+  return (
+    <details open={isOpen}>
+      <summary>{labels.brokenGroups[group]}</summary>
+      {names.map((name) => (
+        <div key={name} className="broken-rule">
+          <CheckboxField
+            label={labels.brokenRule(
+              text.brokenRules[name],
+              text.ruleTitle(getBrokenRule(name).breaks),
+              text.costOf(name),
+            )}
+            checked={broken.includes(name)}
+            onChange={(checked) =>
+              onChange(BROKEN_RULE_NAMES.filter((other) => (other === name ? checked : broken.includes(other))))
+            }
+          />
+          <ToolSlot at="rule" goal={{ kind: 'anyRule' }} breaking={name} what={text.brokenRules[name]} />
+        </div>
+      ))}
+    </details>
+  );
+}

@@ -1,0 +1,93 @@
+import { US_PER_SECOND } from '../../base/time.ts';
+import { parseCondition } from '../../run/query/compile.ts';
+import { findLogDivergence } from '../../run/query/values.ts';
+import { findFirstCausalReply } from '../../run/timeline/cones.ts';
+import type { StepIndex } from '../../run/timeline/step-index.ts';
+import { getMessages } from '../../texts/index.ts';
+import { createBreakpoint, findNextBreakpointHit, findPreviousBreakpointHit } from '../store/breakpoints.ts';
+import { openPanel } from '../store/panels.ts';
+import { appStore, currentTimeline, searchRunAhead } from '../store/store.ts';
+import { getHostNamer } from '../store/text.ts';
+
+/**
+ * Seeks to the next event of the selected server or client, or else of the current event's host, skipping all others.
+ */
+export function stepOver(): void {
+  const { step } = appStore.playhead.settle();
+  const { selection } = appStore.getState();
+  const { index } = currentTimeline(appStore.getState());
+  const isHost = selection?.kind === 'server' || selection?.kind === 'client';
+  const host = isHost ? selection.id : index.server(step);
+  // `host` is null for a network event, in which case this seeks to the very next event.
+  seekAhead((lastChecked) => findNextStepOfHost(index, host, lastChecked + 1));
+}
+
+/** Seeks to the first step at which a consequence of the current event returns to its host, such as a response. */
+export function stepOut(): void {
+  const { step } = appStore.playhead.settle();
+  const { index } = currentTimeline(appStore.getState());
+  seekAhead(() => findFirstCausalReply(index, step));
+}
+
+function seekAhead(find: (lastChecked: number) => number | null): void {
+  const { seekStep, language } = appStore.getState();
+  const { noSuchEventAhead: text } = getMessages(language).shell;
+  searchRunAhead(find, (found) => {
+    if (found !== null) seekStep(found);
+    else appStore.setState({ playing: false, notice: { kind: 'info', text } });
+  });
+}
+
+function findNextStepOfHost(index: StepIndex, host: number | null, from: number): number | null {
+  for (let step = from; step <= index.steps; step++) if (host === null || index.server(step) === host) return step;
+  return null;
+}
+
+/** How far a breakpoint search extends the run, in virtual time and in steps. */
+const BREAKPOINT_SEARCH_LIMIT = { us: 60 * US_PER_SECOND, steps: 200_000 };
+
+/** Seeks to the next or previous breakpoint hit. Searching forward extends the run by at most 60 virtual seconds. */
+export function runToBreakpointHit(direction: 1 | -1): void {
+  const { step } = appStore.playhead.settle();
+  const { breakpoints, language } = appStore.getState();
+  const labels = getMessages(language).dialogs.breakpoints;
+  const notify = (text: string): void => appStore.setState({ playing: false, notice: { kind: 'info', text } });
+  const enabled = breakpoints.filter(({ isOn }) => isOn);
+  if (enabled.length === 0) return notify(labels.noneOn);
+  const timeline = currentTimeline(appStore.getState());
+  const search =
+    direction === 1
+      ? findNextBreakpointHit(timeline, enabled, step, BREAKPOINT_SEARCH_LIMIT)
+      : findPreviousBreakpointHit(timeline, enabled, step);
+  appStore.playhead.runTask(search, (found) => {
+    if (found !== null) appStore.getState().seekStep(found);
+    else notify(direction === 1 ? labels.noneAhead : labels.noneBefore);
+  });
+}
+
+/**
+ * Seeks to the first step at which two servers have different entries at the same index, and selects the newer entry.
+ */
+export function runToFirstLogDivergence(): void {
+  appStore.playhead.settle();
+  const { scenario, language, seekStep, select, pause, setNotice } = appStore.getState();
+  const timeline = currentTimeline(appStore.getState());
+  const parsed = parseCondition('logsDiffer');
+  const labels = getMessages(language).logs;
+  const onDone = (step: number | null): void => {
+    const entry = step === null ? null : findLogDivergence(timeline.worldAt(step).hosts);
+    if (step === null || entry === null) return setNotice({ kind: 'info', text: labels.neverDiffer });
+    seekStep(step);
+    const { index, term, servers } = entry;
+    const name = getHostNamer(scenario);
+    select({ kind: 'entry', index, term });
+    openPanel('logs');
+    setNotice({ kind: 'info', text: labels.differSince(step, index, name(servers[0]), name(servers[1])) });
+  };
+  pause();
+  if ('problem' in parsed || findLogDivergence(timeline.worldAt(0).hosts) !== null) return onDone(0);
+  // Also search up to one second past the last scripted action, even if that has not been simulated yet.
+  const plannedUs = (scenario.actions ?? []).reduce((last, { at = 0 }) => Math.max(last, at * 1000), 0) + US_PER_SECOND;
+  const whole = { us: Math.max(timeline.endUs, plannedUs), steps: timeline.steps + BREAKPOINT_SEARCH_LIMIT.steps };
+  appStore.playhead.runTask(findNextBreakpointHit(timeline, [createBreakpoint(parsed.query)], 0, whole), onDone);
+}

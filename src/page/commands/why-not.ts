@@ -1,0 +1,200 @@
+import { createStore } from 'zustand/vanilla';
+import { formatOperation } from '../../engine/cluster/command-text.ts';
+import type { ClusterHost, Fact, World } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import { peersOf, type Server } from '../../raft/server.ts';
+import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { type CommandContext, createCommandContext } from '../store/command.ts';
+import { type MenuTarget, restoreFocusTo } from '../store/open-menu.ts';
+import { openPanel } from '../store/panels.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
+import type { AppStore, Selection } from '../store/types.ts';
+
+interface OpenQuestion {
+  readonly question: WhyNotQuestion;
+  /** The selection when the question was asked. Changing the selection closes the answer. */
+  readonly selection: Selection | null;
+  /** The element that gets the focus back when the answer closes. */
+  readonly opener: Element | null;
+}
+
+/** The open "why not?" question, or null if there is none. */
+export const whyNotStore = createStore<OpenQuestion | null>()(() => null);
+let unsubscribe: (() => void) | null = null;
+
+/** Pauses playback and shows in the Details panel why something has not happened. */
+export function askWhyNot(question: WhyNotQuestion): void {
+  const { selection, playing, pause } = appStore.getState();
+  if (playing) pause();
+  openPanel('details');
+  unsubscribe ??= appStore.subscribe((state) => {
+    const current = whyNotStore.getState();
+    if (current !== null && state.selection !== current.selection) closeWhyNotPanel(false);
+  });
+  whyNotStore.setState({ question, selection, opener: document.activeElement }, true);
+}
+
+export function closeWhyNotPanel(restoreFocus = true): void {
+  const opener = whyNotStore.getState()?.opener ?? null;
+  unsubscribe?.();
+  unsubscribe = null;
+  whyNotStore.setState(null, true);
+  if (restoreFocus) restoreFocusTo(opener);
+}
+
+/** Asks the first applicable "why not?" question about the selection or, without one, about the cluster. */
+export function askWhyNotAboutSelection(store: AppStore): void {
+  const context = createCommandContext(currentTimeline(store).worldAt(store.cursor.step), store);
+  const [first] = listCandidateTargets(store).flatMap((target) => listWhyNotQuestions(target, context));
+  if (first === undefined) store.setNotice({ kind: 'info', text: context.text.whyNot.nothingOpen });
+  else askWhyNot(first.question);
+}
+
+/** Returns the selection or, without one, the current event, the cluster and each client, in that order. */
+function listCandidateTargets(store: AppStore): readonly MenuTarget[] {
+  const { selection, cursor } = store;
+  if (selection !== null) return [selection];
+  const event = pickPrincipalEvent(currentTimeline(store).eventsOf(cursor.step));
+  const shown: MenuTarget[] = event === null ? [] : [{ kind: 'event', step: event.step, i: event.i }];
+  const clients = currentTimeline(store)
+    .worldAt(cursor.step)
+    .hosts.filter(({ address }) => isClient(address));
+  return [...shown, { kind: 'cluster' }, ...clients.map(({ address: id }): MenuTarget => ({ kind: 'client', id }))];
+}
+
+/** A question that can be asked about a target, with its menu label. */
+interface QuestionOption {
+  readonly id: string;
+  readonly label: string;
+  readonly question: WhyNotQuestion;
+}
+
+const option = (id: string, label: string, question: WhyNotQuestion): QuestionOption => ({ id, label, question });
+
+/** Returns the "why not?" questions about things that have not happened to a target. */
+export function listWhyNotQuestions(target: MenuTarget, context: CommandContext): readonly QuestionOption[] {
+  switch (target.kind) {
+    case 'server':
+      return aboutServer(target.id, context);
+    case 'client':
+      return aboutClient(target.id, context);
+    case 'entry':
+      return aboutEntry(target.index, target.term, context);
+    case 'event':
+      return aboutEvent(target.step, target.i, context);
+    case 'cluster':
+      return aboutCluster(context);
+    default:
+      return [];
+  }
+}
+
+function listServers(world: World): Server[] {
+  return world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
+}
+
+function isLeading({ up, state }: ClusterHost): boolean {
+  return up && state.kind === 'server' && state.raft.role === 'leader';
+}
+
+function aboutServer(id: number, { world, text, name }: CommandContext): QuestionOption[] {
+  const { questions } = text.whyNot;
+  const server = listServers(world).find((other) => other.id === id);
+  if (server === undefined) return [];
+  const { role, lastApplied } = server;
+  const options: QuestionOption[] = [];
+  if (role === 'leader') {
+    const open = server.commitIndex + 1;
+    const term = server.log.termAt(open);
+    if (term !== undefined && findNextCommittedEntry(world, server.commitIndex) === null) {
+      options.push(option('whyCommit', questions.commitAt(open), { kind: 'commit', index: open, term }));
+    }
+  } else options.push(option('whyLead', questions.lead, { kind: 'lead', server: id }));
+  if (role === 'follower' || role === 'pre-candidate') {
+    options.push(option('whyStand', questions.stand, { kind: 'stand', server: id }));
+  }
+  if (role === 'candidate') {
+    for (const voter of peersOf(server).filter((other) => !server.votesGranted.includes(other))) {
+      options.push(option(`whyVote${voter}`, questions.vote(name(voter)), { kind: 'vote', voter, candidate: id }));
+    }
+  }
+  const behind = findNextCommittedEntry(world, lastApplied);
+  if (behind !== null) {
+    options.push(option('whyApply', questions.apply(behind.index), { kind: 'apply', server: id, ...behind }));
+  }
+  return options;
+}
+
+/** Returns the entry right after `lastApplied` if some server knows that it is committed, else null. */
+function findNextCommittedEntry(world: World, lastApplied: number): { index: number; term: number } | null {
+  const index = lastApplied + 1;
+  for (const { commitIndex, log } of listServers(world)) {
+    const term = log.termAt(index);
+    if (commitIndex >= index && term !== undefined) return { index, term };
+  }
+  return null;
+}
+
+function aboutClient(client: number, { world, text }: CommandContext): QuestionOption[] {
+  const state = world.hosts.find(({ address }) => address === client)?.state;
+  if (state?.kind !== 'client') return [];
+  const waiting = [
+    ...[...state.pending].map(({ request, operation }) => ({ request, operation })),
+    ...state.queued.map(({ request, order }) => ({ request, operation: order.operation })),
+  ];
+  const { answer } = text.whyNot.questions;
+  return waiting.map(({ request, operation }) =>
+    option(`whyAnswer${request}`, answer(formatOperation(operation)), { kind: 'answer', client, request }),
+  );
+}
+
+function aboutEntry(index: number, term: number, { world, text, name }: CommandContext): QuestionOption[] {
+  const { questions } = text.whyNot;
+  const servers = listServers(world);
+  const has = ({ log }: Server): boolean => index < log.baseIndex || log.termAt(index) === term;
+  const isCommitted = servers.some((server) => server.commitIndex >= index && has(server));
+  const options = isCommitted ? [] : [option('whyCommit', questions.commit, { kind: 'commit', index, term })];
+  for (const server of servers) {
+    const { id: on } = server;
+    if (!has(server)) {
+      options.push(option(`whyStore${on}`, questions.storeOn(name(on)), { kind: 'store', server: on, index, term }));
+    } else if (isCommitted && server.lastApplied < index) {
+      options.push(option(`whyApply${on}`, questions.applyOn(name(on)), { kind: 'apply', server: on, index, term }));
+    }
+  }
+  return options;
+}
+
+/** Offers a question for an event that refused a vote or pre-vote. It is answered for the state at the cursor. */
+function aboutEvent(step: number, i: number, { store, text, name }: CommandContext): QuestionOption[] {
+  const timeline = currentTimeline(store);
+  const event = step <= timeline.steps ? timeline.eventsOf(step)[i] : undefined;
+  if (event === undefined || event.server === null) return [];
+  const candidate = refusedCandidate(event.fact);
+  if (candidate === null) return [];
+  const label = text.whyNot.questions.voteFor(name(candidate));
+  return [option('whyVote', label, { kind: 'vote', voter: event.server, candidate })];
+}
+
+/** Returns the candidate to which this event refuses a vote, or null. */
+function refusedCandidate(fact: Fact): number | null {
+  if (fact.type === 'CandidateIgnored') return fact.candidate;
+  const isVote = fact.type === 'VoteDecided' || fact.type === 'PreVoteDecided';
+  return isVote && !fact.granted ? fact.candidate : null;
+}
+
+function aboutCluster({ world, text }: CommandContext): QuestionOption[] {
+  const { questions } = text.whyNot;
+  if (!world.hosts.some(isLeading)) return [option('whyLeader', questions.anyLeader, { kind: 'anyLeader' })];
+  const [index, term] = firstUncommitted(listServers(world));
+  if (term === undefined) return [];
+  return [option('whyCommit', questions.commitAt(index), { kind: 'commit', index, term })];
+}
+
+/** Returns the first index that no server knows to be committed, with its term in the newest leader's log. */
+function firstUncommitted(servers: readonly Server[]): readonly [index: number, term: number | undefined] {
+  const index = Math.max(0, ...servers.map(({ commitIndex }) => commitIndex)) + 1;
+  const leaders = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm);
+  return [index, leaders[0]?.log.termAt(index)];
+}

@@ -1,0 +1,52 @@
+import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
+import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../store/resource-loading.ts';
+import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
+
+/**
+ * Creates a component that loads its code on first render. If loading fails, a 'part' shows the error inline;
+ * for other resources, src/page/shell/shell.tsx reports it.
+ *
+ * React's `lazy` is not used because `Suspense` delays already loaded content by 300 ms.
+ */
+export function lazyComponent<P extends object>(
+  load: () => Promise<{ readonly default: ComponentType<P> }>,
+  resource: LoadableResource = 'part',
+  Fallback: ComponentType = LoadingPlaceholder,
+): LazyComponent<P> {
+  let Loaded: ComponentType<P> | null = null;
+  let loading: Promise<void> | null = null;
+  const loadAll = async (): Promise<void> => {
+    Loaded = (await load()).default;
+  };
+  const isInline = resource === 'part';
+  const Loading = ({ onLoaded }: { readonly onLoaded: () => void }) => {
+    useEffect(() => {
+      loading ??= loadWithRetry(resource, loadAll);
+      void (isInline || resource === 'window' ? withProgressBar(loading) : loading).then(onLoaded);
+    }, [onLoaded]);
+    const isMissing = useLoadFailures(({ resources }) => resources.has(loadAll));
+    return isInline && isMissing ? createElement(LoadErrorNotice, { resource }) : createElement(Fallback);
+  };
+  const Lazy = (props: P) => {
+    const [, setLoaded] = useState(false);
+    const [onLoaded] = useState(() => () => setLoaded(true));
+    const content = Loaded === null ? createElement(Loading, { onLoaded }) : createElement(Loaded, props);
+    return createElement(ErrorBoundary, { isInline }, content);
+  };
+  return Object.assign(Lazy, { load: loadAll });
+}
+
+type LazyComponent<P> = FunctionComponent<P> & { readonly load: () => Promise<void> };
+
+const preloaders: (() => Promise<void>)[] = [];
+
+/** Registers a frequently used lazy component for `preloadAll`. */
+export function preload<P>(component: LazyComponent<P>): LazyComponent<P> {
+  preloaders.push(component.load);
+  return component;
+}
+
+/** Loads the registered components sequentially. Failures are ignored; loading is retried on first use. */
+export async function preloadAll(): Promise<void> {
+  for (const load of preloaders) await load().catch(() => undefined);
+}

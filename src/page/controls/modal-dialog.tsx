@@ -1,0 +1,95 @@
+import { type ReactNode, useId, useLayoutEffect, useRef } from 'react';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { useText } from '../store/text.ts';
+import { isSandboxed } from './page-url.ts';
+import './controls.css';
+import './dialogs.css';
+import { closeDialog } from '../store/open-dialog.ts';
+import { Button } from './button.tsx';
+
+/** A native modal dialog. The browser traps and restores the focus. Esc or a click on the backdrop closes it. */
+export function ModalDialog(props: {
+  readonly title: string;
+  readonly wide?: boolean;
+  /** Makes the dialog as large as the viewport allows. */
+  readonly full?: boolean;
+  readonly children: ReactNode;
+}) {
+  const { dialogs } = useText();
+  const dialog = useRef<HTMLDialogElement>(null);
+  const heading = useId();
+  useLayoutEffect(() => {
+    const element = dialog.current;
+    if (element === null) return;
+    element.showModal();
+    // Focus the first useful control. By default the browser would focus the close button, which comes first.
+    const first = element.querySelector<HTMLElement>(
+      'form :is(input, select), .palette-input, .scene, [data-first] :is(button, select)',
+    );
+    first?.focus();
+    // The initial text is only an example, so select it for the user to overwrite.
+    if (first instanceof HTMLInputElement) first.select();
+    // The focus is restored only if the dialog is closed before it is removed from the DOM.
+    return () => element.close();
+  }, []);
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the browser already closes the dialog on Esc.
+    <dialog
+      ref={dialog}
+      className={props.full === true ? 'window full' : props.wide === true ? 'window wide' : 'window'}
+      aria-labelledby={heading}
+      onCancel={(event) => {
+        // Close right on Esc. The `close` event fires later and could close a dialog that was opened in the meantime.
+        if (event.target === dialog.current) closeDialog();
+      }}
+      onClose={() => {
+        // A replaced dialog fires `close` late, which must not close its replacement.
+        if (dialog.current?.open === false) closeDialog();
+      }}
+      onClick={(event) => {
+        if (event.target === dialog.current) dialog.current.close();
+      }}
+    >
+      <div className="window-body">
+        <header>
+          <h2 id={heading}>{props.title}</h2>
+          <Button aria-label={dialogs.close} onClick={() => dialog.current?.close()}>
+            <Icon name="close" size={18} />
+          </Button>
+        </header>
+        {props.children}
+      </div>
+    </dialog>
+  );
+}
+
+/** The footer of a dialog form, with cancel and submit buttons. */
+export function DialogFooter({ submitLabel }: { readonly submitLabel: string }) {
+  const { dialogs } = useText();
+  return (
+    <footer>
+      <Button onClick={closeDialog}>{dialogs.cancel}</Button>
+      <button type="submit" className="primary">
+        {submitLabel}
+      </button>
+    </footer>
+  );
+}
+
+/** Warns that downloads and printing may be blocked, since a sandboxed iframe cannot detect that. */
+export function SandboxWarning() {
+  const { embed } = useText();
+  return isSandboxed() && <p className="window-note">{embed.mayBeForbidden}</p>;
+}
+
+/** Lists validation errors. Renders nothing if there are none. */
+export function ValidationErrorList({ problems }: { readonly problems: readonly string[] }) {
+  if (problems.length === 0) return null;
+  return (
+    <ul className="window-problems" role="alert">
+      {problems.map((problem) => (
+        <li key={problem}>{problem}</li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,59 @@
+import { useEffect, useMemo, useReducer } from 'react';
+import type { Work } from '../../base/work.ts';
+import { delay, runSlice, runWork, SLICE_MS } from '../../runner/run-work.ts';
+import { appStore } from '../store/store.ts';
+
+/** The pause between two slices, in wall-clock ms. It is long during playback, so that the animation stays smooth. */
+const PAUSE_MS = 4;
+const PLAYING_PAUSE_MS = 250;
+/** Progress is rendered only every few slices, because a render costs about as much as a slice. */
+const PROGRESS_RENDER_INTERVAL_MS = 100;
+
+interface WorkOptions {
+  readonly isPaused?: boolean;
+  /** Length of a first slice that runs during render, so that short work never shows as pending. 0 for none. */
+  readonly renderSliceMs?: number;
+  /** Whether the work keeps its full speed during playback. */
+  readonly isUrgent?: boolean;
+}
+
+/**
+ * Runs work in time slices while the component is mounted, and re-renders it as the work progresses. Returns the result,
+ * or null until there is one. `start` must be memoized, because a new function starts new work.
+ */
+export function useWork<Result>(
+  start: (() => Work<Result>) | null,
+  { isPaused = false, renderSliceMs = SLICE_MS / 2, isUrgent = false }: WorkOptions = {},
+): Result | null {
+  const [, forceRender] = useReducer((count: number) => count + 1, 0);
+  const job = useMemo(() => (start === null ? null : createJob(start(), renderSliceMs)), [start, renderSliceMs]);
+  useEffect(() => {
+    if (job === null || job.isDone || isPaused) return;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const pause = (): Promise<void> => delay(isUrgent ? 0 : appStore.getState().playing ? PLAYING_PAUSE_MS : PAUSE_MS);
+    const options = { signal, pause, onProgress: forceRender, progressIntervalMs: PROGRESS_RENDER_INTERVAL_MS };
+    void pause()
+      .then(() => runWork(job.work, options))
+      .then(() => signal.aborted || forceRender());
+    return () => controller.abort();
+  }, [job, isPaused, isUrgent]);
+  return job?.result ?? null;
+}
+
+/** Work that keeps its result, since a generator returns it only once. */
+interface Job<Result> {
+  readonly work: Work;
+  result: Result | null;
+  isDone: boolean;
+}
+
+function createJob<Result>(work: Work<Result>, firstSliceMs: number): Job<Result> {
+  function* keepResult(): Work {
+    job.result = yield* work;
+    job.isDone = true;
+  }
+  const job: Job<Result> = { work: keepResult(), result: null, isDone: false };
+  if (firstSliceMs > 0) runSlice(job.work, firstSliceMs);
+  return job;
+}

@@ -1,0 +1,203 @@
+import '../controls/controls.css';
+import './inspector.css';
+import { type ReactNode, useState } from 'react';
+import { formatMs } from '../../base/time.ts';
+import type { WorldDifference } from '../../engine/cluster/differences.ts';
+import { Button } from '../controls/button.tsx';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import type { ServerValueTable } from './changes.ts';
+
+/** Heading of the Details panel, with an optional short note beside it. */
+export function InspectorHeader({ title, about }: { readonly title: string; readonly about?: string | false }) {
+  return (
+    <div className="insp-head">
+      <h2>{title}</h2>
+      <span className="insp-note">{about}</span>
+    </div>
+  );
+}
+
+export function InspectorSection(props: {
+  readonly title: string;
+  readonly end?: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section className="insp-section" aria-label={props.title}>
+      <h3>
+        {props.title}
+        {props.end !== undefined && <span>{props.end}</span>}
+      </h3>
+      {props.children}
+    </section>
+  );
+}
+
+/** Number of list items shown initially, and added by each click on "show more". */
+const PAGE_SIZE = 50;
+
+/** Returns the first items of a potentially long list, and a button that reveals more. */
+export function useShowMoreList<T>(items: readonly T[]): readonly [shown: readonly T[], more: ReactNode] {
+  const { dialogs } = useText();
+  const [count, setCount] = useState(PAGE_SIZE);
+  const remaining = items.length - count;
+  const more = remaining > 0 && (
+    <Button className="button" onClick={() => setCount(count + PAGE_SIZE)}>
+      {dialogs.showMore(Math.min(PAGE_SIZE, remaining), remaining)}
+    </Button>
+  );
+  return [items.slice(0, count), more];
+}
+
+export type NameValueRow = readonly [name: string, value: ReactNode];
+
+/** A titled list of name-value pairs. Renders nothing if there are no rows. */
+export function NameValueSection(props: {
+  readonly title: string;
+  readonly end?: string;
+  readonly rows: readonly NameValueRow[];
+}) {
+  const { rows, ...section } = props;
+  if (rows.length === 0) return null;
+  return (
+    <InspectorSection {...section}>
+      <NameValueList rows={rows} />
+    </InspectorSection>
+  );
+}
+
+export function NameValueList({ rows }: { readonly rows: readonly NameValueRow[] }) {
+  return (
+    <dl className="insp-values">
+      {rows.map(([name, value]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** A table in which the first cell of each row is the row header. */
+export function InspectorTable(props: {
+  readonly head: readonly string[];
+  readonly rows: readonly (readonly [name: string, ...values: ReactNode[]])[];
+  readonly className?: string;
+}) {
+  const { head, rows, className = '' } = props;
+  return (
+    <table className={`value-table ${className}`}>
+      <thead>
+        <tr>
+          {head.map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([name, ...values]) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            {values.map((value, index) => (
+              <td key={head[index + 1]}>{value}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Shows a server's persistent state and its volatile state as two separate sections. */
+export function DiskAndMemoryState(props: {
+  readonly disk: ServerValueTable;
+  readonly memory: ServerValueTable;
+  readonly renderValue: (name: string, value: string) => ReactNode;
+}) {
+  const { inspector } = useText();
+  return (
+    <div className="insp-store">
+      {(['disk', 'memory'] as const).map((store) => (
+        <NameValueSection
+          key={store}
+          title={inspector[store]}
+          rows={[...props[store]].map(([name, value]) => [name, props.renderValue(name, value)])}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface EventLink {
+  readonly step: number;
+  readonly i: number;
+  readonly title: string;
+  readonly atUs?: number;
+  /** Marks an event at which a server did not follow Raft. */
+  readonly warning?: string | undefined;
+}
+
+/** A list of events. Clicking one seeks to it and selects it. */
+export function EventLinkList({ links, current }: { readonly links: readonly EventLink[]; readonly current?: number }) {
+  const { seekStep, select } = appStore.getState();
+  const [shown, more] = useShowMoreList(links);
+  return (
+    <>
+      <ol className="row-buttons">
+        {shown.map(({ step, i, title, atUs, warning }) => (
+          <li key={`${step}.${i}`}>
+            <Button
+              aria-current={step === current || undefined}
+              onClick={() => {
+                seekStep(step);
+                select({ kind: 'event', step, i });
+              }}
+            >
+              <b>#{step}</b>{' '}
+              <span>
+                {title} {warning !== undefined && <strong className="against-raft">{warning}</strong>}
+              </span>{' '}
+              {atUs !== undefined && <i>{formatMs(atUs)}</i>}
+            </Button>
+          </li>
+        ))}
+      </ol>
+      {more}
+    </>
+  );
+}
+
+/** Differences beyond this number are only counted. */
+const MAX_LISTED_DIFFERENCES = 40;
+
+/** Truncates long values, such as the session table of a state machine. */
+const truncate = (value: string): string => (value.length > 200 ? `${value.slice(0, 200)}…` : value);
+
+/** Lists the values that differ between two states, side by side. */
+export function DifferenceTable(props: {
+  readonly found: readonly WorldDifference[];
+  /** Column titles for the two states. */
+  readonly titles: readonly [string, string];
+}) {
+  const { found, titles } = props;
+  const { order, common } = useText();
+  const shown = found.slice(0, MAX_LISTED_DIFFERENCES);
+  return (
+    <>
+      <InspectorTable
+        className="insp-differences"
+        head={[order.difference, ...titles]}
+        rows={shown.map(({ where, path, one, other }) => [
+          `${where === 'network' ? order.network : where} ${path}`,
+          truncate(one ?? common.none),
+          truncate(other ?? common.none),
+        ])}
+      />
+      {found.length > shown.length && <p className="insp-note">{order.moreDifferences(found.length - shown.length)}</p>}
+    </>
+  );
+}

@@ -1,0 +1,162 @@
+import { useLayoutEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { assertNever } from '../../base/assert.ts';
+import { formatCommand } from '../../engine/cluster/command-text.ts';
+import type { ClusterHost } from '../../engine/cluster/types.ts';
+import { isQuorum } from '../../raft/configuration.ts';
+import type { Messages } from '../../texts/index.ts';
+import { manualSchedulingStore } from '../commands/scheduling.ts';
+import { whyNotStore } from '../commands/why-not.ts';
+import { Button } from '../controls/button.tsx';
+import { useDeferredIfRunIsLong, useDisplayedStep } from '../controls/displayed-step.ts';
+import { lazyComponent } from '../controls/lazy-component.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import type { Selection } from '../store/types.ts';
+import { ClientPanel } from './client-panel.tsx';
+import { EventPanel, pinnedEventStore } from './event-panel.tsx';
+import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
+import { LinkPanel, MessagePanel } from './message-panel.tsx';
+import { ProcessPanel, ServerPanel } from './server-panel.tsx';
+
+const ChoicesPanel = lazyComponent(() => import('./choices-panel.tsx'));
+const WhyNotPanel = lazyComponent(() => import('./why-not-panel.tsx'));
+
+/**
+ * The Details panel. Shows, in order of priority: an open "why not?" question, the manual scheduling list, the
+ * selection, or the current event.
+ */
+export default function Inspector() {
+  const { inspector } = useText();
+  const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
+  const question = useStore(whyNotStore)?.question ?? null;
+  const isScheduling = useStore(manualSchedulingStore);
+  const overridePanel =
+    question === null ? (
+      isScheduling && <ChoicesPanel />
+    ) : (
+      <WhyNotPanel key={JSON.stringify(question)} question={question} />
+    );
+  const box = useRef<HTMLElement>(null);
+  // Scroll to the top when the subject changes. Stepping keeps the scroll position, so a value can be followed.
+  const compared = useAppState((state) => state.compared);
+  const subject = question ?? (isScheduling || (selection ?? compared));
+  const shown = useRef(subject);
+  useLayoutEffect(() => {
+    if (box.current !== null && shown.current !== subject) box.current.scrollTop = 0;
+    shown.current = subject;
+  }, [subject]);
+  return (
+    <aside ref={box} className="inspector" aria-label={inspector.region}>
+      {overridePanel || (
+        <>
+          {selection !== null && selection.kind !== 'event' && (
+            <p className="text-buttons insp-back">
+              <Button onClick={() => appStore.getState().select(null)}>{inspector.back}</Button>
+            </p>
+          )}
+          {selection === null ? <CurrentEvent /> : <Selected selection={selection} />}
+        </>
+      )}
+    </aside>
+  );
+}
+
+/** Follows the cursor, unless the user has pinned an event of this run. */
+function CurrentEvent() {
+  const { timeline, step, steps } = useDisplayedStep();
+  const pinned = useStore(pinnedEventStore);
+  const shown = pinned?.timeline === timeline ? pinned.step : step;
+  const i = useAppState(({ selection }) =>
+    selection?.kind === 'event' && selection.step === shown ? selection.i : null,
+  );
+  return <EventPanel timeline={timeline} step={shown} steps={steps} i={i} />;
+}
+
+function Selected({ selection }: { readonly selection: Selection }) {
+  const { world } = useWorldAtCursor();
+  switch (selection.kind) {
+    case 'server':
+    case 'client': {
+      const host = world.hosts.find((other) => other.address === selection.id);
+      if (host === undefined) return null;
+      if (host.state.kind === 'process') return <ProcessPanel host={host} process={host.state} />;
+      return host.state.kind === 'client' ? <ClientPanel client={host.state} /> : <ServerPanel host={host} />;
+    }
+    case 'link':
+      return <LinkPanel from={selection.from} to={selection.to} />;
+    case 'message':
+      return <MessagePanel messageRef={selection.ref} />;
+    case 'entry':
+      return <EntryPanel index={selection.index} term={selection.term} />;
+    case 'event':
+      return <CurrentEvent />;
+    default:
+      return assertNever(selection);
+  }
+}
+
+/** Details panel for a log entry: its command, which servers store it, and whether it is committed. */
+function EntryPanel({ index, term }: { readonly index: number; readonly term: number }) {
+  const text = useText();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const { inspector } = text;
+  const hidesAnswer = useAppState(isAwaitingAnswer);
+  const servers = world.hosts.filter((host) => host.state.kind === 'server');
+  const holders = servers.filter((host) => termAt(host, index) === term);
+  const entry = holders.map((host) => entryAt(host, index)).find((found) => found !== undefined);
+  return (
+    <>
+      <InspectorHeader
+        title={inspector.entry(index, term)}
+        about={entry === undefined ? text.common.none : formatCommand(entry.command)}
+      />
+      {!hidesAnswer && (
+        <p className="insp-why">{isCommitted(servers, index, term) ? inspector.committed : inspector.uncommitted}</p>
+      )}
+      <NameValueSection
+        title={inspector.hasIt}
+        end={inspector.storedBy(holders.length, servers.length)}
+        rows={servers.map((host) => [name(host.address), describeEntryStatus(host, index, term, text)])}
+      />
+    </>
+  );
+}
+
+function termAt({ state }: ClusterHost, index: number): number | undefined {
+  return state.kind === 'server' ? state.raft.log.termAt(index) : undefined;
+}
+
+function entryAt({ state }: ClusterHost, index: number) {
+  return state.kind === 'server' ? state.raft.log.entryAt(index) : undefined;
+}
+
+/**
+ * Returns whether the entry is committed: a server's commitIndex covers it, or it is from a leader's current term and
+ * on a majority of disks. An entry from an older term is not committed merely by being on a majority.
+ */
+function isCommitted(servers: readonly ClusterHost[], index: number, term: number): boolean {
+  const known = servers.some(
+    ({ state }) => state.kind === 'server' && state.raft.commitIndex >= index && state.raft.log.termAt(index) === term,
+  );
+  if (known) return true;
+  return servers.some(({ state }) => {
+    if (state.kind !== 'server' || state.raft.role !== 'leader' || state.raft.currentTerm !== term) return false;
+    const holders = servers.filter(({ disk }) => disk?.log.termAt(index) === term).map(({ address }) => address);
+    return state.raft.log.termAt(index) === term && isQuorum(state.raft.configuration, holders);
+  });
+}
+
+function describeEntryStatus(host: ClusterHost, index: number, term: number, { inspector }: Messages): string {
+  if (host.state.kind !== 'server') return '';
+  const { raft } = host.state;
+  const own = raft.log.termAt(index);
+  if (own === undefined) return inspector.hasNone;
+  if (own !== term) return inspector.hasOther(own);
+  if (raft.lastApplied >= index) return inspector.applied;
+  if (raft.commitIndex >= index) return inspector.knows;
+  return host.disk?.log.termAt(index) === term ? inspector.onDisk : inspector.ahead;
+}

@@ -1,0 +1,91 @@
+import { formatMs } from '../../base/time.ts';
+import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
+import type { Address, MessageRef } from '../../engine/simulation/types.ts';
+import { formatMessageName } from '../../engine/simulation/world.ts';
+import type { Messages } from '../../texts/index.ts';
+import { findMessageInFlight } from '../commands/commands.ts';
+import { type Field, listMessageFields } from '../commands/message-fields.ts';
+import { findLink } from '../commands/topology.ts';
+import { isCommitmentHidden } from '../scene/focus.ts';
+import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
+
+/** Details panel for a message: its RPC fields and its delivery status. */
+export function MessagePanel({ messageRef }: { readonly messageRef: MessageRef }) {
+  const text = useText();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const hidesCommitment = useAppState(isCommitmentHidden);
+  const { inspector } = text;
+  const envelope = findMessageInFlight(world, messageRef);
+  if (envelope === null) {
+    return (
+      <>
+        <InspectorHeader title={formatMessageName(messageRef, name)} />
+        <p className="insp-why">{inspector.outdated}</p>
+      </>
+    );
+  }
+  const { message, from, to } = envelope;
+  return (
+    <>
+      <InspectorHeader
+        title={text.menus.message(text.nounOf(message), name(from), name(to)).replace(/^the /, '')}
+        about={formatMessageName(envelope, name)}
+      />
+      <NameValueSection title={message.type} rows={listMessageFields(message, text, name, hidesCommitment)} />
+      <NameValueSection title={inspector.progress} rows={listDeliveryFields(envelope, world, text)} />
+    </>
+  );
+}
+
+function listDeliveryFields(envelope: ClusterEnvelope, world: World, { inspector }: Messages): readonly Field[] {
+  const waiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
+  const { fates } = inspector;
+  const working = envelope.sentAtUs > world.nowUs;
+  const moving = working ? fates.working : envelope.doomed ? fates.doomed : fates.moving;
+  const fate = waiting ? fates.waiting : envelope.held ? fates.held : moving;
+  const ms = (us: number): string => `${formatMs(us)} ms`;
+  return [
+    [inspector.fate, fate],
+    [inspector.sent, `${ms(envelope.sentAtUs)}, #${envelope.sentStep}`],
+    ...(envelope.held || waiting ? [] : [[inspector.arrives, ms(envelope.arriveAtUs)] as const]),
+    [inspector.latency, ms(envelope.roadUs)],
+    ...(envelope.copy === 0 ? [] : [['copy', inspector.copy(envelope.copy)] as const]),
+  ];
+}
+
+/** Details panel for both directions of a network link. */
+export function LinkPanel({ from, to }: { readonly from: Address; readonly to: Address }) {
+  const { inspector } = useText();
+  const name = useHostNamer();
+  return (
+    <>
+      <InspectorHeader title={inspector.link(name(from), name(to))} />
+      <Direction from={from} to={to} />
+      <Direction from={to} to={from} />
+    </>
+  );
+}
+
+function Direction({ from, to }: { readonly from: Address; readonly to: Address }) {
+  const { inspector, dialogs } = useText();
+  const name = useHostNamer();
+  const { world } = useWorldAtCursor();
+  const link = findLink(world, from, to);
+  if (link === null) return null;
+  const range =
+    link.lowUs === link.highUs ? formatMs(link.lowUs) : `${formatMs(link.lowUs)} – ${formatMs(link.highUs)}`;
+  return (
+    <NameValueSection
+      title={dialogs.link.direction(name(from), name(to))}
+      end={link.cut ? inspector.cut : inspector.open}
+      rows={[
+        [inspector.latency, `${range} ms`],
+        [inspector.loss, `${link.lossPpm / 10_000} %`],
+        [inspector.duplicates, `${link.duplicatePpm / 10_000} %`],
+      ]}
+    />
+  );
+}

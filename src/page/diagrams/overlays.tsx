@@ -1,0 +1,175 @@
+import { useEffect, useRef } from 'react';
+import { isClient } from '../../engine/simulation/types.ts';
+import type { SpaceTimeDrawing } from '../../picture/figure/diagram.ts';
+import { captionAt } from '../../picture/figure/subject.ts';
+import {
+  buildCausalConePath,
+  CLAIM_ROW_HEIGHT,
+  formatMessageLinePath,
+  getLaneY,
+  type SpaceTimeFrame,
+  timeToX,
+} from '../../picture/layout/space-time.ts';
+import { getTruthIntervals } from '../../picture/layout/truth-strip.ts';
+import { SvgMarks } from '../../picture/marks/drawing.tsx';
+import { getClaimScan } from '../../run/query/scan.ts';
+import { getLogicalClocks, type LogicalTimestamp } from '../../run/timeline/causality.ts';
+import type { CausalCones } from '../../run/timeline/cones.ts';
+import type { MessageTransit } from '../../run/timeline/message-transits.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { highlightsWhereClaimHolds } from '../controls/claim-state.tsx';
+import type { TimelineStep } from '../controls/displayed-step.ts';
+import { useScans } from '../controls/scan-progress.tsx';
+import { useClaims } from '../store/debug-queries.ts';
+import { subscribeFrame } from '../store/frame.ts';
+import { useAppState } from '../store/hooks.ts';
+import { isSameSelection } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+
+/** Overlays of the space-time diagram that follow the cursor and the selection. */
+
+interface FrameProps {
+  readonly frame: SpaceTimeFrame;
+  readonly timeline: Timeline;
+}
+
+/** Draws an event's causal past as a filled area, or its causal future as an outline. */
+export function CausalConeArea({
+  frame,
+  timeline,
+  cones,
+  side,
+}: FrameProps & { readonly cones: CausalCones; readonly side: 'past' | 'future' }) {
+  const times = new Map([...cones[side]].map(([address, step]) => [address, timeline.index.atUs(step)]));
+  return (
+    <path className={side === 'past' ? 'st-cone' : 'st-cone-future'} d={buildCausalConePath(frame, times, side)} />
+  );
+}
+
+interface HighlightsProps extends FrameProps, TimelineStep, Pick<SpaceTimeDrawing, 'slants'> {
+  readonly cones: CausalCones | null;
+  /** The step of the reference event for comparisons. */
+  readonly comparedStep: number | null;
+}
+
+/** Highlights the current event and its messages, the selected message, and the messages in the causal cones. */
+export function DiagramHighlights({ frame, timeline: { index }, step, slants, cones, comparedStep }: HighlightsProps) {
+  const selection = useAppState((state) => state.selection);
+  const highlight = (className: string, shouldHighlight: (passage: MessageTransit) => boolean) => {
+    const paths = slants.filter(({ passage }) => shouldHighlight(passage)).map(formatMessageLinePath);
+    return <path className={className} d={paths.join('')} />;
+  };
+  const ring = (className: string, at: number) => {
+    const address = index.server(at);
+    const x = timeToX(frame, index.atUs(at));
+    const isVisible = address !== null && x >= frame.left && x <= frame.right;
+    return isVisible && <circle className={className} cx={x} cy={getLaneY(frame, address)} r="9" />;
+  };
+  return (
+    <g className="st-lights">
+      {cones !== null &&
+        highlight(
+          'st-causes',
+          ({ envelope, endStep, fate }) => fate === 'arrived' && (endStep ?? 0) <= (cones.past.get(envelope.to) ?? -1),
+        )}
+      {cones !== null &&
+        highlight('st-effects', ({ envelope }) => envelope.sentStep >= (cones.future.get(envelope.from) ?? Infinity))}
+      {highlight('st-lit', ({ envelope, endStep }) =>
+        selection?.kind === 'message'
+          ? isSameSelection(selection, { kind: 'message', ref: envelope })
+          : endStep === step || envelope.sentStep === step,
+      )}
+      {step > 0 && ring('st-here', step)}
+      {comparedStep !== null && ring('st-kept', comparedStep)}
+    </g>
+  );
+}
+
+/** Draws the cursor line and the shade over the future. Both move by CSS transform, without repainting. */
+export function TimeCursor({
+  frame,
+  futureOpacity,
+}: {
+  readonly frame: SpaceTimeFrame;
+  readonly futureOpacity: number;
+}) {
+  const moving = useRef<HTMLDivElement>(null);
+  useEffect(
+    () =>
+      subscribeFrame(({ displayUs }) => {
+        const x = Math.max(frame.left, Math.min(frame.right, timeToX(frame, displayUs)));
+        moving.current?.style.setProperty('transform', `translateX(${Math.round(x)}px)`);
+      }),
+    [frame],
+  );
+  return (
+    <div ref={moving} className="st-now" style={{ height: frame.bottom }}>
+      <div className="st-veil" style={{ opacity: futureOpacity }} />
+    </div>
+  );
+}
+
+/**
+ * Draws a row below the lanes for each claim, marking the intervals that refute or confirm it. The Details panel has
+ * the text.
+ */
+export function ClaimRows({ frame, timeline }: FrameProps) {
+  const labels = useText().claims;
+  const scans = useClaims().map((claim) => getClaimScan(timeline, claim));
+  useScans(scans, timeline.steps);
+  const x = (step: number): number => timeToX(frame, timeline.index.atUs(step));
+  return scans.map(({ query, truths, step }, position) => {
+    const intervals = getTruthIntervals(truths, Math.max(0, step), highlightsWhereClaimHolds(query), x, frame);
+    const y = frame.bottom - (scans.length - position - 0.5) * CLAIM_ROW_HEIGHT;
+    return (
+      <g key={query.source} className="st-claims">
+        <title>{query.source}</title>
+        <SvgMarks marks={[captionAt(frame.left - 8, y, labels.row(position + 1), { anchor: 'end' })]} />
+        <path className="claim-road" d={`M${frame.left} ${y}H${frame.right}`} />
+        <path
+          className="claim-marks"
+          d={intervals.map(({ from, to }) => `M${from} ${y - 5}H${to}v10H${from}Z`).join('')}
+        />
+      </g>
+    );
+  });
+}
+
+const ORDER_SYMBOLS = { before: '<', after: '>', concurrent: '∥', same: '=' } as const;
+
+/**
+ * Shows the causal order of the current and the reference event, and compares their vector clocks element by element.
+ */
+export function CausalOrderVerdict({ timeline, step, comparedStep }: TimelineStep & { readonly comparedStep: number }) {
+  const nameOf = (other: number): string => nameOfStep(timeline, other);
+  const { spacetime } = useText();
+  const clocks = getLogicalClocks(timeline);
+  const one = clocks.getTimestamp(comparedStep);
+  const other = clocks.getTimestamp(step);
+  const verdict = clocks.compare(comparedStep, step);
+  if (one === null || other === null || verdict === null || verdict === 'same') return null;
+  const servers = timeline
+    .worldAt(step)
+    .hosts.map(({ address }) => address)
+    .filter((address) => !isClient(address));
+  const toVector = ({ vector }: LogicalTimestamp): number[] => servers.map((address) => vector.get(address) ?? 0);
+  const others = toVector(other);
+  const pairs = toVector(one).map((number, position) => {
+    const facing = others[position] ?? 0;
+    return `${number} ${number < facing ? '<' : number > facing ? '>' : '='} ${facing}`;
+  });
+  return (
+    <p className="st-verdict" role="status">
+      <strong>
+        {nameOf(comparedStep)} {ORDER_SYMBOLS[verdict]} {nameOf(step)}
+      </strong>{' '}
+      {spacetime.verdicts[verdict](nameOf(comparedStep), nameOf(step))} <span className="mono">{pairs.join(', ')}</span>
+    </p>
+  );
+}
+
+/** Returns the event's name in a lesson, or else its step number. */
+function nameOfStep(timeline: Timeline, step: number): string {
+  for (const { fact } of timeline.eventsOf(step)) if (fact.type === 'Did' && fact.event !== '') return fact.event;
+  return `#${step}`;
+}

@@ -1,0 +1,360 @@
+import './spacetime.css';
+import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import { formatMs } from '../../base/time.ts';
+import type { ClusterHost } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import {
+  computeLaneStartX,
+  drawLaneLabel,
+  drawSpaceTimeDiagram,
+  type SpaceTimeDrawing,
+} from '../../picture/figure/diagram.ts';
+import { withoutIdleMessages } from '../../picture/figure/idle-messages.ts';
+import { listLaneAddresses } from '../../picture/figure/subject.ts';
+import { distance, type Point, type Size } from '../../picture/layout/point.ts';
+import {
+  createSpaceTimeFrame,
+  findNearestMessageLine,
+  getLaneY,
+  type SpaceTimeFrame,
+  xToTime,
+} from '../../picture/layout/space-time.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useSvgPatterns } from '../../picture/marks/patterns.ts';
+import type { LogicalClockKind } from '../../run/scenario/types.ts';
+import type { Messages } from '../../texts/index.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { Button } from '../controls/button.tsx';
+import { getCausalCones, useSelectedCausalCones } from '../controls/cones.ts';
+import { type TimelineStep, useDeferredIfRunIsLong, useDisplayedStep } from '../controls/displayed-step.ts';
+import {
+  ariaRoleProps,
+  findSelectionForElement,
+  getElementCentre,
+  isContextMenuKey,
+  openMenuAtPointer,
+  selectAndOpenMenu,
+  useSelectableProps,
+} from '../controls/pointing.ts';
+import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../controls/time-window.ts';
+import { useElementSize } from '../controls/use-size.ts';
+import { setTimestampMode, useTimestampMode } from '../scene/diagram-options.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { useClaims } from '../store/debug-queries.ts';
+import { useAppState } from '../store/hooks.ts';
+import { openMenu } from '../store/open-menu.ts';
+import { useIsWorkbenchOpen } from '../store/panels.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import type { AppState } from '../store/types.ts';
+import { CausalConeArea, CausalOrderVerdict, ClaimRows, DiagramHighlights, TimeCursor } from './overlays.tsx';
+
+/** A click within this many px of a message or event hits it. */
+const HIT_RADIUS = 9;
+const ZOOM_STEP = 1.6;
+/** Whether the workbench shows the heartbeats and retries that change nothing. Elsewhere they are always shown. */
+const idleMessagesStore = createStore<boolean>()(() => false);
+const MemoizedMarks = memo(SvgMarks);
+
+/** The space-time diagram of the run's messages. It shares the cursor with all other views. */
+export default function SpaceTimeView() {
+  // Remount for a scene that specifies a time span, so that the span is applied whenever the scene is opened.
+  const resetKey = useAppState(({ scenario }) => (scenario.view?.spanMs === undefined ? '' : scenario.title));
+  useSvgPatterns();
+  return <Diagram key={resetKey} />;
+}
+
+function hidesFuture(state: AppState): boolean {
+  return isPresentationMode(state) || isAwaitingAnswer(state);
+}
+
+function useDiagram(size: Size) {
+  const text = useText();
+  const name = useHostNamer();
+  const stamps = useTimestampMode();
+  const paced = useDisplayedStep();
+  // The time at which the drawing ends, or null to draw the whole run. During playback it is null and an overlay hides
+  // the future, because an overlay can move on every frame without a redraw.
+  const nowUs = useAppState((state) => (!state.playing && hidesFuture(state) ? state.cursor.atUs : null));
+  const svg = useRef<SVGSVGElement>(null);
+  const addresses = listLaneAddresses(paced);
+  const lanes = addresses.join();
+  const left = computeLaneStartX(addresses.map((address) => name(address)));
+  const right = Math.max(left + 40, size.width - 10);
+  const claims = useClaims().length;
+  const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right });
+  const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
+  const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
+  const { timeline, step, window } = shown;
+  const frame = useMemo(
+    () => ({ ...createSpaceTimeFrame(size, lanes.split(',').map(Number), window, claims, 12), left, right }),
+    [size, lanes, window, claims, left, right],
+  );
+  const isInWorkbench = useIsWorkbenchOpen();
+  const hidesIdle = !useStore(idleMessagesStore) && isInWorkbench;
+  // Paused only: during playback, a drawing that depended on the cursor would be redone at every step.
+  const keptStep = useAppState((state) => (hidesIdle && !state.playing ? step : -1));
+  const drawn = useMemo(() => {
+    const range = getVisibleStepRange(timeline, shown.lastStep, frame);
+    const run = { timeline, step: shown.lastStep, atUs: shown.atUs, name, stamps, text };
+    const passages =
+      hidesIdle && range.passages !== null
+        ? withoutIdleMessages(range.passages, timeline.index, keptStep)
+        : range.passages;
+    return { stretch: range, picture: drawSpaceTimeDiagram(run, frame, { ...range, passages }, isInWorkbench) };
+  }, [timeline, shown.lastStep, shown.atUs, name, stamps, text, frame, hidesIdle, keptStep, isInWorkbench]);
+  const showAll = (): void => show({ fromUs: -atUs * 0.02, spanUs: Math.max(1000, atUs * 1.06) });
+  return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, showAll } };
+}
+
+/** Returns the causal cones to highlight and the reference event for comparisons. */
+function useHighlights({ timeline, step }: TimelineStep, stamps: LogicalClockKind, isEnabled: boolean) {
+  const selected = useSelectedCausalCones();
+  // Logical clocks count an event's causal past, so show that past whenever timestamps are on.
+  const cones = isEnabled ? (selected ?? (stamps === 'none' ? null : getCausalCones(timeline, step))) : null;
+  const compared = useAppState((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
+  const comparedStep = isEnabled && compared !== null && compared <= timeline.steps ? compared : null;
+  return { selected, cones, ofSelected: selected && cones, kept: comparedStep };
+}
+
+function Diagram() {
+  const text = useText().spacetime;
+  const [box, size] = useElementSize<HTMLDivElement>();
+  const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size);
+  const { slants } = picture;
+  const playing = useAppState((state) => state.playing);
+  const asking = useAppState(isAwaitingAnswer);
+  const isPresenting = useAppState(isPresentationMode);
+  const {
+    selected,
+    cones,
+    ofSelected,
+    kept: comparedStep,
+  } = useHighlights({ timeline, step }, stamps, !playing && !asking);
+  const effects = isPresenting ? null : ofSelected;
+  const { fromUs, spanUs } = frame.window;
+  const { hosts } = timeline.worldAt(step);
+  return (
+    <div className="st-panel">
+      {!isPresenting && <Toolbar stamps={stamps} showsCones={selected !== null} zoom={zoom} />}
+      <div className="st-view" ref={box}>
+        <SvgCanvas
+          ref={svg}
+          {...size}
+          onClick={(event) => onClick(event, frame, picture)}
+          onContextMenu={(event) =>
+            openMenuAtPointer(event, findSelectionForElement(event.target) ?? { kind: 'cluster' })
+          }
+          onKeyDown={(event) => onKeyDown(event, zoom)}
+          {...ariaRoleProps(
+            'group',
+            text.about(formatMs(Math.max(0, fromUs)), formatMs(fromUs + spanUs), slants.length),
+          )}
+        >
+          {cones !== null && <CausalConeArea frame={frame} timeline={timeline} cones={cones} side="past" />}
+          {effects !== null && <CausalConeArea frame={frame} timeline={timeline} cones={effects} side="future" />}
+          <MemoizedMarks marks={picture.marks} />
+          {!playing && <DiagramHighlights {...{ frame, timeline, step, slants, comparedStep }} cones={ofSelected} />}
+          <MemoizedMarks marks={picture.labels} />
+          {!asking && <ClaimRows frame={frame} timeline={timeline} />}
+          <g>
+            {frame.addresses
+              .flatMap((address) => hosts.filter((host) => host.address === address))
+              .map((host) => (
+                <LaneHeader key={host.address} frame={frame} host={host} />
+              ))}
+          </g>
+          <Axis frame={frame} />
+          <rect className="st-spot" width={2 * HIT_RADIUS} height={2 * HIT_RADIUS} />
+        </SvgCanvas>
+        <TimeCursor frame={frame} futureOpacity={asking || isPresenting ? Number(playing) : 0.62} />
+      </div>
+      {range.passages === null && <p>{text.tooMany((range.toStep - range.fromStep).toLocaleString('en'))}</p>}
+      {comparedStep !== null && <CausalOrderVerdict timeline={timeline} step={step} comparedStep={comparedStep} />}
+      {cones !== null && !isPresenting && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}
+    </div>
+  );
+}
+
+function Toolbar({
+  stamps,
+  showsCones,
+  zoom,
+}: {
+  readonly stamps: LogicalClockKind;
+  readonly showsCones: boolean;
+  readonly zoom: Zoom;
+}) {
+  const text = useText().spacetime;
+  const toggleCones = (): void => {
+    const store = appStore.getState();
+    const event = showsCones ? null : pickPrincipalEvent(currentTimeline(store).eventsOf(store.cursor.step));
+    store.pause();
+    store.select(event && { kind: 'event', step: event.step, i: event.i });
+  };
+  const { workbench } = useText();
+  const showsIdle = useStore(idleMessagesStore);
+  const isInWorkbench = useIsWorkbenchOpen();
+  const isRaft = useAppState((state) => state.scenario.lesson === undefined);
+  return (
+    <div className="st-tools">
+      {isInWorkbench && isRaft && (
+        <label>
+          <input type="checkbox" checked={showsIdle} onChange={() => idleMessagesStore.setState(!showsIdle, true)} />
+          {workbench.idle}
+        </label>
+      )}
+      <Button aria-pressed={showsCones} onClick={toggleCones}>
+        {text.causes}
+      </Button>
+      <select
+        aria-label={text.clocks}
+        value={stamps}
+        onChange={({ target }) => setTimestampMode(appStore.getState().scenario, target.value as LogicalClockKind)}
+      >
+        {Object.entries(text.stampNames).map(([name, label]) => (
+          <option key={name} value={name}>
+            {label}
+          </option>
+        ))}
+      </select>
+      <Button aria-label={text.zoomOut} onClick={() => zoom.zoomBy(1 / ZOOM_STEP)}>
+        −
+      </Button>
+      <Button aria-label={text.zoomIn} onClick={() => zoom.zoomBy(ZOOM_STEP)}>
+        +
+      </Button>
+      <Button onClick={zoom.showAll}>{text.wholeRun}</Button>
+    </div>
+  );
+}
+
+/** A lane's name, as a button for its host. The first one is a tab stop, and the arrow keys reach the others. */
+function LaneHeader({ frame, host }: { readonly frame: SpaceTimeFrame; readonly host: ClusterHost }) {
+  const id = host.address;
+  const kind = isClient(id) ? 'client' : 'server';
+  const name = useHostNamer()(id);
+  const label = getLaneLabel(host, name, useText());
+  const selectableProps = useSelectableProps({
+    item: { kind, id },
+    label,
+    classes: ['st-head'],
+    isTabStop: id === frame.addresses[0],
+  });
+  const height = Math.min(28, frame.laneGap);
+  return (
+    <g {...selectableProps} {...{ [`data-${kind}`]: id }}>
+      <rect x="1" y={getLaneY(frame, id) - height / 2} width={frame.left - 12} height={height} rx="6" />
+      <SvgMarks marks={[drawLaneLabel(frame, id, name)]} />
+    </g>
+  );
+}
+
+function getLaneLabel({ up, state }: ClusterHost, name: string, text: Messages): string {
+  if (state.kind === 'client') return text.spacetime.hostLane(name);
+  if (state.kind === 'process') return text.spacetime.hostLane(name, up ? '' : text.common.down);
+  const role = up ? text.common.roles[state.raft.role] : text.common.down;
+  return text.spacetime.lane(name, role, state.raft.currentTerm);
+}
+
+/** Returns the pointer position in the drawing's coordinates, which are scaled in presentation mode. */
+function getPointerPosition({ currentTarget, clientX, clientY }: MouseEvent): Point {
+  const svg = currentTarget.closest('svg') ?? currentTarget;
+  const { left, top, width } = svg.getBoundingClientRect();
+  const scale = width / Number(svg.getAttribute('width')) || 1;
+  return { x: (clientX - left) / scale, y: (clientY - top) / scale };
+}
+
+/** Dragging on the time axis moves the cursor. */
+function Axis({ frame }: { readonly frame: SpaceTimeFrame }) {
+  const seek = (event: PointerEvent): void => appStore.getState().seekTime(xToTime(frame, getPointerPosition(event).x));
+  const grab = (event: PointerEvent): void => {
+    if (event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    appStore.getState().pause();
+    seek(event);
+  };
+  const box = { x: frame.left, y: frame.bottom, width: frame.right - frame.left, height: 26 };
+  return (
+    <rect
+      className="st-scrub"
+      data-scrub=""
+      {...box}
+      onPointerDown={grab}
+      onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && seek(event)}
+    >
+      <title>{useText().spacetime.axis}</title>
+    </rect>
+  );
+}
+
+/**
+ * Clicking a message seeks to when it is in flight and opens its menu. Its tip, an event or the background only seek.
+ */
+function onClick(
+  event: MouseEvent<SVGSVGElement>,
+  frame: SpaceTimeFrame,
+  { slants, stations }: SpaceTimeDrawing,
+): void {
+  const store = appStore.getState();
+  const target = event.target as Element;
+  const item = findSelectionForElement(target);
+  if (item !== null) return selectAndOpenMenu(item, target);
+  if (target.closest('[data-scrub]') !== null) return;
+  const point = getPointerPosition(event);
+  store.pause();
+  store.select(null);
+  const named = target.closest<SVGElement>('[data-step]')?.dataset['step'];
+  const dotStep = named ?? stations.find((one) => distance(one, point) <= HIT_RADIUS)?.step;
+  if (dotStep !== undefined) return store.seekStep(Number(dotStep));
+  const hit = findNearestMessageLine(slants, point, HIT_RADIUS);
+  if (hit === null) return hidesFuture(store) ? undefined : store.seekTime(xToTime(frame, point.x));
+  const { envelope, endStep } = hit.slant.passage;
+  if (hit.nearEnd && endStep !== null) return store.seekStep(endStep);
+  const { from, to, ordinal, copy, sentStep } = envelope;
+  const { step } = store.cursor;
+  if (step < sentStep || step >= (endStep ?? Infinity)) store.seekStep(endStep === null ? sentStep : endStep - 1);
+  // Many messages share one path element, so anchor the menu to the clicked point instead.
+  const spot = event.currentTarget.querySelector('.st-spot') ?? target;
+  spot.setAttribute('transform', `translate(${point.x - HIT_RADIUS} ${point.y - HIT_RADIUS})`);
+  selectAndOpenMenu({ kind: 'message', ref: { from, to, ordinal, copy } }, spot);
+}
+
+interface Zoom {
+  readonly zoomBy: (factor: number) => void;
+  readonly showAll: () => void;
+}
+
+/**
+ * Handles keys on a lane's name: left and right step through its events, up and down change lanes, plus and minus zoom.
+ */
+function onKeyDown(event: KeyboardEvent<SVGSVGElement>, zoom: Zoom): void {
+  const head = (event.target as Element).closest<SVGElement>('[data-server],[data-client]');
+  const item = findSelectionForElement(head);
+  if (head === null || item === null || !('id' in item)) return;
+  if (event.ctrlKey || event.altKey || event.metaKey) return;
+  const store = appStore.getState();
+  // In presentation mode, the arrow keys are reserved for the speaker's clicker.
+  if (event.key.startsWith('Arrow') && (event.shiftKey || isPresentationMode(store))) return;
+  const go = (direction: 1 | -1): void => {
+    const step = findAdjacentStepOfHost(currentTimeline(store), item.id, store.cursor.step, direction);
+    if (step !== null) store.seekStep(step);
+  };
+  const moves: { readonly [key: string]: () => void } = {
+    ArrowRight: () => go(1),
+    ArrowLeft: () => go(-1),
+    ArrowDown: () => (head.nextElementSibling as SVGElement | null)?.focus(),
+    ArrowUp: () => (head.previousElementSibling as SVGElement | null)?.focus(),
+    Enter: () => selectAndOpenMenu(item, head),
+    '+': () => zoom.zoomBy(ZOOM_STEP),
+    '-': () => zoom.zoomBy(1 / ZOOM_STEP),
+    '0': zoom.showAll,
+  };
+  const move = isContextMenuKey(event) ? () => openMenu(item, getElementCentre(head)) : moves[event.key];
+  if (move === undefined) return;
+  event.preventDefault();
+  event.stopPropagation();
+  move();
+}

@@ -1,0 +1,26 @@
+import { formatSceneRef, resolveMergedScene } from '../../run/scenario/playlist.ts';
+import { persistedValue } from '../store/persisted.ts';
+
+/** Whether each question was answered correctly, by scene and stop. */
+interface AnswerResults {
+  readonly [scene: string]: { readonly [beat: number]: boolean };
+}
+
+export const persistedAnswers = persistedValue<AnswerResults>('answers', read, JSON.stringify);
+
+function read(text: string | null): AnswerResults {
+  const parsed: unknown = JSON.parse(text ?? '{}');
+  const scenes = typeof parsed === 'object' && parsed !== null ? Object.entries(parsed as AnswerResults) : [];
+  // Migrates the answers of a scene that has become a variant of another scene.
+  const current = (name: string): string => formatSceneRef(resolveMergedScene({ id: name, variant: null }));
+  return Object.fromEntries(scenes.map(([name, given]) => [current(name), given]));
+}
+
+export function getSceneAnswerKey(id: string, variant: string | null): string {
+  return variant === null ? id : `${id}/${variant}`;
+}
+
+export function saveAnswerResult(id: string, variant: string | null, beat: number, isRight: boolean): void {
+  const name = getSceneAnswerKey(id, variant);
+  persistedAnswers.update((all) => ({ ...all, [name]: { ...all[name], [beat]: isRight } }));
+}

@@ -1,0 +1,58 @@
+import { weakMemoize } from '../../base/memoize.ts';
+import { parseAddressOrThrow, parseMessageRef } from '../../engine/cluster/names.ts';
+import type { Address, MessageRef } from '../../engine/simulation/types.ts';
+import type { FocusJson, TableColumn, TranslatedTextJson } from '../../run/scenario/types.ts';
+import { getLastReachedStop, getStopAtCursor } from '../store/scene-stops.ts';
+import type { AppState } from '../store/types.ts';
+import { getActiveQuestion } from './quiz.ts';
+
+/** What a stop is about. An empty list dims nothing of its kind. */
+export interface StopFocus {
+  readonly servers: readonly Address[];
+  /** Without a term, an item stands for every entry at its index. */
+  readonly entries: NonNullable<FocusJson['entries']>;
+  readonly messages: readonly MessageRef[];
+  readonly majorities: readonly { readonly servers: readonly Address[]; readonly label: TranslatedTextJson }[];
+}
+
+const NO_FOCUS: StopFocus = { servers: [], entries: [], messages: [], majorities: [] };
+
+const parseFocus = weakMemoize(
+  ({ servers = [], entries = [], messages = [], majorities = [] }: FocusJson): StopFocus => ({
+    servers: servers.map(parseAddressOrThrow),
+    entries,
+    messages: messages.flatMap((name) => parseMessageRef(name) ?? []),
+    majorities: majorities.map(({ servers, label }) => ({ servers: servers.map(parseAddressOrThrow), label })),
+  }),
+);
+
+/** Returns the focus of the stop at the cursor, as a stable object. Empty between stops and during playback. */
+export function getStopFocus(state: AppState): StopFocus {
+  const focus = getStopAtCursor(state)?.focus;
+  return focus === undefined ? NO_FOCUS : parseFocus(focus);
+}
+
+/** Returns what the picture hides because it would give away the open question. */
+export function getHiddenByQuestion(state: AppState): NonNullable<FocusJson['hides']> {
+  const question = getActiveQuestion(state);
+  if (question?.stage !== 'asked') return 'nothing';
+  return state.scenario.beats?.[question.beat]?.focus?.hides ?? 'commitment';
+}
+
+/** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */
+export function isCommitmentHidden(state: AppState): boolean {
+  return ['commitment', 'logs'].includes(getHiddenByQuestion(state));
+}
+
+/** Returns where the scene wants the server table. Like columns and cells, a stop's choice lasts until the next stop. */
+export function getTablePlacement(state: AppState): NonNullable<FocusJson['table']> {
+  return getLastReachedStop(state)?.focus?.table ?? state.scenario.view?.table ?? 'beside';
+}
+
+export function listSceneColumns(state: AppState): readonly TableColumn[] {
+  return [...(state.scenario.view?.columns ?? []), ...(getLastReachedStop(state)?.focus?.columns ?? [])];
+}
+
+export function areCellsNeutral(state: AppState): boolean {
+  return (getLastReachedStop(state)?.focus?.cells ?? state.scenario.view?.cells) === 'neutral';
+}

@@ -1,0 +1,141 @@
+import { SCENES } from 'virtual:scenes';
+import {
+  findSceneByName,
+  formatPlaylist,
+  indexInPlaylist,
+  LECTURE_PLAYLIST,
+  type Playlist,
+  restorePlaylist,
+  type SceneRef,
+} from '../../run/scenario/playlist.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { persistedValue } from '../store/persisted.ts';
+import { withLoadError } from '../store/resource-loading.ts';
+import { closeRoute } from '../store/route.ts';
+import { appStore } from '../store/store.ts';
+import type { AppState, ScenarioOrigin } from '../store/types.ts';
+
+/** A position within a playlist. */
+interface PlaylistPosition {
+  readonly list: Playlist;
+  readonly index: number;
+}
+
+/**
+ * Returns the current scene's position in the active playlist. Null if there is no playlist or the scene is not in it.
+ */
+export function getPlaylistPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
+  const ref = getSourceSceneRef(state.source);
+  return ref === null ? null : findInList(getActivePlaylist(state), ref);
+}
+
+/** Returns the scene whose place in a playlist a scenario takes, or null. The result has no `own`. */
+export function getSourceSceneRef(source: ScenarioOrigin): SceneRef | null {
+  if (source.kind === 'scene') return { id: source.id, variant: source.variant };
+  if (source.kind === 'own') return { id: source.id, variant: null };
+  return source.kind === 'custom' ? (source.editOf ?? null) : null;
+}
+
+function findInList(list: Playlist, ref: SceneRef): PlaylistPosition | null {
+  const index = indexInPlaylist(list, ref);
+  return index < 0 ? null : { list, index };
+}
+
+/** Returns the link options that preserve the active playlist. Empty if the current scene is not in one. */
+export function getPlaylistLinkView(state: Pick<AppState, 'view' | 'source'>): LinkViewOptions {
+  const { list } = state.view;
+  return list !== undefined && getPlaylistPosition(state) !== null ? { list } : {};
+}
+
+let cached: { readonly text: string; readonly list: Playlist } = { text: '', list: [] };
+
+/** Empty if no playlist is active. The same text gives the same array. */
+export function getActivePlaylist({ view: { list: text = '' } }: Pick<AppState, 'view'>): Playlist {
+  if (cached.text !== text) cached = { text, list: restorePlaylist(text) };
+  return cached.list;
+}
+
+/**
+ * Returns the current scene's position in the active playlist or, if there is none, in the 90-minute lecture. Null if
+ * the scene is not in that list.
+ */
+export function getPresentationPosition(state: Pick<AppState, 'view' | 'source'>): PlaylistPosition | null {
+  const { view, source } = state;
+  if (view.list !== undefined || source.kind !== 'scene') return getPlaylistPosition(state);
+  return findInList(LECTURE_PLAYLIST, source);
+}
+
+/** Returns the next or previous scene of the presentation. Null at either end of the list, or if there is no list. */
+export function getAdjacentScene(state: Pick<AppState, 'view' | 'source'>, direction: 1 | -1): SceneRef | null {
+  const position = getPresentationPosition(state);
+  return position === null ? null : (position.list[position.index + direction] ?? null);
+}
+
+/** Returns the next scene in the playlist or, without one, in the library. Null after the last scene. */
+export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>): SceneRef | null {
+  const { source } = state;
+  const position = getPlaylistPosition(state);
+  if (position !== null) return position.list[position.index + 1] ?? null;
+  if (source.kind !== 'scene') return null;
+  const scene = findSceneByName(source.id);
+  if (scene === undefined) return null;
+  const parts = [null, ...(scene.then ?? [])];
+  const part = parts.indexOf(source.variant) + 1;
+  const variant = part > 0 ? parts[part] : undefined;
+  if (variant !== undefined) return { id: scene.id, variant };
+  const next = SCENES[SCENES.indexOf(scene) + 1];
+  return next === undefined ? null : { id: next.id, variant: null };
+}
+
+/** Loads and opens a scene. */
+export async function openSceneByRef(ref: SceneRef): Promise<void> {
+  // The scenario parser is not in the first chunk.
+  const loading = import('../../run/scenario/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(ref));
+  const found = await withLoadError('scene', loading);
+  const { openScenario, setNotice } = appStore.getState();
+  if (found.ok) openScenario(found.value, toSceneOrigin(ref));
+  else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });
+  closeRoute();
+}
+
+export function toSceneOrigin({ id, variant, own }: SceneRef): ScenarioOrigin {
+  return own === undefined ? { kind: 'scene', id, variant } : { kind: 'own', id };
+}
+
+/** Makes a playlist the active one and opens the scene at `index`. */
+export async function openPlaylist(list: Playlist, index = 0): Promise<void> {
+  const ref = list[index];
+  if (ref === undefined) return;
+  await openSceneByRef(ref);
+  activatePlaylist(list);
+}
+
+export function activatePlaylist(list: Playlist): void {
+  if (list.length === 0) leavePlaylist();
+  else appStore.setState(({ view }) => ({ view: { ...view, list: formatPlaylist(list) } }));
+}
+
+/** Deactivates the playlist and stays on the current scene. */
+export function leavePlaylist(): void {
+  appStore.setState(({ view: { list: _, ...view } }) => ({ view }));
+}
+
+/** Returns view options for another mode, or for none. Keeps the playlist and drops all other options. */
+export function withViewMode({ list }: LinkViewOptions, mode?: string): LinkViewOptions {
+  return { ...(mode !== undefined && { mode }), ...(list !== undefined && { list }) };
+}
+
+/** The playlist that the user has put together. */
+export const persistedUserPlaylist = persistedValue<Playlist>(
+  'playlist',
+  (text) => restorePlaylist(text ?? ''),
+  formatPlaylist,
+);
+
+/** Edits the user's playlist. If it is the active one, the run goes on with the edited list. */
+export function updateUserPlaylist(edit: (list: Playlist) => Playlist): void {
+  const isActive = appStore.getState().view.list === formatPlaylist(persistedUserPlaylist.get());
+  persistedUserPlaylist.update(edit);
+  if (isActive) activatePlaylist(persistedUserPlaylist.get());
+}

@@ -1,0 +1,46 @@
+import { useId } from 'react';
+import { Button } from '../controls/button.tsx';
+import { ModalDialog } from '../controls/modal-dialog.tsx';
+import { useCurrentTimeline } from '../store/hooks.ts';
+import { closeDialog } from '../store/open-dialog.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import { useTools } from '../store/tool.ts';
+import { openAudienceWindow } from './audience.ts';
+import { startPresenting } from './presenting.ts';
+
+/** Starts a presentation, on one screen or with the speaker's window. */
+export default function PresentDialog() {
+  const { present, menus } = useText();
+  const hasSpeakerView = useTools().some(({ parts }) => parts?.speaker !== undefined);
+  // The audience window replays the scenario, which a recorded run does not have.
+  const isRecorded = useCurrentTimeline().spec.recorded !== undefined;
+  const withSpeaker = (): void => {
+    startPresenting('speaker');
+    if (!openAudienceWindow()) appStore.getState().setNotice({ kind: 'problem', text: present.refused });
+  };
+  return (
+    <ModalDialog title={menus.present}>
+      <div className="window-options" data-first>
+        <Option label={present.stage} about={present.stageAbout} onChoose={() => startPresenting('stage')} />
+        {hasSpeakerView && !isRecorded && (
+          <Option label={present.speaker} about={present.speakerAbout} onChoose={withSpeaker} />
+        )}
+      </div>
+    </ModalDialog>
+  );
+}
+
+function Option(props: { readonly label: string; readonly about: string; readonly onChoose: () => void }) {
+  const id = useId();
+  const choose = (): void => {
+    closeDialog();
+    props.onChoose();
+  };
+  return (
+    <Button className="button" aria-labelledby={id} aria-describedby={`${id}-about`} onClick={choose}>
+      <b id={id}>{props.label}</b>
+      <span id={`${id}-about`}>{props.about}</span>
+    </Button>
+  );
+}

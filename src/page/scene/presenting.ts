@@ -1,0 +1,240 @@
+import type { SceneRef } from '../../run/scenario/playlist.ts';
+import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { findOriginalSceneBranch } from '../store/branching.ts';
+import { overlayStore } from '../store/presentation-overlay.ts';
+import { withLoadError } from '../store/resource-loading.ts';
+import { getStopFinder } from '../store/scene-stops.ts';
+import {
+  appStore,
+  currentTimeline,
+  isAudienceWindow,
+  isEmbedded,
+  isPresentationMode,
+  STOP_SEARCH_LIMIT,
+  searchRunAhead,
+  seekToCursor,
+} from '../store/store.ts';
+import { findNextSceneGenerator, getTools } from '../store/tool.ts';
+import type { AppState } from '../store/types.ts';
+import { getAdjacentScene, openSceneByRef, withViewMode } from './playlist.ts';
+import {
+  type ActiveQuestion,
+  compareCursors,
+  getActiveQuestion,
+  REVEALED_WITHOUT_GUESS,
+  revealAnswerWithoutGuess,
+} from './quiz.ts';
+
+/** Further key presses are ignored while the next scene is loading. */
+let isLoadingScene = false;
+
+async function openOnce(ref: SceneRef): Promise<void> {
+  isLoadingScene = true;
+  await openSceneByRef(ref).finally(() => (isLoadingScene = false));
+}
+
+/** If a tool generated the current scene, opens the next one that it generates. */
+async function openNextGeneratedScene(): Promise<void> {
+  const make = findNextSceneGenerator(appStore.getState().source);
+  if (make === null || isLoadingScene) return;
+  isLoadingScene = true;
+  await withLoadError('scene', make()).finally(() => (isLoadingScene = false));
+}
+
+/** Switches to presentation mode or to the speaker view, keeping the current position. */
+export function startPresenting(mode: 'stage' | 'speaker'): void {
+  appStore.getState().pause();
+  appStore.setState(({ view }) => ({ view: withViewMode(view, mode), firstVisit: false }));
+  if (mode === 'stage' && !document.fullscreenElement) toggleFullScreen();
+}
+
+export function exitPresentationMode(): void {
+  if (document.fullscreenElement) toggleFullScreen();
+  if (isAudienceWindow(appStore.getState())) return;
+  overlayStore.setState({ blank: false, frozen: false, hand: 'none' });
+  appStore.setState(({ view }) => ({ view: withViewMode(view) }));
+}
+
+/** True if full screen was requested and has not been granted, whether still pending or denied. */
+let isFullScreenPending = false;
+
+export function toggleFullScreen(): void {
+  isFullScreenPending = !document.fullscreenElement;
+  if (!document.fullscreenEnabled) return;
+  const change = isFullScreenPending ? document.documentElement.requestFullscreen() : document.exitFullscreen();
+  const onGranted = (): void => {
+    isFullScreenPending = false;
+  };
+  void change.then(onGranted, () => undefined);
+}
+
+/**
+ * Toggles presentation mode. A presentation opened by a link enters full screen first. The audience window, the speaker
+ * view and embedded pages toggle only full screen.
+ */
+export function togglePresentationMode(): void {
+  const state = appStore.getState();
+  if (isEmbedded(state) || isAudienceWindow(state) || state.view.mode === 'speaker') toggleFullScreen();
+  else if (!isPresentationMode(state)) startPresenting('stage');
+  else if (document.fullscreenElement || isFullScreenPending) exitPresentationMode();
+  else toggleFullScreen();
+}
+
+/**
+ * A key press within this many wall-clock ms of an automatic pause was meant for the playback, and would skip the stop
+ * unread.
+ */
+const KEY_GRACE_PERIOD_MS = 350;
+
+export function hasJustAutoPaused(): boolean {
+  return performance.now() - appStore.playhead.stoppedMs <= KEY_GRACE_PERIOD_MS;
+}
+
+/** Handles the arrow keys: moves to the adjacent stop, or to the adjacent event if there is no such stop. */
+export function navigateByArrowKey(direction: 1 | -1): void {
+  const state = appStore.getState();
+  const isPresenting = isPresentationMode(state);
+  const hasStops = state.scenario.beats !== undefined;
+  if (overlayStore.getState().blank) overlayStore.setState({ blank: false });
+  else if (getTools().some((tool) => tool.onArrowKey?.(direction))) return;
+  else if (direction === -1 && !hasStops) state.stepBack();
+  else if (direction === -1 && !isPresenting && isAtFirstStop()) state.seekStep(0);
+  else if (direction === -1) void rewindToPreviousStop();
+  else if (!hasStops || (!isPresenting && isAtSceneEnd(state))) state.stepForward();
+  else if (!isPresenting || !hasJustAutoPaused()) void advanceScene();
+}
+
+/**
+ * Advances a scene: reveals the answer to the open question, plays to the next stop or, during playback, skips there.
+ * Resolves once any following scene has loaded.
+ */
+export async function advanceScene(): Promise<void> {
+  if (isLoadingScene) return;
+  const state = appStore.getState();
+  if (!state.playing && isAtSceneEnd(state)) return openNextScene();
+  const question = getActiveQuestion(state);
+  if (state.playing) skipToNextStop();
+  else if (question?.stage === 'asked' || question?.stage === 'running') revealAnswerWithoutGuess(question.beat);
+  else if (question?.stage === 'resolved' && hasUnreadStopText(state, question))
+    appStore.setState({ told: question.beat });
+  else state.play();
+  if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
+}
+
+/** Returns whether the question is resolved at a different stop whose own text has not been shown yet. */
+function hasUnreadStopText(state: AppState, question: ActiveQuestion): boolean {
+  const here = getStopFinder(state).at(state.cursor);
+  return here !== null && here !== question.beat && state.told !== question.beat;
+}
+
+/** Returns whether the scene has no further stops or answers to show. */
+export function isAtSceneEnd(state: AppState): boolean {
+  const question = getActiveQuestion(state);
+  if (question !== null && (question.stage !== 'resolved' || hasUnreadStopText(state, question))) return false;
+  const stops = getStopFinder(state).all();
+  return (
+    stops.length === (state.scenario.beats?.length ?? 0) &&
+    stops.every((stop) => compareCursors(stop, state.cursor) <= 0)
+  );
+}
+
+/** Opens the next generated or playlist scene. If there is none, resumes playback. */
+async function openNextScene(): Promise<void> {
+  const { source } = appStore.getState();
+  if (findNextSceneGenerator(source) !== null) return openNextGeneratedScene();
+  const next = getAdjacentScene(appStore.getState(), 1);
+  if (next === null) appStore.getState().play();
+  else await openOnce(next);
+}
+
+/** Jumps to where playback would pause: the question's answer or the next stop, whichever comes first. */
+function skipToNextStop(): void {
+  const { playUntil, jumpBeat, pause } = appStore.getState();
+  pause();
+  const stop = playUntil === null ? null : getStopFinder(appStore.getState()).nearest(appStore.playhead.position(), 1);
+  const to = stop !== null && playUntil !== null && compareCursors(stop, playUntil) < 0 ? stop : playUntil;
+  if (to === null) jumpBeat(1);
+  else seekToCursor(to);
+}
+
+/**
+ * Goes to the previous stop or, from the first stop, to the last one of the previous scene. Reopens a question there.
+ */
+export async function rewindToPreviousStop(): Promise<void> {
+  if (isLoadingScene) return;
+  const { told, playing, pause } = appStore.getState();
+  // If playback is still at the stop that it started from, pause there instead of going back further.
+  if (playing && getStopFinder(appStore.getState()).at(appStore.playhead.position()) !== null) {
+    pause();
+    return;
+  }
+  const question = getActiveQuestion(appStore.getState());
+  if (question?.stage === 'resolved' && told === question.beat) {
+    appStore.setState({ told: null });
+    return;
+  }
+  const before = isAtFirstStop() ? getAdjacentScene(appStore.getState(), -1) : null;
+  if (before !== null) await openPreviousScene(before);
+  else appStore.getState().jumpBeat(-1);
+  reopenQuestion();
+}
+
+/** Returns whether the cursor is on the root branch, paused, with no stop before it. */
+function isAtFirstStop(): boolean {
+  const { branches, branchId, playing } = appStore.getState();
+  const isOwnRun = branches.find(({ id }) => id === branchId)?.parent === null;
+  return isOwnRun && !playing && getStopFinder(appStore.getState()).nearest(appStore.playhead.position(), -1) === null;
+}
+
+async function openPreviousScene(before: SceneRef): Promise<void> {
+  await openOnce(before);
+  const beats = appStore.getState().scenario.beats ?? [];
+  if (beats.length > 0) seekToStop(beats.length - 1);
+}
+
+function reopenQuestion(): void {
+  const question = getActiveQuestion(appStore.getState());
+  const { guesses } = appStore.getState();
+  // Do not discard a guess that the user made, except in presentation mode, which has no "ask again" button.
+  if (
+    question === null ||
+    (guesses[question.beat] !== REVEALED_WITHOUT_GUESS && !isPresentationMode(appStore.getState()))
+  )
+    return;
+  const { [question.beat]: _, ...others } = guesses;
+  appStore.setState({ guesses: others, told: null });
+}
+
+/** Returns the stop at or before the cursor, or null. */
+export function findStopAtOrBeforeCursor(): SceneStop | null {
+  const state = appStore.getState();
+  const cursor = appStore.playhead.position();
+  const finder = getStopFinder(state);
+  return (
+    finder.all().find((stop) => stop.step === cursor.step && stop.atUs === cursor.atUs) ?? finder.nearest(cursor, -1)
+  );
+}
+
+/** Returns from a branch to the point where it left the scene. In the scene itself, returns to the latest stop. */
+export function returnToOriginalScene(): void {
+  const original = findOriginalSceneBranch(appStore.getState());
+  if (original !== null) appStore.getState().switchBranch(original.id);
+  else if (appStore.getState().scenario.beats !== undefined)
+    seekToCursor(findStopAtOrBeforeCursor() ?? { step: 0, atUs: 0 });
+}
+
+/** Seeks to the stop with the given index. */
+export function seekToStop(beat: number): void {
+  const beats = getStopFinder(appStore.getState());
+  const known = beats.all().length;
+  // A stop at a given time is final only once all steps at that time have been simulated.
+  const isSettled = (stop: SceneStop): boolean => stop.atUs < currentTimeline(appStore.getState()).nextAtUs;
+  const find = (): SceneStop | null => beats.all().find((stop) => stop.beat === beat && isSettled(stop)) ?? null;
+  const arrive = (found: SceneStop | null): void => {
+    const stop = found ?? beats.all().at(-1);
+    // One search covers a virtual minute and a scene can be longer, so retry as long as new stops are found.
+    if (found === null && beats.all().length > known) seekToStop(beat);
+    else if (stop !== undefined) seekToCursor(stop);
+  };
+  searchRunAhead(find, arrive, STOP_SEARCH_LIMIT);
+}

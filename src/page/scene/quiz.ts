@@ -1,0 +1,197 @@
+import { runToCompletion } from '../../base/work.ts';
+import { type CorrectAnswer, evaluateQuestion, isGuessCorrect } from '../../run/questions/answer.ts';
+import { type ParsedQuestion, parseQuestionOfStop } from '../../run/questions/question.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
+import { findOriginalSceneBranch } from '../store/branching.ts';
+import { toScenarioWithActions } from '../store/scenario-actions.ts';
+import { findStopByIndex, getRevealFinder, getStopFinder } from '../store/scene-stops.ts';
+import {
+  appStore,
+  currentBranch,
+  currentTimeline,
+  isEmbedded,
+  STOP_SEARCH_LIMIT,
+  searchRunAhead,
+  seekToCursor,
+  simulateUntilFound,
+} from '../store/store.ts';
+import { findNextSceneGenerator, getTools } from '../store/tool.ts';
+import type { AppState, GuessesByStop, RunCursor } from '../store/types.ts';
+import { saveAnswerResult } from './answers.ts';
+
+/** A question is 'asked', then 'running' while the run plays to the reveal, and 'resolved' once it is there. */
+type QuestionStage = 'asked' | 'running' | 'resolved';
+
+/** The active question: the index of the stop that asks it, and its stage. */
+export interface ActiveQuestion {
+  readonly beat: number;
+  readonly stage: QuestionStage;
+}
+
+/** Returns where a question is answered, extending the run as needed. Null if the run never gets there. */
+function findRevealStop(state: AppState, beat: number): SceneStop | null {
+  return runToCompletion(
+    simulateUntilFound(currentTimeline(state), () => findStopByIndex(getRevealFinder(state), beat)),
+  );
+}
+
+/** Time-sliced version of `findRevealStop`: a long search shows progress and can be cancelled. */
+function withRevealStop(beat: number, callback: (stop: SceneStop | null) => void): void {
+  searchRunAhead(() => findStopByIndex(getRevealFinder(appStore.getState()), beat), callback, STOP_SEARCH_LIMIT);
+}
+
+/** Returns the question at the cursor, or the one whose reveal the run is heading for. Null if there is none. */
+export function getActiveQuestion(state: AppState): ActiveQuestion | null {
+  const { beats = [] } = state.scenario;
+  if (!beats.some(({ question }) => question !== undefined)) return null;
+  const { cursor, guesses } = state;
+  if (!state.playing) {
+    const here = getStopFinder(state).at(cursor);
+    if (here !== null && beats[here]?.question !== undefined) return { beat: here, stage: getStageAtStop(state, here) };
+  }
+  for (const beat of Object.keys(guesses)
+    .map(Number)
+    .sort((a, b) => b - a)) {
+    const stop = findStopByIndex(getRevealFinder(state), beat);
+    const asked = findStopByIndex(getStopFinder(state), beat);
+    if (asked === null || compareCursors(asked, cursor) > 0) continue;
+    if (stop === null || compareCursors(cursor, stop) < 0) return { beat, stage: 'running' };
+    return compareCursors(cursor, stop) === 0 ? { beat, stage: 'resolved' } : null;
+  }
+  return null;
+}
+
+export interface DisplayedQuestion extends ActiveQuestion {
+  readonly json: StopJson;
+}
+
+/**
+ * Returns the displayed question and its stop. Null once the answer is dismissed, so that the reveal stop's text shows.
+ */
+export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null {
+  const active = getActiveQuestion(state);
+  const json = active === null ? undefined : state.scenario.beats?.[active.beat];
+  if (active === null || json === undefined) return null;
+  return active.stage === 'resolved' && (state.told === active.beat || state.playing) ? null : { ...active, json };
+}
+
+/** Returns whether a question awaits an answer. The picture then hides the marks that would give it away. */
+export function isAwaitingAnswer(state: AppState): boolean {
+  return getActiveQuestion(state)?.stage === 'asked';
+}
+
+function getStageAtStop(state: AppState, beat: number): QuestionStage {
+  if (state.guesses[beat] === undefined) return 'asked';
+  return state.scenario.beats?.[beat]?.reveal === undefined ? 'resolved' : 'running';
+}
+
+/** Returns a negative number if `a` comes before `b` in the run. */
+export function compareCursors(a: RunCursor, b: RunCursor): number {
+  return a.step !== b.step ? a.step - b.step : a.atUs - b.atUs;
+}
+
+/** Returns all stops that a scene's run reaches, in order, extending the run as needed. */
+export function findAllSceneStops(scene: AppState): readonly SceneStop[] {
+  const count = scene.scenario.beats?.length ?? 0;
+  const finder = getStopFinder(scene);
+  runToCompletion(simulateUntilFound(currentTimeline(scene), () => (finder.all().length < count ? null : true)));
+  return finder.all();
+}
+
+/** Parses a stop's question, which was validated before the scenario was opened. */
+function parseStopQuestion(state: AppState, beat: StopJson): ParsedQuestion | null {
+  return parseQuestionOfStop(beat, currentTimeline(state).spec.servers);
+}
+
+/** Returns the correct answer to a stop's question in the current run, or null if this run does not determine it. */
+export function computeCorrectAnswer(state: AppState, beat: number): CorrectAnswer | null {
+  const json = state.scenario.beats?.[beat];
+  const resolved = findRevealStop(state, beat);
+  // Must come after the reveal search, which extends the run far enough for this stop to be found.
+  const asked = findStopByIndex(getStopFinder(state), beat);
+  const question = json === undefined ? null : parseStopQuestion(state, json);
+  if (question === null || asked === null || resolved === null) return null;
+  return evaluateQuestion(currentTimeline(state), question, asked.step, resolved.step);
+}
+
+/**
+ * Returns the state with only the scene as its link opens it, without branches or user actions. For a scene being
+ * authored, the user's actions are part of it.
+ */
+export function withUnmodifiedScene(state: AppState): AppState {
+  const isReady = ['scene', 'own'].includes(state.source.kind) || findNextSceneGenerator(state.source) !== null;
+  // After branching, the stops are stored on the original branch.
+  const { beats = state.scenario.beats } = findOriginalSceneBranch(state) ?? {};
+  const scenario = { ...state.scenario, ...(beats !== undefined && { beats }) };
+  return withReplacedScenario(state, isReady ? scenario : toScenarioWithActions(scenario, currentTimeline(state)));
+}
+
+/** Returns a copy of the state that has only the given scenario, on a single branch. */
+export function withReplacedScenario(state: AppState, scenario: Scenario): AppState {
+  return {
+    ...state,
+    scenario,
+    branches: [{ ...currentBranch(state), timeline: Timeline.of(scenarioToSpec(scenario)) }],
+  };
+}
+
+/** Records the user's guess and plays the run to the reveal. */
+export function submitGuess(beat: number, guessed: GuessesByStop[number]): void {
+  withRevealStop(beat, (stop) => {
+    recordGuess(beat, guessed, stop && computeCorrectAnswer(appStore.getState(), beat));
+    playToReveal(stop);
+  });
+}
+
+function recordGuess(beat: number, guessed: GuessesByStop[number], answer: CorrectAnswer | null): void {
+  const state = appStore.getState();
+  const { source } = state;
+  if (source.kind === 'scene' && answer !== null && !isEmbedded(state)) {
+    saveAnswerResult(source.id, source.variant, beat, isGuessCorrect(answer, guessed));
+  }
+  if (answer !== null) for (const { onAnswered } of getTools()) onAnswered?.(source, isGuessCorrect(answer, guessed));
+  appStore.setState({ guesses: { ...state.guesses, [beat]: guessed } });
+}
+
+/** Stored in place of a guess when the answer was revealed without one, for example to an audience. */
+export const REVEALED_WITHOUT_GUESS = -1;
+
+/** Plays the run to the reveal without requiring a guess. */
+export function revealAnswerWithoutGuess(beat: number): void {
+  withRevealStop(beat, (stop) => {
+    const { guesses } = appStore.getState();
+    if (guesses[beat] === undefined) appStore.setState({ guesses: { ...guesses, [beat]: REVEALED_WITHOUT_GUESS } });
+    playToReveal(stop);
+  });
+}
+
+/** Plays until the stop at which the question is answered. */
+function playToReveal(stop: SceneStop | null): void {
+  const cursor = appStore.playhead.settle();
+  if (stop === null || compareCursors(stop, cursor) <= 0) return;
+  appStore.getState().play();
+  appStore.setState({ playUntil: { step: stop.step, atUs: stop.atUs } });
+}
+
+/** Clears the guess and returns to the stop that asks the question. */
+export function resetQuestion(beat: number): void {
+  const state = appStore.getState();
+  const { [beat]: _, ...guesses } = state.guesses;
+  const asked = findStopByIndex(getStopFinder(state), beat);
+  appStore.setState({ guesses, told: null });
+  if (asked !== null) seekToCursor(asked);
+}
+
+/**
+ * Returns a handler that submits the given 1-based choice for the open question, or null if there is no such choice.
+ */
+export function getAnswerKeyHandler(number: number): (() => void) | null {
+  const state = appStore.getState();
+  const active = getActiveQuestion(state);
+  if (active?.stage !== 'asked') return null;
+  const choice = state.scenario.beats?.[active.beat]?.choices?.[number - 1];
+  return choice === undefined ? null : () => submitGuess(active.beat, number - 1);
+}

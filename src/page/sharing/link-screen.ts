@@ -1,0 +1,117 @@
+import type { AsyncWork, Work } from '../../base/work.ts';
+import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import { loadLesson } from '../../run/scenario/lessons.ts';
+import { applyScenarioPatch, createScenarioPatch, type LinkScreen } from '../../run/scenario/link-screen.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { findMatchingStep } from '../../run/timeline/comparison.ts';
+import { shareActions } from '../../run/timeline/lapsed-actions.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
+import { askWhyNot, whyNotStore } from '../commands/why-not.ts';
+import { getBranchScenario } from '../store/branching.ts';
+import { switchSides } from '../store/comparison.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
+import { getWorkbenchView, setWorkbenchView, WORKBENCH_AREAS } from '../store/panels.ts';
+import { toScenarioWithActions } from '../store/scenario-actions.ts';
+import { appStore, currentBranch, currentTimeline, isEmbedded, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import type { AppState, Branch, RunCursor } from '../store/types.ts';
+
+/** Converts between the page's state and what a link says about the screen. */
+
+type Beside = NonNullable<LinkScreen['beside']>;
+const MAX_NAME_LENGTH = 200;
+
+/** Returns the panes, the selection and the open question, leaving out whatever is in its initial state. */
+export function getScreen(): LinkScreen {
+  const state = appStore.getState();
+  const { selection } = state;
+  const panes = getWorkbenchView();
+  const whyNot = whyNotStore.getState()?.question;
+  const hasPanes = !isEmbedded(state) && (panes.isOpen || panes.tabs.length > 0);
+  return {
+    ...(hasPanes && { panes: { ...panes, tabs: [...panes.tabs] } }),
+    ...(selection !== null && { selection }),
+    ...(whyNot !== undefined && { whyNot }),
+  };
+}
+
+/** Returns the cursor of either compared branch at the current branch's moment. */
+export function getCursorIn(state: AppState, { id, timeline }: Branch, cursor: RunCursor): RunCursor {
+  if (id === state.branchId) return cursor;
+  timeline.extendTo({ atUs: cursor.atUs, maxSteps: MAX_SYNC_SEEK_STEPS });
+  return { step: findMatchingStep(currentTimeline(state), cursor.step, cursor.atUs, timeline), atUs: cursor.atUs };
+}
+
+/** Describes the second run of a comparison by its differences from the first. */
+export function* describeBeside(
+  state: AppState,
+  [first, second]: readonly [Branch, Branch],
+  cursor: RunCursor,
+): Work<Beside> {
+  const scenarioOf = (branch: Branch) => toScenarioWithActions(getBranchScenario(state, branch), branch.timeline);
+  const { step } = getCursorIn(state, second, cursor);
+  return {
+    patch: createScenarioPatch(scenarioOf(first), scenarioOf(second)),
+    names: [first.name.slice(0, MAX_NAME_LENGTH), second.name.slice(0, MAX_NAME_LENGTH)],
+    step,
+    fingerprint: yield* stateHashIncrementally(second.timeline.worldAt(step)),
+    isCurrent: second.id === state.branchId,
+  };
+}
+
+/** Opens a link's second run beside the current one, which must be at the link's moment. */
+export async function* openBeside(beside: Beside): AsyncWork<'fine' | 'damaged' | 'differs'> {
+  const { patch, names, step, fingerprint, isCurrent } = beside;
+  const first = currentBranch(appStore.getState());
+  const parsed = applyScenarioPatch(toScenarioWithActions(appStore.getState().scenario, first.timeline), patch);
+  if (!parsed.ok) return 'damaged';
+  const scenario = parsed.value;
+  await loadLesson(scenario);
+  const timeline = Timeline.of(shareActions(scenarioToSpec(scenario), first.timeline.spec.actions));
+  const { atUs } = appStore.playhead.position();
+  while (timeline.extendTo({ steps: step, atUs, maxSteps: MAX_SYNC_SEEK_STEPS }) > 0) yield;
+  const reached = Math.min(step, timeline.steps);
+  const isSame = (yield* stateHashIncrementally(timeline.worldAt(reached))) === fingerprint;
+  // The user may have opened something else in the meantime.
+  if (currentTimeline(appStore.getState()) !== first.timeline) return 'fine';
+  appStore.getState().renameBranch(first.id, names[0]);
+  appStore.getState().addBesideBranch({ scenario, timeline, leftOut: [] }, names[1]);
+  if (isCurrent) switchSides(reached);
+  return isSame ? 'fine' : 'differs';
+}
+
+/** Shows the panes, the selection and the question. Returns false if one of them names something that the run lacks. */
+export function showScreen({ panes, selection, whyNot }: LinkScreen): boolean {
+  const isValid = (selection === undefined || existsInRun(selection)) && (whyNot === undefined || existsInRun(whyNot));
+  if (isValid && selection !== undefined) appStore.getState().select(selection);
+  if (isValid && whyNot !== undefined) askWhyNot(whyNot);
+  if (panes !== undefined)
+    setWorkbenchView({ ...panes, maximised: WORKBENCH_AREAS.find((area) => area === panes.maximised) ?? null });
+  return isValid;
+}
+
+function existsInRun(item: NonNullable<LinkScreen['selection' | 'whyNot']>): boolean {
+  const timeline = currentTimeline(appStore.getState());
+  const { hosts } = getWorldAtCursor(appStore.getState());
+  const has = (host: number): boolean => hosts.some(({ address }) => address === host);
+  const hasServer = (host: number): boolean => has(host) && !isClient(host);
+  switch (item.kind) {
+    case 'event':
+      timeline.extendTo({ steps: item.step, maxSteps: MAX_SYNC_SEEK_STEPS });
+      return item.step <= timeline.steps && item.i < timeline.eventsOf(item.step).length;
+    case 'server':
+      return hasServer(item.id);
+    case 'client':
+      return has(item.id) && isClient(item.id);
+    case 'answer':
+      return has(item.client) && isClient(item.client);
+    case 'link':
+      return has(item.from) && has(item.to);
+    case 'message':
+      return has(item.ref.from) && has(item.ref.to);
+    case 'vote':
+      return hasServer(item.voter) && hasServer(item.candidate);
+    default:
+      return (!('server' in item) || hasServer(item.server)) && (!('index' in item) || item.index > 0);
+  }
+}

@@ -1,0 +1,36 @@
+import { useRef } from 'react';
+import { Button } from '../controls/button.tsx';
+import { closeDialog } from '../store/open-dialog.ts';
+import { useText } from '../store/text.ts';
+import { openScenarioFile } from './share.ts';
+
+/** Opens a scenario or playlist file that the user chooses. */
+export function OpenFileButton(props: { readonly className: string; readonly onProblem: (problem: string) => void }) {
+  const { dialogs } = useText();
+  const input = useRef<HTMLInputElement>(null);
+  const open = async (file: File | undefined): Promise<void> => {
+    if (file === undefined) return;
+    const result = await openScenarioFile(file);
+    if (result.kind === 'problem') props.onProblem(result.message);
+    else closeDialog();
+  };
+  return (
+    <>
+      <Button className={props.className} onClick={() => input.current?.click()}>
+        {dialogs.share.open}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        aria-label={dialogs.share.open}
+        accept=".json,application/json"
+        onChange={({ target }) => {
+          void open(target.files?.[0]);
+          // Reset the input, or choosing the same file again (for example after fixing it) would fire no change event.
+          target.value = '';
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,223 @@
+import { type FocusEvent, type ReactNode, useCallback, useEffect, useId, useState } from 'react';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { Button } from '../controls/button.tsx';
+import { CheckboxField, SelectField } from '../controls/fields.tsx';
+import { ModalDialog, SandboxWarning, ValidationErrorList } from '../controls/modal-dialog.tsx';
+import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../controls/page-url.ts';
+import { ToolSlot } from '../controls/tool-slot.tsx';
+import { useCurrentTimeline } from '../store/hooks.ts';
+import { closeDialog, openDialog } from '../store/open-dialog.ts';
+import { appStore } from '../store/store.ts';
+import { useScenarioTitle, useText } from '../store/text.ts';
+import { getTools } from '../store/tool.ts';
+import { OpenFileButton } from './open-file-button.tsx';
+import { fitsInQrCode, QrCode } from './qr-code.tsx';
+import { downloadScenario } from './save-file.ts';
+import { buildShareUrl, type ShareUrl } from './share.ts';
+
+/** Dialog for sharing the current moment as a link, QR code, iframe or file, and for opening a file. */
+export default function ShareDialog() {
+  const { dialogs } = useText();
+  const labels = dialogs.share;
+  const hasScenario = useCurrentTimeline().spec.recorded === undefined;
+  const [problems, setProblems] = useState<readonly string[]>([]);
+  const [inLanguage, setInLanguage] = useState(() => appStore.getState().languageOfLink);
+  const reportProblem = useCallback((problem: string) => setProblems([problem]), []);
+  const shareUrl = useShareUrl(inLanguage ? { language: appStore.getState().language } : {}, reportProblem);
+  return (
+    <ModalDialog title={labels.title}>
+      {hasScenario && <p className="window-note">{labels.about}</p>}
+      {isLocalUrl(getPageBaseUrl().url) && <LocalPageNote hasScenario={hasScenario} />}
+      <CopyField
+        label={labels.link}
+        text={shareUrl === null ? labels.making : getBestAddress(shareUrl.url)}
+        isReady={shareUrl !== null}
+        button={labels.copy}
+        copied={labels.copied}
+        onProblem={reportProblem}
+      >
+        {shareUrl?.tooLong === true && <p className="window-note">{labels.tooLong}</p>}
+      </CopyField>
+      <CheckboxField label={labels.inLanguage} checked={inLanguage} onChange={setInLanguage} />
+      <ValidationErrorList problems={problems} />
+      {hasScenario && getPageBaseUrl().isPublic && shareUrl !== null && <QrSection shareUrl={shareUrl} />}
+      {hasScenario && getPageBaseUrl().isPublic && <EmbedSection onProblem={reportProblem} />}
+      <ToolSlot at="share" />
+      <h3>{labels.file}</h3>
+      <SandboxWarning />
+      <div className="share-row">
+        <Button className="button" disabled={!hasScenario} onClick={downloadScenario}>
+          {labels.save}
+        </Button>
+        <OpenFileButton className="button" onProblem={reportProblem} />
+      </div>
+      <SingleFileDownload />
+    </ModalDialog>
+  );
+}
+
+/** Says that a link to a page on this machine is of no use to others, and offers what is. */
+function LocalPageNote({ hasScenario }: { readonly hasScenario: boolean }) {
+  const { embed } = useText();
+  return (
+    <>
+      <p className="window-note">
+        {embed.onlyHere} {hasScenario && embed.sendInstead}
+      </p>
+      {hasScenario && (
+        <div className="share-row">
+          <Button className="button" onClick={downloadScenario}>
+            {embed.saveRun}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Frames and QR codes need no link preview, so they keep the plain link. */
+function getBestAddress(link: string): string {
+  return getTools().reduce((best, { toShareUrl }) => toShareUrl?.(link) ?? best, link);
+}
+
+type ProblemHandler = (problem: string) => void;
+
+/** Returns the URL of the current moment with the given view options, or null while it is being built. */
+function useShareUrl({ mode, theme, language }: LinkViewOptions, onProblem: ProblemHandler): ShareUrl | null {
+  const { failed } = useText().dialogs.share;
+  const [shareUrl, setShareUrl] = useState<ShareUrl | null>(null);
+  useEffect(() => {
+    let isOpen = true;
+    const view = { ...(mode && { mode }), ...(theme && { theme }), ...(language && { language }) };
+    buildShareUrl(getPageBaseUrl().url, view).then(
+      (made) => isOpen && setShareUrl(made),
+      () => isOpen && onProblem(failed),
+    );
+    return () => {
+      isOpen = false;
+    };
+  }, [mode, theme, language, failed, onProblem]);
+  return shareUrl;
+}
+
+/** Read-only text with a copy button. If the clipboard is blocked, selects the text for manual copying. */
+function CopyField(props: {
+  readonly label: string;
+  readonly text: string;
+  /** Number of rows of the text area. If omitted, a single-line input is used. */
+  readonly rows?: number;
+  readonly isReady: boolean;
+  readonly button: ReactNode;
+  /** The notice shown after copying. */
+  readonly copied: string;
+  readonly onProblem: ProblemHandler;
+  readonly children?: ReactNode;
+}) {
+  const { text, rows, isReady, copied, onProblem } = props;
+  const { notCopied } = useText().dialogs.share;
+  const id = useId();
+  const field = {
+    id,
+    readOnly: true,
+    value: text,
+    onFocus: (event: FocusEvent<HTMLInputElement | HTMLTextAreaElement>) => event.target.select(),
+  };
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(text);
+      closeDialog();
+      appStore.getState().setNotice({ kind: 'info', text: copied });
+    } catch {
+      document.getElementById(id)?.focus();
+      onProblem(notCopied);
+    }
+  };
+  return (
+    <>
+      <label htmlFor={id}>{props.label}</label>
+      {rows === undefined ? (
+        <input {...field} className="share-link" />
+      ) : (
+        <textarea {...field} className="share-link share-code" rows={rows} />
+      )}
+      {props.children}
+      <div className="share-row">
+        <Button
+          className={rows === undefined ? 'button primary' : 'button'}
+          disabled={!isReady}
+          onClick={() => void copy()}
+        >
+          {props.button}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** Shows the link as a QR code, with a button to enlarge it for an audience. */
+function QrSection({ shareUrl }: { readonly shareUrl: ShareUrl }) {
+  const { embed } = useText();
+  const title = useScenarioTitle();
+  const { url } = shareUrl;
+  return (
+    <section>
+      <h3>{embed.qr}</h3>
+      {fitsInQrCode(url) ? (
+        <div className="share-row share-qr">
+          <QrCode url={url} label={embed.qrImage(url)} />
+          <Button className="button" onClick={() => openDialog({ kind: 'code', url, title })}>
+            {embed.qrLarge}
+          </Button>
+        </div>
+      ) : (
+        <p className="window-note">{embed.qrTooLong}</p>
+      )}
+    </section>
+  );
+}
+
+const FRAME_THEMES = ['own', 'light', 'dark'] as const;
+type FrameTheme = (typeof FRAME_THEMES)[number];
+
+/** Shows the iframe code that embeds this moment in another page (docs/embedding.md). */
+function EmbedSection({ onProblem }: { readonly onProblem: ProblemHandler }) {
+  const { embed } = useText();
+  const title = useScenarioTitle();
+  const [theme, setTheme] = useState<FrameTheme>('own');
+  const shareUrl = useShareUrl({ mode: 'embed', ...(theme !== 'own' && { theme }) }, onProblem);
+  return (
+    <section>
+      <h3>{embed.frame}</h3>
+      <p className="window-note">{embed.aboutFrame}</p>
+      <SelectField
+        label={embed.theme}
+        value={theme}
+        options={FRAME_THEMES.map((name) => ({ value: name, label: embed.themes[name] }))}
+        onChange={(name) => setTheme(name as FrameTheme)}
+      />
+      <CopyField
+        label={embed.code}
+        text={shareUrl === null ? '' : buildIframeHtml(shareUrl.url, embed.frameTitle(title))}
+        rows={4}
+        isReady={shareUrl !== null}
+        button={embed.copyCode}
+        copied={embed.copied}
+        onProblem={onProblem}
+      />
+    </section>
+  );
+}
+
+/** Link for downloading the single-file build of the app, shown only where that file is served. */
+function SingleFileDownload() {
+  const { embed } = useText();
+  if (document.querySelector('link[rel="manifest"]') === null) return null;
+  return (
+    <p className="window-note">
+      <a href="./raftlight.html" download="raftlight.html">
+        {embed.oneFile}
+      </a>{' '}
+      {embed.aboutOneFile}
+    </p>
+  );
+}

@@ -1,0 +1,339 @@
+import { US_PER_MS } from '../../base/time.ts';
+import type { AsyncWork } from '../../base/work.ts';
+import { stateHashIncrementally } from '../../engine/cluster/encode.ts';
+import { listQuestionParseErrors } from '../../run/questions/question.ts';
+import { formatScenario } from '../../run/scenario/format.ts';
+import { resolveLinkVariant } from '../../run/scenario/former-run.ts';
+import type {
+  HandwrittenLink,
+  LinkMoment,
+  LinkParamWarning,
+  LinkToolRequest,
+} from '../../run/scenario/handwritten-link.ts';
+import { decodeFileText } from '../../run/scenario/json-text.ts';
+import { loadLesson } from '../../run/scenario/lessons.ts';
+import {
+  appendLinkScreen,
+  encodeListLink,
+  encodeRunLinkIncrementally,
+  isLinkTooLong,
+  type PageLink,
+  parseLinkIncrementally,
+} from '../../run/scenario/link.ts';
+import type { LinkProblem } from '../../run/scenario/mangled-link.ts';
+import { failWithLinkProblem } from '../../run/scenario/mangled-link.ts';
+import { parseScenarioFile } from '../../run/scenario/parse.ts';
+import { formatPlaylist, hasOwnScenes, type Playlist } from '../../run/scenario/playlist.ts';
+import { isPlaylistFile, parsePlaylistFile } from '../../run/scenario/playlist-file.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import { loadSceneScenario } from '../../run/scenario/scene.ts';
+import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
+import { deflateCompression } from '../../runner/compression.ts';
+import { runWork } from '../../runner/run-work.ts';
+import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
+import { loadTextsForLanguage } from '../../texts/lessons.ts';
+import { getPageBaseUrl } from '../controls/page-url.ts';
+import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene/playlist.ts';
+import { seekToStop } from '../scene/presenting.ts';
+import { findOriginalSceneBranch, getBranchScenario } from '../store/branching.ts';
+import { getComparedBranches } from '../store/comparison.ts';
+import { toScenarioWithActions } from '../store/scenario-actions.ts';
+import { appStore, currentBranch } from '../store/store.ts';
+import { getTools } from '../store/tool.ts';
+import type { AppState, Branch, RunCursor, ScenarioOrigin } from '../store/types.ts';
+import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from './link-screen.ts';
+
+/** The result of opening a link or file. The caller turns it into a notice. */
+export type OpenLinkResult =
+  | { readonly kind: 'fine' }
+  /** The link names nothing to open. */
+  | { readonly kind: 'home' }
+  | { readonly kind: 'problem'; readonly message: string }
+  | { readonly kind: 'badLink'; readonly problem: Exclude<LinkProblem, { readonly kind: 'scenario' }> }
+  /** The run is open, but the part of the link about the screen is damaged. */
+  | { readonly kind: 'badScreen' }
+  /** A handwritten link was opened, ignoring the parts listed in `slips`. */
+  | { readonly kind: 'written'; readonly slips: readonly LinkParamWarning[]; readonly request: LinkToolRequest | null }
+  /** This version of the engine computes a different state at this step than the version that created the link. */
+  | { readonly kind: 'differs'; readonly step: number };
+
+/** Returns the view options that a link preserves by default: a language set by a link, and the playlist. */
+function getDefaultLinkView(state: AppState): LinkViewOptions {
+  const { language, languageOfLink } = state;
+  return { ...(languageOfLink && { language }), ...getPlaylistLinkView(state) };
+}
+
+/** Builds the URL hash that opens the current moment with the given view options. Tools can supply their own. */
+export async function buildLinkHash(view: LinkViewOptions = getDefaultLinkView(appStore.getState())): Promise<string> {
+  for (const { getLinkHash } of getTools()) {
+    const hash = getLinkHash?.(view) ?? null;
+    if (hash !== null) return hash;
+  }
+  return buildScenarioLinkHash(view);
+}
+
+/** Builds the hash of the current moment as a scene or run link, ignoring any tool-specific link format. */
+export async function buildScenarioLinkHash(view: LinkViewOptions): Promise<string> {
+  const state = appStore.getState();
+  const cursor = appStore.playhead.position();
+  const { recorded } = currentBranch(state).timeline.spec;
+  if (recorded !== undefined) return recorded.hashAt((findOriginalSceneBranch(state)?.cursor ?? cursor).step);
+  const { panes, ...rest } = getScreen();
+  const screen = { ...rest, ...(panes && view.mode !== 'embed' && { panes }) };
+  const pair = getComparedBranches(state);
+  const first = pair?.[0] ?? currentBranch(state);
+  const hash = await buildBranchHash(state, first, getCursorIn(state, first, cursor), view);
+  const beside = pair && (await runWork(describeBeside(state, pair, cursor)));
+  return appendLinkScreen(hash, { ...screen, ...(beside && { beside }) }, deflateCompression);
+}
+
+async function buildBranchHash(state: AppState, branch: Branch, cursor: RunCursor, view: LinkViewOptions) {
+  const { id, timeline, name, parent, setup } = branch;
+  const own = getBranchScenario(state, branch);
+  const position = { step: cursor.step, offsetUs: Math.max(0, cursor.atUs - timeline.index.atUs(cursor.step)) };
+  const fingerprint = await runWork(stateHashIncrementally(timeline.worldAt(cursor.step)));
+  const { source } = id === state.branchId ? state : (setup ?? state);
+  const isScene = ['scene', 'own'].includes(source.kind) && parent === null && isUntouched(own, timeline.spec.actions);
+  const atStart = position.step === 0 && position.offsetUs === 0;
+  const short = isScene
+    ? await buildSceneHash(source, { position: atStart ? null : position, fingerprint, view })
+    : null;
+  if (short !== null) return short;
+  const scenario = toScenarioWithActions(own, timeline);
+  const link = { scenario, position, fingerprint, branch: parent === null ? null : name, view };
+  return runWork(encodeRunLinkIncrementally(link, deflateCompression));
+}
+
+/**
+ * Links to an unchanged scene, together with its playlist unless that is too long. Null for an own scene without its
+ * playlist, which needs a run link.
+ */
+async function buildSceneHash(
+  source: ScenarioOrigin,
+  link: Pick<SceneLink, 'position' | 'fingerprint' | 'view'>,
+): Promise<string | null> {
+  const { list = '', ...unlisted } = link.view;
+  const listed = hasOwnScenes(list) ? getPlaylistPosition({ view: link.view, source }) : null;
+  // A variant that is not listed has the position of its scene, which a list link would open instead.
+  if (listed !== null && (source.kind !== 'scene' || listed.list[listed.index]?.variant === source.variant)) {
+    const hash = await encodeListLink({ ...listed, ...link }, deflateCompression);
+    if (!isLinkTooLong(getPageBaseUrl().url + hash)) return hash;
+  }
+  if (source.kind !== 'scene') return null;
+  const view = hasOwnScenes(list) ? unlisted : link.view;
+  return formatSceneLink({ ...link, scene: source.id, variant: source.variant, view });
+}
+
+/** Returns the URL hash that opens a playlist at its first scene. With own scenes, it may be too long for a mail. */
+export async function buildPlaylistHash(list: Playlist, view: LinkViewOptions = {}): Promise<string> {
+  const [first] = list;
+  if (first === undefined) throw new Error('an empty playlist has no link');
+  const formatted = formatPlaylist(list);
+  if (hasOwnScenes(formatted)) return encodeListLink({ list, index: 0, position: null, view }, deflateCompression);
+  const listView = { ...view, list: formatted };
+  return formatSceneLink({ scene: first.id, variant: first.variant, position: null, view: listView });
+}
+
+/** Compares the expanded actions, because a file can express the same thing differently, such as one two-way cut. */
+function isUntouched(scenario: Scenario, actions: readonly unknown[]): boolean {
+  return JSON.stringify(scenarioToSpec(scenario).actions) === JSON.stringify(actions);
+}
+
+export interface ShareUrl {
+  readonly url: string;
+  readonly tooLong: boolean;
+}
+
+/**
+ * Builds the full URL of the current moment and reports whether it is too long to share, in which case a file is
+ * needed.
+ */
+export async function buildShareUrl(page: string, view: LinkViewOptions = {}): Promise<ShareUrl> {
+  const url = `${page.replace(/#.*$/, '')}${await buildLinkHash(view)}`;
+  return { url, tooLong: isLinkTooLong(url) };
+}
+
+/** Opens a URL hash. If the link is invalid, the page is left unchanged. */
+export function openUrlHash(hash: string): Promise<OpenLinkResult> {
+  return runWork(parseAndOpenLink(hash));
+}
+
+async function* parseAndOpenLink(hash: string): AsyncWork<OpenLinkResult> {
+  const read =
+    (await appStore.playhead.runAsyncTask(parseLinkIncrementally(hash, deflateCompression))) ??
+    failWithLinkProblem('stopped');
+  // Yield between parsing, opening and hashing, since each is slow for a large scenario.
+  yield;
+  if (read.ok) return yield* openLinkScreen(read.value.screen, yield* openLink(read.value));
+  const problem = read.error;
+  return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
+}
+
+/** Shows what a link says about the screen, once its run is open. */
+async function* openLinkScreen(screen: PageLink['screen'], opened: OpenLinkResult): AsyncWork<OpenLinkResult> {
+  if (screen === undefined || !['fine', 'differs', 'written'].includes(opened.kind)) return opened;
+  if (screen === 'damaged') return { kind: 'badScreen' };
+  await waitForSeekToFinish();
+  const beside = screen.beside === undefined ? 'fine' : yield* openBeside(screen.beside);
+  if (!showScreen(screen) || beside === 'damaged') return { kind: 'badScreen' };
+  return beside === 'differs' ? { kind: 'differs', step: appStore.getState().cursor.step } : opened;
+}
+
+/** Switches to the requested language if it is supported, and loads all texts of the resulting language. */
+export async function applyLinkLanguage(tag = ''): Promise<void> {
+  const requested = matchLanguageTag(tag);
+  await loadTextsForLanguage(requested ?? appStore.getState().language);
+  if (requested !== null) appStore.getState().setLanguageFromLink(requested);
+}
+
+/** Scenes whose run was changed to fix a wrong rule, so that links without a fingerprint refer to a different run. */
+const CORRECTED_SCENES: readonly string[] = ['legal-logs/hole'];
+
+/**
+ * Returns the fingerprint to assume for a link that has none: one that never matches if the scene was corrected, and
+ * otherwise an empty one, which skips the check.
+ */
+function getFallbackFingerprint({ scene, variant }: SceneLink): string {
+  return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
+}
+
+async function* openLink(link: PageLink): AsyncWork<OpenLinkResult> {
+  if (link.kind === 'home') return link;
+  await applyLinkLanguage(link.view.language);
+  const { openScenario } = appStore.getState();
+  appStore.setState({ view: link.view });
+  if (link.kind === 'written') return yield* openHandwrittenLink(link);
+  if (link.kind === 'scene') {
+    const variant = await resolveLinkVariant(link);
+    const scene = await loadSceneScenario(link.scene, variant);
+    if (!scene.ok) return { kind: 'problem', message: scene.error.map(formatScenarioProblem).join(' ') };
+    openScenario(scene.value, { kind: 'scene', id: link.scene, variant });
+    if (link.position === null) return { kind: 'fine' };
+    appStore.getState().openAt(link.position.step, link.position.offsetUs);
+    return yield* verifyFingerprint(link.position.step, link.fingerprint ?? getFallbackFingerprint(link));
+  }
+  const problem = yield* validateQuestions(link.scenario);
+  if (problem !== null) return { kind: 'problem', message: problem };
+  openScenario(link.scenario, link.ownScene === undefined ? { kind: 'link' } : { kind: 'own', id: link.ownScene });
+  if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
+  const { step, offsetUs } = link.position;
+  appStore.getState().openAt(step, offsetUs);
+  const result = yield* verifyFingerprint(step, link.fingerprint);
+  return result.kind === 'fine' && link.choicesDiffer === true ? { kind: 'differs', step } : result;
+}
+
+async function* openHandwrittenLink({ opens, moment, request, slips }: HandwrittenLink): AsyncWork<OpenLinkResult> {
+  const opened = { kind: 'written', slips, request } as const;
+  if (opens === null) return opened;
+  if ('kind' in opens) {
+    const result = yield* openLink(opens);
+    if (result.kind !== 'fine') return result;
+  } else {
+    appStore.getState().openScenario(opens, { kind: 'link' });
+    if (moment === null && request === null) appStore.getState().play();
+  }
+  if (moment === null || (await seekToLinkPosition(moment)) || !('stop' in moment)) return opened;
+  return { ...opened, slips: [...slips, { kind: 'stop', written: `stop=${moment.stop}` }] };
+}
+
+/** Seeks to the time, event or stop given in a handwritten link. Returns false if the scene has no such stop. */
+export async function seekToLinkPosition(moment: LinkMoment): Promise<boolean> {
+  const { scenario, seekTime, openAt } = appStore.getState();
+  if ('atMs' in moment) seekTime(Math.round(moment.atMs * US_PER_MS));
+  else if ('event' in moment) openAt(moment.event, 0);
+  else if (scenario.beats?.[moment.stop - 1] === undefined) return false;
+  else seekToStop(moment.stop - 1);
+  await waitForSeekToFinish();
+  return true;
+}
+
+/** Checks that the state at `step` matches the link's fingerprint. */
+async function* verifyFingerprint(step: number, fingerprint: string): AsyncWork<OpenLinkResult> {
+  if (fingerprint === '') return { kind: 'fine' };
+  const { timeline } = currentBranch(appStore.getState());
+  await waitForSeekToFinish();
+  yield;
+  const isThere = step <= timeline.steps;
+  // The user cancelled the seek, or the run hit its size limit, which is reported separately.
+  if (!isThere && (timeline.isFull || timeline.nextAtUs < Infinity)) return { kind: 'fine' };
+  const isSame = isThere && (yield* stateHashIncrementally(timeline.worldAt(step))).startsWith(fingerprint);
+  return isSame ? { kind: 'fine' } : { kind: 'differs', step };
+}
+
+/** Resolves when the current long-running seek has finished or been cancelled. */
+export function waitForSeekToFinish(): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = appStore.subscribe((state) => {
+      if (state.progress === null) finish();
+    });
+    const finish = (): void => {
+      stop();
+      resolve();
+    };
+    if (appStore.getState().progress === null) finish();
+  });
+}
+
+/** Returns the file name and contents for saving the current branch's scenario. */
+export function buildScenarioFile(): { name: string; text: string } {
+  const state = appStore.getState();
+  const scenario = toScenarioWithActions(state.scenario, currentBranch(state).timeline);
+  const name = titleToFileName(scenario.title ?? '') || 'cluster';
+  return { name: `${name}.raftlight.json`, text: formatScenario(scenario) };
+}
+
+/** Converts a title to a file name slug. Empty if the title has no ASCII letters or digits. */
+export function titleToFileName(title: string): string {
+  return title
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-|-$/g, '');
+}
+
+/** Returns an error message that locates the scenario's first invalid question, or null if all are valid. */
+async function* validateQuestions(scenario: Scenario): AsyncWork<string | null> {
+  const servers = finalServerCount(scenario);
+  for (const [index, beat] of (scenario.beats ?? []).entries()) {
+    const [found] = listQuestionParseErrors({ ...scenario, beats: [beat] }, servers);
+    if (found !== undefined) {
+      await loadMessages(appStore.getState().language);
+      const { queryProblem } = getMessages(appStore.getState().language);
+      return `beats[${index}].${found.member}, “${found.source}”: ${queryProblem(found.problem)}`;
+    }
+    yield;
+  }
+  return null;
+}
+
+/** Larger files are rejected without being read. */
+const MAX_FILE_BYTES = 8_000_000;
+
+/** Opens a scenario or playlist file. Errors give their location in the file, and warnings are shown as a notice. */
+export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
+  await loadMessages(appStore.getState().language);
+  const { links } = getMessages(appStore.getState().language);
+  if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const { text } = decodeFileText(bytes);
+  if (isPlaylistFile(text)) {
+    const list = parsePlaylistFile(text);
+    if (!list.ok) return { kind: 'problem', message: list.error };
+    await openPlaylist(list.value);
+    return { kind: 'fine' };
+  }
+  const read = parseScenarioFile(bytes);
+  if (!read.ok) return { kind: 'problem', message: read.error.map(formatScenarioProblem).join('\n') };
+  const { scenario, warnings } = read.value;
+  await loadLesson(scenario);
+  const problem = await runWork(validateQuestions(scenario));
+  if (problem !== null) return { kind: 'problem', message: problem };
+  appStore.getState().openScenario(scenario, { kind: 'file', name: file.name });
+  if (warnings.length > 0) {
+    appStore
+      .getState()
+      .setNotice({ kind: 'info', text: links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')) });
+  }
+  return { kind: 'fine' };
+}

@@ -1,0 +1,357 @@
+import { isLinkTooLong } from '../../run/scenario/link.ts';
+import type { LinkScreen } from '../../run/scenario/link-screen.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
+import { whyNotStore } from '../commands/why-not.ts';
+import { isFirstRunUnchanged } from '../scene/first-run.ts';
+import { getPlaylistLinkView } from '../scene/playlist.ts';
+import { type SerializedDebugQueries, serializeDebugQueries } from '../store/debug-queries.ts';
+import { panelOverridesStore } from '../store/panels.ts';
+import { getStorageKey } from '../store/persisted.ts';
+import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../store/resource-loading.ts';
+import { closeRoute, formatRouteHash, parseRouteHash, type RouteLocation, routeStore } from '../store/route.ts';
+import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
+import { isOpeningLinkStore } from '../store/startup.ts';
+import { appStore, currentTimeline, isEmbedded, isRunLong } from '../store/store.ts';
+import { getTools } from '../store/tool.ts';
+import type { AppState } from '../store/types.ts';
+import { getScreen, showScreen } from './link-screen.ts';
+import { reloadIfOutdated } from './offline.ts';
+import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash, waitForSeekToFinish } from './share.ts';
+
+/** Delay between a state change and the URL update, in wall-clock milliseconds. */
+const URL_UPDATE_DELAY_MS = 250;
+
+/** The state stored in a history entry: everything that reload, back and forward must restore. */
+interface EntryState {
+  readonly raftlight?: unknown;
+  /** The language that the link requested. */
+  readonly language?: string;
+  /** Restored only on reload. Going back or forward does not change the breakpoints. */
+  readonly questions?: SerializedDebugQueries | undefined;
+  /** The panes, the selection and the open "why not" answer. Restored only on reload, too. */
+  readonly screen?: LinkScreen;
+}
+
+/** A link or history entry that is being opened. */
+interface PendingNavigation {
+  /** The branches that stay displayed because a file failed to load. Null unless loading has failed. */
+  fallbackBranches: AppState['branches'] | null;
+}
+
+/** Bookkeeping for the current history entry. */
+interface CurrentEntry {
+  /** The timeline that the entry stores. */
+  shown: unknown;
+  opening: PendingNavigation | null;
+}
+
+/** Returns the URL without its hash. Drops the query string once the user has overridden the link's language. */
+function getBasePath(): string {
+  return location.pathname + (appStore.getState().languageOfLink ? location.search : '');
+}
+
+/**
+ * Keeps the URL and the browser history in sync with the app. The URL links to the current moment or names the open
+ * route. The history entry also stores the whole session, because a link carries only one branch.
+ */
+export async function startUrlSync(startFresh: () => void, isStarted: boolean): Promise<void> {
+  const entry: CurrentEntry = { shown: null, opening: null };
+  const update = createSerialScheduler(() => sync(entry));
+  let isFollowing = false;
+  const follow = (): void => {
+    if (isFollowing) return;
+    isFollowing = true;
+    // For a long run, build the link in a separate task from the one that renders the page.
+    routeStore.subscribe(() => update(isRunLong(appStore.getState()) ? 1 : 0));
+    for (const store of [panelOverridesStore, whyNotStore]) store.subscribe(() => update(URL_UPDATE_DELAY_MS));
+    appStore.subscribe((now, before) => {
+      // Close the route page (such as Learn) when the user changes the run behind it, through the menu or with a file.
+      const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
+      if (isChanged && entry.opening === null) closeRoute();
+      update(URL_UPDATE_DELAY_MS);
+    });
+  };
+  const open = async (hash: string, state: EntryState | null): Promise<void> => {
+    const pending: PendingNavigation = { fallbackBranches: null };
+    entry.opening = pending;
+    await loadWithRetry('link', async () => {
+      if (entry.opening !== pending) return;
+      pending.fallbackBranches = null;
+      await openEntry(hash, state, startFresh).catch((error: unknown) => {
+        pending.fallbackBranches = appStore.getState().branches;
+        isOpeningLinkStore.setState(false);
+        follow();
+        throw error;
+      });
+    });
+    if (entry.opening !== pending) return;
+    entry.shown = currentTimeline(appStore.getState());
+    entry.opening = null;
+    isOpeningLinkStore.setState(false);
+    clearUnloadState();
+    if (routeStore.getState() !== null) appStore.getState().pause();
+  };
+
+  addEventListener('popstate', (event) => {
+    const state = parseEntryState(event.state);
+    const route = parseRouteHash(location.hash);
+    const isSameRun = canKeepRun(route, state);
+    routeStore.setState(route, true);
+    if (isSameRun) appStore.getState().pause();
+    else void open(location.hash, state);
+  });
+  addEventListener('pagehide', (event) => {
+    if (!isEmbedded(appStore.getState()) && entry.opening === null) saveUnloadState(getUnloadState(), event);
+  });
+  onBeforeReload(() => entry.opening === null && writeHistoryEntry(false, getUnloadState(), location.href));
+  // Show the linked run as soon as it is there, since seeking to its moment can take long.
+  const stopWaiting = appStore.subscribe(({ branches }, before) => {
+    if (branches === before.branches) return;
+    isOpeningLinkStore.setState(false);
+    stopWaiting();
+  });
+  const saved = loadUnloadState();
+  // Drop what an earlier visit in this tab left, or a reload before the link has opened would restore it instead.
+  if (saved === null) clearUnloadState();
+  const state = saved ?? parseEntryState(history.state);
+  if (isStarted && !hasUserProgress(saved)) entry.shown = currentTimeline(appStore.getState());
+  else await open(location.hash, state);
+  follow();
+  // Changes that the user made while this module was loading are not in the URL yet.
+  if (isStarted || parseRouteHash(location.hash) !== routeStore.getState()) update(0);
+  await restoreQuestions(state?.questions);
+}
+
+/** Returns whether a navigation is between the picture and a route page and keeps the same run. */
+function canKeepRun(route: RouteLocation | null, state: EntryState | null): boolean {
+  if (state === null) return route !== null;
+  const isSame = JSON.stringify(state.raftlight) === JSON.stringify(getEntryState().raftlight);
+  return isSame && (route ?? routeStore.getState()) !== null;
+}
+
+/**
+ * Gives up on a link that failed to load once the user has changed the run. The next write pushes a new history entry,
+ * so that "back" returns to the link.
+ */
+function abandonFailedLink(entry: CurrentEntry): void {
+  const fallbackBranches = entry.opening?.fallbackBranches ?? null;
+  if (fallbackBranches === null || fallbackBranches === appStore.getState().branches) return;
+  entry.opening = null;
+  entry.shown = 'nothing';
+  retryFailedLoads();
+}
+
+/** Writes the current moment to the history, followed by the open route, so that "back" returns to the moment. */
+async function sync(entry: CurrentEntry): Promise<void> {
+  abandonFailedLink(entry);
+  const write = (isNew: boolean, hash: string): void => {
+    if (entry.opening !== null) return;
+    // When embedded, do not push entries: the back button belongs to the host page.
+    writeHistoryEntry(isNew && !isEmbedded(appStore.getState()), getEntryState(), getBasePath() + hash);
+  };
+  const { playing, progress } = appStore.getState();
+  const timeline = currentTimeline(appStore.getState());
+  const { hash: before } = location;
+  const urlRoute = parseRouteHash(before);
+  // During playback the moment changes constantly, so only user actions update the link.
+  const isWritten = playing && timeline === entry.shown && (!hasUserActions(timeline) || history.state !== null);
+  const needsLink = urlRoute === null ? !isWritten : routeStore.getState() === null;
+  if (needsLink && progress === null && entry.opening === null) {
+    const hash = await buildCursorHash();
+    // If the run has changed meanwhile, writing would overwrite the old run's entry. Another update is scheduled.
+    if (location.hash !== before || currentTimeline(appStore.getState()) !== timeline) return;
+    // A new run or branch pushes an entry, so that "back" undoes it. Seeking only replaces the entry.
+    write(urlRoute !== null || timeline !== entry.shown, hash);
+    entry.shown = timeline;
+  }
+  const route = routeStore.getState();
+  if (route !== null)
+    write(urlRoute === null || formatRouteHash(urlRoute) !== formatRouteHash(route), formatRouteHash(route));
+}
+
+function hasUserActions(timeline: Timeline): boolean {
+  return timeline.spec.actions.length > 0 && !isFirstRunUnchanged(timeline);
+}
+
+async function buildCursorHash(): Promise<string> {
+  const state = appStore.getState();
+  if (state.firstVisit && isFirstRunUnchanged(currentTimeline(state))) return '#/';
+  const hash = await buildLinkHash(isEmbedded(state) ? state.view : getPlaylistLinkView(state));
+  // Fall back to `#/` if the link is too long, or if it names a route that is not displayed, as the link of a recorded
+  // run does.
+  return parseRouteHash(hash) !== null || isLinkTooLong(location.href.replace(/#.*$/, '') + hash) ? '#/' : hash;
+}
+
+/**
+ * Returns a function that schedules `work` after a delay and never runs it concurrently. Building the link of a long
+ * run takes a while, and changes made in the meantime are written afterwards.
+ */
+function createSerialScheduler(work: () => Promise<void>): (delayMs: number) => void {
+  let isScheduled = false;
+  let last = Promise.resolve();
+  const begin = (): Promise<void> => {
+    isScheduled = false;
+    return work();
+  };
+  const queue = (): void => {
+    last = last.then(begin, begin);
+  };
+  return (delayMs) => {
+    if (delayMs === 0) queue();
+    else if (!isScheduled) setTimeout(queue, delayMs);
+    isScheduled = true;
+  };
+}
+
+function getEntryState(): EntryState {
+  const { language, languageOfLink } = appStore.getState();
+  const raftlight = serializeSession(appStore.getState(), appStore.playhead.position());
+  return languageOfLink ? { raftlight, language } : { raftlight };
+}
+
+function getUnloadState(): EntryState {
+  return { ...getEntryState(), questions: serializeDebugQueries(appStore.getState()), screen: getScreen() };
+}
+
+async function restoreQuestions(questions: SerializedDebugQueries | undefined): Promise<void> {
+  if (questions === undefined) return;
+  const { restoreDebugQueries } = await loadWithRetry('rest', () => import('./restore-debug-queries.ts'));
+  restoreDebugQueries(questions);
+}
+
+async function openEntry(hash: string, state: EntryState | null, startFresh: () => void): Promise<void> {
+  await loadSessionDependencies(state?.raftlight);
+  const restored = restoreSession(state?.raftlight);
+  const { recorded } = (state?.raftlight ?? {}) as Partial<SerializedSession>;
+  if (restored === null && recorded !== undefined)
+    routeStore.setState(parseRouteHash(hash) ?? parseRouteHash(recorded), true);
+  if (restored === null) return openFresh(hash, startFresh);
+  await applyLinkLanguage(state?.language);
+  appStore.getState().openSession(restored);
+  const screen = state?.screen;
+  if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
+}
+
+const UNLOAD_STATE_KEY = getStorageKey('left');
+
+interface UnloadState extends EntryState {
+  /** The tab's history position at the time of unloading. */
+  readonly from?: string;
+}
+
+/** Saves the state to sessionStorage on unload, because a history entry written this late does not survive a reload. */
+function saveUnloadState(entry: EntryState, { persisted }: PageTransitionEvent): void {
+  // A page that enters the back/forward cache is being left, not reloaded.
+  const saved: UnloadState = { ...entry, ...(!persisted && { from: getHistoryPosition() }) };
+  try {
+    sessionStorage.setItem(UNLOAD_STATE_KEY, JSON.stringify(saved));
+  } catch {
+    // Storage is full or blocked. The history entry still holds the last synced state.
+  }
+}
+
+/**
+ * Returns the state saved on unload if this is the same page coming back, even if its URL was not yet up to date. Also
+ * compares the history position, because a reload via the browser's offline page is not reported as a reload.
+ */
+function loadUnloadState(): EntryState | null {
+  try {
+    const saved = JSON.parse(sessionStorage.getItem(UNLOAD_STATE_KEY) ?? 'null') as UnloadState | null;
+    const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    return navigation?.type === 'reload' || saved?.from === getHistoryPosition() ? saved : null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Returns whether the saved session is more than an untouched first visit. The URL cannot tell, because it is also `#/`
+ * for a run that is too long for a link.
+ */
+function hasUserProgress(saved: EntryState | null): boolean {
+  const { firstVisit } = (saved?.raftlight ?? {}) as Partial<SerializedSession>;
+  if (firstVisit !== true) return firstVisit === false;
+  const { branches = [] } = restoreSession(saved?.raftlight) ?? {};
+  return !branches.every(({ timeline }) => isFirstRunUnchanged(timeline));
+}
+
+function getHistoryPosition(): string {
+  return `${history.length} ${location.href}`;
+}
+
+/** If the saved session is being restored, call this only afterwards, since another reload may be needed until then. */
+function clearUnloadState(): void {
+  try {
+    sessionStorage.removeItem(UNLOAD_STATE_KEY);
+  } catch {
+    // Storage is blocked, so nothing was saved.
+  }
+}
+
+/**
+ * Pushes or replaces a history entry. Browsers may refuse (file URLs, opaque origins, rate or size limits), in which
+ * case this retries with the URL alone and then gives up.
+ */
+function writeHistoryEntry(isNew: boolean, state: EntryState, address: string): void {
+  const text = JSON.stringify(state);
+  if (!isNew && text === history.state && address === location.href.slice(location.origin.length)) return;
+  for (const data of [text, null]) {
+    try {
+      if (isNew) history.pushState(data, '', address);
+      else history.replaceState(data, '', address);
+      return;
+    } catch {
+      // Retry without the state, or give up.
+    }
+  }
+}
+
+/** Entries are stored as JSON text, which browsers clone ten times faster than objects. Objects are accepted too. */
+function parseEntryState(data: unknown): EntryState | null {
+  return (typeof data === 'string' ? JSON.parse(data) : data) as EntryState | null;
+}
+
+async function openFresh(hash: string, startFresh: () => void): Promise<void> {
+  const wasPresenting = ['stage', 'speaker'].includes(appStore.getState().view.mode ?? '');
+  // A route such as `#/learn` names no run, so open the default run, which shows when the user leaves that page.
+  const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/');
+  // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
+  if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
+  if (!['fine', 'differs', 'written', 'badScreen'].includes(outcome.kind)) startFresh();
+  if (outcome.kind !== 'home') await loadMessages(appStore.getState().language);
+  const messages = getMessages(appStore.getState().language);
+  const notices = [describeLinkProblem(outcome, messages)];
+  const request = outcome.kind === 'written' ? outcome.request : null;
+  for (const { openLink } of getTools()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
+  const text = notices.filter(Boolean).join(' ');
+  if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });
+}
+
+/** Whether the link has something that this version does not know: a route, a scene, a parameter or a scenario member. */
+function mayNeedNewerVersion(outcome: OpenLinkResult): boolean {
+  if (outcome.kind === 'written') return outcome.slips.length > 0;
+  if (outcome.kind === 'badLink') return ['foreign', 'newer', 'noScene'].includes(outcome.problem.kind);
+  return outcome.kind === 'problem' || outcome.kind === 'badScreen';
+}
+
+/** Returns the notice to show for a link, or null if it opened correctly. */
+function describeLinkProblem(outcome: OpenLinkResult, text: Messages): string | null {
+  switch (outcome.kind) {
+    case 'fine':
+    case 'home':
+      return null;
+    case 'problem':
+      return outcome.message;
+    case 'badLink':
+      return outcome.problem.kind === 'noScene'
+        ? text.links.noScene(outcome.problem.scene, outcome.problem.meant)
+        : text.links.problems[outcome.problem.kind];
+    case 'badScreen':
+      return text.links.badScreen;
+    case 'written':
+      return text.slipsText(outcome.slips);
+    case 'differs':
+      return text.links.differs(outcome.step);
+  }
+}

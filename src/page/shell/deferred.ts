@@ -1,0 +1,80 @@
+import { getMessages } from '../../texts/index.ts';
+import { loadTextsForLanguage } from '../../texts/lessons.ts';
+import { openScenarioFile } from '../sharing/share.ts';
+import { persistedPreferences } from '../store/preferences.ts';
+import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../store/resource-loading.ts';
+import { appStore, isEmbedded } from '../store/store.ts';
+import { getTools } from '../store/tool.ts';
+
+/** The code that is loaded as one chunk after the first render. */
+
+export { installKeyboardShortcuts } from '../commands/keyboard-shortcuts.ts';
+export { listenToEmbeddingPage } from '../sharing/embed-host.ts';
+export { registerServiceWorker } from '../sharing/offline.ts';
+export { startUrlSync } from '../sharing/url-sync.ts';
+export { installConsoleApi } from './console.ts';
+
+/**
+ * Shows a notice for unhandled load failures. A user action may need a scene, a language or a lesson protocol that is
+ * loaded on demand; if that fails, the state is unchanged.
+ */
+export function reportFailedLoads(): void {
+  // Vite emits an event for each failed import and then throws the same error object.
+  const failed = new WeakSet<Error>();
+  addEventListener('vite:preloadError', ({ payload }) => failed.add(payload));
+  addEventListener('unhandledrejection', (event) => {
+    const resource = getFailedResource(event.reason, failed);
+    if (resource === null) return;
+    event.preventDefault();
+    const { things, tryLater } = getMessages(appStore.getState().language).missing;
+    appStore.getState().setNotice({ kind: 'problem', text: `${things[resource]} ${tryLater}` });
+  });
+}
+
+function getFailedResource(reason: unknown, failed: WeakSet<Error>): LoadableResource | null {
+  if (reason instanceof ResourceLoadError) return reason.resource;
+  return reason instanceof Error && failed.has(reason) ? 'file' : null;
+}
+
+/** Opens files dropped anywhere on the page, as a scenario or with a tool that recognizes them. */
+export function listenToFileDrops(): void {
+  const carriesFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
+  document.addEventListener('dragover', (event) => {
+    if (carriesFile(event)) event.preventDefault();
+  });
+  document.addEventListener('drop', (event) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    void openDroppedFiles(files);
+  });
+}
+
+/**
+ * Tries a single file as a scenario first, then offers the files to the tools. Shows a notice if that file is
+ * unreadable.
+ */
+async function openDroppedFiles(files: readonly File[]): Promise<void> {
+  const [file, ...more] = files;
+  const outcome = file === undefined || more.length > 0 ? null : await openScenarioFile(file);
+  if (outcome !== null && outcome.kind !== 'problem') return;
+  for (const { openFiles } of getTools()) if ((await openFiles?.(files)) === true) return;
+  if (file === undefined || outcome === null) return;
+  appStore.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
+}
+
+/** Applies preference changes made in other tabs. Returns a cleanup function. */
+export function syncPreferencesAcrossTabs(): () => void {
+  const follow = (): void => {
+    if (isEmbedded(appStore.getState())) return;
+    const { preferences: before, languageOfLink } = appStore.getState();
+    const preferences = persistedPreferences.get();
+    if (preferences === before) return;
+    appStore.setState({ preferences });
+    const { language } = preferences;
+    if (language === null || language === before.language || languageOfLink) return;
+    void loadWithRetry('language', () => loadTextsForLanguage(language)).then(() => appStore.setState({ language }));
+  };
+  addEventListener('storage', follow);
+  return () => removeEventListener('storage', follow);
+}

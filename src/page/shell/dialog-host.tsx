@@ -1,0 +1,60 @@
+import { type ComponentType, useEffect } from 'react';
+import { useStore } from 'zustand';
+import { lazyComponent, preload } from '../controls/lazy-component.ts';
+import { type DialogParams, type DialogRequest, openDialogStore } from '../store/open-dialog.ts';
+import { appStore } from '../store/store.ts';
+import { getTools, type ToolPlugin } from '../store/tool.ts';
+
+const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');
+
+/** The built-in dialogs. Each is loaded on first use. */
+const windows: ToolPlugin['windows'] = {
+  command: lazyDialog(() => import('../commands/command-dialog.tsx')),
+  link: lazyDialog(() => import('../commands/network-dialogs.tsx')),
+  delay: lazyDialog(async () => ({ default: (await import('../commands/network-dialogs.tsx')).DelayMessageDialog })),
+  edit: lazyDialog(() => import('../debugger/edit-form.tsx')),
+  partition: lazyDialog(async () => ({ default: (await import('../commands/network-dialogs.tsx')).PartitionDialog })),
+  settings: lazyDialog(() => import('../commands/settings-dialog.tsx')),
+  share: lazyDialog(() => import('../sharing/share-dialog.tsx')),
+  present: lazyDialog(() => import('../scene/present-dialog.tsx')),
+  code: lazyDialog(() => import('../sharing/qr-code.tsx')),
+  branches: lazyDialog(() => import('../debugger/branches-dialog.tsx')),
+  help: lazyDialog(() => import('../commands/help-dialog.tsx')),
+  palette: preload(lazyDialog(() => import('../commands/palette-dialog.tsx'))),
+};
+
+/** Dialogs that act on the current moment and therefore pause playback. */
+const PAUSING_DIALOGS: readonly (keyof DialogParams)[] = [
+  'command',
+  'link',
+  'delay',
+  'edit',
+  'partition',
+  'share',
+  'branches',
+];
+
+/** Pauses playback while such a dialog is open, so that an action or link refers to the intended moment. */
+function usePauseWhileOpen(kind: keyof DialogParams | undefined): void {
+  const shouldPause = kind !== undefined && PAUSING_DIALOGS.includes(kind);
+  useEffect(() => {
+    const { playing, pause, source } = appStore.getState();
+    if (!shouldPause || !playing) return;
+    pause();
+    return () => {
+      // Do not resume if another dialog has opened (such as the picture export) or another scenario was loaded.
+      if (openDialogStore.getState() === null && appStore.getState().source === source) appStore.getState().play();
+    };
+  }, [shouldPause]);
+}
+
+/** Renders the dialog requested with `openDialog`, whether built in or from a tool. Mounted once per page. */
+export function DialogHost() {
+  const request = useStore(openDialogStore);
+  usePauseWhileOpen(request?.kind);
+  if (request === null) return null;
+  const owner = [{ windows }, ...getTools()].find((one) => one.windows?.[request.kind] !== undefined);
+  // The table pairs each kind with its dialog, but TypeScript cannot correlate the two through the union.
+  const Dialog = owner?.windows?.[request.kind] as ComponentType<{ readonly request: DialogRequest }> | undefined;
+  return Dialog && <Dialog request={request} />;
+}

@@ -1,0 +1,129 @@
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { Messages } from '../../texts/index.ts';
+
+/** The kinds of resource for which the page can report a load failure. */
+export type LoadableResource = keyof Messages['missing']['things'];
+
+type Load = () => Promise<unknown>;
+
+interface LoadFailures {
+  /** Resources that have failed to load and are being retried, keyed by their loader. */
+  readonly resources: ReadonlyMap<Load, LoadableResource>;
+  /**
+   * True if the page is reachable but one of its files is not. Either a new version has been deployed, or the browser
+   * caches failed module imports (as browsers did until 2026). Only a reload helps then.
+   */
+  readonly needsReload: boolean;
+}
+
+const loadFailures = createStore<LoadFailures>()(() => ({ resources: new Map(), needsReload: false }));
+
+export function useLoadFailures<T>(selector: (state: LoadFailures) => T): T {
+  return useStore(loadFailures, selector);
+}
+
+const INITIAL_BACKOFF_MS = 2000;
+const MAX_BACKOFF_MS = 60_000;
+/**
+ * A load that takes longer than this is reported as missing, because requests can hang for minutes on a bad network.
+ */
+const SLOW_LOAD_MS = 8000;
+
+/**
+ * Retries a load until it succeeds: with exponential backoff, when the network returns, and on the user's request. The
+ * resource is listed in `loadFailures` in the meantime.
+ */
+export async function loadWithRetry<T>(resource: LoadableResource, load: () => Promise<T>): Promise<T> {
+  const reportFailure = (): void => {
+    loadFailures.setState(({ resources }) => ({ resources: new Map(resources).set(load, resource) }));
+    void isPageReachable().then((needsReload) => loadFailures.setState({ needsReload }));
+  };
+  for (let backoffMs = INITIAL_BACKOFF_MS; ; backoffMs = Math.min(backoffMs * 2, MAX_BACKOFF_MS)) {
+    const slow = setTimeout(reportFailure, SLOW_LOAD_MS);
+    try {
+      const loaded = await load();
+      const resources = new Map(loadFailures.getState().resources);
+      if (resources.delete(load)) loadFailures.setState({ resources });
+      return loaded;
+    } catch {
+      reportFailure();
+    } finally {
+      clearTimeout(slow);
+    }
+    await waitForRetry(backoffMs);
+  }
+}
+
+/** Retries all failed loads immediately. */
+export function retryFailedLoads(): void {
+  dispatchEvent(new Event('online'));
+}
+
+/** Resolves when the network returns, the user requests a retry, or the backoff has elapsed. */
+export function waitForRetry(backoffMs = INITIAL_BACKOFF_MS): Promise<void> {
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      clearTimeout(timer);
+      removeEventListener('online', finish);
+      resolve();
+    };
+    const timer = setTimeout(finish, backoffMs);
+    addEventListener('online', finish);
+  });
+}
+
+/** Returns whether a reload would succeed. With an opaque origin, any response counts as success. */
+async function isPageReachable(): Promise<boolean> {
+  try {
+    const { ok, type } = await fetch(location.href, { mode: 'no-cors', cache: 'no-store' });
+    return ok || type === 'opaque';
+  } catch {
+    return false;
+  }
+}
+
+/** Saves the state that a reload would lose. Registered by the URL sync. */
+let saveBeforeReload = (): void => undefined;
+
+export function onBeforeReload(save: () => void): void {
+  saveBeforeReload = save;
+}
+
+/** Saves the session and reloads the page, which then resumes at the same moment. */
+export function reloadPage(): void {
+  saveBeforeReload();
+  location.reload();
+}
+
+/** Thrown when a user action fails because a file that it needs could not be loaded. */
+export class ResourceLoadError extends Error {
+  readonly resource: LoadableResource;
+
+  constructor(resource: LoadableResource, cause: unknown) {
+    super(resource, { cause });
+    this.resource = resource;
+  }
+}
+
+let pendingLoads = 0;
+
+/** Shows the loading bar at the top of the page until the promise settles. */
+export function withProgressBar<T>(loading: Promise<T>): Promise<T> {
+  const count = (delta: number): void => {
+    pendingLoads += delta;
+    document.documentElement.toggleAttribute('data-awaited', pendingLoads > 0);
+  };
+  count(1);
+  return loading.finally(() => count(-1));
+}
+
+/**
+ * Shows the loading bar and wraps a failure in a `ResourceLoadError`. Callers need not catch it:
+ * src/page/shell/deferred.ts reports it.
+ */
+export function withLoadError<T>(resource: LoadableResource, loading: Promise<T>): Promise<T> {
+  return withProgressBar(loading).catch((error: unknown) => {
+    throw new ResourceLoadError(resource, error);
+  });
+}

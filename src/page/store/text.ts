@@ -1,0 +1,58 @@
+import { weakMemoize } from '../../base/memoize.ts';
+import { getHostLabel, type Scenario, type TranslatedTextJson } from '../../run/scenario/types.ts';
+import { getMessages, type Language, type Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
+import { useAppState } from './hooks.ts';
+
+/** Returns the UI texts in the user's language. */
+export function useText(): Messages {
+  return getMessages(useAppState((state) => state.language));
+}
+
+/** Returns a tool's texts in the user's language. `getTexts` comes from the tool's `texts` folder. */
+export function useToolTexts<T>(getTexts: (language: Language) => T): T {
+  return getTexts(useAppState((state) => state.language));
+}
+
+/** Returns a function that translates a scenario's text into the user's language, falling back to the original. */
+export function useSceneTextLocalizer(): (text: TranslatedTextJson | string) => string {
+  return createSceneTextLocalizer(useAppState((state) => state.language));
+}
+
+export function createSceneTextLocalizer(language: Language): (text: TranslatedTextJson | string) => string {
+  const { sayings } = getMessages(language);
+  return (text) => {
+    if (typeof text === 'string') return sayings[text] ?? text;
+    const translated: string | undefined = (text as Partial<TranslatedTextJson>)[language];
+    return translated ?? sayings[text.en] ?? text.en;
+  };
+}
+
+/** Returns the localized title of the current scenario. */
+export function useScenarioTitle(): string {
+  const localize = useSceneTextLocalizer();
+  const { topbar } = useText();
+  const title = useAppState((state) => state.scenario.title);
+  return title === undefined ? topbar.untitled : localize(title);
+}
+
+/** Returns a function that maps an address to its display name. Memoized per scenario. */
+export const getHostNamer = weakMemoize((scenario: Scenario): HostNamer => {
+  const isLesson = scenario.lesson !== undefined;
+  return Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });
+});
+
+export function useHostNamer(): HostNamer {
+  return getHostNamer(useAppState((state) => state.scenario));
+}
+
+/** Everything needed to build UI text: the message table, a localizer for scene texts, and host names. */
+export interface TextContext {
+  readonly text: Messages;
+  readonly localize: ReturnType<typeof useSceneTextLocalizer>;
+  readonly name: HostNamer;
+}
+
+export function useTextContext(): TextContext {
+  return { text: useText(), localize: useSceneTextLocalizer(), name: useHostNamer() };
+}

@@ -1,0 +1,132 @@
+import './pins.css';
+import { type CSSProperties, useId, useMemo, useState } from 'react';
+import { usToMs } from '../../base/time.ts';
+import { layOutPins, type PinExtent } from '../../picture/layout/pins.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '../../picture/layout/text-metrics.ts';
+import { Button } from '../controls/button.tsx';
+import { useLapsedActions } from '../controls/use-lapsed-actions.ts';
+import { isEditable } from '../store/action-edit.ts';
+import { useAppState } from '../store/hooks.ts';
+import { openWhatIfs } from '../store/panels.ts';
+import { currentBranch } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import type { Pin } from './pin-list.ts';
+import { usePinEditing } from './use-pin-editing.ts';
+
+/** Sizes of a label in px. */
+const FONT_SIZE = 12;
+const PADDING = 14;
+const COUNT_WIDTH = 32;
+const MAX_LABEL_LETTERS = 14;
+/** A count of up to this many pins fans out when it is clicked. A larger one opens the list of actions. */
+const MAX_FANNED_PINS = 8;
+
+type LabelledPin = Pin & PinExtent & { readonly label: string };
+
+interface Props {
+  readonly pins: readonly Pin[];
+  readonly span: number;
+  readonly width: number;
+}
+
+/** The run's actions as labelled pins. Moving or removing one replays the run as a what-if. */
+export function Pins({ pins, span, width }: Props) {
+  const text = useText();
+  const name = useHostNamer();
+  const helpId = useId();
+  const lapsed = useLapsedActions(useAppState(currentBranch));
+  const { dragged, getHandlers } = usePinEditing(span, width);
+  const [focusedId, setFocusedId] = useState<number | null>(null);
+  const [fannedId, setFannedId] = useState<number | null>(null);
+  const groups = useMemo(() => {
+    const labelled = pins.map((pin): LabelledPin => {
+      const [{ action, place }] = pin.actions;
+      const atUs = pin.id === dragged?.id ? dragged.atUs : pin.atUs;
+      const short = truncateWithEllipsis(text.actionLabel(action, name), MAX_LABEL_LETTERS);
+      const label = 'repeat' in place ? `${short} ↻` : short;
+      return { ...pin, atUs, label, x: (atUs / span) * width, width: estimateTextWidth(label, FONT_SIZE) + PADDING };
+    });
+    return layOutPins(
+      labelled.sort((a, b) => a.x - b.x),
+      width,
+      COUNT_WIDTH,
+    );
+  }, [pins, dragged, span, width, text, name]);
+
+  const renderPin = (pin: LabelledPin, left: number, row = 0) => {
+    const [placed] = pin.actions;
+    const lapse = lapsed.find(({ action }) => action === placed.action);
+    const description = lapse === undefined ? text.actionText(placed.action, name) : text.lapsedText(lapse, name);
+    const time = `${usToMs(pin.atUs)} ms`;
+    const style = { left, width: pin.width, '--stem': `${pin.x - left}px`, '--row': row } as CSSProperties;
+    const element = (
+      <div
+        key={pin.id}
+        className={lapse === undefined ? 'pin' : 'pin lapsed'}
+        style={style}
+        role="slider"
+        tabIndex={0}
+        title={`${description}, ${time}\n${text.pins.help}`}
+        aria-label={description}
+        aria-describedby={helpId}
+        aria-valuemin={0}
+        aria-valuemax={usToMs(span)}
+        aria-valuenow={usToMs(pin.atUs)}
+        aria-valuetext={time}
+        aria-readonly={!isEditable(placed)}
+        onFocus={() => setFocusedId(pin.id)}
+        {...(isEditable(placed) && getHandlers(pin))}
+      >
+        {pin.label}
+        {pin.id === dragged?.id && <span className="pin-time">{dragged.isLive ? time : text.pins.onRelease}</span>}
+      </div>
+    );
+    return { order: pin.id, element };
+  };
+
+  const elements = groups.flatMap(({ pins: members, left, width: labelWidth }) => {
+    const [first] = members;
+    if (first === undefined) return [];
+    if (members.length === 1) return [renderPin(first, left)];
+    const isFanned = members.length <= MAX_FANNED_PINS && members.some(({ id }) => id === fannedId);
+    // The pin that the user holds stays visible when it runs into others.
+    const visible = isFanned && dragged === null ? members : members.filter(({ id }) => id === focusedId);
+    const count = (
+      <Button
+        key={`count ${first.id}`}
+        className="pin pin-count"
+        style={{ left, width: labelWidth, '--stem': `${first.x - left}px` } as CSSProperties}
+        aria-label={text.pins.several(members.length)}
+        aria-expanded={isFanned}
+        onFocus={() => setFocusedId(null)}
+        onClick={() => {
+          if (members.length > MAX_FANNED_PINS) openWhatIfs();
+          else setFannedId(isFanned ? null : first.id);
+        }}
+      >
+        {members.length > 99 ? '99+' : members.length}
+      </Button>
+    );
+    return [
+      { order: first.id - 0.5, element: count },
+      ...visible.map((pin, index) => renderPin(pin, Math.min(pin.x, width - pin.width), visible.length - index)),
+    ];
+  });
+  return (
+    <fieldset
+      className="pins"
+      aria-label={text.pins.region}
+      onBlur={({ currentTarget, relatedTarget }) => {
+        if (currentTarget.contains(relatedTarget)) return;
+        setFocusedId(null);
+        setFannedId(null);
+      }}
+    >
+      {/* Reordering elements would release the pointer capture, so pins keep the order of the run's action list. */}
+      {elements.sort((a, b) => a.order - b.order).map(({ element }) => element)}
+      <span id={helpId} hidden>
+        {text.pins.help}
+      </span>
+    </fieldset>
+  );
+}

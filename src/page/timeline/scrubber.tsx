@@ -1,0 +1,329 @@
+import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
+import type { Work } from '../../base/work.ts';
+import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
+import { estimateTextWidth } from '../../picture/layout/text-metrics.ts';
+import type { StopJson } from '../../run/scenario/types.ts';
+import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import type { TermChange, Timeline } from '../../run/timeline/timeline.ts';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useElementSize } from '../controls/use-size.ts';
+import { useWork } from '../controls/use-work.ts';
+import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../scene/step-buttons.ts';
+import { findOriginalSceneBranch } from '../store/branching.ts';
+import { firstDifferenceUsStore } from '../store/comparison.ts';
+import { subscribeFrame } from '../store/frame.ts';
+import { useAppState, useAppStateShallow } from '../store/hooks.ts';
+import { getStopFinder } from '../store/scene-stops.ts';
+import { appStore, currentBranch, currentTimeline, seekToCursor, simulateUntilFound } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import { usePins } from './pin-list.ts';
+import { Pins } from './pins.tsx';
+
+/** Vertical layout in px: the total height, the centre of the stop markers and the centre of the term band. */
+const HEIGHT = 44;
+const STOPS_Y = 11;
+const TERMS_Y = 30;
+const STOP_WIDTH = 16;
+const PAGE_STEPS = 20;
+
+/** The stops of a scene and the user's progress through them. */
+export interface SceneProgress {
+  /** A copy of the scene's run, simulated up to its last stop. */
+  readonly run: Timeline;
+  readonly stops: readonly SceneStop[];
+  readonly branchId: number;
+  /** True if the user has left the scene for a branch. */
+  readonly isLeft: boolean;
+  /** Number of stops reached at the cursor, or at the point where the branch left the scene. */
+  readonly passed: number;
+  readonly isAtStop: boolean;
+  /** Time of the next unanswered question. Anything later is hidden, since it would give away the answer. */
+  readonly shownUs: number;
+}
+
+/**
+ * Returns the progress through the current scene, or through the one that this branch left. Null if it has no stops.
+ */
+export function useSceneProgress(): SceneProgress | null {
+  const original = useAppState(findOriginalSceneBranch);
+  const current = useAppState(currentBranch);
+  const { id: branchId, timeline } = original ?? current;
+  const beats = useAppState((state) => original?.beats ?? state.scenario.beats);
+  const ahead = useWork(
+    useMemo(() => (beats === undefined ? null : () => locateStops(timeline, beats)), [timeline, beats]),
+  );
+  return useAppStateShallow(({ cursor, guesses }) => {
+    if (ahead === null || ahead.stops.length === 0) return null;
+    const { step, atUs } = original?.cursor ?? cursor;
+    const passed = ahead.stops.filter((stop) => (stop.fromStep ?? stop.step) <= step && stop.atUs <= atUs).length;
+    const last = ahead.stops[passed - 1];
+    const isAtStop = last?.atUs === atUs && last.step >= step;
+    const coming = original === null ? ahead.stops.slice(isAtStop ? passed - 1 : passed) : [];
+    const open = coming.find(({ beat }) => beats?.[beat]?.question !== undefined && guesses[beat] === undefined);
+    return { ...ahead, branchId, isLeft: original !== null, passed, isAtStop, shownUs: open?.atUs ?? Infinity };
+  });
+}
+
+/**
+ * Finds all of a scene's stops by simulating a copy of the run. Extending the original would let the panels show events
+ * that the user has not reached yet.
+ */
+function* locateStops(timeline: Timeline, beats: readonly StopJson[]): Work<Pick<SceneProgress, 'run' | 'stops'>> {
+  const state = appStore.getState();
+  const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
+  const branches = [{ ...currentBranch(state), timeline: run }];
+  const finder = getStopFinder({ ...state, scenario: { ...state.scenario, beats }, branches });
+  yield* simulateUntilFound(run, () => finder.all()[beats.length - 1] ?? null);
+  return { run, stops: finder.all() };
+}
+
+/**
+ * Returns the scrubber's time range in microseconds. It doubles when the run outgrows it, so that marks rarely move.
+ */
+function useSpan(timeline: Timeline, plan: SceneProgress | null, lastPinUs: number): number {
+  const run = plan?.run ?? timeline;
+  const [widest, setWidest] = useState({ run, span: 0 });
+  const last = plan?.stops.at(-1);
+  let span = last === undefined ? US_PER_SECOND : Math.round(last.atUs * 1.06) + 10 * US_PER_MS;
+  // In a scene, ignore how far the run is simulated, because the search for the next stop runs ahead of the user.
+  const endUs = Math.max(plan?.isLeft === false ? 0 : timeline.endUs, appStore.getState().cursor.atUs, lastPinUs);
+  while (span < endUs) span *= 2;
+  if (plan?.isLeft !== false) return span;
+  if (widest.run === run && widest.span >= span) return widest.span;
+  setWidest({ run, span });
+  return span;
+}
+
+/** Slider that shows the run's terms and stops over time and seeks within it. */
+export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null }) {
+  const { transport } = useText();
+  const [frame, { width }] = useElementSize<HTMLDivElement>({ width: 600, height: HEIGHT });
+  // During playback the terms re-render a few times per second; only the thumb moves on every frame.
+  const { timeline, step } = useDisplayedStep();
+  // The timeline grows in place, so subscribe to its revision.
+  useAppState((state) => (state.playing ? -1 : state.revision));
+  const pins = usePins(plan?.shownUs ?? Infinity);
+  const span = useSpan(timeline, plan, pins.at(-1)?.atUs ?? 0);
+  const xOf = (us: number): number => Math.round(Math.min(1, us / span) * width * 10) / 10;
+  const move = ({ clientX, currentTarget }: PointerEvent): void => {
+    const box = currentTarget.getBoundingClientRect();
+    appStore.getState().seekTime(Math.round(Math.max(0, Math.min(1, (clientX - box.left) / box.width)) * span));
+  };
+  const shownUs = Math.min(span, plan?.shownUs ?? span);
+  const broken = timeline.violations.filter(({ atUs }) => atUs <= shownUs);
+  const run = plan?.isLeft === false && plan.run.endUs > timeline.endUs ? plan.run : timeline;
+  const slider = (
+    <div
+      className="scrubber"
+      role="slider"
+      tabIndex={0}
+      aria-label={transport.scrubber}
+      aria-valuemin={0}
+      aria-valuemax={timeline.steps}
+      aria-valuenow={step}
+      aria-valuetext={transport.position(step, timeline.steps, formatMs(timeline.index.atUs(step)))}
+      onKeyDown={onKey}
+      // Do not take the focus, or the next key press would show a focus ring to the audience. The keys still work,
+      // through the global shortcuts.
+      onMouseDown={(event) => {
+        event.preventDefault();
+        if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+      }}
+      onPointerDown={(event) => {
+        if (event.button !== 0) return;
+        event.currentTarget.setPointerCapture(event.pointerId);
+        move(event);
+      }}
+      onPointerMove={(event) => {
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) move(event);
+      }}
+    >
+      <svg width="100%" height={HEIGHT} aria-hidden="true">
+        <path className="scrub-violation" d={broken.map(({ atUs }) => `M${xOf(atUs)} 2V${HEIGHT - 2}`).join('')} />
+        <Forks xOf={xOf} />
+        <FirstDifferenceMark xOf={xOf} />
+        <Terms
+          run={run}
+          endUs={Math.min(shownUs, Math.max(run.endUs, appStore.getState().cursor.atUs))}
+          span={span}
+          width={width}
+          xOf={xOf}
+        />
+        {plan !== null && <Stops plan={plan} width={width} xOf={xOf} />}
+      </svg>
+    </div>
+  );
+  return (
+    <div ref={frame} className="track">
+      {slider}
+      {pins.length > 0 && <Pins pins={pins} span={span} width={width} />}
+    </div>
+  );
+}
+
+function onKey(event: KeyboardEvent): void {
+  const store = appStore.getState();
+  const { step } = store.cursor;
+  const moves: { readonly [key: string]: () => void } = {
+    ArrowRight: event.shiftKey ? store.stepForward : () => goToNextStopOrEvent(),
+    ArrowLeft: event.shiftKey ? store.stepBack : () => goToPreviousStopOrEvent(),
+    ArrowUp: store.stepForward,
+    ArrowDown: store.stepBack,
+    Home: () => store.seekStep(0),
+    End: () => store.seekStep(currentTimeline(store).steps),
+    // In a scene, leave PageUp and PageDown to the global shortcuts, because presentation clickers send them.
+    ...(store.scenario.beats === undefined && {
+      PageUp: () => store.seekStep(step + PAGE_STEPS),
+      PageDown: () => store.seekStep(Math.max(0, step - PAGE_STEPS)),
+    }),
+  };
+  const handler = moves[event.key];
+  if (handler === undefined || event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  handler();
+}
+
+interface Scale {
+  readonly width: number;
+  readonly xOf: (us: number) => number;
+}
+
+/** If not all terms fit, only the last term that starts within each bucket of this many px is drawn. */
+const MIN_TERM_WIDTH = 8;
+
+/** Draws the terms twice: pale for the future, and solid up to the thumb. The thumb is moved through a ref. */
+function Terms(props: Scale & { readonly run: Timeline; readonly endUs: number; readonly span: number }) {
+  const { run, endUs, span, width, xOf } = props;
+  const { cluster } = useText();
+  const clip = useId();
+  const past = useRef<SVGRectElement>(null);
+  const thumb = useRef<SVGGElement>(null);
+  useEffect(() => {
+    let last = -1;
+    return subscribeFrame(({ displayUs }) => {
+      const x = Math.round(Math.min(1, displayUs / span) * width * 2) / 2;
+      if (x === last) return;
+      last = x;
+      past.current?.setAttribute('width', String(x));
+      thumb.current?.setAttribute('transform', `translate(${x} 0)`);
+    });
+  }, [span, width]);
+  const getBucket = (change?: TermChange): number =>
+    change ? Math.floor(xOf(change.atUs) / MIN_TERM_WIDTH) : Infinity;
+  const { termChanges } = run;
+  const isCrowded = termChanges.length * MIN_TERM_WIDTH > width;
+  const shown = termChanges.filter(
+    (change, index) => !isCrowded || getBucket(change) < getBucket(termChanges[index + 1]),
+  );
+  // Leave gaps, so that two terms of the same colour with omitted terms between them do not look like one.
+  const gap = isCrowded ? 1.5 : 0;
+  const terms = shown.map(({ term, atUs }, index, all) => {
+    const x = xOf(atUs);
+    const band = {
+      x,
+      y: TERMS_Y - 7,
+      width: xOf(Math.min(endUs, all[index + 1]?.atUs ?? endUs)) - x - gap,
+      height: 14,
+    };
+    if (term === 0 || band.width < 1) return null;
+    const pattern = getTermPatternFill(term);
+    return (
+      <g key={`${term} ${atUs}`} style={getTermCssVariables(term)}>
+        <rect className="scrub-term" {...band} />
+        {pattern !== null && <rect {...band} fill={pattern} />}
+        {band.width > 14 + 8 * String(term).length && (
+          <text x={x + 6} y={TERMS_Y + 4.3}>
+            {band.width > 12 + estimateTextWidth(cluster.term(term), 12) ? cluster.term(term) : term}
+          </text>
+        )}
+      </g>
+    );
+  });
+  return (
+    <>
+      <path className="scrub-road" d={`M0 ${TERMS_Y}H${width}`} />
+      <g className="scrub-future">{terms}</g>
+      <clipPath id={clip}>
+        <rect ref={past} height={HEIGHT} />
+      </clipPath>
+      <g className="scrub-past" clipPath={`url(#${clip})`}>
+        {terms}
+      </g>
+      <g ref={thumb} className="scrub-thumb">
+        <path d={`M0 ${TERMS_Y - 13}v26`} />
+        <circle cy={TERMS_Y} r="8" />
+      </g>
+    </>
+  );
+}
+
+/** Draws a dot for each stop. Overlapping dots are spread apart, so that each stays clickable. */
+function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
+  const { transport } = useText();
+  const { stops, passed, isLeft } = plan;
+  const pitch = Math.min(STOP_WIDTH, width / stops.length);
+  const xs: number[] = [];
+  for (const { atUs } of stops) {
+    const maxX = width - (stops.length - 1 - xs.length) * pitch;
+    xs.push(Math.min(maxX, Math.max(xOf(atUs), (xs.at(-1) ?? -pitch) + pitch)));
+  }
+  const go = (event: PointerEvent, stop: SceneStop): void => {
+    event.stopPropagation();
+    appStore.getState().switchBranch(plan.branchId);
+    currentTimeline(appStore.getState()).extendTo({ steps: stop.step });
+    seekToCursor(stop);
+  };
+  return (
+    <g className="scrub-stops">
+      {isLeft && <path className="scrub-plan" d={`M${xs[passed - 1] ?? 0} ${STOPS_Y}H${xs.at(-1)}`} />}
+      {stops.map((stop, index) => {
+        const isHere = index === passed - 1 && plan.isAtStop;
+        const className = `scrub-stop ${isHere ? 'here' : index < passed ? 'passed' : ''}`;
+        return (
+          <g
+            key={stop.beat}
+            className={className}
+            transform={`translate(${xs[index]} 0)`}
+            onPointerDown={(event) => go(event, stop)}
+          >
+            <title>{transport.stop(index + 1, stops.length, true)}</title>
+            <rect x={-pitch / 2} width={pitch} height={2 * STOPS_Y} fill="transparent" />
+            <circle cy={STOPS_Y} r={isHere ? 7 : 5} />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+/** Marks where child branches fork from the current run, and where it forks from its parent. */
+function Forks({ xOf }: Pick<Scale, 'xOf'>) {
+  const { transport } = useText();
+  const branches = useAppState((state) => state.branches);
+  const { id: shown, timeline } = useAppState(currentBranch);
+  return branches
+    .filter(({ id, parent }) => parent === shown || (id === shown && parent !== null))
+    .map(({ id, name, forkStep }) => (
+      <path
+        key={id}
+        className="scrub-fork"
+        d={`M${xOf(timeline.index.atUs(Math.min(forkStep, timeline.steps)))} ${TERMS_Y}v7q0 5 5 5h8`}
+      >
+        <title>{transport.branchHere(name)}</title>
+      </path>
+    ));
+}
+
+/** Marks the time at which two compared runs first differ. */
+function FirstDifferenceMark({ xOf }: Pick<Scale, 'xOf'>) {
+  const { side } = useText().branches;
+  const atUs = useStore(firstDifferenceUsStore);
+  if (atUs === null) return null;
+  return (
+    <path className="scrub-difference" d={`M${xOf(atUs)} ${HEIGHT - 2}V18l-5-7h10l-5 7`}>
+      <title>{side.mark}</title>
+    </path>
+  );
+}

@@ -1,0 +1,95 @@
+import './timeline-bar.css';
+import { useEffect, useRef } from 'react';
+import { US_PER_MS } from '../../base/time.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
+import { Button } from '../controls/button.tsx';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../scene/step-buttons.ts';
+import { subscribeFrame } from '../store/frame.ts';
+import { useAppState } from '../store/hooks.ts';
+import { openMenu } from '../store/open-menu.ts';
+import { formatPlaybackSpeed } from '../store/playback-speed.ts';
+import { appStore, currentBranch, isEmbedded } from '../store/store.ts';
+import { useText } from '../store/text.ts';
+import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
+
+/** Wall-clock ms between clock updates during playback. Faster would be unreadable, and each update forces a layout. */
+const CLOCK_UPDATE_INTERVAL_MS = 60;
+
+/** The playback controls and timeline at the bottom of the page. Their positions and widths never depend on the run. */
+export function PlaybackBar() {
+  const { transport } = useText();
+  const plan = useSceneProgress();
+  const playing = useAppState((state) => state.playing);
+  const rate = formatPlaybackSpeed(useAppState((state) => state.speed));
+  const hasStops = plan?.isLeft === false;
+  const atStart = useAppState((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
+  const { play, pause } = appStore.getState();
+  return (
+    <section
+      className={useAppState(isEmbedded) ? 'transport transport-low' : 'transport'}
+      aria-label={transport.region}
+    >
+      <Button
+        aria-label={hasStops ? transport.previousStop : transport.stepBack}
+        aria-disabled={atStart}
+        onClick={() => goToPreviousStopOrEvent()}
+      >
+        <Icon name="back" />
+      </Button>
+      <Button
+        className="transport-play"
+        aria-label={playing ? transport.pause : transport.play}
+        onClick={playing ? pause : play}
+      >
+        <Icon name={playing ? 'pause' : 'play'} />
+      </Button>
+      <Button aria-label={hasStops ? transport.nextStop : transport.stepForward} onClick={() => goToNextStopOrEvent()}>
+        <Icon name="forward" />
+      </Button>
+      <Position plan={plan} />
+      <TimelineScrubber plan={plan} />
+      <Button
+        className="transport-speed"
+        aria-haspopup="menu"
+        onClick={({ currentTarget }) => {
+          const { right, top } = currentTarget.getBoundingClientRect();
+          openMenu({ kind: 'speed' }, { x: right, y: top });
+        }}
+      >
+        <b>{rate}</b> {transport.speed}
+      </Button>
+    </section>
+  );
+}
+
+function Position({ plan }: { readonly plan: SceneProgress | null }) {
+  const { transport } = useText();
+  const { step, timeline } = useDisplayedStep('picture');
+  // Re-render as a long-running task progresses, so that the event count includes the steps that it simulates.
+  useAppState((state) => state.progress);
+  const { name, parent } = useAppState(currentBranch);
+  const time = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    let shownAt = -Infinity;
+    return subscribeFrame(({ displayUs }) => {
+      const now = performance.now();
+      if (appStore.getState().playing && now - shownAt < CLOCK_UPDATE_INTERVAL_MS) return;
+      shownAt = now;
+      // Reuse the text node, because replacing it would trigger style recalculation and layout.
+      if (time.current?.firstChild instanceof Text)
+        time.current.firstChild.data = `${Math.round(displayUs / US_PER_MS)} ms`;
+    });
+  }, []);
+  const branchName = parent === null ? null : name;
+  const title = plan?.isLeft === false ? transport.stop(plan.passed, plan.stops.length, plan.isAtStop) : branchName;
+  return (
+    <div className="transport-position">
+      <b>{title ?? transport.eventOf(step, timeline.steps)}</b>
+      <div className="transport-time">
+        {title !== null && <span className="transport-event">{transport.event(step)}</span>}
+        <span ref={time}>0 ms</span>
+      </div>
+    </div>
+  );
+}

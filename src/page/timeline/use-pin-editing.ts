@@ -1,0 +1,127 @@
+import { type HTMLAttributes, type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
+import { US_PER_MS, usToMs } from '../../base/time.ts';
+import { moveActionTo } from '../../run/timeline/edit.ts';
+import { ActionEdit, editActions } from '../store/action-edit.ts';
+import { appStore, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+import type { Pin } from './pin-list.ts';
+
+/** The pointer must travel this many px before a press becomes a drag. */
+const DRAG_THRESHOLD = 3;
+const KEY_STEP_US = 5 * US_PER_MS;
+const SHIFT_KEY_STEP_US = 50 * US_PER_MS;
+
+/** A pin that is being moved, as it was in the original run. */
+interface Move {
+  readonly edit: ActionEdit;
+  readonly pin: Pin;
+  /** Where the pointer went down. Absent for a move by keyboard. */
+  readonly fromX?: number;
+  /** The time that the user has asked for, and the time of the run on screen. */
+  wantedUs: number;
+  shownUs: number;
+  frame?: number | undefined;
+}
+
+interface DraggedPin {
+  readonly id: number;
+  readonly atUs: number;
+  /** False if the run is too long to be replayed under the pointer. */
+  readonly isLive: boolean;
+}
+
+interface PinEditing {
+  readonly dragged: DraggedPin | null;
+  readonly getHandlers: (pin: Pin) => HTMLAttributes<HTMLElement>;
+}
+
+/** Moves and removes pins by pointer and keyboard. `span` is the duration that `width` px stand for. */
+export function usePinEditing(span: number, width: number): PinEditing {
+  const text = useText();
+  const name = useHostNamer();
+  const move = useRef<Move | null>(null);
+  const [dragged, setDragged] = useState<DraggedPin | null>(null);
+  useEffect(() => () => cancelAnimationFrame(move.current?.frame ?? 0), []);
+
+  const describe = (pin: Pin): string => text.actionText(pin.actions[0].action, name);
+  const clamp = (atUs: number): number => Math.max(0, Math.min(span, Math.round(atUs / US_PER_MS) * US_PER_MS));
+  const replay = (current: Move): void => {
+    cancelAnimationFrame(current.frame ?? 0);
+    current.frame = undefined;
+    const { edit, pin, wantedUs } = current;
+    if (wantedUs === current.shownUs || !edit.isCurrent) return;
+    current.shownUs = wantedUs;
+    if (wantedUs === pin.atUs) return edit.cancel();
+    const replacements = new Map(pin.actions.map((placed) => [placed, [moveActionTo(placed, wantedUs)]]));
+    edit.apply(replacements, text.pins.at(describe(pin), String(usToMs(wantedUs))));
+  };
+  const begin = (pin: Pin, from: Pick<Move, 'fromX'> = {}): Move => {
+    move.current = { edit: new ActionEdit(), pin, wantedUs: pin.atUs, shownUs: pin.atUs, ...from };
+    return move.current;
+  };
+  const end = (): void => {
+    const current = move.current;
+    move.current = null;
+    setDragged(null);
+    if (current?.fromX === undefined) return;
+    replay(current);
+    void current.edit.reportLapses();
+  };
+  const cancel = (): void => {
+    if (move.current !== null) move.current.wantedUs = move.current.pin.atUs;
+    end();
+  };
+
+  const onPointerMove = ({ clientX }: PointerEvent): void => {
+    const current = move.current;
+    if (current?.fromX === undefined) return;
+    if (dragged === null && Math.abs(clientX - current.fromX) < DRAG_THRESHOLD) return;
+    const { pin, edit } = current;
+    current.wantedUs = clamp(pin.atUs + ((clientX - current.fromX) / width) * span);
+    const { steps, index } = edit.original;
+    const isLive = steps - index.stepAt(Math.min(pin.atUs, current.wantedUs)) < MAX_SYNC_SEEK_STEPS;
+    setDragged({ id: pin.id, atUs: current.wantedUs, isLive });
+    // Pointer events can come faster than frames, so only the last position of each frame is replayed.
+    if (isLive) current.frame ??= requestAnimationFrame(() => replay(current));
+  };
+
+  const nudge = (pin: Pin, byUs: number): void => {
+    const current = move.current?.edit.isCurrent === true ? move.current : begin(pin);
+    current.wantedUs = clamp(current.wantedUs + byUs);
+    replay(current);
+    void current.edit.reportLapses();
+  };
+
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>, pin: Pin): void => {
+    const { key, currentTarget } = event;
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (key === 'ArrowLeft' || key === 'ArrowRight') {
+      nudge(pin, (key === 'ArrowLeft' ? -1 : 1) * (event.shiftKey ? SHIFT_KEY_STEP_US : KEY_STEP_US));
+    } else if (key === 'Delete' || key === 'Backspace') {
+      // The pin is about to unmount, so hand the focus to the timeline.
+      currentTarget.closest('.transport')?.querySelector<HTMLElement>('.scrubber')?.focus();
+      editActions(new Map(pin.actions.map((placed) => [placed, []])), text.branches.without(describe(pin)));
+    } else if (key === 'Enter') appStore.getState().seekTime(pin.atUs);
+    else if (key === 'Escape') {
+      if (dragged === null) currentTarget.blur();
+      else cancel();
+    } else return;
+    event.preventDefault();
+  };
+
+  const getHandlers = (pin: Pin): HTMLAttributes<HTMLElement> => ({
+    onPointerDown: (event) => {
+      if (event.button !== 0) return;
+      // Focus first: the blur of another pin ends that pin's move.
+      event.currentTarget.focus();
+      event.currentTarget.setPointerCapture(event.pointerId);
+      begin(pin, { fromX: event.clientX });
+    },
+    onPointerMove,
+    onPointerUp: end,
+    onPointerCancel: cancel,
+    onBlur: end,
+    onKeyDown: (event) => onKeyDown(event, pin),
+  });
+  return { dragged, getHandlers };
+}

@@ -1,0 +1,41 @@
+import { render, screen } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
+import Legend from '../../../src/page/cluster/legend.tsx';
+import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { openDefaultRun, seekToMs } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(620, 460);
+
+const { items } = en.legend;
+
+/** Returns the explanations in the legend of a view. */
+function readLegend(change: Partial<Scenario>, hasTable = true): (string | null)[] {
+  openDefaultRun({ actions: [{ at: 200, do: 'submit', client: 'C1', command: 'set x 1' }], ...change });
+  seekToMs(400);
+  render(<ClusterView />);
+  if (hasTable) render(<LogsView />);
+  render(<Legend />);
+  return screen.getAllByRole('listitem').map((item) => item.lastChild?.textContent ?? null);
+}
+
+it('explains servers, messages and logs, and no extension that is off', () => {
+  const shown = readLegend({});
+  expect(shown).toEqual(expect.arrayContaining([items.leader, items.append, items.committed, items.lock]));
+  for (const item of [items.preVote, items.lease, items.partition]) expect(shown).not.toContain(item);
+});
+
+it('explains the marks of extensions that are on, and no table that is not shown', () => {
+  const shown = readLegend({ raft: { preVote: true, reads: 'lease', stickiness: true } }, false);
+  expect(shown).toEqual(expect.arrayContaining([items.preVote, items.preCandidate, items.lease]));
+  expect(shown).not.toContain(items.committed);
+});
+
+it('does not promise that a committed entry stays if a rule is broken', () => {
+  const shown = readLegend({ broken: ['voteTwice'] });
+  expect(shown).toContain(items.lockNotRaft);
+  expect(shown).not.toContain(items.lock);
+});

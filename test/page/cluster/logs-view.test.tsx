@@ -1,0 +1,202 @@
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { columnChoicesStore } from '../../../src/page/cluster/columns-menu.tsx';
+import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import { openMenuStore } from '../../../src/page/store/open-menu.ts';
+import { openPanel } from '../../../src/page/store/panels.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, goToNextStop, openSceneAt, seekStep, seekToFirstEvent, timeline } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(888, 460);
+
+const x3 = { term: 1, command: 'set x 3' };
+const y7 = { term: 3, command: 'set y 7' };
+const z2 = { term: 2, command: 'set z 2' };
+const z9 = { term: 2, command: 'set z 9' };
+const progress = { nextIndex: { S2: 3, S3: 2 }, matchIndex: { S2: 2, S3: 1 } };
+
+/** S1 leads term 3. S3 has an entry of term 2 where the leader has one of term 3. */
+const scenario: Scenario = {
+  raftlight: 1,
+  seed: 1,
+  clients: 0,
+  servers: [
+    { id: 'S1', state: { currentTerm: 3, role: 'leader', log: [x3, y7], ...progress } },
+    { id: 'S2', state: { currentTerm: 3, log: [x3, y7] } },
+    { id: 'S3', state: { currentTerm: 3, log: [x3, z2, z9] } },
+  ],
+  raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50 },
+  network: { latencyMs: 10 },
+};
+
+const row = (name: string) => screen.getByRole('row', { name: new RegExp(`^${name}, `) });
+
+beforeEach(() => {
+  columnChoicesStore.setState({}, true);
+  app().openScenario(scenario, { kind: 'custom' });
+});
+
+it('has a row per server with its numbers, and a cell per entry with its state', () => {
+  render(<LogsView />);
+  expect(row('S1')).toHaveAccessibleName('S1, leader, term 3: 2 entries, commit 2, applied 2');
+  const cells = within(row('S3'));
+  expect(cells.getByRole('gridcell', { name: 'index 1, term 1, x=3, not known to be committed' })).toBeInTheDocument();
+  expect(cells.getByRole('gridcell', { name: 'index 2, term 2, z=2, not known to be committed' })).toBeInTheDocument();
+  expect(screen.getByRole('img', { name: 'Entry 2 of term 3 is stored by 2 of 3, committed' })).toBeInTheDocument();
+  expect(screen.getByText('x=3 y=7', { selector: 'text' })).toBeInTheDocument();
+});
+
+it('shows the columns that the viewer asks for, and the leader’s matchIndex and nextIndex', () => {
+  const { container } = render(<LogsView />);
+  const listValues = (column: string) =>
+    [...container.querySelectorAll(`.column-${column}`)].map((one) => one.textContent);
+  expect([listValues('term'), listValues('lastApplied')]).toEqual([['3', '3', '3'], []]);
+  for (const label of ['term', 'lastApplied', 'on disk', en.table.columns.progress])
+    fireEvent.click(screen.getByLabelText(label));
+  expect([listValues('term'), listValues('lastApplied')]).toEqual([[], ['2', '0', '0']]);
+  expect(listValues('disk')).toEqual(['term 3, log 2', 'term 3, log 2', 'term 3, log 3']);
+  expect(screen.getByRole('img', { name: 'S1 knows match 2 and tries next 3' })).toBeInTheDocument();
+  expect(screen.getByRole('img', { name: 'S1 knows match 1 and tries next 2' })).toBeInTheDocument();
+});
+
+it('shows removed entries as ghosts for one event, and the comparison that removed them', () => {
+  render(<LogsView />);
+  seekToFirstEvent('LogTruncated');
+  expect(within(row('S3')).getByRole('gridcell', { name: /^index 3, term 2, z=9, removed/ })).toBeInTheDocument();
+  expect(screen.getByRole('img', { name: /^S3 checks: it had term 2 here, and now has 3/ })).toBeInTheDocument();
+  act(() => app().stepForward());
+  seekStep(app().cursor.step + 1);
+  expect(within(row('S3')).queryByRole('gridcell', { name: /removed/ })).toBeNull();
+});
+
+it('navigates the grid by arrow keys and selects the same entry in every row', async () => {
+  render(<LogsView />);
+  act(() =>
+    within(row('S1'))
+      .getByRole('gridcell', { name: /^index 1,/ })
+      .focus(),
+  );
+  await userEvent.keyboard('{ArrowRight}{ArrowDown}');
+  expect(within(row('S2')).getByRole('gridcell', { name: /^index 2,/ })).toHaveFocus();
+  await userEvent.keyboard('{Enter}');
+  expect(app().selection).toEqual({ kind: 'entry', index: 2, term: 3 });
+  const selected = screen.getAllByRole('gridcell', { selected: true });
+  expect(selected.map((cell) => cell.getAttribute('aria-label'))).toEqual([
+    'index 2, term 3, y=7, known to be committed',
+    'index 2, term 3, y=7, not known to be committed',
+  ]);
+  await userEvent.keyboard('{End}');
+  expect(within(row('S2')).getByRole('gridcell', { name: en.logs.empty(4) })).toHaveFocus();
+});
+
+it('renders one screenful of a log of ten thousand entries, starting at its end', () => {
+  const log = Array.from({ length: 10_000 }, () => 1);
+  const long = { ...scenario, servers: ['S1', 'S2', 'S3'].map((id) => ({ id, state: { currentTerm: 1, log } })) };
+  render(<LogsView />);
+  act(() => app().openScenario(long, { kind: 'custom' }));
+  expect(screen.getAllByRole('gridcell').length).toBeLessThan(60);
+  expect(within(row('S1')).getByRole('gridcell', { name: /^index 10000,/ })).toBeInTheDocument();
+  fireEvent.change(screen.getByRole('slider', { name: en.logs.firstInSight }), { target: { value: 1 } });
+  expect(within(row('S1')).getByRole('gridcell', { name: /^index 1,/ })).toBeInTheDocument();
+});
+
+it('selects a server by its name, and opens its small menu', async () => {
+  render(<LogsView />);
+  await userEvent.click(screen.getByRole('button', { name: 'S2, follower, term 3' }));
+  expect(app().selection).toEqual({ kind: 'server', id: 2 });
+  expect(openMenuStore.getState()).toMatchObject({ target: app().selection, isSmall: true });
+});
+
+it.each([
+  [false, ['2z=2', '2z=9']],
+  [true, []],
+])('animates overwritten entries falling, unless motion is reduced (%s)', async (isReduced, fallen) => {
+  const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
+  const { container } = render(<LogsView />);
+  await act(() => vi.dynamicImportSettled());
+  seekToFirstEvent('LogTruncated');
+  expect([...container.querySelectorAll('.cell-truncated')].map((cell) => cell.textContent)).toEqual(fallen);
+  motion.mockRestore();
+});
+
+it('animates an append and a commit when the run moves forward, and nothing when it moves back', async () => {
+  await openSceneAt('lagging-commit');
+  const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(false);
+  const { container } = render(<LogsView />);
+  await act(() => vi.dynamicImportSettled());
+  const count = (kind: string): number => container.querySelectorAll(`.cell-${kind}`).length;
+  seekToFirstEvent('EntriesAppended');
+  expect([count('appended'), count('committed')]).toEqual([1, 0]);
+  seekStep(timeline().commitments.between(0, Infinity)[0]?.step ?? 0);
+  expect(count('committed')).toBe(1);
+  seekStep(app().cursor.step - 1);
+  expect([count('appended'), count('committed')]).toEqual([0, 0]);
+  motion.mockRestore();
+});
+
+it('hides votedFor, but not commitIndex, while a question about a vote is open', async () => {
+  await openSceneAt('one-vote-per-term');
+  const { container } = render(<LogsView />);
+  goToNextStop(7);
+  const getFirst = (column: string) => container.querySelector(`.column-${column}`)?.textContent;
+  expect([getFirst('votedFor'), getFirst('commitIndex')]).toEqual(['?', '0']);
+});
+
+it('dims the rows and highlights the index that a stop is about', async () => {
+  await openSceneAt('two-leaders');
+  const { container } = render(<LogsView />);
+  goToNextStop(3);
+  expect(container.querySelectorAll('.focused-index')).toHaveLength(1);
+  expect(['S1', 'S2', 'S3'].map((name) => row(name).querySelectorAll('.dimmed').length)).toEqual([0, 0, 1]);
+});
+
+it('hides what is committed while a question is open', async () => {
+  await openSceneAt('two-leaders');
+  const { container } = render(<LogsView />);
+  goToNextStop(3);
+  expect(container.innerHTML).toMatch(/dasharray.*class="lock".*commit-bar/);
+  goToNextStop(2);
+  expect(screen.getAllByRole('gridcell', { name: en.logs.entry(2, 1, 'x=8', en.logs.states.neutral) })).toHaveLength(2);
+  expect(container.innerHTML).not.toMatch(/\bcommit(ted|-bar| \d)|dasharray|"lock"|stored by/);
+  for (const cell of container.querySelectorAll('.column-commitIndex, .column-state'))
+    expect(cell).toHaveTextContent('?');
+});
+
+const badges = () => screen.queryAllByRole('img', { name: /^S1 sends to / });
+
+it('shows in each follower’s row how the leader sends to it', async () => {
+  render(<LogsView />);
+  await openSceneAt('pipelining', 'lost', 90);
+  expect(badges().map(({ textContent }) => textContent)).toEqual(['probe', 'probe']);
+  await openSceneAt('pipelining', 'lost', 222);
+  expect(badges().map(({ textContent }) => textContent)).toEqual(['replicate 2/3', 'replicate 2/3']);
+  expect(badges()[0]).not.toHaveAttribute('font-weight');
+  await openSceneAt('pipelining', 'lost', 232);
+  expect(badges()[0]).toHaveAccessibleName('S1 sends to S2: replicate 3/3');
+  expect(badges()[0]).toHaveAttribute('font-weight');
+  await openSceneAt('pipelining', 'lost', 262);
+  expect(badges()[0]).toHaveTextContent('probe, waiting');
+});
+
+it('shows nothing without pipelining', async () => {
+  render(<LogsView />);
+  await openSceneAt('pipelining', 'one-at-a-time', 232);
+  expect(screen.getByRole('row', { name: /^S1, leader, term 1: 4 entries/ })).toBeInTheDocument();
+  expect(badges()).toEqual([]);
+});
+
+it.each([
+  ['two-leaders', en.logs.differSince(88, 2, 'S1', 'S3'), { kind: 'entry', index: 2, term: 2 }],
+  ['figure-3-6', en.logs.differSince(0, 6, 'L', 'e'), { kind: 'entry', index: 6, term: 5 }],
+  ['pipelining', en.logs.neverDiffer, null],
+])('finds where two logs of %s first differ, also when they are equal again', async (scene, said, entry) => {
+  await openSceneAt(scene, null, 3000);
+  openPanel('details');
+  render(<LogsView />);
+  await userEvent.click(screen.getByRole('button', { name: en.logs.toDifference }));
+  expect([app().notice?.text, app().selection]).toEqual([said, entry]);
+});

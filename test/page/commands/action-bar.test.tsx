@@ -1,0 +1,118 @@
+import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { ActionBar } from '../../../src/page/commands/action-bar.tsx';
+import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
+import { selectAndOpenMenu } from '../../../src/page/controls/pointing.ts';
+import { PRACTISE_TASKS } from '../../../src/tools/practise/model/tasks.ts';
+import { practiseTool } from '../../../src/tools/practise/tool.tsx';
+import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, timeline } from '../page.tsx';
+
+function renderBar(isCompact = false): void {
+  render(
+    <>
+      <ActionBar isCompact={isCompact} />
+      <ContextMenu />
+    </>,
+  );
+}
+
+const button = (name: string) => screen.getByRole('button', { name });
+const press = (name: string) => userEvent.click(button(name));
+const choose = (name: string) => userEvent.click(screen.getByRole('menuitem', { name }));
+const lastAction = () => timeline().spec.actions.at(-1)?.action;
+
+it('sends the prefilled command to the leader from a free client, and prefills the next', async () => {
+  openDefaultRun({ clients: 2 }, 200);
+  renderBar();
+  await press('Send command');
+  const first = lastAction();
+  expect(first).toMatchObject({ order: { operation: { key: 'x', value: 1 }, server: 1 } });
+  expect(screen.getByRole('textbox')).toHaveValue('set y 1');
+  await replaceFieldText(screen.getByRole('textbox'), 'add z 5{Enter}');
+  expect(lastAction()).toMatchObject({ order: { operation: { kind: 'add', key: 'z', amount: 5 } } });
+  expect(lastAction()).not.toMatchObject({ address: first?.do === 'tell' && first.address });
+  expect(screen.getByRole('textbox')).toHaveValue('set x 2');
+});
+
+it('explains a command that it cannot read, and keeps the text', async () => {
+  openDefaultRun({}, 200);
+  renderBar();
+  await replaceFieldText(screen.getByRole('textbox'), 'put x{Enter}');
+  expect([lastAction(), app().notice?.text]).toEqual([undefined, expect.stringContaining('write one of: set x 3')]);
+  expect(screen.getByRole('textbox')).toHaveValue('put x');
+});
+
+it('says what the client waits for without a leader, and names its target with two', async () => {
+  openDefaultRun();
+  renderBar();
+  await press('Send, wait for a leader');
+  expect(app().notice?.text).toMatch(/^There is no leader\. C1 /);
+  openDefaultRun({}, 200);
+  await press('Partition');
+  await choose('Leave the leader with a minority: S1, S2');
+  seekToMs(1000);
+  expect(screen.getByRole('button', { name: /^Send to S[345]$/ })).toBeInTheDocument();
+  select({ kind: 'server', id: 1 });
+  await press('Send to S1');
+  expect(lastAction()).toMatchObject({ order: { server: 1 } });
+});
+
+it('crashes the selected server, else the leader, and offers the restart', async () => {
+  openDefaultRun({}, 200);
+  renderBar();
+  select({ kind: 'server', id: 3 });
+  await press('Crash S3');
+  await press('Crash S1');
+  await press('Restart S3');
+  expect(timeline().spec.actions.map(({ action }) => action)).toEqual([
+    { do: 'crash', server: 3 },
+    { do: 'crash', server: 1 },
+    { do: 'restart', server: 3 },
+  ]);
+});
+
+it('pauses while a menu is open, and resumes after a choice or Escape', async () => {
+  openDefaultRun({}, 200);
+  renderBar();
+  act(() => app().play());
+  await press('Choose a server');
+  expect(app().playing).toBe(false);
+  await userEvent.keyboard('{Escape}');
+  expect(app().playing).toBe(true);
+  await press('Choose a server');
+  await choose('Freeze a server');
+  await choose('S2: Freeze');
+  expect([lastAction(), app().playing]).toEqual([{ do: 'pause', server: 2 }, true]);
+});
+
+it('shows Heal in place of Partition in the compact bar', () => {
+  openDefaultRun({}, 200);
+  renderBar(true);
+  applyActions({ do: 'cut', from: 1, to: 2 });
+  const labels = screen.getAllByRole('button').map(({ textContent }) => textContent);
+  expect(labels).toEqual(['Send x=1', 'Crash S1', '', 'Heal network']);
+});
+
+it('offers Send command in a leader’s first menu, and no menu on empty ground', async () => {
+  openDefaultRun({}, 200);
+  renderBar();
+  act(() => selectAndOpenMenu({ kind: 'server', id: 1 }, document.body));
+  await choose('Send command');
+  expect(lastAction()).toMatchObject({ order: { server: 1 } });
+  act(() => selectAndOpenMenu(null, document.body));
+  expect([screen.queryByRole('menu'), app().selection]).toEqual([null, null]);
+});
+
+it('disables what a task forbids, and gives the reason', async () => {
+  const name = PRACTISE_TASKS.find(({ without }) => without?.join() === 'cut')?.name ?? '';
+  await practiseTool.openLink?.({}, { kind: 'task', name, acts: '', moment: null });
+  renderBar();
+  expect(button('Partition')).toHaveAttribute('aria-disabled', 'true');
+  expect(button('Send command')).toHaveAttribute('aria-disabled', 'false');
+  await press('Partition');
+  expect([screen.queryByRole('menu'), app().notice?.text]).toEqual([
+    null,
+    'Not possible now: this task does not allow it.',
+  ]);
+});

@@ -1,0 +1,118 @@
+import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
+import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
+import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
+import { listMessageFields } from '../../../src/page/commands/message-fields.ts';
+import { openMenu } from '../../../src/page/store/open-menu.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { practiseTool } from '../../../src/tools/practise/tool.tsx';
+import { app, factTypesAtCursor, openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(620, 460);
+
+const heartbeat = () => screen.getByRole('button', { name: 'S1 to S2: a heartbeat of term 1' });
+const card = () => screen.getByRole('dialog');
+const play = (): void => act(() => appStore.setState({ playing: true }));
+
+beforeEach(() => {
+  openDefaultRun();
+  render(
+    <>
+      <ClusterView />
+      <ContextMenu />
+    </>,
+  );
+  seekToMs(188);
+});
+
+it('shows the fields of Figure 2, and drops the message with a second click', async () => {
+  play();
+  await userEvent.click(heartbeat());
+  expect(card()).toHaveAccessibleName('heartbeat, S1 to S2');
+  const fields = within(card()).getAllByRole('term');
+  expect(fields.map(({ textContent }) => textContent).join(' ')).toBe(
+    'term leaderId prevLogIndex prevLogTerm entries[] leaderCommit',
+  );
+  expect(app().playing).toBe(false);
+  await userEvent.click(within(card()).getByRole('button', { name: 'Drop' }));
+  expect(factTypesAtCursor()).toContain('MessageLost');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(app().playing).toBe(true);
+});
+
+it('pauses the run while the pointer is on a message, and resumes it afterwards', async () => {
+  play();
+  fireEvent.pointerMove(heartbeat(), { pointerType: 'mouse', buttons: 0 });
+  expect(card()).not.toHaveFocus();
+  expect(app().playing).toBe(false);
+  fireEvent.pointerOut(heartbeat(), { relatedTarget: document.body });
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
+  expect(app().playing).toBe(true);
+});
+
+it('opens on focus, takes the focus on Enter and gives it back on Escape', async () => {
+  act(() => screen.getByRole('button', { name: /^S2, / }).focus());
+  await userEvent.keyboard('{Tab}');
+  expect(card()).toHaveAccessibleName('heartbeat, S1 to S2');
+  expect(heartbeat()).toHaveFocus();
+  await userEvent.keyboard('{Enter}{Tab}');
+  expect(within(card()).getByRole('button', { name: 'Drop' })).toHaveFocus();
+  await userEvent.keyboard('{Escape}');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(app().playing).toBe(false);
+});
+
+it('pages through the messages of a crowd, and acts on the one shown', async () => {
+  const refs = messagesInFlight(world()).filter(({ from }) => from === 1);
+  act(() => openMenu({ kind: 'messages', refs }, { x: 0, y: 0 }));
+  await userEvent.click(screen.getByRole('button', { name: en.messageCard.next }));
+  expect(card()).toHaveTextContent('message 2 of 4');
+  await userEvent.click(screen.getByRole('button', { name: 'Hold' }));
+  expect(messagesInFlight(world()).flatMap(({ held, to }) => (held ? [to] : []))).toEqual([refs[1]?.to]);
+});
+
+it('disables what a task forbids, also for the keys, and says why', async () => {
+  const refuse = vi.spyOn(practiseTool, 'refuseAction');
+  refuse.mockImplementation((action, { why }) => (action.do === 'drop' ? why.task : null));
+  onTestFinished(() => refuse.mockRestore());
+  const before = timeline();
+  await userEvent.click(heartbeat());
+  const drop = screen.getByRole('button', { name: 'Drop' });
+  expect(drop).toHaveAttribute('aria-disabled', 'true');
+  expect(screen.getByRole('button', { name: 'Hold' })).toHaveAttribute('aria-disabled', 'false');
+  expect(card()).toHaveTextContent(en.menus.why.task);
+  await userEvent.click(drop);
+  await userEvent.keyboard('{Delete}{Escape}');
+  act(() => heartbeat().focus());
+  await userEvent.keyboard('{Delete}');
+  expect(timeline()).toBe(before);
+  expect(app().notice?.text).toContain(en.menus.why.task);
+});
+
+it('closes when the cursor moves on', async () => {
+  await userEvent.click(heartbeat());
+  seekToMs(220);
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(screen.queryByRole('menu')).toBeNull();
+});
+
+it('masks leaderCommit and the reply to a client while a question is open', () => {
+  const request = messagesInFlight(world()).find(({ message }) => message.type === 'AppendEntriesRequest')?.message;
+  const reply = {
+    type: 'ClientResponse',
+    request: 1,
+    status: 'ok',
+    result: { ok: true, value: 3 },
+    index: 1,
+    term: 1,
+  } as const;
+  expect(listMessageFields(request ?? reply, en, String, true)).toContainEqual(['leaderCommit', '?']);
+  expect(listMessageFields(reply, en, String, true)).toEqual([
+    ['request', '1'],
+    ['status', '?'],
+  ]);
+});

@@ -1,0 +1,163 @@
+import { act, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { loadLinkArgument } from '../../../src/package/cli/link-argument.ts';
+import { askWhyNot, whyNotStore } from '../../../src/page/commands/why-not.ts';
+import ComparisonView from '../../../src/page/debugger/comparison-view.tsx';
+import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
+import { compareWith, firstDifferenceUsStore, getComparedBranches } from '../../../src/page/store/comparison.ts';
+import { getWorkbenchView, openListPane } from '../../../src/page/store/panels.ts';
+import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
+import { currentBranch } from '../../../src/page/store/store.ts';
+import { openBesideVariant, openVariant, withRaftRules } from '../../../src/page/store/variants.ts';
+import { appendLinkScreen } from '../../../src/run/scenario/link.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import {
+  app,
+  applyActions,
+  openDefaultRun,
+  openSceneAt,
+  renderDialog,
+  seekStep,
+  seekToMs,
+  select,
+  serverUpStates,
+  timeline,
+  world,
+} from '../page.tsx';
+
+const { side } = en.branches;
+
+beforeEach(() => {
+  openDefaultRun({}, 500);
+  applyActions({ do: 'crash', server: 1 }, { do: 'crash', server: 5 });
+  seekToMs(700);
+});
+
+const shrink = (): void => act(() => void openVariant((scenario) => ({ ...scenario, servers: 3 }), 'three'));
+
+describe('a change of settings', () => {
+  it('keeps the actions, the moment and the old run, and offers the comparison', async () => {
+    const dialog = await renderDialog({ kind: 'settings' }, en.dialogs.settings.title);
+    await userEvent.click(within(dialog).getByLabelText(en.dialogs.settings.switches.preVote));
+    await userEvent.click(within(dialog).getByText(en.dialogs.settings.apply));
+    expect(serverUpStates()).toEqual([false, true, true, true, false]);
+    expect(app().cursor.atUs).toBe(700_000);
+    expect(currentBranch(app()).name).toMatch(/^Pre-?Vote on$/i);
+    act(() => app().notice?.action?.run());
+    expect(getComparedBranches(app())?.map(({ id }) => id)).toEqual([1, 2]);
+    act(() => app().switchBranch(1));
+    expect(app().scenario.raft?.preVote).not.toBe(true);
+  });
+
+  it('lists an action that names a server that is gone', async () => {
+    shrink();
+    await expect.poll(() => app().notice?.text).toContain(en.branches.variant.lacks.hosts('crash S5'));
+    expect(serverUpStates()).toEqual([false, true, true]);
+  });
+
+  it('leaves the narration with the old run', async () => {
+    const scene = await openSceneAt('figure-8', 'off', 100);
+    act(() => void openVariant(withRaftRules, 'Raft'));
+    expect(app().scenario).not.toHaveProperty('beats');
+    expect(app().scenario).not.toHaveProperty('title');
+    act(() => app().switchBranch(1));
+    expect(app()).toMatchObject({ scenario: scene, source: { kind: 'scene' } });
+  });
+
+  it('survives in a stored session, with the comparison', () => {
+    shrink();
+    act(() => compareWith(1));
+    const restored = restoreSession(JSON.parse(JSON.stringify(serializeSession(app(), app().cursor))));
+    expect(restored?.branches.map((branch) => branch.timeline.spec.servers)).toEqual([5, 3]);
+    expect(restored?.besideId).toBe(1);
+  });
+});
+
+it('shows a bug beside Raft: the first difference, every differing value, and the violation on one side', async () => {
+  const scenario = await openSceneAt('figure-8', 'off');
+  act(() => void openBesideVariant({ scenario, change: withRaftRules, names: ['bug', 'Raft'] }));
+  act(() => app().jump(['violation'], 1));
+  render(<ComparisonView />);
+  expect(screen.getByRole('region', { name: 'bug' })).toHaveTextContent(/Not Raft.*At [\d.,]+ ms: /);
+  expect(screen.getByRole('region', { name: 'Raft' })).not.toHaveTextContent(/Not Raft|At [\d.,]+ ms: /);
+  const first = await screen.findByRole('button', { name: /^They first differ at event/ }, { timeout: 5000 });
+  expect(first.parentElement).toHaveTextContent(/S1’s commitIndex is 2 on the left and \d on the right\./);
+  await userEvent.click(first);
+  expect(firstDifferenceUsStore.getState()).toBe(app().cursor.atUs);
+  expect(screen.getByRole('row', { name: /^S1 commitIndex 2 \d$/, hidden: true })).toBeInTheDocument();
+  seekStep(app().cursor.step - 1);
+  expect(screen.getByText(side.differences(0))).toBeVisible();
+  const { cursor } = app();
+  await userEvent.click(screen.getByRole('button', { name: side.goThereName('Raft') }));
+  expect(app()).toMatchObject({ cursor, branchId: 2, besideId: 1 });
+  await userEvent.click(screen.getByRole('button', { name: side.close }));
+  expect(screen.queryByRole('region', { name: side.title })).toBeNull();
+});
+
+describe('a link', () => {
+  async function reopen(hash: string) {
+    openDefaultRun({ seed: 99 });
+    return act(() => openUrlHash(hash));
+  }
+
+  it('has no new part if the screen has nothing to say', async () => {
+    openDefaultRun({}, 100);
+    expect(await buildLinkHash()).toMatch(/^#\/run\/v1\.[\w-]+\.[0-9a-f]{8}$/);
+  });
+
+  it('carries a comparison, and the command line takes its first run', async () => {
+    shrink();
+    act(() => compareWith(1));
+    const { cursor } = app();
+    const expected = stateHash(world());
+    const hash = await buildLinkHash();
+    expect(await reopen(hash)).toEqual({ kind: 'fine' });
+    expect(getComparedBranches(app())?.map(({ name }) => name)).toEqual(['main', 'three']);
+    expect(app().cursor).toEqual(cursor);
+    expect(stateHash(world())).toBe(expected);
+    expect(await loadLinkArgument(hash)).toMatchObject({ value: { scenario: { servers: 5 } } });
+  });
+
+  it('of a scene stays a scene link, and carries the comparison, the selection and the question', async () => {
+    await openSceneAt('figure-8', 'off', 100);
+    act(() => void openVariant(withRaftRules, 'Raft'));
+    act(() => compareWith(1));
+    select({ kind: 'server', id: 3 });
+    act(() => askWhyNot({ kind: 'lead', server: 3 }));
+    const hash = await buildLinkHash();
+    expect(hash).toMatch(/^#\/scene\/figure-8\/off\?s=\d+.*&show=[\w-]{1,400}$/);
+    for (const received of [hash, `${hash}).`, `${hash.slice(0, -20)}\n${hash.slice(-20)} and so on`]) {
+      expect(await reopen(received)).toEqual({ kind: 'fine' });
+      expect(timeline().spec.broken).toEqual([]);
+      expect(app().selection).toEqual({ kind: 'server', id: 3 });
+      expect(whyNotStore.getState()?.question).toEqual({ kind: 'lead', server: 3 });
+    }
+  });
+
+  it('opens its run and says so if the part about the screen is damaged or names what is not there', async () => {
+    openDefaultRun({}, 100);
+    const plain = await buildLinkHash();
+    const patch = { members: { servers: 99 } };
+    const beside = { patch, names: ['a', 'b'] as [string, string], step: 0, fingerprint: '', isCurrent: false };
+    const screens = [
+      { selection: { kind: 'server', id: 8 } },
+      { whyNot: { kind: 'lead', server: 8 } },
+      { beside },
+    ] as const;
+    const links = await Promise.all(screens.map((one) => appendLinkScreen(plain, one, deflateCompression)));
+    for (const hash of [...links, `${plain}?show=`, `${links[0]?.slice(0, -3)}`]) {
+      expect(await reopen(hash)).toEqual({ kind: 'badScreen' });
+      expect(app()).toMatchObject({ cursor: { atUs: 100_000 }, selection: null, besideId: null });
+    }
+  });
+
+  it('carries the panes', async () => {
+    act(() => openListPane('watches'));
+    const view = getWorkbenchView();
+    await reopen(await buildLinkHash());
+    expect(getWorkbenchView()).toEqual(view);
+  });
+});

@@ -1,0 +1,144 @@
+import { render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, expect, it } from 'vitest';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
+import Inspector from '../../../src/page/debugger/inspector.tsx';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, applyActions, openDefaultRun, seekToFirstEvent, seekToMs, select } from '../page.tsx';
+
+beforeEach(() => openDefaultRun());
+
+const value = (region: HTMLElement, name: string): string => {
+  const term = within(region).getAllByText(name)[0];
+  return term?.nextElementSibling?.textContent ?? '';
+};
+
+it('explains the current event: why, what was compared, what changed, what led to it', () => {
+  render(<Inspector />);
+  seekToFirstEvent('VoteDecided');
+  expect(screen.getByText(/^S\d receives “RequestVote” from S1$/)).toBeInTheDocument();
+  expect(screen.getByText(/^S\d’s log is empty, so S1 lacks nothing/)).toBeInTheDocument();
+  expect(screen.getByText('Vote rule, §5.2, §5.4.1')).toBeInTheDocument();
+  const decides = screen.getByRole('row', { name: /log is not shorter 0 0 yes$/ });
+  expect(decides).toHaveClass('decides');
+  const changed = screen.getByRole('region', { name: /^Changed on S\d$/ });
+  expect(value(changed, 'votedFor')).toBe('none S1');
+  const because = screen.getByRole('region', { name: en.inspector.because });
+  expect(within(because).getByRole('button', { name: /S1 starts an election/ })).toBeInTheDocument();
+});
+
+it('jumps to a cause and highlights it', async () => {
+  render(<Inspector />);
+  seekToFirstEvent('VoteDecided');
+  const before = app().cursor.step;
+  await userEvent.click(screen.getByRole('button', { name: /S1 starts an election/ }));
+  const { cursor, selection } = app();
+  expect(cursor.step).toBeLessThan(before);
+  expect(selection).toMatchObject({ kind: 'event', step: cursor.step });
+  expect(screen.getByText('S1 starts an election', { selector: '.insp-head *' })).toBeInTheDocument();
+});
+
+it('shows a server’s persistent and volatile state separately, and a leader’s view of its followers', () => {
+  render(<Inspector />);
+  seekToMs(300);
+  select({ kind: 'server', id: 1 });
+  const disk = screen.getByRole('region', { name: en.inspector.disk });
+  expect(value(disk, 'currentTerm')).toBe('1');
+  expect(value(disk, 'votedFor')).toBe('S1');
+  const memory = screen.getByRole('region', { name: en.inspector.memory });
+  expect(value(memory, 'role')).toBe('leader');
+  const others = screen.getByRole('region', { name: en.inspector.followers });
+  expect(within(others).getByRole('row', { name: 'S5 0 1' })).toBeInTheDocument();
+});
+
+it('shows every field of a message', () => {
+  render(<Inspector />);
+  seekToFirstEvent('VoteDecided');
+  select({ kind: 'message', ref: { from: 2, to: 1, ordinal: 1, copy: 0 } });
+  seekToFirstEvent('RoleChanged');
+  select({ kind: 'message', ref: { from: 1, to: 2, ordinal: 1, copy: 0 } });
+  const fields = screen.getByRole('region', { name: 'RequestVoteRequest' });
+  expect(value(fields, 'candidateId')).toBe('S1');
+  expect(value(fields, 'lastLogIndex')).toBe('0');
+  expect(value(fields, 'lastLogTerm')).toBe('0');
+});
+
+it('shows that a message waits until its sender has finished processing', () => {
+  openDefaultRun({ raft: { commandWorkMs: 50 } });
+  render(<Inspector />);
+  seekToMs(300);
+  applyActions({ do: 'tell', address: 101, order: { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } });
+  seekToMs(360);
+  select({ kind: 'message', ref: { from: 1, to: 101, ordinal: 1, copy: 0 } });
+  expect(value(screen.getByRole('region', { name: en.inspector.progress }), en.inspector.fate)).toBe(
+    'waits until its sender has done its work',
+  );
+});
+
+it('shows who has an entry, and how a client’s request ended', () => {
+  render(<Inspector />);
+  seekToMs(300);
+  const order = { operation: { kind: 'set', key: 'x', value: 3 }, server: 1 } as const;
+  applyActions({ do: 'tell', address: 101, order });
+  seekToMs(500);
+  select({ kind: 'entry', index: 1, term: 1 });
+  expect(screen.getByText(/Committed: no election can remove it/)).toBeInTheDocument();
+  expect(screen.getByText('5 of 5 servers hold it')).toBeInTheDocument();
+  select({ kind: 'client', id: 101 });
+  const finished = screen.getByRole('region', { name: en.inspector.finished });
+  expect(finished).toHaveTextContent(/set x 3\s*ok\s*3, index 1, term 1/);
+});
+
+it('shows both directions of a link', () => {
+  render(<Inspector />);
+  applyActions({ do: 'cut', from: 1, to: 2 });
+  select({ kind: 'link', from: 1, to: 2 });
+  expect(screen.getByRole('region', { name: 'S1 → S2' })).toHaveTextContent(en.inspector.cut);
+  expect(screen.getByRole('region', { name: 'S2 → S1' })).toHaveTextContent(en.inspector.open);
+});
+
+it('shows a leadership transfer only while it is in progress', () => {
+  openDefaultRun({ raft: { leadershipTransfer: true } });
+  render(<Inspector />);
+  seekToMs(300);
+  select({ kind: 'server', id: 1 });
+  expect(screen.queryByRole('region', { name: en.inspector.transfer })).toBeNull();
+  applyActions({ do: 'tell', address: 1, order: { type: 'TransferLeadership', to: 3 } });
+  select({ kind: 'server', id: 1 });
+  const region = screen.getByRole('region', { name: en.inspector.transfer });
+  expect(value(region, 'to')).toBe('S3');
+  expect(value(region, 'target')).toBe(en.inspector.transferReady);
+  select(null);
+  expect(value(screen.getByRole('region', { name: 'Changed on S1' }), 'transfer')).toBe('none S3');
+});
+
+it('shows a leader’s lease, its rounds, and the pending reads', () => {
+  const raft = { reads: 'lease', stickiness: true } as const;
+  render(<Inspector />);
+  openDefaultRun({ raft });
+  seekToMs(300);
+  select({ kind: 'server', id: 1 });
+  const region = () => screen.getByRole('region', { name: en.inspector.reads });
+  expect(value(region(), 'lease')).toMatch(/^runs for [\d.]+ ms$/);
+  expect(value(region(), 'round')).toMatch(/confirmed$/);
+  applyActions({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });
+  seekToMs(600);
+  const order = { operation: { kind: 'get', key: 'x' }, server: 1 } as const;
+  applyActions({ do: 'tell', address: CLIENT_ADDRESS_BASE + 1, order });
+  seekToMs(700);
+  expect(value(region(), 'lease')).toBe(en.inspector.leaseOver);
+  expect(region()).toHaveTextContent(/C1 #\d+\).*waits for (round \d+|the first commit of this term)/);
+  select({ kind: 'server', id: 2 });
+  expect(screen.queryByRole('region', { name: en.inspector.reads })).not.toBeInTheDocument();
+});
+
+it('shows a clock only if it is skewed', () => {
+  render(<Inspector />);
+  select({ kind: 'server', id: 2 });
+  expect(screen.queryByText(en.inspector.clock)).toBeNull();
+  applyActions({ do: 'setClock', server: 2, ratePpm: 900_000 });
+  select({ kind: 'server', id: 2 });
+  expect(screen.getByText(en.inspector.clock).nextElementSibling).toHaveTextContent(
+    /^runs 10 % slow, reads [\d.]+ ms$/,
+  );
+});

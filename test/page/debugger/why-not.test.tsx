@@ -1,0 +1,147 @@
+import { act, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { at } from '../../../src/base/assert.ts';
+import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
+import { listMenuCommands } from '../../../src/page/commands/commands.ts';
+import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
+import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
+import { closeWhyNotPanel } from '../../../src/page/commands/why-not.ts';
+import Inspector from '../../../src/page/debugger/inspector.tsx';
+import { createCommandContext } from '../../../src/page/store/command.ts';
+import type { Selection } from '../../../src/page/store/types.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import {
+  app,
+  applyActions,
+  currentLeaderId,
+  openDefaultRun,
+  openSceneAt,
+  seekStep,
+  seekToMs,
+  select,
+  world,
+} from '../page.tsx';
+
+const CLIENT = CLIENT_ADDRESS_BASE + 1;
+
+// Preload the lazy panel, so that a slow import on a busy machine cannot time out the tests.
+beforeAll(() => import('../../../src/page/debugger/why-not-panel.tsx'));
+
+beforeEach(() => {
+  act(closeWhyNotPanel);
+  openDefaultRun({}, 300);
+  render(<Inspector />);
+});
+
+const answer = () => screen.findByRole('region', { name: en.whyNot.region, busy: false });
+
+function askAbout(item: Selection, question: string): void {
+  const asking = listMenuCommands(item, createCommandContext(world(), app())).filter(({ label }) => label === question);
+  act(at(asking, 0).run);
+}
+
+/** Returns the top-level conditions as a screen reader reads them, without their subconditions. */
+async function conditions(): Promise<readonly string[]> {
+  const [list] = within(await answer()).getAllByRole('list');
+  return [...(list?.children ?? [])].map((item) => item.querySelector('p')?.textContent ?? '');
+}
+
+it('explains in one sentence why a server is not the leader, then lists the conditions in order', async () => {
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
+  const region = await answer();
+  expect(within(region).getByRole('heading', { name: en.whyNot.title })).toHaveFocus();
+  expect(region).toHaveTextContent(`S${other} does not lead. S${currentLeaderId()} leads, and a majority follows.`);
+  const said = await conditions();
+  expect(said[0]).toMatch(new RegExp(`^holds: S${other} is running\\.`));
+  expect(said[2]).toMatch(/^missing: The election timer/);
+  expect(said[3]).toMatch(new RegExp(`^missing: S${other} would need 3 of 5 votes\\. .* would be enough\\.`));
+});
+
+it('applies the action that would make a condition true, and updates the answer', async () => {
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  applyActions({ do: 'crash', server: other });
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
+  expect((await conditions())[0]).toMatch(new RegExp(`^missing: S${other} has crashed\\.`));
+  await userEvent.click(within(await answer()).getByRole('button', { name: `Restart S${other}` }));
+  expect((await conditions())[0]).toMatch(/^holds: /);
+  await userEvent.click(within(await answer()).getByRole('button', { name: `Time out S${other} now` }));
+  expect((await conditions())[2]).toMatch(/^holds: The election timer .* has run out/);
+});
+
+it('shows since when a condition has held, and jumps there', async () => {
+  const other = currentLeaderId() === 1 ? 2 : 1;
+  applyActions({ do: 'crash', server: other });
+  const { step } = app().cursor;
+  seekToMs(330);
+  askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
+  const [link] = await within(await answer()).findAllByRole('button', { name: new RegExp(`^event ${step}, `) });
+  await userEvent.click(link as HTMLElement);
+  expect(app().cursor.step).toBe(step);
+  expect(await answer()).toHaveTextContent(`S${other} has crashed.`);
+});
+
+it('names the voters that an entry needs to commit, and reports when it does commit', async () => {
+  const id = currentLeaderId();
+  const others = [1, 2, 3, 4, 5].filter((other) => other !== id);
+  applyActions(...others.slice(0, 2).map((server) => ({ do: 'crash', server }) as const));
+  applyActions({ do: 'pause', server: others[2] ?? 0 });
+  applyActions({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
+  seekToMs(350);
+  askAbout({ kind: 'entry', index: 1, term: 1 }, en.whyNot.questions.commit);
+  expect(await answer()).toHaveTextContent(
+    `The entry at index 1, term 1, is not committed. There is no majority: 3 of 5 servers are needed.`,
+  );
+  const paused = others[2] ?? 0;
+  // The button moves from its condition to the list of repairs once the repair has been simulated.
+  const repairs = (await within(await answer()).findByText(en.whyNot.outlook.repairs))
+    .nextElementSibling as HTMLElement;
+  await userEvent.click(await within(repairs).findByRole('button', { name: `Let S${paused} run again` }));
+  seekToMs(390);
+  expect(await answer()).toHaveTextContent('The entry at index 1, term 1, is committed.');
+});
+
+it('shows what a client’s response is waiting for', async () => {
+  const id = currentLeaderId();
+  applyActions({ do: 'cut', from: id, to: CLIENT });
+  applyActions({ do: 'tell', address: CLIENT, order: { operation: { kind: 'set', key: 'x', value: 1 }, server: id } });
+  seekToMs(340);
+  askAbout({ kind: 'client', id: CLIENT }, 'Why is there no answer to set x 1?');
+  expect(await answer()).toHaveTextContent(/C1 has no answer to its request 1\./);
+  expect(
+    (await conditions()).some((said) => said.startsWith(`missing: The connection from S${id} to C1 is cut.`)),
+  ).toBe(true);
+});
+
+it('explains a refused vote where it was refused', async () => {
+  await openSceneAt('old-term-trap');
+  seekStep(32);
+  render(<ContextMenu />);
+  await userEvent.click(screen.getByRole('button', { name: en.inspector.more }));
+  await userEvent.click(screen.getByRole('menuitem', { name: 'Why has it not voted for S5?' }));
+  expect(await answer()).toHaveTextContent(
+    'S5 does not have the vote of S2. The last entry of S5 is index 1 of term 1, that of S2 is index 2 of term 2. So S5 lacks something.',
+  );
+});
+
+it('opens by a key for the selection, and closes on Esc or another selection', async () => {
+  onTestFinished(installKeyboardShortcuts());
+  select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
+  await userEvent.keyboard('w');
+  await answer();
+  await userEvent.keyboard('{Escape}');
+  expect(screen.queryByRole('region', { name: en.whyNot.region })).toBeNull();
+  select({ kind: 'server', id: currentLeaderId() === 1 ? 2 : 1 });
+  await userEvent.keyboard('w');
+  await answer();
+  select({ kind: 'server', id: currentLeaderId() });
+  expect(screen.queryByRole('region', { name: en.whyNot.region })).toBeNull();
+});
+
+it('reports when nothing is pending', async () => {
+  onTestFinished(installKeyboardShortcuts());
+  await userEvent.keyboard('w');
+  await screen.findByRole('complementary');
+  expect(app().notice?.text).toBe(en.whyNot.nothingOpen);
+});

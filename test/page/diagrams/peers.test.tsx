@@ -1,0 +1,36 @@
+import { act, render, screen, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { listMenuCommands } from '../../../src/page/commands/commands.ts';
+import ProcessesView from '../../../src/page/diagrams/processes-view.tsx';
+import { createCommandContext } from '../../../src/page/store/command.ts';
+import { app, goToNextStop, openSceneAt, timeline, world } from '../page.tsx';
+
+const commandsOf = (id: number) => listMenuCommands({ kind: 'server', id }, createCommandContext(world(), app()));
+
+it('offers a join for a node outside the Chord ring, and a lookup of every key for a node inside', async () => {
+  await openSceneAt('chord', null, 10);
+  expect(commandsOf(7).map(({ label }) => label)).toContain('Join the ring through N4');
+  expect(commandsOf(7).map(({ label }) => label)).not.toContain('Join the ring through N2');
+  const lookup = commandsOf(2).find(({ label }) => label === 'Look up key 7');
+  act(() => lookup?.run());
+  timeline().extendTo({ atUs: 100_000 });
+  const found = Array.from({ length: timeline().steps }, (_, step) => timeline().eventsOf(step + 1)).flat();
+  expect(found.some(({ server, fact }) => server === 2 && fact.type === 'Did' && fact.deed === 'learnsValue')).toBe(
+    true,
+  );
+});
+
+it('compares four systems when the scene has asked its questions, and not before', async () => {
+  await openSceneAt('who-has-the-file');
+  render(<ProcessesView />);
+  goToNextStop(2);
+  expect(screen.queryByText('The same question in four systems')).toBeNull();
+  goToNextStop(2);
+  const table = await screen.findByRole('table', { name: 'The same question in four systems' });
+  const flooding = within(table).getByRole('row', { name: /^flooding/ });
+  expect(
+    within(flooding)
+      .getAllByRole('cell')
+      .map(({ textContent }) => textContent),
+  ).toEqual(['17', '90 ms', '17', '28', 'yes']);
+});

@@ -1,0 +1,104 @@
+import { act, fireEvent, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it } from 'vitest';
+import SpaceTimeView from '../../../src/page/diagrams/space-time-view.tsx';
+import { openMenuStore } from '../../../src/page/store/open-menu.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { app, openDefaultRun, seekStep, timeline } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(1050, 400);
+
+beforeEach(() => {
+  openDefaultRun();
+  seekStep(400);
+  seekStep(60);
+});
+
+describe('the space-time diagram', () => {
+  it('has a lane for every host, clients first, and a description', () => {
+    render(<SpaceTimeView />);
+    const lanes = screen.getAllByRole('button', { name: /^Lane of / }).map((lane) => lane.getAttribute('aria-label'));
+    expect(lanes[0]).toBe('Lane of C1');
+    expect(lanes).toHaveLength(6);
+    expect(lanes[1]).toMatch(/^Lane of S1: leader, term 1$/);
+    expect(screen.getByRole('group', { name: /^0\.000 to .* messages/ })).toBeDefined();
+  });
+
+  it('selects a lane’s host, and navigates along and between lanes by keyboard', async () => {
+    render(<SpaceTimeView />);
+    const lane = screen.getByRole('button', { name: /^Lane of S2/ });
+    await userEvent.click(lane);
+    expect(app().selection).toEqual({ kind: 'server', id: 2 });
+    act(() => lane.focus());
+    const { index } = timeline();
+    await userEvent.keyboard('{ArrowLeft}');
+    const step = app().cursor.step;
+    expect(step).toBeLessThan(60);
+    expect(index.server(step)).toBe(2);
+    await userEvent.keyboard('{ArrowRight}');
+    expect(app().cursor.step).toBeGreaterThan(step);
+    expect(index.server(app().cursor.step)).toBe(2);
+    await userEvent.keyboard('{ArrowDown}');
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Lane of S3/);
+  });
+
+  it('moves the cursor to where the axis is pressed', () => {
+    const { container } = render(<SpaceTimeView />);
+    const axis = container.querySelector('.st-scrub');
+    if (axis === null) throw new Error('expected an axis');
+    axis.setPointerCapture = () => undefined;
+    fireEvent.pointerDown(axis, { button: 0, clientX: 40 + 200, pointerId: 1 });
+    // 1000 px represent 500 ms, starting at -10 ms.
+    expect(app().cursor.atUs).toBe(90_000);
+  });
+
+  it('shows the whole run on request, and highlights the messages of the step', async () => {
+    const { container } = render(<SpaceTimeView />);
+    const before = container.querySelectorAll('.st-tick')[1]?.textContent;
+    await userEvent.setup().click(screen.getByRole('button', { name: en.spacetime.wholeRun }));
+    expect(container.querySelectorAll('.st-tick')[1]?.textContent).not.toBe(before);
+    const step = timeline().nearest(10, ['delivered'], 1);
+    seekStep(step ?? 0);
+    expect(container.querySelector('.st-lit')?.getAttribute('d')).toMatch(/^M/);
+  });
+
+  it('opens the menu of a message at a moment when it is in flight', () => {
+    const { container } = render(<SpaceTimeView />);
+    const arrival = timeline().nearest(0, ['delivered'], 1) ?? 0;
+    seekStep(arrival);
+    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] =
+      container
+        .querySelector('.st-lit')
+        ?.getAttribute('d')
+        ?.match(/[\d.]+/g)
+        ?.map(Number) ?? [];
+    seekStep(60);
+    fireEvent.click(screen.getByRole('group'), { clientX: (x1 + x2) / 2, clientY: (y1 + y2) / 2 });
+    expect(app().cursor.step).toBe(arrival - 1);
+    expect(openMenuStore.getState()?.target).toMatchObject({
+      kind: 'message',
+      ref: { to: timeline().index.server(arrival) },
+    });
+  });
+
+  it('has its own controls for causes and effects and for logical clocks', async () => {
+    const { container } = render(<SpaceTimeView />);
+    await userEvent.click(screen.getByRole('button', { name: en.spacetime.causes, pressed: false }));
+    expect(container.querySelectorAll('.st-cone, .st-cone-future')).toHaveLength(2);
+    await userEvent.click(screen.getByRole('button', { name: en.spacetime.causes, pressed: true }));
+    expect(container.querySelector('.st-cone')).toBeNull();
+    await userEvent.selectOptions(screen.getByRole('combobox', { name: en.spacetime.clocks }), 'vector');
+    expect(container.querySelector('.st-stamps')).toHaveTextContent('(1,0,0,0,0)');
+  });
+
+  it('hides the controls and the future in presentation mode', () => {
+    const { container } = render(<SpaceTimeView />);
+    seekStep(0);
+    expect(container.querySelector('.st-slants')).not.toBeEmptyDOMElement();
+    act(() => appStore.setState({ view: { mode: 'stage' } }));
+    expect(container.querySelector('.st-slants')).toBeEmptyDOMElement();
+    expect(screen.queryByRole('combobox')).toBeNull();
+  });
+});

@@ -1,0 +1,194 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import {
+  getNextSceneForReader,
+  leavePlaylist,
+  openPlaylist,
+  openSceneByRef,
+} from '../../../src/page/scene/playlist.ts';
+import { advanceScene, rewindToPreviousStop } from '../../../src/page/scene/presenting.ts';
+import { getActiveQuestion } from '../../../src/page/scene/quiz.ts';
+import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
+import { getLastReachedStop, getStopFinder } from '../../../src/page/store/scene-stops.ts';
+import { loadSessionDependencies, restoreSession, serializeSession } from '../../../src/page/store/session.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { LECTURE_PLAYLIST } from '../../../src/run/scenario/playlist.ts';
+import { loadScene } from '../../scenes/support.ts';
+import { resetAppStore } from '../reset-store.ts';
+
+beforeEach(() => {
+  localStorage.clear();
+  resetAppStore({ raftlight: 1, seed: 1, servers: 3 });
+});
+
+/** Returns the current scene and stop, such as `same-log 2`. The stop is -1 between two stops. */
+function describePosition(): string {
+  const { source } = appStore.getState();
+  const beat = getStopFinder(appStore.getState()).at(appStore.playhead.position());
+  return `${source.kind === 'scene' ? source.id : source.kind} ${beat ?? -1}`;
+}
+
+/** Simulates one clicker press and returns the resulting position. */
+async function press(action: () => Promise<void>): Promise<string> {
+  await action();
+  return describePosition();
+}
+
+/** Returns all stops of a scene in the order in which its run reaches them. */
+async function listStops(id: string): Promise<string[]> {
+  const scene = await loadScene(id);
+  const stateBefore = appStore.getState();
+  resetAppStore(scene);
+  const beats = scene.beats ?? [];
+  const stops: number[] = [];
+  for (let nth = 0; nth <= beats.length + 1; nth++) {
+    const at = getStopFinder(appStore.getState()).at(appStore.playhead.position());
+    if (at !== null && stops[stops.length - 1] !== at) stops.push(at);
+    appStore.getState().jumpBeat(1);
+  }
+  appStore.setState(stateBefore, true);
+  appStore.playhead.refresh();
+  return stops.map((stop) => `${id} ${stop}`);
+}
+
+async function lecture(): Promise<string[]> {
+  const stops: string[] = [];
+  for (const { id } of LECTURE_PLAYLIST) stops.push(...(await listStops(id)));
+  return stops;
+}
+
+/** Removes consecutive duplicates and the positions between stops. */
+function distinctStops(seen: readonly string[]): string[] {
+  return seen.filter((stop, nth) => !stop.endsWith(' -1') && stop !== seen[nth - 1]);
+}
+
+const MAX_PRESSES = 2_000;
+
+describe('the ninety-minute lecture', () => {
+  it('advances from its first stop to its last with one key, and skips none', { timeout: 120_000 }, async () => {
+    const wanted = await lecture();
+    expect(wanted.length).toBeGreaterThan(80);
+    await openPlaylist(LECTURE_PLAYLIST);
+    const seen = [describePosition()];
+    const last = wanted[wanted.length - 1];
+    for (let nth = 0; nth < MAX_PRESSES && seen[seen.length - 1] !== last; nth++) seen.push(await press(advanceScene));
+    expect(distinctStops(seen)).toEqual(wanted);
+  });
+
+  it('reveals an answer first, and then the text of the stop at which it was decided', async () => {
+    await openSceneByRef({ id: 'how-many-may-die', variant: null });
+    const now = (): string => {
+      const { told } = appStore.getState();
+      return `${describePosition()} ${getActiveQuestion(appStore.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
+    };
+    for (let nth = 0; nth < 9 && now() !== 'how-many-may-die 1 resolved'; nth++) await press(advanceScene);
+    await press(advanceScene);
+    expect(now()).toBe('how-many-may-die 1 resolved told');
+    await press(advanceScene);
+    expect(appStore.getState().playing).toBe(true);
+    await press(rewindToPreviousStop);
+    expect([now(), appStore.getState().playing]).toEqual(['how-many-may-die 1 resolved told', false]);
+    await press(rewindToPreviousStop);
+    expect(now()).toBe('how-many-may-die 1 resolved');
+    expect(await press(rewindToPreviousStop)).toBe('how-many-may-die 0');
+  });
+
+  it('keeps the sentence of a stop while the run plays on from there', async () => {
+    await openSceneByRef({ id: 'chord', variant: null });
+    for (let nth = 0; nth < 9 && describePosition() !== 'chord 1'; nth++) await press(advanceScene);
+    await press(advanceScene);
+    expect([describePosition(), appStore.getState().playing]).toEqual(['chord 1', true]);
+    expect(getLastReachedStop(appStore.getState())).toBe(appStore.getState().scenario.beats?.[1]);
+  });
+
+  it('restores every stop from the state that survives a reload', { timeout: 120_000 }, async () => {
+    await openPlaylist(LECTURE_PLAYLIST.slice(17, 20), 0);
+    const seen = new Set<string>();
+    for (let nth = 0; nth < 120; nth++) {
+      await press(advanceScene);
+      await press(advanceScene);
+      const before = [
+        describePosition(),
+        getActiveQuestion(appStore.getState()),
+        appStore.getState().told,
+        appStore.getState().view,
+      ];
+      const kept: unknown = structuredClone(serializeSession(appStore.getState(), appStore.playhead.position()));
+      await loadSessionDependencies(kept);
+      const restored = restoreSession(kept);
+      if (restored === null) throw new Error('a session was not read');
+      resetAppStore({ raftlight: 1, seed: 1, servers: 3 });
+      appStore.getState().openSession(restored);
+      expect([
+        describePosition(),
+        getActiveQuestion(appStore.getState()),
+        appStore.getState().told,
+        appStore.getState().view,
+      ]).toEqual(before);
+      seen.add(describePosition());
+    }
+    expect([...seen].filter((stop) => stop.startsWith('safe-to-apply'))).not.toEqual([]);
+    expect(seen.size).toBeGreaterThan(15);
+  });
+});
+
+it('leads a reader through the variants that continue a scene, and then to the next scene', async () => {
+  await openSceneByRef({ id: 'who-has-the-file', variant: null });
+  const seen: string[] = [];
+  while (seen.length < 5) {
+    const next = getNextSceneForReader(appStore.getState());
+    if (next === null) break;
+    await openSceneByRef(next);
+    seen.push([next.id, next.variant ?? []].flat().join('/'));
+  }
+  const file = 'who-has-the-file';
+  expect(seen).toEqual([`${file}/flooding`, `${file}/super-peers`, `${file}/tracker`, 'chord', 'finger-tables']);
+});
+
+describe('a playlist', () => {
+  const LIST = [
+    { id: 'best-leader', variant: null },
+    { id: 'old-term-trap', variant: 'off' },
+  ];
+
+  it('leads on to the next scene and back to the last stop of the one before', async () => {
+    await openPlaylist(LIST);
+    for (
+      let nth = 0;
+      nth < 60 && appStore.getState().source.kind === 'scene' && !describePosition().startsWith('old');
+      nth++
+    ) {
+      await press(advanceScene);
+    }
+    expect(appStore.getState().source).toEqual({ kind: 'scene', id: 'old-term-trap', variant: 'off' });
+    const wanted = (await listStops('best-leader')).pop();
+    appStore.getState().seekStep(0);
+    for (let nth = 0; nth < 10 && describePosition() !== wanted; nth++) await press(rewindToPreviousStop);
+    expect(describePosition()).toBe(wanted);
+  });
+
+  it('opens the next scene once, however often the key is pressed while it loads', async () => {
+    await openPlaylist(LIST);
+    const last = (await listStops('best-leader')).pop();
+    for (let nth = 0; nth < 60 && describePosition() !== last; nth++) await press(advanceScene);
+    let opened = 0;
+    appStore.subscribe(({ source }, before) => {
+      if (source !== before.source) opened++;
+    });
+    for (let nth = 0; nth < 4 && opened === 0; nth++) {
+      await Promise.all([advanceScene(), advanceScene(), rewindToPreviousStop(), advanceScene()]);
+    }
+    expect(opened).toBe(1);
+    expect(appStore.getState().source).toMatchObject({ id: 'old-term-trap' });
+  });
+
+  it('appears in the URL of its own scenes only, until it is left', async () => {
+    await openPlaylist(LIST);
+    expect(await buildLinkHash()).toBe('#/scene/best-leader?list=best-leader,old-term-trap/off');
+    await openSceneByRef({ id: 'same-log', variant: null });
+    expect(await buildLinkHash()).toBe('#/scene/same-log');
+    await openUrlHash('#/scene/old-term-trap/off?list=best-leader,old-term-trap/off');
+    expect(appStore.getState().view.list).toBe('best-leader,old-term-trap/off');
+    leavePlaylist();
+    expect(await buildLinkHash()).toBe('#/scene/old-term-trap/off');
+  });
+});

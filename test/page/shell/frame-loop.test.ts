@@ -1,0 +1,31 @@
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { startFrameLoop } from '../../../src/page/shell/frame-loop.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { resetAppStore } from '../reset-store.ts';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+it('passes the time since the previous frame to the playhead, and requests no frames while idle', () => {
+  const waiting: FrameRequestCallback[] = [];
+  vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
+  const draw = (now: number): void => waiting.shift()?.(now);
+  resetAppStore({ raftlight: 1, servers: 3 });
+  const frames = vi.spyOn(appStore.playhead, 'frame').mockImplementation(() => undefined);
+  const moves = vi.spyOn(appStore.playhead, 'isMoving', 'get').mockReturnValue(true);
+  onTestFinished(startFrameLoop());
+  for (const now of [5000, 5016, 5050]) draw(now);
+  expect(frames.mock.calls).toEqual([[0], [16], [34]]);
+  moves.mockReturnValue(false);
+  draw(5060);
+  expect(waiting).toEqual([]);
+});
+
+it('requests no frames after it was stopped', () => {
+  const request = vi.spyOn(window, 'requestAnimationFrame').mockReturnValue(0);
+  resetAppStore({ raftlight: 1, servers: 3 });
+  startFrameLoop()();
+  appStore.getState().play();
+  expect(request).not.toHaveBeenCalled();
+});

@@ -1,0 +1,94 @@
+import { act, render, screen, waitFor } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { togglePanels } from '../../../src/page/shell/panels.tsx';
+import { DEBUGGER_PANELS } from '../../../src/page/store/panels.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
+import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import type { ScheduledActionJson } from '../../../src/run/scenario/types.ts';
+import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { app, openDefaultRun, openSceneAt, serverUpStates, world } from '../page.tsx';
+
+const crashAt = (at: number): ScheduledActionJson => ({ at, do: 'crash', server: 'S1' });
+const command: ScheduledActionJson = { at: 700, do: 'submit', client: 'C1', command: 'set x 7' };
+const pinLabels = () => [...document.querySelectorAll('.pin')].map(({ textContent }) => textContent);
+
+function show(actions: readonly ScheduledActionJson[], atMs: number): void {
+  openDefaultRun({ actions }, atMs);
+  render(<PlaybackBar />);
+}
+
+async function pressOn(name: string | RegExp, keys: string): Promise<void> {
+  act(() => screen.getByRole('slider', { name }).focus());
+  await userEvent.keyboard(keys);
+}
+
+it('labels each action, and shows a connection that is cut both ways as one pin', () => {
+  const cuts = [
+    { at: 100, do: 'cut', from: 'S2', to: 'S3' },
+    { at: 100, do: 'cut', from: 'S3', to: 'S2' },
+  ] as const;
+  show([...cuts, crashAt(300), command], 0);
+  expect(pinLabels()).toEqual(['cut', 'crash S1', 'x=7']);
+});
+
+it('moves a pin with the arrow keys, as one what-if and one undo step, and keeps the other times', async () => {
+  show([crashAt(300), command], 900);
+  act(() => appStore.setState({ undoStack: [] }));
+  const before = stateHash(world());
+  await pressOn('crash S1', '{ArrowRight}{ArrowRight}{Shift>}{ArrowRight}{/Shift}');
+  const expected = Timeline.of(scenarioToSpec({ ...defaultScenario, actions: [crashAt(360), command] }));
+  expected.extendTo({ atUs: 900_000 });
+  expect(stateHash(world())).toBe(stateHash(expected.worldAt(expected.steps)));
+  expect(app().cursor.atUs).toBe(900_000);
+  expect(app().branches.map(({ name }) => name)).toEqual(['main', 'crash S1 at 360 ms']);
+  expect(app().undoStack).toHaveLength(1);
+  act(() => app().undo());
+  expect(stateHash(world())).toBe(before);
+});
+
+it('leaves no what-if when a pin is moved back to where it was', async () => {
+  show([crashAt(300)], 900);
+  await pressOn('crash S1', '{ArrowRight}{ArrowLeft}');
+  expect(app().branches).toHaveLength(1);
+  expect(app().redoStack).toHaveLength(0);
+});
+
+it('removes an action with Delete, and keeps the focus on the timeline', async () => {
+  show([crashAt(300), command], 900);
+  await pressOn('crash S1', '{Delete}');
+  expect(serverUpStates()).not.toContain(false);
+  expect(pinLabels()).toEqual(['x=7']);
+  expect(screen.getByRole('slider', { name: 'Position in time' })).toHaveFocus();
+});
+
+it('names an action that does nothing after the edit', async () => {
+  show([crashAt(300), { at: 600, do: 'restart', server: 'S1' }], 900);
+  await pressOn('crash S1', '{Delete}');
+  await waitFor(() => expect(app().notice?.text).toMatch(/“restart S1” does nothing: it is running/));
+  await waitFor(() => expect(document.querySelector('.pin.lapsed')).toHaveTextContent('restart S1'));
+});
+
+it('merges close pins into a count that fans out', async () => {
+  show(
+    [1, 2, 3, 4].map((value) => ({ ...command, at: 700 + value, command: `set x ${value}` })),
+    0,
+  );
+  await userEvent.click(screen.getByRole('button', { name: /^\d actions$/ }));
+  expect(pinLabels()).toEqual(expect.arrayContaining(['x=1', 'x=2', 'x=3', 'x=4']));
+});
+
+it('shows a scene’s script only in the debugger, and drops its narration when the script changes', async () => {
+  await openSceneAt('stale-read');
+  render(<PlaybackBar />);
+  expect(pinLabels()).toEqual([]);
+  act(() => togglePanels(DEBUGGER_PANELS));
+  act(() => document.querySelector<HTMLElement>('.pin[role="slider"]')?.focus());
+  await userEvent.keyboard('{Delete}');
+  expect(app().branches).toHaveLength(2);
+  expect(app().scenario.beats).toBeUndefined();
+  act(() => togglePanels(DEBUGGER_PANELS));
+});
