@@ -48,7 +48,7 @@ const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { m
 function withoutTool(list, tool) {
   const [line = '', name] = new RegExp(`import \\{ (\\w+) \\} from '\\./${tool}/.*\\n`).exec(list) ?? [];
   const others = (names) => names.split(/,\s*/).filter((other) => other !== name);
-  return list.replace(line, '').replace(/(?<= = \[)[^\]]*/, (names) => others(names.trim()).join(', '));
+  return list.replace(line, '').replace(/(?<= = \[)[^\]]*/g, (names) => others(names.trim()).join(', '));
 }
 
 let failed = 0;

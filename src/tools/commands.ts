@@ -1,8 +1,10 @@
+import type { TaskLoader } from '../package/cli/link-argument.ts';
 import type { Subcommand } from '../package/cli/subcommand.ts';
 import { classCliCommand } from './class/command.ts';
 import { logsCliCommand } from './diagnose/command.ts';
 import { experimentCliCommand } from './experiment/command.ts';
 import { pictureCliCommand } from './pictures/command.ts';
+import { practiseTaskLoader } from './practise/command.ts';
 import { searchCliCommand } from './search/command.ts';
 
 /** The CLI subcommands contributed by tools, in the order in which --help lists them. */
@@ -13,3 +15,6 @@ export const TOOL_CLI_COMMANDS: readonly Subcommand[] = [
   logsCliCommand,
   classCliCommand,
 ];
+
+/** Opens links to tasks. A list, so that the tool can be removed like any other. */
+export const TOOL_TASK_LOADERS: readonly TaskLoader[] = [practiseTaskLoader];

@@ -203,3 +203,12 @@ export class ActionScheduler<Order> {
     this.ready.push(...ready.sort((a, b) => a - b));
   }
 }
+
+/** Returns the latest time that an action names, including its repetitions, or 0. */
+export function getLastActionUs({ actions }: { readonly actions: readonly ScheduledAction<unknown>[] }): number {
+  return actions.reduce(
+    (latest, { place, off }) =>
+      'atUs' in place && off !== true ? Math.max(latest, place.repeat?.untilUs ?? place.atUs) : latest,
+    0,
+  );
+}

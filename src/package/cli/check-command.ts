@@ -1,16 +1,19 @@
-import { parseArgs } from 'node:util';
+import { joinLines } from '../../base/escape-controls.ts';
+import { formatMs } from '../../base/time.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
 import { healAndCheckRecovery, RECOVERY_LIMIT_IN_TIMEOUTS, type RecoveryResult } from '../../engine/safety/healing.ts';
 import { describeViolation, INVARIANTS, type Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
-import { runSwarm } from '../../engine/safety/swarm/swarm.ts';
+import { MIN_FAULTY_TIMEOUTS, runSwarm } from '../../engine/safety/swarm/swarm.ts';
+import { getLastActionUs } from '../../engine/simulation/plan.ts';
 import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { type CliIo, ExitCode, showRunProgress } from './io.ts';
-import { getFileArgument, type Subcommand, UsageError } from './subcommand.ts';
+import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
+import { isLink, type LinkArgument } from './link-argument.ts';
+import { getFileArgument, parseArguments, type Subcommand, UsageError } from './subcommand.ts';
 
 interface CheckArguments {
   readonly firstSeed: number;
@@ -25,31 +28,45 @@ export const checkSubcommand: Subcommand = {
   help: `raftlight check FILE --seeds 1..100    plays a scenario once for each seed, with random faults
     --no-faults      adds no faults and no commands
     --out FOLDER     saves every run that failed as a scenario
-    --json           prints one JSON object instead of text`,
-  parse: (argv) => {
-    const { values, positionals } = parseArgs({
-      args: argv,
-      options: {
+    --json           prints one JSON object instead of text
+    With a link to a task and without --seeds, it says whether the link solves the task.`,
+  parse: (argv, note) => {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
         seeds: { type: 'string' },
         'no-faults': { type: 'boolean' },
         out: { type: 'string' },
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     const file = getFileArgument(positionals);
-    const seeds = /^(\d{1,10})(?:\.\.(\d{1,10}))?$/.exec(values.seeds ?? '');
-    const [, first, last = first] = seeds ?? [];
-    if (first === undefined || Number(first) > Number(last) || Number(last) > 0xffffffff) {
-      const found = values.seeds === undefined ? 'nothing' : `"${values.seeds}"`;
-      throw new UsageError(`--seeds: expected A..B with A <= B <= 4294967295, such as 1..100, found ${found}`);
-    }
     const { 'no-faults': noFaults = false, out = null, json = false, strict = false } = values;
-    const args = { firstSeed: Number(first), lastSeed: Number(last), faults: !noFaults, out, json };
+    if (values.seeds === undefined && isLink(file)) {
+      if (noFaults || out !== null) note('--no-faults and --out are not used without --seeds');
+      return { file, strict, linkParts: ['task', 'moment'], execute: (io, _, link) => checkTask(link, json, io) };
+    }
+    const args = { ...parseSeeds(values.seeds), faults: !noFaults, out, json };
     return { file, strict, execute: (io, scenario) => executeCheck(scenario, args, io) };
   },
 };
+
+const EXPECTED_SEEDS = '--seeds: expected A..B with A <= B <= 4294967295, such as 1..100';
+
+function parseSeeds(text: string | undefined): Pick<CheckArguments, 'firstSeed' | 'lastSeed'> {
+  const [, first, last = first] = /^(\d{1,10})(?:\.\.(\d{1,10}))?$/.exec(text ?? '') ?? [];
+  if (first === undefined || Number(first) > Number(last) || Number(last) > 0xffffffff)
+    throw new UsageError(`${EXPECTED_SEEDS}, found ${text === undefined ? 'nothing' : `"${text}"`}`);
+  return { firstSeed: Number(first), lastSeed: Number(last) };
+}
+
+function checkTask(link: LinkArgument | null, json: boolean, io: CliIo): ExitCode {
+  if (link?.task) return link.task.check(link.moment, json, io);
+  printDiagnostics([`${EXPECTED_SEEDS}, found nothing; only a link to a task needs none`], io);
+  return ExitCode.badInput;
+}
 
 /** The result of one seed: faults followed by healing. `faults` are the actions added to the scenario's own. */
 interface SeedOutcome {
@@ -66,6 +83,11 @@ interface SeedOutcome {
 function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): ExitCode {
   const spec = scenarioToSpec(scenario);
   const failures: SeedOutcome[] = [];
+  const shortestUs = MIN_FAULTY_TIMEOUTS * spec.electionTimeout.lowUs;
+  if (args.faults && getLastActionUs(spec) > shortestUs) {
+    const late = `actions after ${formatMs(shortestUs)} ms are not played with every seed; --no-faults plays them all`;
+    printDiagnostics([late], io, 'note');
+  }
   for (let seed = args.firstSeed; seed <= args.lastSeed; seed++) {
     io.progress?.(`Seed ${seed} of ${args.firstSeed}..${args.lastSeed}, ${failures.length} failed`);
     const outcome = args.faults ? runWithFaults(spec, seed) : runWithoutFaults(spec, seed, io);
@@ -93,9 +115,7 @@ function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutco
   const run = openClusterRun(own);
   const monitor = createInvariantMonitor(own, run.world());
   const violations: Violation[] = [...monitor.atStart];
-  const times = own.actions.map(({ place }) => ('atUs' in place ? place.atUs : 0));
-  const lastUs = times.reduce((latest, atUs) => Math.max(latest, atUs), 0);
-  const untilUs = lastUs + 10 * own.electionTimeout.highUs;
+  const untilUs = getLastActionUs(own) + 10 * own.electionTimeout.highUs;
   while (run.advance(untilUs)) {
     violations.push(...monitor.observe(run));
     showRunProgress(io, run.step, run.nowUs, untilUs);
@@ -107,7 +127,7 @@ function runWithoutFaults(spec: ClusterSpec, seed: number, io: CliIo): SeedOutco
 function failureText({ seed, violations, healing }: SeedOutcome): string {
   const lines = violations.map((violation) => `  VIOLATION ${describeViolation(violation)}`);
   if (!healing.ok) lines.push(`  NO PROGRESS ${stuckText(healing)}`);
-  return [`seed ${seed}`, ...lines].join('\n');
+  return joinLines([`seed ${seed}`, ...lines]);
 }
 
 function stuckText({ leader, committed, equalLogs }: RecoveryResult): string {
@@ -158,7 +178,7 @@ function saveCounterexample(scenario: Scenario, outcome: SeedOutcome, folder: st
     sink.close();
     return true;
   } catch {
-    io.err(`--out: the file ${path} cannot be written; expected a folder that exists\n`);
+    printDiagnostics([`--out: the file ${path} cannot be written; expected a folder that exists`], io);
     return false;
   }
 }

@@ -1,17 +1,25 @@
-import { parseArgs } from 'node:util';
 import { version } from '../../../package.json';
 import { findClosestName } from '../../base/closest-name.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { checkSubcommand } from './check-command.ts';
-import { type CliIo, ExitCode, type ServePageOptions } from './io.ts';
-import { isLink, loadLinkArgument } from './link-argument.ts';
+import { type CliIo, ExitCode, printDiagnostics, type ServePageOptions } from './io.ts';
+import { isLink, loadLinkArgument, type TaskLoader } from './link-argument.ts';
 import { runSubcommand } from './run-command.ts';
 import { loadScenarioArgument } from './source.ts';
-import { type CliInvocation, getFileArgument, parsePortOption, type Subcommand, UsageError } from './subcommand.ts';
+import {
+  type CliInvocation,
+  getFileArgument,
+  type Note,
+  parseArguments,
+  parsePortOption,
+  type Subcommand,
+  UsageError,
+} from './subcommand.ts';
 import { whySubcommand } from './why-command.ts';
 
 const FILE_HELP = `FILE is the path of a scenario, a link in quotes (whole, or from # on), or a scene of the library: scene:first-election,
-or one of its variants, as in scene:figure-8/off. With --strict, warnings about it are errors.`;
+or one of its variants, as in scene:figure-8/off. With --strict, warnings about it are errors. A link's moment
+stands in for --at, and run plays at least that far.`;
 
 /** Returns the text that --help prints. */
 export function buildHelpText(toolSubcommands: readonly Subcommand[]): string {
@@ -51,6 +59,7 @@ export async function runCommandLine(
   argv: readonly string[],
   io: CliIo,
   toolSubcommands: readonly Subcommand[],
+  loadTask?: TaskLoader,
 ): Promise<ExitCode> {
   const subcommands = listSubcommands(toolSubcommands);
   if (argv.includes('--help') || argv.includes('-h') || argv[0] === 'help') {
@@ -62,37 +71,27 @@ export async function runCommandLine(
     io.out(`${version}\n`);
     return ExitCode.ok;
   }
-  const read = parseCommandLine(argv, subcommands, io);
+  const notes: string[] = [];
+  const read = parseCommandLine(argv, subcommands, io, (note) => notes.push(note));
   if (!read.ok) {
-    io.err(`${read.error}\n--help tells what there is.\n`);
+    printDiagnostics([read.error, '--help tells what there is.'], io);
     return ExitCode.badInput;
   }
+  printDiagnostics(notes, io, 'note');
   const invocation = read.value;
   if (invocation.file === null) return invocation.execute(io);
-  if (isLink(invocation.file)) return executeWithLink(invocation, io);
-  const scenario = await loadScenarioArgument(
-    invocation.file,
-    invocation.strict,
-    io,
-    Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios))),
-  );
-  if (scenario.ok) return invocation.execute(io, scenario.value, null);
-  io.err(`${scenario.error}\n`);
-  return ExitCode.badInput;
-}
-
-async function executeWithLink(
-  { file, strict, execute }: Extract<CliInvocation, { readonly file: string }>,
-  io: CliIo,
-): Promise<ExitCode> {
-  const loaded = await loadLinkArgument(file);
-  if (!loaded.ok) {
-    io.err(`${loaded.error}\n`);
+  const { file, strict, linkParts = [], execute } = invocation;
+  const builtIn = Object.fromEntries(subcommands.flatMap(({ scenarios = {} }) => Object.entries(scenarios)));
+  const loaded = await (isLink(file)
+    ? loadLinkArgument(file, linkParts, io, loadTask)
+    : loadScenarioArgument(file, io, builtIn));
+  if (!loaded.ok || (strict && loaded.value.warnings.length > 0)) {
+    printDiagnostics(loaded.ok ? loaded.value.warnings : [loaded.error].flat(), io);
     return ExitCode.badInput;
   }
-  const { scenario, link, warning } = loaded.value;
-  if (warning !== '') io.err(`${strict ? '' : 'warning: '}${warning}\n`);
-  return strict && warning !== '' ? ExitCode.badInput : execute(io, scenario, link);
+  printDiagnostics(loaded.value.warnings, io, 'warning');
+  printDiagnostics(loaded.value.notes, io, 'note');
+  return execute(io, loaded.value.scenario, loaded.value.link);
 }
 
 /** Parses the arguments after the program name. If the built page is available, omitting the subcommand serves it. */
@@ -100,13 +99,14 @@ function parseCommandLine(
   argv: readonly string[],
   subcommands: readonly Subcommand[],
   { showPage }: CliIo,
+  note: Note,
 ): Result<CliInvocation, string> {
   const [word = '', ...rest] = argv;
   try {
     const subcommand = subcommands.find(({ name }) => name === word);
-    if (subcommand !== undefined) return ok(subcommand.parse(rest));
+    if (subcommand !== undefined) return ok(subcommand.parse(rest, note));
     if (showPage !== undefined && (word === '' || word.startsWith('-') || /[./\\:]/.test(word))) {
-      return ok(parsePageArguments([...argv], showPage));
+      return ok(parsePageArguments([...argv], showPage, note));
     }
   } catch (error) {
     if (error instanceof UsageError) return fail(error.message);
@@ -121,16 +121,16 @@ function parseCommandLine(
   return fail(`there is no verb "${word}": expected ${all}${near === null ? '' : `; did you mean "${near}"?`}`);
 }
 
-function parsePageArguments(argv: string[], showPage: NonNullable<CliIo['showPage']>): CliInvocation {
-  const { values, positionals } = parseArgs({
-    args: argv,
-    options: { port: { type: 'string' }, 'no-open': { type: 'boolean' }, strict: { type: 'boolean' } },
-    allowPositionals: true,
-  });
+function parsePageArguments(argv: string[], showPage: NonNullable<CliIo['showPage']>, note: Note): CliInvocation {
+  const { values, positionals } = parseArguments(
+    argv,
+    { port: { type: 'string' }, 'no-open': { type: 'boolean' }, strict: { type: 'boolean' } },
+    note,
+  );
   const file = positionals.length === 0 ? null : getFileArgument(positionals);
   const { port, 'no-open': silent = false, strict = false } = values;
   const args: ServePageOptions = { port: parsePortOption('--port', port), opens: !silent };
   return file === null
     ? { file, execute: () => showPage(args, null) }
-    : { file, strict, execute: (_, scenario, link) => showPage(args, link?.hash ?? scenario) };
+    : { file, strict, linkParts: 'all', execute: (_, scenario, link) => showPage(args, link?.hash ?? scenario) };
 }

@@ -1,3 +1,4 @@
+import { joinLines } from '../../base/escape-controls.ts';
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -11,6 +12,7 @@ export interface ServePageOptions {
 
 /** The side effects available to a subcommand: printing, and reading and writing files. */
 export interface CliIo {
+  /** Both escape control characters except line ends. Build text of several lines with `joinLines`. */
   out(text: string): void;
   err(text: string): void;
   /** Replaces the progress line. Calls are throttled, and any output clears the line. Absent without a terminal. */
@@ -66,13 +68,19 @@ export interface OutputSink {
   close(): void;
 }
 
-export const ExitCode = { ok: 0, badInput: 2, unsafe: 3, stuck: 4, undone: 5 } as const;
+export const ExitCode = { ok: 0, badInput: 2, unsafe: 3, stuck: 4, undone: 5, unsolved: 6 } as const;
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
 /** Prints a command's result. Uses standard error if one of the `saved` outputs goes to standard output. */
 export function printResult(text: string, saved: readonly (string | null)[], io: CliIo): void {
   if (saved.includes('-')) io.err(`${text}\n`);
   else io.out(`${text}\n`);
+}
+
+/** Prints lines to standard error. A warning is an error under `--strict`; a note never is. */
+export function printDiagnostics(lines: readonly string[], io: CliIo, label?: 'warning' | 'note'): void {
+  if (lines.length > 0)
+    io.err(`${joinLines(label === undefined ? lines : lines.map((line) => `${label}: ${line}`))}\n`);
 }
 
 /** Writes the output of `-o`, where `-` means standard output. On failure, prints an error and returns false. */
@@ -87,7 +95,7 @@ export function writeOutputFile(text: string, path: string, io: CliIo): boolean 
     sink.close();
     return true;
   } catch {
-    io.err(`-o: the file ${path} cannot be written; expected a path in a folder that exists\n`);
+    printDiagnostics([`-o: the file ${path} cannot be written; expected a path in a folder that exists`], io);
     return false;
   }
 }

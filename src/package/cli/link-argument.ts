@@ -1,12 +1,15 @@
 import { fail, ok, type Result } from '../../base/result.ts';
 import { US_PER_MS } from '../../base/time.ts';
-import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import { stateHash } from '../../engine/cluster/encode.ts';
+import { scheduledActionToJson, triggerFromJson } from '../../run/scenario/action-json.ts';
 import { resolveLinkVariant } from '../../run/scenario/former-run.ts';
-import type { LinkMoment } from '../../run/scenario/handwritten-link.ts';
+import type { LinkMoment, LinkParamWarning, LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
+import { loadLesson } from '../../run/scenario/lessons.ts';
 import { type PageLink, parseLink } from '../../run/scenario/link.ts';
+import { applyScenarioPatch, type LinkScreen } from '../../run/scenario/link-screen.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
-import type { LinkPosition, SceneLink } from '../../run/scenario/scene-link.ts';
+import type { LinkPosition, LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
@@ -14,49 +17,22 @@ import { Timeline } from '../../run/timeline/timeline.ts';
 import { deflateCompression } from '../../runner/compression.ts';
 import { describeLinkMistakes } from '../../texts/describe/problems.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { type CliIo, extendWithProgress } from './io.ts';
-import { DEFAULT_UNTIL_US, type LinkArgument } from './subcommand.ts';
+import { type CliIo, type ExitCode, extendWithProgress } from './io.ts';
+import { DEFAULT_UNTIL_US } from './subcommand.ts';
 
-interface LoadedLink {
-  readonly scenario: Scenario;
-  readonly link: LinkArgument;
-  /** Describes the parts of a handwritten link that were ignored. Empty if there are none. */
-  readonly warning: string;
-}
-
-const NO_SCENARIO = 'This link carries no scenario. Open it on the page, and save the run as a file under Share.';
-
-/** Returns whether an argument is a link: a whole URL, or its part from `#` on. */
-export function isLink(argument: string): boolean {
-  return /^[\s<]*(?:#|(?:https?|file):\/\/)/i.test(argument);
-}
-
-/** Loads the scenario that a link carries or names. Nothing is fetched. The error is ready to print. */
-export async function loadLinkArgument(argument: string): Promise<Result<LoadedLink, string>> {
-  const start = argument.search(/#|%23/);
-  if (start < 0) return fail('This link has no "#", so it names no run. Copy all of it, and put it in quotes.');
-  const hash = argument.slice(start).replace(/^%23/, '#').trim();
-  const read = await parseLink(hash, deflateCompression);
-  if (!read.ok) return fail(read.error.message);
-  const link = read.value;
-  if (link.kind === 'home') return fail(NO_SCENARIO);
-  const opens = link.kind === 'written' ? link.opens : link.kind === 'run' ? link.scenario : link;
-  if (opens === null) return fail(NO_SCENARIO);
-  const scenario = 'kind' in opens ? await loadScene(opens) : ok(opens);
-  if (!scenario.ok) return scenario;
-  const warning = link.kind === 'written' ? describeLinkMistakes(link.slips, texts) : '';
-  return ok({ scenario: scenario.value, link: { hash, moment: getMoment(link) }, warning });
-}
-
-function getMoment(link: Exclude<PageLink, { readonly kind: 'home' }>): LinkArgument['moment'] {
-  if (link.kind !== 'written') return link.position;
-  return link.moment ?? (link.opens !== null && 'kind' in link.opens ? link.opens.position : null);
-}
-
-async function loadScene(link: SceneLink): Promise<Result<Scenario, string>> {
-  const scene = await loadSceneScenario(link.scene, await resolveLinkVariant(link));
-  return scene.ok ? scene : fail(scene.error.map(formatScenarioProblem).join('\n'));
-}
+/** What a link can carry besides its scenario, with the words for it in a note. */
+const LINK_PARTS = {
+  moment: 'moment',
+  question: '"why not" question',
+  search: 'search',
+  experiment: 'experiment',
+  task: 'task',
+  playlist: 'playlist',
+  language: 'language',
+  theme: 'theme',
+  layout: 'page layout',
+} as const;
+export type LinkPart = keyof typeof LINK_PARTS;
 
 /** A limit for a run: a time, and the last event to play if several happen at that time. */
 export interface RunLimit {
@@ -64,29 +40,191 @@ export interface RunLimit {
   readonly steps: number;
 }
 
+/** A link that was given as FILE. */
+export interface LinkArgument {
+  /** Its part from `#` on. */
+  readonly hash: string;
+  /** Null if it names none, or if the command line does not use it. */
+  readonly moment: RunLimit | null;
+  readonly view: LinkViewOptions;
+  readonly request: LinkToolRequest | null;
+  readonly question: NonNullable<LinkScreen['whyNot']> | null;
+  readonly task: LinkedTask | null;
+}
+
+/** An attempt at a task. */
+export interface LinkedTask {
+  /** The task's own cluster, with the link's actions. */
+  readonly scenario: Scenario;
+  readonly slips: readonly LinkParamWarning[];
+  /** Prints whether the attempt solves the task. It plays at least to `moment`. */
+  readonly check: (moment: RunLimit | null, json: boolean, io: CliIo) => ExitCode;
+}
+
+/** Provided by the tool that knows the tasks. `moves` are written in link syntax, or are the actions of a scenario. */
+export type TaskLoader = (name: string, moves: string | Scenario) => Result<LinkedTask, string>;
+
+/** A loaded FILE argument. With `--strict`, warnings are errors. */
+export interface LoadedArgument {
+  readonly scenario: Scenario;
+  readonly link: LinkArgument | null;
+  readonly warnings: readonly string[];
+  readonly notes: readonly string[];
+}
+
+type OpenableLink = Exclude<PageLink, { readonly kind: 'home' }>;
+
+const NO_SCENARIO = 'This link carries no scenario. Open it on the page, and save the run as a file under Share.';
+
+/** An address as browsers show it, without its scheme. The folder `C#/run` is not one. */
+const ADDRESS_WITHOUT_SCHEME =
+  /^[\s<]*[^\s#]*(?:\/|\.[a-z]+|:\d+)(?:\?[^#]*)?(?:#|%23)\/?(?:run|scene|list|task|search)/i;
+
+/** Returns whether an argument is a link: a URL, or its part from `#` on. */
+export function isLink(argument: string): boolean {
+  return /^[\s<]*(?:#|(?:https?|file):\/\/)/i.test(argument) || ADDRESS_WITHOUT_SCHEME.test(argument);
+}
+
+/**
+ * Loads the scenario that a link carries or names. Nothing is fetched. `used` lists the parts that the command line
+ * uses; `all` leaves them to the page, which reports on them itself.
+ */
+export async function loadLinkArgument(
+  argument: string,
+  used: readonly LinkPart[] | 'all',
+  io: CliIo,
+  loadTask: TaskLoader | undefined,
+): Promise<Result<LoadedArgument, string>> {
+  const start = argument.search(/#|%23/);
+  if (start < 0) return fail('This link has no "#", so it names no run. Copy all of it, and put it in quotes.');
+  const hash = argument.slice(start).replace(/^%23/, '#').trim();
+  const read = await parseLink(hash, deflateCompression);
+  if (!read.ok) return fail(read.error.message);
+  const link = read.value;
+  if (link.kind === 'home') return fail(NO_SCENARIO);
+  const opened = await openFirstRun(link, loadTask);
+  if (!opened.ok) return opened;
+  const { task } = opened.value;
+  const slips = [...(link.kind === 'written' ? link.slips : []), ...(task?.slips ?? [])];
+  const warnings = slips.length === 0 ? [] : [describeLinkMistakes(slips, texts)];
+  const usesMoment = used !== 'all' && used.includes('moment');
+  const first = opened.value.scenario;
+  const { scenario, moment, notes } =
+    used === 'all'
+      ? { scenario: first, moment: null, notes: [] }
+      : await chooseCurrentRun(link, first, usesMoment ? locateMoment(link, first, warnings, io) : null, warnings);
+  const unused = used === 'all' ? [] : listParts(link, task).filter((part) => !used.includes(part));
+  if (unused.length > 0)
+    notes.push(`not used from this link: its ${unused.map((part) => LINK_PARTS[part]).join(', its ')}`);
+  const request = link.kind === 'written' ? link.request : null;
+  const question = getScreen(link).whyNot ?? null;
+  return ok({ scenario, link: { hash, moment, view: link.view, request, question, task }, warnings, notes });
+}
+
+function getScreen({ screen }: OpenableLink): LinkScreen {
+  return screen === undefined || screen === 'damaged' ? {} : screen;
+}
+
+function listParts(link: OpenableLink, task: LinkedTask | null): LinkPart[] {
+  const { view } = link;
+  const { whyNot, panes, selection } = getScreen(link);
+  const isPresent: Record<LinkPart, boolean> = {
+    moment: getMoment(link) !== null,
+    question: whyNot !== undefined,
+    search: link.kind === 'written' && link.request?.kind === 'search',
+    experiment: view.experiment !== undefined,
+    task: task !== null,
+    playlist: view.list !== undefined,
+    language: view.language !== undefined,
+    theme: view.theme !== undefined,
+    layout: [view.panels, view.mode, view.rule, panes, selection].some((part) => part !== undefined),
+  };
+  return (Object.keys(isPresent) as LinkPart[]).filter((part) => isPresent[part]);
+}
+
+async function openFirstRun(
+  link: OpenableLink,
+  loadTask: TaskLoader | undefined,
+): Promise<Result<{ readonly scenario: Scenario; readonly task: LinkedTask | null }, string>> {
+  const task =
+    link.kind === 'written' && link.request?.kind === 'task'
+      ? loadTask?.(link.request.name, link.request.acts)
+      : link.kind === 'run' && link.view.task !== undefined
+        ? loadTask?.(link.view.task, link.scenario)
+        : undefined;
+  if (task !== undefined) return task.ok ? ok({ scenario: task.value.scenario, task: task.value }) : task;
+  const opens = link.kind === 'written' ? link.opens : link.kind === 'run' ? link.scenario : link;
+  if (opens === null) return fail(NO_SCENARIO);
+  if (!('kind' in opens)) return ok({ scenario: opens, task: null });
+  const scene = await loadSceneScenario(opens.scene, await resolveLinkVariant(opens));
+  return scene.ok ? ok({ scenario: scene.value, task: null }) : fail(scene.error.map(formatScenarioProblem).join(' '));
+}
+
+/** A link to a comparison has two runs. Returns the one that was current when the link was made. */
+async function chooseCurrentRun(
+  link: OpenableLink,
+  first: Scenario,
+  moment: RunLimit | null,
+  warnings: string[],
+): Promise<{ readonly scenario: Scenario; readonly moment: RunLimit | null; readonly notes: string[] }> {
+  const { beside } = getScreen(link);
+  // The patch counts actions as the page writes them, one for each action of the engine.
+  const second =
+    beside &&
+    applyScenarioPatch({ ...first, actions: scenarioToSpec(first).actions.map(scheduledActionToJson) }, beside.patch);
+  if (link.screen === 'damaged' || second?.ok === false) warnings.push(texts.links.badScreen);
+  if (beside === undefined || second?.ok !== true) return { scenario: first, moment, notes: [] };
+  const [current, other] = beside.isCurrent ? beside.names.toReversed() : beside.names;
+  const notes = [`this link compares two runs; its current one, "${current}", is used, and "${other}" is not`];
+  if (!beside.isCurrent) return { scenario: first, moment, notes };
+  await loadLesson(second.value);
+  return { scenario: second.value, moment: moment && { atUs: moment.atUs, steps: beside.step }, notes };
+}
+
+/** Null also for a generated link to the start of a run, which names no moment of interest. */
+function getMoment(link: OpenableLink): LinkMoment | LinkPosition | null {
+  if (link.kind === 'written')
+    return link.moment ?? (link.opens !== null && 'kind' in link.opens ? getMoment(link.opens) : null);
+  const { position } = link;
+  return position === null || position.step + position.offsetUs === 0 ? null : position;
+}
+
 /** A scene's stops are searched for this long. */
 const STOP_SEARCH_US = 60_000_000;
 
-/** Returns the moment that a subcommand is about: that of `--at`, else that of the link, else the default. */
-export function chooseMoment(atUs: number | null, scenario: Scenario, link: LinkArgument | null, io: CliIo): RunLimit {
-  const moment = link?.moment ?? null;
-  const linked = atUs === null && moment !== null ? locateMoment(moment, scenario, io) : null;
-  // A link to the start of a run names no moment of interest.
-  return linked !== null && linked.atUs + linked.steps > 0
-    ? linked
-    : { atUs: atUs ?? DEFAULT_UNTIL_US, steps: Infinity };
-}
-
-function locateMoment(moment: LinkMoment | LinkPosition, scenario: Scenario, io: CliIo): RunLimit | null {
+/** Plays the link's run up to its moment. Adds a warning if the run lacks that moment, or is not what its author saw. */
+function locateMoment(link: OpenableLink, scenario: Scenario, warnings: string[], io: CliIo): RunLimit | null {
+  const moment = getMoment(link);
+  if (moment === null) return null;
   if ('atMs' in moment) return { atUs: Math.round(moment.atMs * US_PER_MS), steps: Infinity };
   const timeline = Timeline.of(scenarioToSpec(scenario));
   if ('stop' in moment) {
+    const { beats = [] } = scenario;
     extendWithProgress(timeline, { atUs: STOP_SEARCH_US }, io);
-    const stops = new StopFinder(timeline, (scenario.beats ?? []).map(triggerFromJson)).all();
-    const stop = stops.find(({ beat }) => beat === moment.stop - 1);
-    return stop === undefined ? null : { atUs: stop.atUs, steps: stop.step };
+    const stop = new StopFinder(timeline, beats.map(triggerFromJson))
+      .all()
+      .find(({ beat }) => beat === moment.stop - 1);
+    if (stop !== undefined) return { atUs: stop.atUs, steps: stop.step };
+    warnings.push(
+      `The run does not come to stop ${moment.stop}; the scene has ${beats.length}. That part of the link is left out.`,
+    );
+    return null;
   }
   const { step, offsetUs } = 'event' in moment ? { step: moment.event, offsetUs: 0 } : moment;
   extendWithProgress(timeline, { atUs: Infinity, steps: step }, io);
+  if (timeline.steps < step)
+    warnings.push(`The run ends before event ${step}. Its last event, ${timeline.steps}, is used instead.`);
+  else if (playsDifferently(link, timeline)) warnings.push(texts.links.differs(step));
   return { atUs: timeline.endUs + offsetUs, steps: timeline.steps };
+}
+
+function playsDifferently(link: OpenableLink, timeline: Timeline): boolean {
+  if (link.kind === 'written') return false;
+  if (link.kind === 'run' && link.choicesDiffer === true) return true;
+  return !stateHash(timeline.worldAt(timeline.steps)).startsWith(link.fingerprint ?? '');
+}
+
+/** Returns the moment that a subcommand is about: that of `--at`, else that of the link, else the default. */
+export function chooseMoment(atUs: number | null, link: LinkArgument | null): RunLimit {
+  return (atUs === null ? link?.moment : null) ?? { atUs: atUs ?? DEFAULT_UNTIL_US, steps: Infinity };
 }

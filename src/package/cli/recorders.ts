@@ -4,7 +4,7 @@ import { traceEventToJson } from '../../run/scenario/trace-json.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { createTextFormatters } from '../../texts/formatters.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import type { CliIo, OutputSink } from './io.ts';
+import { type CliIo, type OutputSink, printDiagnostics } from './io.ts';
 
 /** Writes each step of a run to an output. */
 export interface StepRecorder {
@@ -45,7 +45,7 @@ function openSink(option: string, path: string, io: CliIo): OutputSink | null {
   try {
     return io.open(path);
   } catch {
-    io.err(`${option}: the file ${path} cannot be written\n`);
+    printDiagnostics([`${option}: the file ${path} cannot be written`], io);
     return null;
   }
 }

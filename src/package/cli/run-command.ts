@@ -1,19 +1,21 @@
-import { parseArgs } from 'node:util';
 import type { Json } from '../../base/canonical.ts';
+import { joinLines } from '../../base/escape-controls.ts';
 import { formatMs } from '../../base/time.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import {
+  type ClusterAction,
   type ClusterOrder,
   type ClusterRun,
+  type ClusterSpec,
   isDecideOrder,
   type TraceEvent,
   type World,
 } from '../../engine/cluster/types.ts';
 import { describeViolation, type Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
-import { triggerFromJson } from '../../run/scenario/action-json.ts';
+import { scheduledActionsFromJson, triggerFromJson } from '../../run/scenario/action-json.ts';
 import { SCENARIO_DEFAULTS } from '../../run/scenario/published.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { clientsToJson, messagesToJson, processesToJson, serversToJson } from '../../run/scenario/state-json.ts';
@@ -28,7 +30,14 @@ import { createTextFormatters } from '../../texts/formatters.ts';
 import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress } from './io.ts';
 import { openRecorders } from './recorders.ts';
 import { formatClusterState } from './state.ts';
-import { DEFAULT_UNTIL_US, getFileArgument, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
+import {
+  DEFAULT_UNTIL_US,
+  getFileArgument,
+  parseArguments,
+  parseTimeOption,
+  type Subcommand,
+  UsageError,
+} from './subcommand.ts';
 
 interface RunArguments {
   /** Infinity when only --steps limits the run. */
@@ -51,10 +60,10 @@ export const runSubcommand: Subcommand = {
     --trace OUT      writes every event as a line of JSON; with - to the standard output
     --shiviz OUT     writes the run as a log for ShiViz, with a vector clock for each event
     --json           prints one JSON object instead of text`,
-  parse: (argv) => {
-    const { values, positionals } = parseArgs({
-      args: argv,
-      options: {
+  parse: (argv, note) => {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
         until: { type: 'string' },
         steps: { type: 'string' },
         trace: { type: 'string' },
@@ -63,8 +72,8 @@ export const runSubcommand: Subcommand = {
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     const file = getFileArgument(positionals);
     const untilUs = parseTimeOption('--until', values.until, values.steps === undefined ? DEFAULT_UNTIL_US : Infinity);
     const { steps, trace = null, shiviz = null, state = false, json = false, strict = false } = values;
@@ -74,7 +83,13 @@ export const runSubcommand: Subcommand = {
     if (trace === '-' && shiviz === '-')
       throw new UsageError('only one of --trace and --shiviz can be -, the standard output');
     const args = { untilUs, steps: Number(steps ?? Infinity), trace, shiviz, state, json, strict };
-    return { file, strict, execute: (io, scenario) => executeRun(scenario, args, io) };
+    return {
+      file,
+      strict,
+      linkParts: values.until === undefined && steps === undefined ? ['moment'] : [],
+      execute: (io, scenario, link) =>
+        executeRun(scenario, { ...args, untilUs: Math.max(untilUs, link?.moment?.atUs ?? 0) }, io),
+    };
   },
 };
 
@@ -87,7 +102,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
   const monitor = createInvariantMonitor(spec, run.world());
   const violations: Violation[] = [...monitor.atStart];
   for (const recorder of recorders) recorder.write(run);
-  const actions = new ActionTracker(scenario, run);
+  const actions = new ActionTracker(scenario, spec, run);
   while (run.step < args.steps) {
     actions.beforeStep(run);
     if (!run.advance(args.untilUs)) break;
@@ -107,13 +122,14 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
   };
   const undone: UnfinishedItems = {
     undone: actions.found,
+    unreachedActions: actions.listUnreached(),
     unreachedStops: findUnreachedStops(scenario, { atUs: run.nowUs, steps: run.step }, io),
   };
   const output = args.json
     ? JSON.stringify({ ...buildJsonReport(scenario, world, found), ...undone }, null, 2)
-    : [scenario.title ?? [], formatUnfinished(undone), reportText(scenario, world, found, args.state)]
-        .flat()
-        .join('\n');
+    : joinLines(
+        [scenario.title ?? [], formatUnfinished(undone), formatReport(scenario, world, found, args.state)].flat(),
+      );
   printResult(output, [args.trace, args.shiviz], io);
   if (violations.length > 0) return ExitCode.unsafe;
   return args.strict && undone.undone.length + undone.unreachedStops.length > 0 ? ExitCode.undone : ExitCode.ok;
@@ -121,12 +137,17 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
 
 interface UnfinishedItems {
   readonly undone: readonly string[];
+  /** Indexes in the scenario's `actions`. */
+  readonly unreachedActions: readonly number[];
   readonly unreachedStops: readonly number[];
 }
 
-function formatUnfinished({ undone, unreachedStops: stops }: UnfinishedItems): string[] {
+function formatUnfinished({ undone, unreachedActions, unreachedStops: stops }: UnfinishedItems): string[] {
+  const [first, ...later] = unreachedActions;
+  const more = later.length === 0 ? '' : ` and ${later.length} more`;
   return [
     ...undone.map((sentence) => `NOT DONE ${sentence}`),
+    ...(first === undefined ? [] : [`NOT REACHED the run does not come to actions[${first}]${more}`]),
     ...stops.map((stop) => `NOT REACHED the run does not come to stop ${stop}`),
   ];
 }
@@ -165,12 +186,12 @@ function buildJsonReport(
   };
 }
 
-function reportText(
+function formatReport(
   scenario: Scenario,
   world: World,
   { violations, staleReads, broken, interventions }: RunFindings,
   state: boolean,
-): string {
+): string[] {
   const seed = scenario.seed ?? SCENARIO_DEFAULTS.seed;
   return [
     ...(broken.length === 0 ? [] : [`NOT RAFT: broken on purpose: ${broken.join(', ')}`]),
@@ -178,11 +199,11 @@ function reportText(
       ([name, source]) => `NOT RAFT: custom rule ${name}: ${source.replace(/\s+/g, ' ')}`,
     ),
     ...interventions.map((sentence) => `NOT RAFT: ${sentence}`),
-    ...(state ? [formatClusterState(scenario, world)] : []),
+    ...(state ? formatClusterState(scenario, world) : []),
     ...violations.map((violation) => `VIOLATION ${describeViolation(violation)}`),
     ...formatStaleReads(staleReads),
     `seed ${seed}, step ${world.step}, ${formatMs(world.nowUs)} ms, stateHash ${stateHash(world)}`,
-  ].join('\n');
+  ];
 }
 
 /** Describes the first stale read that the settings permit, and counts the others. */
@@ -210,9 +231,19 @@ class ActionTracker {
   /** True if every step is explained anyway. Otherwise only the steps with an action are. */
   private readonly explains: boolean;
 
-  constructor(scenario: Scenario, run: ClusterRun) {
+  /** The actions that have not been applied yet, each with its index in the scenario. */
+  private readonly unreached = new Map<ClusterAction, number>();
+
+  constructor(scenario: Scenario, { actions }: ClusterSpec, run: ClusterRun) {
+    const indexes = (scenario.actions ?? []).flatMap((json, index) => scheduledActionsFromJson(json).map(() => index));
+    for (const [nth, { action, off }] of actions.entries())
+      if (off !== true) this.unreached.set(action, indexes[nth] ?? 0);
     this.name = (address) => getHostLabel(scenario, address);
     this.explains = run.explaining;
+  }
+
+  listUnreached(): number[] {
+    return [...new Set(this.unreached.values())];
   }
 
   beforeStep(run: ClusterRun): void {
@@ -221,6 +252,7 @@ class ActionTracker {
 
   afterStep({ record, events }: ClusterRun): void {
     if (record.action === null) return;
+    this.unreached.delete(record.action);
     for (const event of events) {
       const isIntervention = isOverruledDecision(event) || isManualChange(event);
       if (!isIntervention && !isActionRefusal(event)) continue;

@@ -1,47 +1,54 @@
 import { fail, ok, type Result } from '../../base/result.ts';
+import { canonicalScenario } from '../../run/scenario/format.ts';
+import { decodeFileText } from '../../run/scenario/json-text.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
 import { parseScenarioFile } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { CliIo } from './io.ts';
+import { isLink, type LoadedArgument } from './link-argument.ts';
 import type { Subcommand } from './subcommand.ts';
 
 /**
  * Loads the scenario that FILE names: a path, `scene:<id>`, `scene:<id>/<variant>`, or a built-in one such as
- * `network:threeRegions`. The error is ready to print. Warnings are printed, or treated as errors if `strict`.
+ * `network:threeRegions`. The error is a list of lines to print.
  */
 export async function loadScenarioArgument(
   file: string,
-  strict: boolean,
   io: CliIo,
   builtIn: NonNullable<Subcommand['scenarios']>,
-): Promise<Result<Scenario, string>> {
+): Promise<Result<LoadedArgument, readonly string[]>> {
+  const loaded = (scenario: Scenario, warnings: readonly string[] = []) =>
+    ok({ scenario, link: null, warnings, notes: [] });
   const scene = /^scene:([^/]*)(?:\/(.*))?$/.exec(file);
   if (scene !== null) {
     const opened = await loadSceneScenario(scene[1] ?? '', scene[2] ?? null);
-    return opened.ok ? opened : fail(formatScenarioProblems(file, opened.error));
+    return opened.ok ? loaded(opened.value) : fail(formatScenarioProblems(file, opened.error));
   }
   const [, kind = '', name = ''] = /^(\w+):(.*)$/.exec(file) ?? [];
   const named = Object.hasOwn(builtIn, kind) ? builtIn[kind] : undefined;
-  if (named !== undefined) return findBuiltInScenario(name, named, kind);
+  if (named !== undefined) {
+    const found = findBuiltInScenario(name, named, kind);
+    return found.ok ? loaded(found.value) : fail([found.error]);
+  }
   let bytes: Uint8Array;
   try {
     bytes = io.read(file);
   } catch (error) {
-    return fail(`${file}: ${describeReadError(error)}\nexpected the path of a scenario file, or scene:<id>`);
+    return fail([`${file}: ${describeReadError(error)}`, 'expected the path of a scenario file, or scene:<id>']);
   }
   const read = parseScenarioFile(bytes);
+  if (!read.ok && isLink(decodeFileText(bytes.subarray(0, LINK_PREFIX_BYTES)).text))
+    return fail([`${file}: this file holds a link; give the link itself, in quotes`]);
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));
   const { scenario, warnings } = read.value;
-  if (warnings.length > 0) {
-    const lines = formatScenarioProblems(file, warnings);
-    if (strict) return fail(lines);
-    io.err(`${lines.replace(/^/gm, 'warning: ')}\n`);
-  }
   await loadLesson(scenario);
-  return ok(scenario);
+  return loaded(scenario, formatScenarioProblems(file, warnings));
 }
+
+/** Enough of a file to tell whether it begins with a link. */
+const LINK_PREFIX_BYTES = 500;
 
 /** Looks up a built-in scenario of the given kind by name. */
 function findBuiltInScenario(
@@ -67,11 +74,25 @@ export function describeReadError(error: unknown): string {
 }
 
 /** Formats one problem per line, prefixed with `file:line:column` as editors and terminals expect. */
-export function formatScenarioProblems(file: string, problems: readonly ScenarioProblem[]): string {
-  return problems
-    .map(({ line, column, ...problem }) => {
-      const location = line === undefined ? file : `${file}:${line}:${column}`;
-      return `${location}: ${formatScenarioProblem(problem)}`;
-    })
-    .join('\n');
+export function formatScenarioProblems(file: string, problems: readonly ScenarioProblem[]): string[] {
+  return problems.map(({ line, column, ...problem }) => {
+    const location = line === undefined ? file : `${file}:${line}:${column}`;
+    return `${location}: ${formatScenarioProblem(problem)}`;
+  });
+}
+
+/** The members that do not affect a run, so that a verb which skips them drops nothing. */
+const DESCRIPTIVE_MEMBERS: readonly string[] = ['raftlight', 'title', 'about', 'secret', 'beats', 'view'];
+
+/** Lists the members of the user's scenario that affect its run, and that the scenario which a verb plays lacks. */
+export function listUnusedMembers(given: Scenario, used: Scenario): string[] {
+  const kept = new Map<string, unknown>(Object.entries(canonicalScenario(used)));
+  return Object.entries(canonicalScenario(given)).flatMap(([name, value]) =>
+    DESCRIPTIVE_MEMBERS.includes(name) || JSON.stringify(value) === JSON.stringify(kept.get(name)) ? [] : name,
+  );
+}
+
+/** Returns the last line of a result that says which members were not used, if any. */
+export function formatUnusedMembers(verb: string, unused: readonly string[], reason: string): string[] {
+  return unused.length === 0 ? [] : [`NOT USED by the ${verb}: ${unused.join(', ')}. ${reason}`];
 }

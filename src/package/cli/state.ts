@@ -26,7 +26,7 @@ function messageFields(envelope: ClusterEnvelope): string {
 /**
  * Formats the output of `--state`: every server (with the Raft paper's names), every client and the in-flight messages.
  */
-export function formatClusterState(scenario: Scenario, world: World): string {
+export function formatClusterState(scenario: Scenario, world: World): string[] {
   const hosts = world.hosts.flatMap((host) => [
     ...serverLines(scenario, host),
     ...processLines(scenario, host),
@@ -41,7 +41,7 @@ export function formatClusterState(scenario: Scenario, world: World): string {
     return `  ${formatMessageRef(envelope)} ${type} (${messageFields(envelope)}) ${when}`;
   });
   const title = messages.length === 0 ? 'no messages in flight' : 'messages in flight';
-  return [...hosts, title, ...messages].join('\n');
+  return [...hosts, title, ...messages];
 }
 
 function headLine(scenario: Scenario, { address, up, paused }: ClusterHost, role: string): string {

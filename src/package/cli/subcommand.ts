@@ -1,8 +1,8 @@
+import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { msToUs, parseDurationMs } from '../../base/time.ts';
-import type { LinkMoment } from '../../run/scenario/handwritten-link.ts';
-import type { LinkPosition } from '../../run/scenario/scene-link.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import type { CliIo, ExitCode } from './io.ts';
+import type { LinkArgument, LinkPart } from './link-argument.ts';
 
 /** A subcommand of the command line, such as `run` in `raftlight run FILE`. */
 export interface Subcommand {
@@ -10,7 +10,7 @@ export interface Subcommand {
   /** Its section of the --help output. */
   readonly help: string;
   /** Parses the arguments after the subcommand's name. Throws a `UsageError` or a parseArgs error on invalid input. */
-  readonly parse: (argv: string[]) => CliInvocation;
+  readonly parse: (argv: string[], note: Note) => CliInvocation;
   /** Runs in a worker thread that the subcommand has started with `spawnWorker`. */
   readonly runInWorker?: (task: unknown, report: (update: unknown) => void) => void;
   /** Built-in scenarios that this subcommand provides for FILE, by kind, as in `network:threeRegions`. */
@@ -20,12 +20,8 @@ export interface Subcommand {
 /** An invalid command-line argument. The message says what was expected. */
 export class UsageError extends Error {}
 
-/** A link that was given as FILE. */
-export interface LinkArgument {
-  /** Its part from `#` on. */
-  readonly hash: string;
-  readonly moment: LinkMoment | LinkPosition | null;
-}
+/** Tells the user that an argument has no effect. */
+export type Note = (message: string) => void;
 
 /** A parsed command line, ready to execute. */
 export type CliInvocation =
@@ -34,11 +30,31 @@ export type CliInvocation =
       /** The scenario to load first. With `strict`, warnings about it are errors. */
       readonly file: string;
       readonly strict: boolean;
+      /** The parts of a link that this command line uses besides its scenario. The user is told about the others. */
+      readonly linkParts?: readonly LinkPart[] | 'all';
       readonly execute: (io: CliIo, scenario: Scenario, link: LinkArgument | null) => ExitCode | Promise<ExitCode>;
     };
 
 /** The length of a run if none of --until, --at and --steps is given. */
 export const DEFAULT_UNTIL_US = 5_000_000;
+
+/** Like `parseArgs`, but notes an option that is repeated with another value, where only the last one counts. */
+export function parseArguments<const Options extends NonNullable<ParseArgsConfig['options']>>(
+  args: string[],
+  options: Options,
+  note: Note,
+) {
+  const parsed = parseArgs({ args, options, allowPositionals: true, tokens: true });
+  const earlier = new Map<string, string | undefined>();
+  for (const token of parsed.tokens) {
+    if (token.kind !== 'option' || options[token.name]?.multiple === true) continue;
+    const { name, rawName, value } = token;
+    if (earlier.has(name) && earlier.get(name) !== value)
+      note(`${rawName} ${earlier.get(name)} is not used, because ${rawName} is given again`);
+    earlier.set(name, value);
+  }
+  return parsed;
+}
 
 /** Returns the single FILE argument. Throws a `UsageError` if there is none or more than one. */
 export function getFileArgument(positionals: readonly string[]): string {

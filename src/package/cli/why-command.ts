@@ -1,10 +1,11 @@
-import { parseArgs } from 'node:util';
+import { joinLines } from '../../base/escape-controls.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
+import { isAboutExistingHosts } from '../../run/scenario/link-screen.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
 import { CommitHistory } from '../../run/timeline/commitments.ts';
@@ -21,16 +22,16 @@ import { answerWhyNotQuestion, createQuestionForLogIndex, type WhyNotQuestion } 
 import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { createTextFormatters } from '../../texts/formatters.ts';
-import { type CliIo, ExitCode, showRunProgress } from './io.ts';
+import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
 import { chooseMoment, type RunLimit } from './link-argument.ts';
-import { getFileArgument, parseTimeOption, type Subcommand } from './subcommand.ts';
+import { getFileArgument, parseArguments, parseTimeOption, type Subcommand } from './subcommand.ts';
 
 const speech = createTextFormatters(texts);
 
 interface WhyArguments {
   readonly moment: RunLimit;
-  /** A server, a client or a log index. Null asks why there is no leader. */
-  readonly about: string | null;
+  /** A server, a client, a log index or the question of a link. Null asks why there is no leader. */
+  readonly about: string | WhyNotQuestion | null;
   readonly json: boolean;
 }
 
@@ -39,25 +40,30 @@ export const whySubcommand: Subcommand = {
   help: `raftlight why FILE --at 2s             says why no server leads at this time, and what would help
     --about S1       asks why this server does not lead; C1 asks for its answer, 3 for the entry at index 3
     --json           prints one JSON object instead of text`,
-  parse: (argv) => {
-    const { values, positionals } = parseArgs({
-      args: argv,
-      options: {
+  parse: (argv, note) => {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
         at: { type: 'string' },
         about: { type: 'string' },
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     const file = getFileArgument(positionals);
     const atUs = parseTimeOption('--at', values.at, null);
     const { about = null, json = false, strict = false } = values;
+    // A link's question belongs to the link's moment.
+    const asksLink = about === null && atUs === null;
     return {
       file,
       strict,
-      execute: (io, scenario, link) =>
-        executeWhy(scenario, { moment: chooseMoment(atUs, scenario, link, io), about, json }, io),
+      linkParts: [...(atUs === null ? (['moment'] as const) : []), ...(asksLink ? (['question'] as const) : [])],
+      execute: (io, scenario, link) => {
+        const question = asksLink ? link?.question : null;
+        return executeWhy(scenario, { moment: chooseMoment(atUs, link), about: question ?? about, json }, io);
+      },
     };
   },
 };
@@ -80,7 +86,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const name = (address: number): string => getHostLabel(scenario, address);
   const question = parseQuestion(args.about, world, name);
   if (!question.ok) {
-    io.err(`--about: ${question.error}\n`);
+    printDiagnostics([question.error], io);
     return ExitCode.badInput;
   }
   const asked = question.value;
@@ -115,7 +121,7 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
       ? []
       : [`${words.conditions}:`, ...formatConditions(conditions)]),
   ];
-  io.out(`${lines.join('\n')}\n`);
+  io.out(`${joinLines(lines)}\n`);
   return ExitCode.ok;
 }
 
@@ -142,20 +148,25 @@ function formatConditions(conditions: readonly DescribedCondition[]): string[] {
 
 /** Turns `--about` into a question. It names a server or client (by name or label), or the index of an entry. */
 function parseQuestion(
-  about: string | null,
+  about: WhyArguments['about'],
   world: World,
   name: (address: number) => string,
 ): Result<WhyNotQuestion, string> {
   if (about === null) return ok({ kind: 'anyLeader' });
+  if (typeof about !== 'string')
+    return isAboutExistingHosts(about, world.hosts)
+      ? ok(about)
+      : fail('The question of this link does not fit its run. Ask with --about.');
   if (/^\d+$/.test(about)) {
     const question = createQuestionForLogIndex(world, Number(about));
-    return question === null ? fail(`no server has an entry at index ${about}`) : ok(question);
+    return question === null ? fail(`--about: no server has an entry at index ${about}`) : ok(question);
   }
   const host = world.hosts.find(({ address }) => formatAddress(address) === about || name(address) === about);
-  if (host === undefined) return fail(`there is no server, client or entry "${about}"; expected S1, C1 or an index`);
+  if (host === undefined)
+    return fail(`--about: there is no server, client or entry "${about}"; expected S1, C1 or an index`);
   if (host.state.kind !== 'client') return ok({ kind: 'lead', server: host.address });
   const { pending, queued, finished } = host.state;
   const [waiting = finished.get(finished.length - 1)] = [...pending, ...queued];
-  if (waiting === undefined) return fail(`${about} has asked for nothing until this moment`);
+  if (waiting === undefined) return fail(`--about: ${about} has asked for nothing until this moment`);
   return ok({ kind: 'answer', client: host.address, request: waiting.request });
 }

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { canonicalJson, type Json } from '../../base/canonical.ts';
+import { isClient } from '../../engine/simulation/types.ts';
 import { canonicalScenario } from './format.ts';
 import { type ParsedScenario, parseScenario } from './parse.ts';
 import { MAX_STEP } from './scene-link.ts';
@@ -122,4 +123,29 @@ export function applyScenarioPatch(first: Scenario, patch: ScenarioPatch): Parse
   });
   const members = Object.entries<unknown>({ ...base, ...patch.members, ...(actions && { actions }) });
   return parseScenario(Object.fromEntries(members.filter(([, value]) => value !== null)));
+}
+
+/** Returns whether the servers and clients that a link's question or selection names exist, in those roles. */
+export function isAboutExistingHosts(
+  item: NonNullable<LinkScreen['selection' | 'whyNot']>,
+  hosts: readonly { readonly address: number }[],
+): boolean {
+  const has = (host: number): boolean => hosts.some(({ address }) => address === host);
+  const hasServer = (host: number): boolean => has(host) && !isClient(host);
+  switch (item.kind) {
+    case 'server':
+      return hasServer(item.id);
+    case 'client':
+      return has(item.id) && isClient(item.id);
+    case 'answer':
+      return has(item.client) && isClient(item.client);
+    case 'link':
+      return has(item.from) && has(item.to);
+    case 'message':
+      return has(item.ref.from) && has(item.ref.to);
+    case 'vote':
+      return hasServer(item.voter) && hasServer(item.candidate);
+    default:
+      return (!('server' in item) || hasServer(item.server)) && (!('index' in item) || item.index > 0);
+  }
 }

@@ -14,6 +14,8 @@ const MAX_DEPTH = 16;
 /** The format version that a file must declare. */
 const FORMAT_VERSION = 1;
 
+const IS_PLAYLIST = 'this is a playlist, not a scenario; open it on the page, or name one of its scenes as scene:<id>';
+
 type Members = { readonly [name: string]: unknown };
 
 export type ParsedScenario = Result<Scenario, readonly ScenarioProblem[]>;
@@ -90,6 +92,7 @@ function validateScenario(json: unknown): ParsedScenario {
     return fail([{ path: '', message: 'this is not a scenario: expected an object { "raftlight": 1, ... }' }]);
   }
   const members = json as Members;
+  if ('raftlightPlaylist' in members) return fail([{ path: '', message: IS_PLAYLIST }]);
   const message = versionProblem(members['raftlight']);
   if (message !== null) return fail([{ path: 'raftlight', message }]);
   const outcome = v.safeParse(scenarioSchema, stripMetadata(members));

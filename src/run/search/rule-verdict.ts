@@ -47,10 +47,14 @@ const GUARANTEES: readonly InvariantName[] = [
   'linearizability',
 ];
 
-const findBrokenGuarantee = (violations: readonly Violation[]): Violation | undefined =>
-  violations.findLast(({ invariant }) => GUARANTEES.includes(invariant));
+export function isGuaranteeViolation({ invariant }: Violation): boolean {
+  return GUARANTEES.includes(invariant);
+}
 
-const SEARCHED_CLUSTER_SIZES = [3, 4, 5] as const;
+const findBrokenGuarantee = (violations: readonly Violation[]): Violation | undefined =>
+  violations.findLast(isGuaranteeViolation);
+
+export const SEARCHED_CLUSTER_SIZES = [3, 4, 5] as const;
 /** Without a counterexample, the search gives up after this many events. */
 export const RULE_SEARCH_EVENTS = 2_000_000;
 /** A rule that gets stuck may also be unsafe, which matters more. That is searched for this much longer. */

@@ -2,13 +2,21 @@ import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
-import { parseArgs } from 'node:util';
 import { listen } from '../../package/cli/http.ts';
-import { type CliIo, ExitCode } from '../../package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics } from '../../package/cli/io.ts';
 import { buildScenarioHash, DEFAULT_PORT, openInBrowser } from '../../package/cli/page.ts';
-import { getFileArgument, parsePortOption, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
-import { formatSceneLink } from '../../run/scenario/scene-link.ts';
+import {
+  getFileArgument,
+  parseArguments,
+  parsePortOption,
+  type Subcommand,
+  UsageError,
+} from '../../package/cli/subcommand.ts';
+import { encodeListLink } from '../../run/scenario/link.ts';
+import { restorePlaylist } from '../../run/scenario/playlist.ts';
+import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import { deflateCompression } from '../../runner/compression.ts';
 import { ClassRegistry } from './command/class-registry.ts';
 import { createLocalhostListener, createPublicListener } from './command/server.ts';
 
@@ -40,12 +48,12 @@ export const classCliCommand: Subcommand = {
     --page FOLDER    the built page; in a copy of the project, dist
     --no-open        says where the page is and opens nothing
     With RAFTLIGHT_PASSWORD in the environment, lecturers on other machines get the page at /lecture/.`,
-  parse: (argv) => {
+  parse: (argv, note) => {
     const text = { type: 'string' } as const;
     const flag = { type: 'boolean' } as const;
-    const { values, positionals } = parseArgs({
-      args: argv,
-      options: {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
         port: text,
         host: text,
         address: text,
@@ -55,8 +63,8 @@ export const classCliCommand: Subcommand = {
         'no-open': flag,
         strict: flag,
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     const { host = ALL_INTERFACES } = values;
     if (isIP(host) === 0) throw new UsageError(`--host: expected an address such as 192.168.1.20, found "${host}"`);
     const args: ClassArguments = {
@@ -68,11 +76,27 @@ export const classCliCommand: Subcommand = {
       folder: values.page ?? null,
       opensBrowser: values['no-open'] !== true,
     };
-    if (positionals.length === 0) return { file: null, execute: (io) => serveClasses(args, null, io) };
+    if (positionals.length === 0) return { file: null, execute: (io) => serveClasses(args, FIRST_HASH, io) };
     const strict = values.strict === true;
-    return { file: getFileArgument(positionals), strict, execute: (io, scenario) => serveClasses(args, scenario, io) };
+    return {
+      file: getFileArgument(positionals),
+      strict,
+      linkParts: ['playlist', 'language', 'theme'],
+      execute: async (io, scenario, link) => serveClasses(args, await buildClassHash(scenario, link?.view), io),
+    };
   },
 };
+
+const CLASS_VIEW = { panels: ['class'] };
+const FIRST_HASH = formatSceneLink({ scene: 'first-election', variant: null, position: null, view: CLASS_VIEW });
+
+/** Returns the link that opens the class dialog over a scenario or, if a link has a playlist, over its first scene. */
+export function buildClassHash(scenario: Scenario, { list, language, theme }: LinkViewOptions = {}): Promise<string> {
+  const view = { ...CLASS_VIEW, ...(language !== undefined && { language }), ...(theme && { theme }) };
+  return list === undefined
+    ? buildScenarioHash(scenario, view)
+    : encodeListLink({ list: restorePlaylist(list), index: 0, position: null, view }, deflateCompression);
+}
 
 function readAddress(option: string, text: string | undefined): string | null {
   if (text === undefined || /^https?:\/\/[^?#\s]+$/.test(text)) return text ?? null;
@@ -111,10 +135,10 @@ export function formatStartupMessage(
   ].join('\n');
 }
 
-async function serveClasses(args: ClassArguments, scenario: Scenario | null, io: CliIo): Promise<ExitCode> {
+async function serveClasses(args: ClassArguments, hash: string, io: CliIo): Promise<ExitCode> {
   const { host, pagePort, address } = args;
   const refuse = (message: string): ExitCode => {
-    io.err(`${message}\n`);
+    printDiagnostics([message], io);
     return ExitCode.badInput;
   };
   const folder = args.folder ?? io.pageFolder ?? 'dist';
@@ -125,9 +149,6 @@ async function serveClasses(args: ClassArguments, scenario: Scenario | null, io:
   if (password !== null && password.length < MIN_PASSWORD_LENGTH) {
     return refuse(`RAFTLIGHT_PASSWORD: expected at least ${MIN_PASSWORD_LENGTH} characters, found ${password.length}`);
   }
-  const view = { panels: ['class'] };
-  const first = formatSceneLink({ scene: 'first-election', variant: null, position: null, view });
-  const hash = scenario === null ? first : await buildScenarioHash(scenario, view);
   const classes = new ClassRegistry(Date.now, args.home);
   // Looked up on every call, because a laptop changes networks between the office and the lecture hall.
   const addresses = (): string[] => (address === null ? listServerUrls(host, port ?? 0) : [address]);

@@ -1,5 +1,6 @@
+import { joinLines } from '../../base/escape-controls.ts';
 import { runToCompletionAsync } from '../../base/work.ts';
-import { type CliIo, ExitCode } from '../../package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics } from '../../package/cli/io.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import {
   describeEnding,
@@ -42,16 +43,14 @@ export async function checkFilesIfTraces(
   for (const source of sources) if (!(await runToCompletionAsync(source.begin()))) others.push(source);
   const unread = new Map(files.map((path, nth) => [path, sources[nth]?.allParts()]));
   if (others.length === sources.length) return { ...io, readChunks: (path) => unread.get(path) ?? io.readChunks(path) };
-  for (const { name } of others) io.err(`${fillTemplate(messages.noTrace, { file: name })}\n`);
+  for (const { name } of others) printDiagnostics([fillTemplate(messages.noTrace, { file: name })], io);
   if (others.length > 0) return ExitCode.badInput;
   const found = await runToCompletionAsync(checkTraces(sources));
   const clusters = neutral ? found.map(withNumberedServers) : found;
   for (const { name, error } of sources)
-    if (error !== null) io.err(`${fillTemplate(messages.cutOff, { file: name })}\n`);
-  const lines = formatReportLines(clusters, !neutral).map(
-    (line) => (markdown ? '    ' : '') + line.replace(/\p{Cc}/gu, ' '),
-  );
-  io.out(`${json ? JSON.stringify(toJsonReport(clusters), null, 2) : lines.join('\n')}\n`);
+    if (error !== null) printDiagnostics([fillTemplate(messages.cutOff, { file: name })], io);
+  const lines = formatReportLines(clusters, !neutral).map((line) => (markdown ? '    ' : '') + line);
+  io.out(`${json ? JSON.stringify(toJsonReport(clusters), null, 2) : joinLines(lines)}\n`);
   if (clusters.some(({ dangers }) => dangers.length > 0)) return ExitCode.unsafe;
   return clusters.every(({ isJudged }) => isJudged) ? ExitCode.ok : ExitCode.badInput;
 }

@@ -1,8 +1,7 @@
-import { parseArgs } from 'node:util';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { type CliIo, ExitCode } from '../../package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics } from '../../package/cli/io.ts';
 import { describeReadError, formatScenarioProblems } from '../../package/cli/source.ts';
-import { type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
+import { parseArguments, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { parseLenientJsonFile } from '../../run/scenario/json-text.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { checkFilesIfTraces } from './command-traces.ts';
@@ -38,20 +37,21 @@ export const logsCliCommand: Subcommand = {
     --json           prints one JSON object instead of text
     --neutral        replaces the names, addresses and ids of servers
     --format FORMAT  also reads lines of your own program, which the file FORMAT describes`,
-  parse: (argv) => {
-    const { values, positionals: files } = parseArgs({
-      args: argv,
-      options: {
+  parse: (argv, note) => {
+    const { values, positionals: files } = parseArguments(
+      argv,
+      {
         json: { type: 'boolean' },
         markdown: { type: 'boolean' },
         neutral: { type: 'boolean' },
         format: { type: 'string' },
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     if (files.length === 0)
       throw new UsageError('FILE is missing: expected the paths of logs, or - for the standard input');
     const { json = false, markdown = false, neutral = false, format = null } = values;
+    if (json && markdown) note('--markdown is not used, because --json is given');
     return { file: null, execute: (io) => runLogsCommand({ files, json, markdown, neutral, format }, io) };
   },
 };
@@ -63,16 +63,16 @@ async function runLogsCommand(args: LogsArguments, originalIo: CliIo): Promise<E
   const format = args.format === null ? ok(null) : readFormat(args.format, io);
   const read = format.ok ? await readLogs(args.files, format.value, io) : format;
   if (!read.ok) {
-    io.err(`${read.error}\n`);
+    printDiagnostics(read.error, io);
     return ExitCode.badInput;
   }
   const unknown = read.value.files.filter(({ telling }) => telling === 0);
   for (const { name, lines } of unknown) {
-    io.err(`${fillTemplate(texts.clusterLogs.summary.unknownFile, { file: name, lines })}\n`);
+    printDiagnostics([fillTemplate(texts.clusterLogs.summary.unknownFile, { file: name, lines })], io);
   }
   if (unknown.length > 0) {
     const { describe, noneFits } = texts.logFormat;
-    io.err(`${args.format === null ? describe : fillTemplate(noneFits, { format: args.format })}\n`);
+    printDiagnostics([args.format === null ? describe : fillTemplate(noneFits, { format: args.format })], io);
   }
   if (unknown.length === read.value.files.length) return ExitCode.badInput;
   io.progress?.('Looking for what happened');
@@ -83,14 +83,15 @@ async function runLogsCommand(args: LogsArguments, originalIo: CliIo): Promise<E
   return report.safety.violations.length > 0 ? ExitCode.unsafe : ExitCode.ok;
 }
 
-function readFormat(path: string, io: CliIo): Result<CustomLogFormat, string> {
+function readFormat(path: string, io: CliIo): Result<CustomLogFormat, readonly string[]> {
   let bytes: Uint8Array;
   try {
     bytes = io.read(path);
   } catch (error) {
-    return fail(
-      `${path}: ${describeReadError(error)}\nexpected the path of a file that describes the lines of your logs`,
-    );
+    return fail([
+      `${path}: ${describeReadError(error)}`,
+      'expected the path of a file that describes the lines of your logs',
+    ]);
   }
   const read = parseLenientJsonFile(bytes, (json) => parseLogFormatWithMessages(json, texts));
   return read.ok ? read : fail(formatScenarioProblems(path, read.error));
@@ -100,13 +101,13 @@ async function readLogs(
   paths: readonly string[],
   format: CustomLogFormat | null,
   io: CliIo,
-): Promise<Result<ParsedClusterLogs, string>> {
+): Promise<Result<ParsedClusterLogs, readonly string[]>> {
   const reader = new ClusterLogReader(format);
   for (const path of paths) {
     const file = reader.open(path === '-' ? 'standard input' : getShortLogFileName(path), {
       onProgress: (name, lines) => io.progress?.(`Reading ${name}: ${lines.toLocaleString('en')} lines`),
       onDamaged: (name) =>
-        io.err(`${path}: only the first part of ${name} could be read: its compressed data is damaged\n`),
+        printDiagnostics([`${path}: only the first part of ${name} could be read: its compressed data is damaged`], io),
     });
     let isEmpty = true;
     try {
@@ -117,8 +118,11 @@ async function readLogs(
     } catch (error) {
       // A compressed file that was copied while being written is truncated. The part read so far is still valid.
       if (isEmpty)
-        return fail(`${path}: ${describeReadError(error)}\nexpected the path of a log, or - for the standard input`);
-      io.err(`${path}: only the first part could be read: ${describeReadError(error)}\n`);
+        return fail([
+          `${path}: ${describeReadError(error)}`,
+          'expected the path of a log, or - for the standard input',
+        ]);
+      printDiagnostics([`${path}: only the first part could be read: ${describeReadError(error)}`], io);
     }
     file.end();
   }

@@ -1,7 +1,8 @@
-import { parseArgs } from 'node:util';
 import { findClosestName } from '../../base/closest-name.ts';
-import { type CliIo, ExitCode, printResult, writeOutputFile } from '../../package/cli/io.ts';
-import { getFileArgument, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
+import { joinLines } from '../../base/escape-controls.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '../../package/cli/io.ts';
+import { formatUnusedMembers, listUnusedMembers } from '../../package/cli/source.ts';
+import { getFileArgument, parseArguments, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
 import { figureToSvg } from '../../picture/figure/svg.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { fillTemplate } from '../../texts/text.ts';
@@ -12,6 +13,7 @@ import {
   MAX_EXPERIMENT_RUNS,
   measureRuns,
   type SettingCombination,
+  withoutScript,
 } from './model/experiment.ts';
 import {
   DISSERTATION_FIGURE_NAMES,
@@ -80,10 +82,10 @@ export const experimentCliCommand: Subcommand = {
       DISSERTATION_FIGURE_NAMES.map((name) => [name, DISSERTATION_FIGURES[name].experiment.scenario]),
     ),
   },
-  parse: (argv) => {
-    const { values, positionals } = parseArgs({
-      args: argv,
-      options: {
+  parse: (argv, note) => {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
         measure: { type: 'string' },
         vary: { type: 'string', multiple: true },
         runs: { type: 'string' },
@@ -92,8 +94,8 @@ export const experimentCliCommand: Subcommand = {
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     const file = getFileArgument(positionals);
     const { csv = null, out = null, json = false, strict = false } = values;
     const args = {
@@ -124,12 +126,16 @@ const MAX_VARIED_SETTINGS = 2;
 function parseVariedSettings(written: readonly string[]): readonly VariedSetting[] {
   if (written.length > MAX_VARIED_SETTINGS)
     throw new UsageError(`--vary: at most ${MAX_VARIED_SETTINGS} settings can be varied together`);
-  return written.map((text) => {
+  const varied = written.map((text) => {
     const [, setting = '', values = ''] = /^\s*([^=]*?)\s*=(.*)$/s.exec(text) ?? [];
     if (setting === '')
       throw new UsageError(`--vary: expected NAME=VALUES, such as timeoutMs=50,100,200, found "${text}"`);
     return { setting, values: parseSettingValues(values) };
   });
+  const [first, second] = varied;
+  if (first !== undefined && first.setting === second?.setting)
+    throw new UsageError(`--vary: ${first.setting} is given twice; expected all its values in one list`);
+  return varied;
 }
 
 function parseRunCount(written: string): number {
@@ -145,7 +151,7 @@ function runExperimentCommand(scenario: Scenario, args: ExperimentArguments, io:
   const experiment = buildExperiment(scenario, args, figure, asksTimeout);
   const combinations = listSettingCombinations(experiment);
   if (!combinations.ok) {
-    io.err(`${describeExperimentError(combinations.error, en)}\n`);
+    printDiagnostics([describeExperimentError(combinations.error, en)], io);
     return ExitCode.badInput;
   }
   const numbers = runAllCombinations(experiment, combinations.value, io);
@@ -167,9 +173,14 @@ function runExperimentCommand(scenario: Scenario, args: ExperimentArguments, io:
     ...(saved === null ? [] : [...describePreVoteComparison(saved, en), '']),
     ...formatHeader(experiment, args.figure, advice),
   ];
+  const unused = figure === null ? listUnusedMembers(scenario, withoutScript(scenario)) : [];
   const output = json
-    ? JSON.stringify(toJsonReport(experiment, combinations.value, summaries, advice), null, 2)
-    : [...head, ...formatTable(experiment, combinations.value, summaries)].join('\n');
+    ? JSON.stringify({ ...toJsonReport(experiment, combinations.value, summaries, advice), unused }, null, 2)
+    : joinLines([
+        ...head,
+        ...formatTable(experiment, combinations.value, summaries),
+        ...formatUnusedMembers('experiment', unused, 'Each run has its own random timing.'),
+      ]);
   printResult(output, [csv, out], io);
   return ExitCode.ok;
 }
@@ -243,7 +254,7 @@ function toJsonReport(
   combinations: readonly SettingCombination[],
   summaries: readonly MeasurementStatistics[],
   advice: ElectionTimeoutAdvice | null,
-): unknown {
+): object {
   const finite = (summary: MeasurementStatistics | undefined): object =>
     Object.fromEntries(
       Object.entries(summary ?? {}).map(([name, value]) => [name, Number.isFinite(value) ? value : null]),

@@ -1,8 +1,13 @@
-import { parseArgs } from 'node:util';
 import { formatMs } from '../../base/time.ts';
-import { type CliIo, ExitCode, extendWithProgress, writeOutputFile } from '../../package/cli/io.ts';
+import { type CliIo, ExitCode, extendWithProgress, printDiagnostics, writeOutputFile } from '../../package/cli/io.ts';
 import { chooseMoment, type RunLimit } from '../../package/cli/link-argument.ts';
-import { getFileArgument, parseTimeOption, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
+import {
+  getFileArgument,
+  parseArguments,
+  parseTimeOption,
+  type Subcommand,
+  UsageError,
+} from '../../package/cli/subcommand.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   type ExportFormatName,
@@ -32,10 +37,10 @@ export const pictureCliCommand: Subcommand = {
     --from 1.5s      where diagrams and messages begin; without it, half a second earlier
     --theme dark     draws an SVG in light colours on a dark ground
     --language TAG   writes the words in a language of the page, such as zh-Hans`,
-  parse: (argv) => {
-    const { values, positionals } = parseArgs({
-      args: argv,
-      options: {
+  parse: (argv, note) => {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
         at: { type: 'string' },
         from: { type: 'string' },
         view: { type: 'string' },
@@ -44,17 +49,34 @@ export const pictureCliCommand: Subcommand = {
         out: { type: 'string', short: 'o' },
         strict: { type: 'boolean' },
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     const file = getFileArgument(positionals);
     const atUs = parseTimeOption('--at', values.at, null);
     const fromUs = parseTimeOption('--from', values.from, null);
     const args = { fromUs, ...parseOutputOptions(values) };
+    const { format, view } = args;
+    const isList = format === 'mmd' || format === 'md';
+    if (isList && view !== null) note(`--view is not used for .${format}, which lists messages`);
+    if (format !== 'svg' && values.theme !== undefined) note('--theme is used for .svg only');
+    if (!isList && view !== 'diagram' && fromUs !== null) note('--from is used for --view diagram, .mmd and .md only');
+    const usesLink = {
+      moment: atUs === null,
+      language: values.language === undefined,
+      theme: values.theme === undefined && format === 'svg',
+    };
     return {
       file,
       strict: values.strict === true,
-      execute: (io, scenario, link) =>
-        runPictureCommand(scenario, { ...args, moment: chooseMoment(atUs, scenario, link, io) }, io),
+      linkParts: (['moment', 'language', 'theme'] as const).filter((part) => usesLink[part]),
+      execute: (io, scenario, link) => {
+        const tag = values.language ?? link?.view.language ?? 'en';
+        const language = matchLanguageTag(tag);
+        if (language === null) printDiagnostics([`there is no language "${tag}", so English is used`], io, 'note');
+        const theme = (usesLink.theme ? link?.view.theme : undefined) ?? args.theme;
+        const moment = chooseMoment(atUs, link);
+        return runPictureCommand(scenario, { ...args, theme, language: language ?? args.language, moment }, io);
+      },
     };
   },
 };

@@ -1,15 +1,31 @@
-import { parseArgs } from 'node:util';
 import { findClosestName } from '../../base/closest-name.ts';
+import { joinLines } from '../../base/escape-controls.ts';
 import { BROKEN_RULE_NAMES, type BrokenRuleName, preservesLiveness } from '../../engine/broken-rules/broken-rules.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { INVARIANTS, type InvariantName } from '../../engine/safety/invariants.ts';
-import { type CliIo, ExitCode, printResult, showRunProgress, writeOutputFile } from '../../package/cli/io.ts';
-import { getFileArgument, parseTimeOption, type Subcommand, UsageError } from '../../package/cli/subcommand.ts';
+import {
+  type CliIo,
+  ExitCode,
+  printDiagnostics,
+  printResult,
+  showRunProgress,
+  writeOutputFile,
+} from '../../package/cli/io.ts';
+import { chooseMoment, type LinkArgument, type RunLimit } from '../../package/cli/link-argument.ts';
+import { formatUnusedMembers, listUnusedMembers } from '../../package/cli/source.ts';
+import {
+  getFileArgument,
+  parseArguments,
+  parseTimeOption,
+  type Subcommand,
+  UsageError,
+} from '../../package/cli/subcommand.ts';
 import { parseClaim } from '../../run/query/compile.ts';
 import { claimToSearchGoal, createGoalChecker, type SearchGoal } from '../../run/query/goal.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
+import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
-import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
+import { getHostLabel, type Scenario, serverCount } from '../../run/scenario/types.ts';
 import { affectsLivenessOnly } from '../../run/search/methods.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
@@ -18,6 +34,8 @@ import { describeQueryError } from '../../texts/describe/problems.ts';
 import { describeDecisiveEvent, describeExhaustiveCoverage } from './describe.ts';
 import { runJudgeCommand } from './judge-command.ts';
 import { buildNarrationStops, describeNarratedStep, narrateSteps } from './narration.ts';
+import { findOwnViolation, MAX_LISTED_EVENTS, OWN_RUN } from './own-run.ts';
+import { getLoneBrokenRule, parseLinkGoal } from './state/link-goal.ts';
 import {
   countRandomSearchEvents,
   createBrokenRuleSearchTask,
@@ -61,10 +79,10 @@ export const searchCliCommand: Subcommand = {
     --seed N         tries other random runs; without it, those that the page tries first
     -o OUT           saves the run as a scenario
     --json           prints one JSON object instead of text`,
-  parse: (argv) => {
-    const { values, positionals } = parseArgs({
-      args: argv,
-      options: {
+  parse: (argv, note) => {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
         break: { type: 'string' },
         rule: { type: 'string' },
         property: { type: 'string' },
@@ -75,8 +93,8 @@ export const searchCliCommand: Subcommand = {
         json: { type: 'boolean' },
         strict: { type: 'boolean' },
       },
-      allowPositionals: true,
-    });
+      note,
+    );
     const file = getFileArgument(positionals);
     const {
       seconds = DEFAULT_SECONDS,
@@ -94,17 +112,39 @@ export const searchCliCommand: Subcommand = {
       out,
       json,
     };
+    const asksOwnQuestion = [values.rule, values.property, values.break].some((value) => value !== undefined);
     return {
       file,
       strict,
-      execute: (io, scenario) =>
-        asksForVerdict(scenario, args)
-          ? runJudgeCommand(scenario.rules ?? {}, args, io)
-          : runSearchCommand(scenario, args, io),
+      linkParts: [
+        ...(asksOwnQuestion ? [] : (['search'] as const)),
+        ...(args.atUs === null && args.breaking === null ? (['moment'] as const) : []),
+      ],
+      execute: (io, scenario, link) => {
+        const request = asksOwnQuestion ? null : link?.request;
+        const asked = request?.kind === 'search' ? withLinkRequest(args, request, scenario, io) : args;
+        if (asked === null) return ExitCode.badInput;
+        if (!asksForVerdict(scenario, asked)) return runSearchCommand(scenario, asked, link, io);
+        if (link?.moment) printDiagnostics(['not used from this link: its moment'], io, 'note');
+        return runJudgeCommand(scenario, asked, io);
+      },
     };
   },
   runInWorker: (task, onReport) => void startJob(searchJob, task as Parameters<SearchStrategyLauncher>[0], onReport),
 };
+
+/** Applies what a `#/search` link asks for. Prints an error and returns null if its goal is not understood. */
+function withLinkRequest(
+  args: SearchArguments,
+  { find, hasCluster }: Extract<LinkToolRequest, { readonly kind: 'search' }>,
+  scenario: Scenario,
+  io: CliIo,
+): SearchArguments | null {
+  const goal = parseLinkGoal(find, serverCount(scenario));
+  if (goal !== null) return { ...args, goal, breaking: getLoneBrokenRule(scenario, hasCluster, goal) };
+  printDiagnostics([`find=${find}: expected any, two-leaders, lost-entry, a safety rule or a condition`], io);
+  return null;
+}
 
 /** Custom rules get a verdict of their own, unless the options or a broken rule ask about the file's cluster. */
 function asksForVerdict({ rules = {}, broken = [] }: Scenario, { goal, breaking, atUs }: SearchArguments): boolean {
@@ -154,9 +194,19 @@ function parseProperty(source: string): SearchGoal {
 }
 
 /** Runs `raftlight search`, which looks for a run that violates an invariant or property and prints its events. */
-async function runSearchCommand(scenario: Scenario, args: SearchArguments, io: CliIo): Promise<ExitCode> {
+async function runSearchCommand(
+  scenario: Scenario,
+  args: SearchArguments,
+  link: LinkArgument | null,
+  io: CliIo,
+): Promise<ExitCode> {
   const { goal, json, out } = args;
-  const task = buildTask(scenario, args, io);
+  const task = buildTask(
+    scenario,
+    args,
+    args.atUs === null ? (link?.moment ?? null) : chooseMoment(args.atUs, link),
+    io,
+  );
   if (task === null) {
     io.err(`${'source' in goal ? messages.already[goal.kind] : ''}\n`);
     return ExitCode.unsafe;
@@ -173,30 +223,73 @@ async function runSearchCommand(scenario: Scenario, args: SearchArguments, io: C
     if (!json && out !== '-') io.out(text);
     else if (io.progress !== undefined) io.err(text);
   });
-  const best = findBestFoundScenario(reports);
+  const searched = findBestFoundScenario(reports);
+  const best = searched ?? (task.breaking === null ? findOwnRun(task.scenario, goal, io) : null);
   const found = best && formatFoundRun(task, best, goal);
   if (found !== null && out !== null && !writeOutputFile(formatScenario(found.scenario), out, io))
     return ExitCode.badInput;
-  const text = found === null ? describeNothingFound(task, goal, reports).join('\n') : runText(found);
-  if (json) printResult(JSON.stringify(toJsonReport(reports, found), null, 2), [out], io);
-  else printResult(text === firstText && out !== '-' ? messages.noFurtherHarm : text, [out], io);
+  if (found === null && out !== null) printDiagnostics([`no run was found, so -o ${out} is not written`], io, 'note');
+  const text = found === null ? joinLines(describeNothingFound(task, goal, reports)) : runText(found);
+  const { unused, reason } = findUnusedMembers(scenario, task);
+  const lines = [
+    text === firstText && out !== '-' ? messages.noFurtherHarm : text,
+    ...(searched === best ? formatUnusedMembers('search', unused, reason) : [OWN_RUN]),
+  ];
+  printResult(
+    json ? JSON.stringify({ ...toJsonReport(reports, found), unused }, null, 2) : lines.join('\n'),
+    [out],
+    io,
+  );
   return found === null ? ExitCode.ok : ExitCode.unsafe;
 }
 
+/** Returns the scenario's own run if it violates the invariant in question. */
+function findOwnRun(scenario: Scenario, goal: SearchGoal, io: CliIo): FoundScenario | null {
+  if ('source' in goal) return null;
+  const violation = findOwnViolation(
+    scenario,
+    ({ invariant }) => goal.kind === 'anyRule' || invariant === goal.rule,
+    io,
+  );
+  if (violation === undefined) return null;
+  const { step, invariant } = violation;
+  return { scenario, step, length: Math.min(step, MAX_LISTED_EVENTS), broken: [invariant], later: 0 };
+}
+
+function findUnusedMembers(given: Scenario, { scenario, breaking, step }: SearchTask) {
+  if (breaking !== null) {
+    const unused = listUnusedMembers(given, { ...scenario, broken: [breaking] }).filter((name) => name !== 'seed');
+    return { unused, reason: 'It chose a cluster for this broken rule; with --at 0s it starts from yours.' };
+  }
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  timeline.extendTo({ steps: step });
+  const hasLater = timeline.actionsUntil(step).length < timeline.spec.actions.length;
+  return {
+    unused: hasLater ? ['actions'] : [],
+    reason: `After event ${step} it chooses its own events; --at makes it start later.`,
+  };
+}
+
 function runText({ head, events, settings }: PrintedRun): string {
-  return [head, ...events, ...settings].join('\n');
+  return joinLines([head, ...events, ...settings]);
 }
 
 /** Builds the search task. Returns null if the goal already holds at the starting point. */
-function buildTask(file: Scenario, { goal: aim, breaking, atUs, seed }: SearchArguments, io: CliIo): SearchTask | null {
+function buildTask(
+  file: Scenario,
+  { goal: aim, breaking, seed }: SearchArguments,
+  start: RunLimit | null,
+  io: CliIo,
+): SearchTask | null {
   // A specific goal or start time refers to the run in the given file. Without one, the search may ignore the file and
   // choose a cluster whose settings make the broken rule matter.
   const mayChoose =
-    atUs === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !affectsLivenessOnly(breaking)));
+    start === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !affectsLivenessOnly(breaking)));
   if (breaking !== null && mayChoose) return { ...createBrokenRuleSearchTask(breaking, aim), seed };
   const scenario = breaking === null ? file : { ...file, broken: [...new Set([...(file.broken ?? []), breaking])] };
   const run = openClusterRun(scenarioToSpec(scenario));
-  while (atUs !== null && run.advance(atUs)) showRunProgress(io, run.step, run.nowUs, atUs);
+  while (start !== null && run.step < start.steps && run.advance(start.atUs))
+    showRunProgress(io, run.step, run.nowUs, start.atUs);
   return createGoalChecker(aim).isReachedAt(run.world())
     ? null
     : { aim, scenario, step: run.step, breaking: null, seed };

@@ -1,18 +1,24 @@
+import { joinLines } from '../../base/escape-controls.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
-import { type CliIo, ExitCode, printResult, writeOutputFile } from '../../package/cli/io.ts';
+import { type CliIo, ExitCode, printDiagnostics, printResult, writeOutputFile } from '../../package/cli/io.ts';
+import { formatUnusedMembers, listUnusedMembers } from '../../package/cli/source.ts';
 import { formatScenario } from '../../run/scenario/format.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
 import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '../../run/search/rule-difference.ts';
 import {
   findFirstDeviation,
+  isGuaranteeViolation,
   judgeRules,
   type RuleCounterexample,
   type RuleSearchProgress,
   type RuleSources,
+  SEARCHED_CLUSTER_SIZES,
 } from '../../run/search/rule-verdict.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { describeDecisiveEvent } from './describe.ts';
 import { describeNarratedStep, narrateSteps } from './narration.ts';
+import { findOwnViolation, MAX_LISTED_EVENTS, OWN_RUN } from './own-run.ts';
 import { englishTexts as en } from './texts/english.ts';
 
 interface JudgeOptions {
@@ -22,17 +28,37 @@ interface JudgeOptions {
   readonly json: boolean;
 }
 
-/** Runs `raftlight search` for a scenario with custom rules, and prints one of the four verdicts. */
-export function runJudgeCommand(rules: RuleSources, { seconds, seed, out, json }: JudgeOptions, io: CliIo): ExitCode {
-  const result = judgeWithin(rules, seed, seconds, io);
+/**
+ * Runs `raftlight search` for a scenario with custom rules, and prints one of the four verdicts. If the scenario has more
+ * than rules, its own run is tried first.
+ */
+export function runJudgeCommand(scenario: Scenario, { seconds, seed, out, json }: JudgeOptions, io: CliIo): ExitCode {
+  const { rules = {}, servers } = scenario;
+  const isSearchedSize = SEARCHED_CLUSTER_SIZES.some((size) => size === servers);
+  const unused = listUnusedMembers(scenario, { raftlight: 1, servers: isSearchedSize ? servers : 3, rules });
+  const violation = unused.length === 0 ? undefined : findOwnViolation(scenario, isGuaranteeViolation, io);
+  const result: RuleSearchProgress =
+    violation === undefined
+      ? judgeWithin(rules, seed, seconds, io)
+      : { events: violation.step, verdict: { kind: 'unsafe', violation, scenario, step: violation.step } };
   const { verdict } = result;
   const found = 'step' in verdict ? verdict : null;
   if (found !== null && out !== null && !writeOutputFile(formatScenario(found.scenario), out, io))
     return ExitCode.badInput;
-  const lines = [...describeVerdict(result), ...(found === null ? [] : listEvents(found))];
+  if (found === null && out !== null) printDiagnostics([`no run was found, so -o ${out} is not written`], io, 'note');
+  const lines = [
+    ...describeVerdict(result),
+    ...(found === null ? [] : listEvents(found, violation === undefined ? Infinity : MAX_LISTED_EVENTS)),
+    ...(violation === undefined ? [] : [OWN_RUN]),
+    ...formatUnusedMembers(
+      'search',
+      unused,
+      'It tries the rules in new clusters of basic Raft; with --at 0s it starts from yours.',
+    ),
+  ];
   const { kind, ...details } = verdict;
-  const report = { verdict: kind, tried: { events: result.events }, ...details, text: lines };
-  printResult(json ? JSON.stringify(report, null, 2) : lines.join('\n'), [out], io);
+  const report = { verdict: kind, tried: { events: result.events }, ...details, unused, text: lines };
+  printResult(json ? JSON.stringify(report, null, 2) : joinLines(lines), [out], io);
   return found === null ? ExitCode.ok : ExitCode.unsafe;
 }
 
@@ -74,11 +100,11 @@ function describeVerdict({ verdict, events }: RuleSearchProgress): string[] {
   }
 }
 
-function listEvents(found: RuleCounterexample): string[] {
+function listEvents(found: RuleCounterexample, maxEvents: number): string[] {
   const { scenario, step } = found;
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
-  const events = narrateSteps(timeline, step, step).map(
+  const events = narrateSteps(timeline, step, Math.min(step, maxEvents)).map(
     (one) => `  ${String(one.step).padStart(String(step).length)}  ${describeNarratedStep(one, formatAddress, en)}`,
   );
   const deviation = findFirstDeviation(found);

@@ -1,6 +1,7 @@
 import { runCommandLine } from '../../../src/package/cli/command.ts';
 import type { CliIo } from '../../../src/package/cli/io.ts';
-import { TOOL_CLI_COMMANDS } from '../../../src/tools/commands.ts';
+import { createTerminal } from '../../../src/package/cli/terminal.ts';
+import { TOOL_CLI_COMMANDS, TOOL_TASK_LOADERS } from '../../../src/tools/commands.ts';
 
 /** An in-memory terminal and file system. */
 class MemoryIo implements CliIo {
@@ -8,13 +9,13 @@ class MemoryIo implements CliIo {
   errors = '';
   readonly files = new Map<string, string>();
 
-  // Arrow functions, because commands pass them around unbound.
-  readonly out = (text: string): void => {
-    this.output += text;
-  };
-  readonly err = (text: string): void => {
-    this.errors += text;
-  };
+  private readonly terminal = createTerminal(
+    { write: (text) => (this.output += text) },
+    { write: (text) => (this.errors += text) },
+    () => 0,
+  );
+  readonly out = this.terminal.out;
+  readonly err = this.terminal.err;
   readonly progressLines: string[] = [];
   progress?: (text: string) => void;
 
@@ -55,6 +56,7 @@ export async function runCliInMemory(
     typeof line === 'string' ? line.split(' ').filter((word) => word !== '') : line,
     desk,
     TOOL_CLI_COMMANDS,
+    TOOL_TASK_LOADERS[0],
   );
   return { exit, desk, output: desk.output, errors: desk.errors };
 }

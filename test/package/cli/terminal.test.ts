@@ -23,13 +23,13 @@ describe('the terminal', () => {
   it('receives no control characters from a file', () => {
     const { written, out } = fakeTerminal(true);
     out('a\x1b[2J\rb\tc\r\n');
-    expect(written).toEqual(['a�[2J�b\tc\r\n']);
+    expect(written).toEqual(['a\\u001b[2J\\u000db\tc\r\n']);
   });
 
-  it('leaves output to a pipe unchanged, and shows no progress there', () => {
+  it('escapes output to a pipe too, and shows no progress there', () => {
     const { written, progress, out } = fakeTerminal(false);
     out('\x7f');
-    expect({ written, progress }).toEqual({ written: ['\x7f'], progress: undefined });
+    expect({ written, progress }).toEqual({ written: ['\\u007f'], progress: undefined });
   });
 });
 
@@ -47,4 +47,28 @@ it.each([
     { isTerminal: true },
   );
   expect(desk.progressLines.join('\n')).toMatch(expected);
+});
+
+describe('text from a file or link', () => {
+  const title = 'a\u009b2J\u202eb\nVIOLATION';
+
+  it('is escaped, and cannot forge a line', async () => {
+    const { output } = await runCliInMemory('run a.json --steps 1', { 'a.json': { title } });
+    expect(output.split('\n')[0]).toBe('a\\u009b2J\\u202eb\\u000aVIOLATION');
+  });
+
+  it('keeps its value in JSON', async () => {
+    const { output } = await runCliInMemory('run a.json --steps 1 --json', { 'a.json': { title } });
+    expect(output).not.toMatch(/[\u009b\u202e]/);
+    expect(JSON.parse(output)).toMatchObject({ title });
+  });
+
+  it.each([
+    [['run', '#/run?%1b]0;t%07=1', '--steps', '1'], '\\u001b]0'],
+    [['run', 'no\nfile'], 'no\\u000afile: there is no such file'],
+    [['logs', 'no\u202efile'], 'no\\u202efile: there is no such file'],
+    [['\x1bc'], 'there is no verb "\\u001bc"'],
+  ])('is escaped in the message of %j', async (line, expected) => {
+    expect((await runCliInMemory(line)).errors).toContain(expected);
+  });
 });

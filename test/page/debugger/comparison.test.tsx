@@ -2,7 +2,6 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { loadLinkArgument } from '../../../src/package/cli/link-argument.ts';
 import { askWhyNot, whyNotStore } from '../../../src/page/commands/why-not.ts';
 import ComparisonView from '../../../src/page/debugger/comparison-view.tsx';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
@@ -118,7 +117,6 @@ describe('a link', () => {
     expect(getComparedBranches(app())?.map(({ name }) => name)).toEqual(['main', 'three']);
     expect(app().cursor).toEqual(cursor);
     expect(stateHash(world())).toBe(expected);
-    expect(await loadLinkArgument(hash)).toMatchObject({ value: { scenario: { servers: 5 } } });
   });
 
   it('of a scene stays a scene link, and carries the comparison, the selection and the question', async () => {

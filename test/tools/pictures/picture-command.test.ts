@@ -43,3 +43,17 @@ describe('picture', () => {
     expect(errors).toContain(sentence);
   });
 });
+
+it('takes the theme and the language of a link', async () => {
+  const { output } = await runCliInMemory(['picture', '#/run?servers=3&at=1s&theme=dark&language=zh']);
+  const flags = ['--theme', 'dark', '--language', 'zh'];
+  expect(output).toBe((await runCliInMemory(['picture', '#/run?servers=3&at=1s', ...flags])).output);
+});
+
+it.each([
+  ['--theme dark -o a.tex', '--theme is used for .svg only'],
+  ['--view cluster -o a.md', '--view is not used for .md'],
+  ['--from 100ms -o a.svg', '--from is used for --view diagram'],
+])('notes that %s has no effect', async (flags, note) => {
+  expect((await runCliInMemory(`picture a.json --at 1s ${flags}`, { 'a.json': {} })).errors).toContain(`note: ${note}`);
+});

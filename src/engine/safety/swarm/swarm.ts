@@ -37,6 +37,9 @@ export function runSwarm(
   return swarm.heal();
 }
 
+/** Faults are injected for at least this many election timeouts. */
+export const MIN_FAULTY_TIMEOUTS = 20;
+
 /** Membership uses its own random stream, so that it does not affect runs without membership changes. */
 const MEMBERSHIP_STREAM = 1;
 
@@ -64,7 +67,7 @@ class Swarm {
   injectFaults(): void {
     const { dice: random, run, spec } = this;
     const { lowUs } = spec.electionTimeout;
-    const endUs = lowUs * random.between(20, 80);
+    const endUs = lowUs * random.between(MIN_FAULTY_TIMEOUTS, 80);
     const faultGapUs = Math.floor((lowUs * random.between(1, 16)) / 4);
     const commandGapUs = Math.floor((lowUs * random.between(1, 16)) / 8);
     let faultAtUs = random.between(0, 2 * faultGapUs);

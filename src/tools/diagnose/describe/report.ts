@@ -1,3 +1,4 @@
+import { escapeControls, joinLines } from '../../../base/escape-controls.ts';
 import { formatListWithAnd } from '../../../texts/describe/event-context.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import {
@@ -225,8 +226,6 @@ function formatTimeOfDay(us: number): string {
   return new Date(Math.round(us / 100_000) * 100).toISOString().slice(11, 21);
 }
 
-/** Names come from the logs, so they may contain control characters that a terminal would interpret. */
-const CONTROL_CHARACTERS = /\p{Cc}/gu;
 const MARKDOWN_SPECIAL_CHARACTERS = /[\\`*_[\]<>#|~&]/g;
 
 /** Formats a report for a terminal: each finding with its time and source lines, and the summary last. */
@@ -238,10 +237,13 @@ export function formatReportAsPlainText(
   const width = Math.max(0, ...all.map(({ time }) => time.length)) + 2;
   const paragraphs = all.map(({ time, text, evidence, isInferred }) => {
     const locations = groupLinesByFile(evidence, files).map(([file, lines]) => `${file}:${lines.join(',')}`);
-    return `${time.padEnd(width)}${text}\n${' '.repeat(width)}${isInferred ? `${inferredFrom} ` : ''}${locations.join('  ')}`;
+    return [
+      `${time.padEnd(width)}${text}`,
+      `${' '.repeat(width)}${isInferred ? `${inferredFrom} ` : ''}${locations.join('  ')}`,
+    ];
   });
-  const parts = [title, about, ...paragraphs, summary].filter((text) => text !== '');
-  return `${parts.map((text) => text.replace(/[^\n]+/g, replaceControlCharacters)).join('\n\n')}\n`;
+  const parts = [[title], [about], ...paragraphs, [summary]].filter(([text]) => text !== '');
+  return `${parts.map(joinLines).join('\n\n')}\n`;
 }
 
 /** Formats a report as Markdown for a ticket or wiki. `picture` is the path of an optional diagram. */
@@ -250,20 +252,15 @@ export function formatReportAsMarkdown(
   files: readonly LogFileInfo[],
   picture?: string,
 ): string {
-  const escapeMarkdown = (text: string): string =>
-    replaceControlCharacters(text).replace(MARKDOWN_SPECIAL_CHARACTERS, '\\$&');
+  const escapeMarkdown = (text: string): string => escapeControls(text).replace(MARKDOWN_SPECIAL_CHARACTERS, '\\$&');
   const items = [...violations, ...findings].map(({ time, text, evidence, isInferred }) => {
     const locations = groupLinesByFile(evidence, files).map(
-      ([file, lines]) => `\`${replaceControlCharacters(file).replaceAll('`', "'")}:${lines.join(',')}\``,
+      ([file, lines]) => `\`${escapeControls(file).replaceAll('`', "'")}:${lines.join(',')}\``,
     );
     return `- ${time === '' ? '' : `**${time}** `}${escapeMarkdown(text)} (${isInferred ? `${inferredFrom} ` : ''}${locations.join(', ')})`;
   });
   const shown = picture === undefined ? '' : `![${title}](${picture})\n\n`;
   return `# ${title}\n\n${escapeMarkdown(summary)}\n\n${escapeMarkdown(about)}\n\n${shown}${items.join('\n')}\n`;
-}
-
-function replaceControlCharacters(text: string): string {
-  return text.replace(CONTROL_CHARACTERS, '\uFFFD');
 }
 
 /** Groups line numbers by file, sorted and without duplicates. */

@@ -59,8 +59,7 @@ export function listSettingCombinations({
     return fail({ kind: 'tooMany', runs: count * runs, most: Math.min(MAX_EXPERIMENT_RUNS, MAX_COMBINATIONS * runs) });
   }
   const combinations: SettingCombination[] = [];
-  // Drop everything scripted, so that the runs differ from each other.
-  const settings = omit(scenario, 'actions', 'messages', 'beats', 'timers', 'holdMessages', 'view');
+  const settings = withoutScript(scenario);
   for (const values of cartesianProduct(vary)) {
     const prepared = prepareCluster({ scenario: settings, load: DEFAULT_EXPERIMENT_WORKLOAD }, vary, values);
     if (!prepared.ok) return prepared;
@@ -69,6 +68,11 @@ export function listSettingCombinations({
     combinations.push({ values, cluster: prepared.value });
   }
   return ok(combinations);
+}
+
+/** Drops everything scripted, so that the runs differ from each other. */
+export function withoutScript(scenario: Scenario): Scenario {
+  return omit(scenario, 'actions', 'messages', 'beats', 'timers', 'holdMessages', 'view');
 }
 
 function cartesianProduct(vary: readonly VariedSetting[]): readonly (readonly SettingValue[])[] {

@@ -2,6 +2,7 @@ import { US_PER_SECOND } from '../../../base/time.ts';
 import { type ClusterAction, type ClusterPlacedAction, isClientOrder } from '../../../engine/cluster/types.ts';
 import { parseCondition, type Query } from '../../../run/query/compile.ts';
 import { addShorthandActions, type LinkParamWarning } from '../../../run/scenario/handwritten-link.ts';
+import { type ParsedScenario, parseScenario } from '../../../run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
@@ -138,12 +139,17 @@ export function judgeTaskAttempt(task: PractiseTask, timeline: Timeline, step: n
 /** How long after the last move the goal may still be reached. It covers dozens of election timeouts. */
 const WAITING_LIMIT_US = 10 * US_PER_SECOND;
 
+/** Returns the time until which waiting may reach the goal. An action whose event has not been played does not count. */
+export function getWaitingLimitUs(timeline: Timeline, actions: readonly ClusterPlacedAction[]): number {
+  const times = actions.map((placed) => getActionTimeUs(timeline, placed)).filter(Number.isFinite);
+  return Math.max(0, ...times) + WAITING_LIMIT_US;
+}
+
 /** Returns whether the actions up to a step reach the goal if the user only waits. Leaves the timeline unchanged. */
 export function isGoalReachedByWaiting(task: PractiseTask, timeline: Timeline, step: number): boolean {
   const actions = timeline.actionsUntil(step);
-  const lastUs = Math.max(0, ...actions.map((placed) => getActionTimeUs(timeline, placed)));
   const waited = Timeline.of({ ...timeline.spec, actions });
-  waited.extendTo({ atUs: lastUs + WAITING_LIMIT_US });
+  waited.extendTo({ atUs: getWaitingLimitUs(timeline, actions) });
   return new GoalTracker(waited, task.goal).findGoalStep(waited.steps) !== null;
 }
 
@@ -154,6 +160,11 @@ export function createTaskScenarioWithMoves(
   slips: LinkParamWarning[] = [],
 ): Scenario {
   return addShorthandActions(createTaskStartScenario(task), acts, slips);
+}
+
+/** Takes only the actions from a linked scenario, because its author could have changed the cluster. */
+export function createTaskScenarioWithActionsOf(task: PractiseTask, { actions }: Scenario): ParsedScenario {
+  return parseScenario({ ...createTaskStartScenario(task), ...(actions && { actions }) });
 }
 
 /** Returns the number of moves in the shortest known solution. */

@@ -9,13 +9,13 @@ import type { AppState } from '../../../page/store/types.ts';
 import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
 import { formatActionsShorthand } from '../../../run/scenario/action-shorthand.ts';
 import type { LinkParamWarning, LinkToolRequest } from '../../../run/scenario/handwritten-link.ts';
-import { parseScenario } from '../../../run/scenario/parse.ts';
 import { NAMED_PLAYLISTS, type SceneRef } from '../../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 import {
+  createTaskScenarioWithActionsOf,
   createTaskScenarioWithMoves,
   groupActionsIntoMoves,
   isActionAllowedInTask,
@@ -138,13 +138,10 @@ export async function openTaskLink(view: LinkViewOptions, request: LinkToolReque
     return name === '' ? null : tasks.noTask(name, suggestClosestTaskName(name));
   }
   if (request?.kind !== 'task') {
-    // Take only the moves from the link, because its author could have changed the cluster.
     const { cursor } = appStore.getState();
-    const read = parseScenario({
-      ...createTaskStartScenario(task),
-      ...(scenario.actions && { actions: scenario.actions }),
-    });
-    if (!read.ok) return null;
+    const read = createTaskScenarioWithActionsOf(task, scenario);
+    if (!read.ok)
+      return slipsText([{ kind: 'refused', written: `task=${name}`, reason: read.error[0]?.message ?? '' }]);
     openTask(task, read.value);
     if (cursor.step > 0) await seekToLinkPosition({ event: cursor.step });
     return null;

@@ -1,0 +1,68 @@
+import { fail, ok } from '../../base/result.ts';
+import { type CliIo, ExitCode, extendWithProgress } from '../../package/cli/io.ts';
+import type { RunLimit, TaskLoader } from '../../package/cli/link-argument.ts';
+import type { LinkParamWarning } from '../../run/scenario/handwritten-link.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
+import {
+  createTaskScenarioWithActionsOf,
+  createTaskScenarioWithMoves,
+  getWaitingLimitUs,
+  judgeTaskAttempt,
+} from './model/judge.ts';
+import { findTaskByNameOrNumber, type PractiseTask, suggestClosestTaskName } from './model/tasks.ts';
+import { tasks as messages } from './texts/en/tasks.ts';
+
+/** Opens a link to a task for the command line, where `raftlight check` judges the attempt. */
+export const practiseTaskLoader: TaskLoader = (name, moves) => {
+  const task = findTaskByNameOrNumber(name);
+  if (task === undefined) {
+    const near = suggestClosestTaskName(name);
+    return fail(
+      `There is no task "${name}". ${near === null ? 'The page lists them under Practise.' : `Did you mean "${near}"?`}`,
+    );
+  }
+  const slips: LinkParamWarning[] = [];
+  const read =
+    typeof moves === 'string'
+      ? ok(createTaskScenarioWithMoves(task, moves, slips))
+      : createTaskScenarioWithActionsOf(task, moves);
+  if (!read.ok)
+    return fail(`The actions of this link do not fit its task: ${read.error.map(formatScenarioProblem).join('; ')}`);
+  const scenario = read.value;
+  return ok({ scenario, slips, check: (moment, json, io) => checkAttempt(task, scenario, moment, json, io) });
+};
+
+function checkAttempt(
+  task: PractiseTask,
+  scenario: Scenario,
+  moment: RunLimit | null,
+  json: boolean,
+  io: CliIo,
+): ExitCode {
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const { actions } = timeline.spec;
+  // The time of a move that follows an event is known only once that event has been played.
+  const steps = actions.reduce((last, { place }) => Math.max(last, 'afterStep' in place ? place.afterStep : 0), 0);
+  extendWithProgress(timeline, { atUs: Infinity, steps }, io);
+  extendWithProgress(timeline, { atUs: Math.max(getWaitingLimitUs(timeline, actions), moment?.atUs ?? 0) }, io);
+  const { state, acts, reachedAt } = judgeTaskAttempt(task, timeline, timeline.steps);
+  const text = {
+    solved: `SOLVED ${task.name} with ${messages.acts(acts.length)}, at event ${reachedAt}`,
+    open: `NOT SOLVED ${task.name}: the goal is not reached`,
+    tooMany: `NOT SOLVED ${task.name}: ${messages.acts(acts.length)} were used, and the task allows ${task.acts}`,
+    forbidden: `NOT SOLVED ${task.name}: the task does not allow one of the acts`,
+  }[state];
+  const report = {
+    task: task.name,
+    solved: state === 'solved',
+    state,
+    acts: acts.length,
+    allowedActs: task.acts,
+    reachedAt,
+  };
+  io.out(`${json ? JSON.stringify(report, null, 2) : text}\n`);
+  return state === 'solved' ? ExitCode.ok : ExitCode.unsolved;
+}

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { buildScenarioHash } from '../../../src/package/cli/page.ts';
+import { appendLinkScreen, encodeListLink, encodeRunLink } from '../../../src/run/scenario/link.ts';
+import { createScenarioPatch, type LinkScreen } from '../../../src/run/scenario/link-screen.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { deflateCompression } from '../../../src/runner/compression.ts';
+import { runCliInMemory as cli } from './memory-io.ts';
+
+/** Every part of a command line, link or file is used, or the user is told that it is not. */
+
+const three: Scenario = { raftlight: 1, servers: 3 };
+const withScreen = async (screen: LinkScreen) =>
+  appendLinkScreen(await buildScenarioHash(three), screen, deflateCompression);
+
+describe('the moment of a link', () => {
+  const link = '#/run?servers=3&do=crash-S2@8s&at=9s';
+
+  it('is reached by run', async () => {
+    expect((await cli(['run', link, '--state'])).output).toContain('S2 down');
+  });
+
+  it('gives way to --until, with a note', async () => {
+    const { output, errors } = await cli(['run', link, '--until', '1s']);
+    expect(errors).toBe('note: not used from this link: its moment\n');
+    expect(output).toContain('NOT REACHED the run does not come to actions[0]');
+  });
+
+  it('is the start, if the link says so', async () => {
+    expect(JSON.parse((await cli(['why', '#/run?servers=3&event=0', '--json'])).output)).toMatchObject({ step: 0 });
+  });
+
+  it('gives a warning if the scene has no such stop, and an error with --strict', async () => {
+    const line = ['why', '#/scene/split-vote?stop=40'];
+    expect((await cli(line)).errors).toMatch(/^warning: The run does not come to stop 40/);
+    expect(await cli([...line, '--strict'])).toMatchObject({ exit: 2, output: '' });
+  });
+
+  it('gives a warning if the state there is not the one that the link records', async () => {
+    const position = { step: 5, offsetUs: 0 };
+    const made = { scenario: three, position, fingerprint: '0'.repeat(16), branch: null, view: {} };
+    const { errors } = await cli(['why', await encodeRunLink(made, deflateCompression)]);
+    expect(errors).toMatch(/^warning: .*another state at event 5/);
+  });
+});
+
+describe('a link to a comparison', () => {
+  const patch = createScenarioPatch(three, { ...three, servers: 4 });
+  const beside = { patch, names: ['three', 'four'] as [string, string], step: 0, fingerprint: '' };
+
+  it.each([
+    [true, 4, '"four", is used, and "three" is not'],
+    [false, 3, '"three", is used, and "four" is not'],
+  ])('plays the current run, if the second is current: %s', async (isCurrent, servers, note) => {
+    const { output, errors } = await cli(['run', await withScreen({ beside: { ...beside, isCurrent } }), '--json']);
+    expect((JSON.parse(output) as { servers: unknown[] }).servers).toHaveLength(servers);
+    expect(errors).toContain(note);
+  });
+
+  it('gives a warning if its end is damaged', async () => {
+    const link = await withScreen({ beside: { ...beside, isCurrent: true } });
+    expect((await cli(['run', link.slice(0, -5)])).errors).toMatch(/^warning: .*the end of this link is damaged/);
+  });
+});
+
+describe('the other parts of a link', () => {
+  it('why answers its open question', async () => {
+    const link = await withScreen({ whyNot: { kind: 'lead', server: 3 } });
+    expect((await cli(['why', link])).output).toBe((await cli(['why', link, '--about', 'S3'])).output);
+  });
+
+  it('are named where a verb has no use for them', async () => {
+    const { errors, exit } = await cli(['run', '#/scene/split-vote?t=dark&p=logs&list=path', '--strict']);
+    expect(errors).toBe('note: not used from this link: its playlist, its theme, its page layout\n');
+    expect(exit).toBe(0);
+  });
+
+  it('are escaped in an error about a playlist', async () => {
+    const list = [{ id: '\x1b[2J', variant: null }];
+    const link = await encodeListLink({ list, index: 0, position: null, view: {} }, deflateCompression);
+    expect((await cli(['run', link])).errors).toContain('“\\u001b[2J” is not in the library');
+  });
+});
+
+describe('FILE', () => {
+  it.each(['127.0.0.1:4175/', 'example.org/raft/', 'raftlight.html'])(
+    'may be a link that begins with %s',
+    async (address) => {
+      const { output } = await cli(['run', `${address}#/scene/split-vote`]);
+      expect(output).toBe((await cli('run scene:split-vote')).output);
+    },
+  );
+
+  it('may be in a folder whose name ends in #', async () => {
+    expect((await cli('run C#/run/a.json', { 'C#/run/a.json': {} })).exit).toBe(0);
+  });
+
+  it.each([
+    ['{ "raftlightPlaylist": 1, "scenes": ["lease", "split-vote"] }', 'this is a playlist'],
+    ['https://example.org/#/scene/lease\n', 'this file holds a link'],
+  ])('is recognised if it holds %s', async (text, expected) => {
+    expect(await cli('run a', { a: text })).toMatchObject({ exit: 2, errors: expect.stringContaining(expected) });
+  });
+});
+
+it.each([
+  ['run a.json --until 1s --until 2s', '--until 1s is not used, because --until is given again'],
+  ['check late.json --seeds 1', 'actions after 3000.000 ms are not played with every seed'],
+])('%s notes what has no effect', async (line, note) => {
+  const files = { 'a.json': {}, 'late.json': { actions: [{ at: 60_000, do: 'crash', server: 'S1' }] } };
+  expect(await cli(line, files)).toMatchObject({ exit: 0, errors: expect.stringContaining(`note: ${note}`) });
+});
+
+it('run names the actions that never happen', async () => {
+  const actions = [
+    { at: 10, do: 'cut', from: 'S1', to: 'S2', both: true },
+    { when: { type: 'RoleChanged', to: 'leader', nth: 900 }, do: 'crash', server: 'S1' },
+  ];
+  const { output } = await cli('run a.json --json', { 'a.json': { actions } });
+  expect(JSON.parse(output)).toMatchObject({ unreachedActions: [1] });
+});
