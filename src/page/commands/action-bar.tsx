@@ -19,6 +19,7 @@ import {
   getSendCommand,
 } from './bar-commands.ts';
 import { listLeaders, pickClient, suggestOperation } from './client-commands.ts';
+import { setCommandDraft, useCommandDraft } from './command-draft.ts';
 
 /**
  * The controls for sending a command, crashing a server and partitioning the network. The compact bar of phones and of
@@ -101,14 +102,14 @@ function usePointerRest(isEnabled: boolean): boolean {
 function SendControl({ context, isCompact }: { readonly context: CommandContext; readonly isCompact: boolean }) {
   const { world, store, name } = context;
   const text = context.text.actionBar;
-  const [draft, setDraft] = useState<string | null>(null);
+  const draft = useCommandDraft();
   const suggestion = suggestOperation(world);
   const parsed = draft === null || isCompact ? null : parseOperation(draft);
   const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
   const send = (): void => {
     if (parsed?.ok === false) return store.setNotice({ kind: 'problem', text: `${parsed.error}.` });
     command.run();
-    setDraft(null);
+    setCommandDraft(null);
     const client = pickClient(world);
     if (client !== null && listLeaders(world).length === 0)
       store.setNotice({ kind: 'info', text: text.noLeader(name(client)) });
@@ -128,7 +129,7 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
           spellCheck={false}
           autoCapitalize="off"
           autoComplete="off"
-          onChange={({ target }) => setDraft(target.value)}
+          onChange={({ target }) => setCommandDraft(target.value)}
         />
       )}
       <CommandButton command={{ ...command, run: send }} />

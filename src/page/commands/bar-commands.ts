@@ -1,4 +1,5 @@
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
@@ -7,6 +8,7 @@ import { openDialog } from '../store/open-dialog.ts';
 import type { ActionMenuName } from '../store/open-menu.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { createSendCommand, listLeaders, pickLeader, suggestOperation } from './client-commands.ts';
+import { getCommandDraft, setCommandDraft } from './command-draft.ts';
 import { listServerCommands } from './server-commands.ts';
 import { listServerAddresses } from './topology.ts';
 
@@ -87,15 +89,30 @@ function sendCommands(context: CommandContext): readonly MenuCommand[] {
   const text = context.text.actionBar;
   const leader = pickLeader(world, store.selection);
   const leaders = listLeaders(world);
-  const burst = Array.from({ length: BURST_SIZE }, (_, offset) => suggestOperation(world, offset));
+  const written = getCommandDraft();
+  const typed = written === null ? null : parseOperation(written);
+  /** Sends the typed command `count` times or, if nothing is typed, that many suggestions. */
+  const sendField = (id: string, label: string, server: Address | null, count: number): MenuCommand => {
+    const operations = Array.from({ length: count }, (_, offset) =>
+      typed?.ok === true ? typed.value : suggestOperation(world, offset),
+    );
+    const command = createSendCommand(context, id, label, server, operations);
+    const run = (): void => {
+      if (typed?.ok === false) return store.setNotice({ kind: 'problem', text: `${typed.error}.` });
+      command.run();
+      setCommandDraft(null);
+    };
+    return { ...command, run };
+  };
   const read = createSendCommand(context, 'read', text.read('x'), leader, [{ kind: 'get', key: 'x' }]);
-  const choose = (): void => openDialog({ kind: 'command', client: null, server: leader });
+  const choose = (): void =>
+    openDialog({ kind: 'command', client: null, server: leader, ...(written !== null && { written }) });
   return [
     ...(leaders.length > 1 ? leaders : []).map((server) =>
-      createSendCommand(context, `send.${server}`, text.sendTo(name(server)), server),
+      sendField(`send.${server}`, text.sendTo(name(server)), server, 1),
     ),
     read,
-    createSendCommand(context, 'burst', text.burst(BURST_SIZE), leader, burst),
+    sendField('burst', text.burst(BURST_SIZE), leader, BURST_SIZE),
     createMenuCommand('sendCommand', text.chooseTarget, choose, read.reasonIfNot),
   ];
 }

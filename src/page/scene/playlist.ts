@@ -10,6 +10,7 @@ import {
 } from '../../run/scenario/playlist.ts';
 import { formatScenarioProblem } from '../../run/scenario/problem.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import { beginNavigation } from '../store/navigation.ts';
 import { persistedValue } from '../store/persisted.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { closeRoute } from '../store/route.ts';
@@ -88,15 +89,18 @@ export function getNextSceneForReader(state: Pick<AppState, 'view' | 'source'>):
   return next === undefined ? null : { id: next.id, variant: null };
 }
 
-/** Loads and opens a scene. */
-export async function openSceneByRef(ref: SceneRef): Promise<void> {
+/** Loads and opens a scene, and calls `onOpened`. Does nothing if the user opens something else meanwhile. */
+export async function openSceneByRef(ref: SceneRef, onOpened?: () => void): Promise<void> {
+  const navigation = beginNavigation();
   // The scenario parser is not in the first chunk.
   const loading = import('../../run/scenario/scene.ts').then(({ loadPlaylistScene }) => loadPlaylistScene(ref));
   const found = await withLoadError('scene', loading);
+  if (navigation.isSuperseded()) return;
   const { openScenario, setNotice } = appStore.getState();
   if (found.ok) openScenario(found.value, toSceneOrigin(ref));
   else setNotice({ kind: 'problem', text: found.error.map(formatScenarioProblem).join(' ') });
   closeRoute();
+  if (found.ok) onOpened?.();
 }
 
 export function toSceneOrigin({ id, variant, own }: SceneRef): ScenarioOrigin {
@@ -107,8 +111,7 @@ export function toSceneOrigin({ id, variant, own }: SceneRef): ScenarioOrigin {
 export async function openPlaylist(list: Playlist, index = 0): Promise<void> {
   const ref = list[index];
   if (ref === undefined) return;
-  await openSceneByRef(ref);
-  activatePlaylist(list);
+  await openSceneByRef(ref, () => activatePlaylist(list));
 }
 
 export function activatePlaylist(list: Playlist): void {

@@ -39,6 +39,7 @@ import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene
 import { seekToStop } from '../scene/presenting.ts';
 import { findOriginalSceneBranch, getBranchScenario } from '../store/branching.ts';
 import { getComparedBranches } from '../store/comparison.ts';
+import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
@@ -48,6 +49,8 @@ import { describeBeside, getCursorIn, getScreen, openBeside, showScreen } from '
 /** The result of opening a link or file. The caller turns it into a notice. */
 export type OpenLinkResult =
   | { readonly kind: 'fine' }
+  /** The user has opened something else meanwhile, which stays. */
+  | { readonly kind: 'superseded' }
   /** The link names nothing to open. */
   | { readonly kind: 'home' }
   | { readonly kind: 'problem'; readonly message: string }
@@ -156,26 +159,35 @@ export async function buildShareUrl(page: string, view: LinkViewOptions = {}): P
 }
 
 /** Opens a URL hash. If the link is invalid, the page is left unchanged. */
-export function openUrlHash(hash: string): Promise<OpenLinkResult> {
-  return runWork(parseAndOpenLink(hash));
+export async function openUrlHash(hash: string, navigation = beginNavigation()): Promise<OpenLinkResult> {
+  const result = await runWork(parseAndOpenLink(hash, navigation));
+  return navigation.isSuperseded() ? SUPERSEDED : result;
 }
 
-async function* parseAndOpenLink(hash: string): AsyncWork<OpenLinkResult> {
+const SUPERSEDED = { kind: 'superseded' } as const;
+
+async function* parseAndOpenLink(hash: string, navigation: Navigation): AsyncWork<OpenLinkResult> {
   const read =
     (await appStore.playhead.runAsyncTask(parseLinkIncrementally(hash, deflateCompression))) ??
     failWithLinkProblem('stopped');
   // Yield between parsing, opening and hashing, since each is slow for a large scenario.
   yield;
-  if (read.ok) return yield* openLinkScreen(read.value.screen, yield* openLink(read.value));
+  if (navigation.isSuperseded()) return SUPERSEDED;
+  if (read.ok) return yield* openLinkScreen(read.value.screen, yield* openLink(read.value, navigation), navigation);
   const problem = read.error;
   return problem.kind === 'scenario' ? { kind: 'problem', message: problem.message } : { kind: 'badLink', problem };
 }
 
 /** Shows what a link says about the screen, once its run is open. */
-async function* openLinkScreen(screen: PageLink['screen'], opened: OpenLinkResult): AsyncWork<OpenLinkResult> {
+async function* openLinkScreen(
+  screen: PageLink['screen'],
+  opened: OpenLinkResult,
+  navigation: Navigation,
+): AsyncWork<OpenLinkResult> {
   if (screen === undefined || !['fine', 'differs', 'written'].includes(opened.kind)) return opened;
   if (screen === 'damaged') return { kind: 'badScreen' };
   await waitForSeekToFinish();
+  if (navigation.isSuperseded()) return SUPERSEDED;
   const beside = screen.beside === undefined ? 'fine' : yield* openBeside(screen.beside);
   if (!showScreen(screen) || beside === 'damaged') return { kind: 'badScreen' };
   return beside === 'differs' ? { kind: 'differs', step: appStore.getState().cursor.step } : opened;
@@ -199,24 +211,25 @@ function getFallbackFingerprint({ scene, variant }: SceneLink): string {
   return CORRECTED_SCENES.includes(`${scene}/${variant ?? ''}`) ? 'corrected' : '';
 }
 
-async function* openLink(link: PageLink): AsyncWork<OpenLinkResult> {
+async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<OpenLinkResult> {
   if (link.kind === 'home') return link;
   await applyLinkLanguage(link.view.language);
-  const { openScenario } = appStore.getState();
+  if (navigation.isSuperseded()) return SUPERSEDED;
   appStore.setState({ view: link.view });
-  if (link.kind === 'written') return yield* openHandwrittenLink(link);
+  if (link.kind === 'written') return yield* openHandwrittenLink(link, navigation);
   if (link.kind === 'scene') {
     const variant = await resolveLinkVariant(link);
     const scene = await loadSceneScenario(link.scene, variant);
     if (!scene.ok) return { kind: 'problem', message: scene.error.map(formatScenarioProblem).join(' ') };
-    openScenario(scene.value, { kind: 'scene', id: link.scene, variant });
+    if (!navigation.open(scene.value, { kind: 'scene', id: link.scene, variant })) return SUPERSEDED;
     if (link.position === null) return { kind: 'fine' };
     appStore.getState().openAt(link.position.step, link.position.offsetUs);
     return yield* verifyFingerprint(link.position.step, link.fingerprint ?? getFallbackFingerprint(link));
   }
   const problem = yield* validateQuestions(link.scenario);
   if (problem !== null) return { kind: 'problem', message: problem };
-  openScenario(link.scenario, link.ownScene === undefined ? { kind: 'link' } : { kind: 'own', id: link.ownScene });
+  const source: ScenarioOrigin = link.ownScene === undefined ? { kind: 'link' } : { kind: 'own', id: link.ownScene };
+  if (!navigation.open(link.scenario, source)) return SUPERSEDED;
   if (link.branch !== null) appStore.getState().renameBranch(1, link.branch);
   const { step, offsetUs } = link.position;
   appStore.getState().openAt(step, offsetUs);
@@ -224,14 +237,17 @@ async function* openLink(link: PageLink): AsyncWork<OpenLinkResult> {
   return result.kind === 'fine' && link.choicesDiffer === true ? { kind: 'differs', step } : result;
 }
 
-async function* openHandwrittenLink({ opens, moment, request, slips }: HandwrittenLink): AsyncWork<OpenLinkResult> {
+async function* openHandwrittenLink(
+  { opens, moment, request, slips }: HandwrittenLink,
+  navigation: Navigation,
+): AsyncWork<OpenLinkResult> {
   const opened = { kind: 'written', slips, request } as const;
   if (opens === null) return opened;
   if ('kind' in opens) {
-    const result = yield* openLink(opens);
+    const result = yield* openLink(opens, navigation);
     if (result.kind !== 'fine') return result;
   } else {
-    appStore.getState().openScenario(opens, { kind: 'link' });
+    navigation.open(opens, { kind: 'link' });
     if (moment === null && request === null) appStore.getState().play();
   }
   if (moment === null || (await seekToLinkPosition(moment)) || !('stop' in moment)) return opened;
@@ -312,6 +328,7 @@ const MAX_FILE_BYTES = 8_000_000;
 
 /** Opens a scenario or playlist file. Errors give their location in the file, and warnings are shown as a notice. */
 export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
+  const navigation = beginNavigation();
   await loadMessages(appStore.getState().language);
   const { links } = getMessages(appStore.getState().language);
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
@@ -320,6 +337,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   if (isPlaylistFile(text)) {
     const list = parsePlaylistFile(text);
     if (!list.ok) return { kind: 'problem', message: list.error };
+    if (navigation.isSuperseded()) return SUPERSEDED;
     await openPlaylist(list.value);
     return { kind: 'fine' };
   }
@@ -329,7 +347,7 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   await loadLesson(scenario);
   const problem = await runWork(validateQuestions(scenario));
   if (problem !== null) return { kind: 'problem', message: problem };
-  appStore.getState().openScenario(scenario, { kind: 'file', name: file.name });
+  if (!navigation.open(scenario, { kind: 'file', name: file.name })) return SUPERSEDED;
   if (warnings.length > 0) {
     appStore
       .getState()

@@ -6,6 +6,7 @@ import { whyNotStore } from '../commands/why-not.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../store/debug-queries.ts';
+import { beginNavigation, type Navigation } from '../store/navigation.ts';
 import { panelOverridesStore } from '../store/panels.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../store/resource-loading.ts';
@@ -75,10 +76,11 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   const open = async (hash: string, state: EntryState | null): Promise<void> => {
     const pending: PendingNavigation = { fallbackBranches: null };
     entry.opening = pending;
+    const navigation = beginNavigation();
     await loadWithRetry('link', async () => {
       if (entry.opening !== pending) return;
       pending.fallbackBranches = null;
-      await openEntry(hash, state, startFresh).catch((error: unknown) => {
+      await openEntry(hash, state, startFresh, navigation).catch((error: unknown) => {
         pending.fallbackBranches = appStore.getState().branches;
         isOpeningLinkStore.setState(false);
         follow();
@@ -220,14 +222,21 @@ async function restoreQuestions(questions: SerializedDebugQueries | undefined): 
   restoreDebugQueries(questions);
 }
 
-async function openEntry(hash: string, state: EntryState | null, startFresh: () => void): Promise<void> {
+async function openEntry(
+  hash: string,
+  state: EntryState | null,
+  startFresh: () => void,
+  navigation: Navigation,
+): Promise<void> {
   await loadSessionDependencies(state?.raftlight);
+  if (navigation.isSuperseded()) return;
   const restored = restoreSession(state?.raftlight);
   const { recorded } = (state?.raftlight ?? {}) as Partial<SerializedSession>;
   if (restored === null && recorded !== undefined)
     routeStore.setState(parseRouteHash(hash) ?? parseRouteHash(recorded), true);
-  if (restored === null) return openFresh(hash, startFresh);
+  if (restored === null) return openFresh(hash, startFresh, navigation);
   await applyLinkLanguage(state?.language);
+  if (navigation.isSuperseded()) return;
   appStore.getState().openSession(restored);
   const screen = state?.screen;
   if (screen !== undefined) void waitForSeekToFinish().then(() => showScreen(screen));
@@ -312,10 +321,11 @@ function parseEntryState(data: unknown): EntryState | null {
   return (typeof data === 'string' ? JSON.parse(data) : data) as EntryState | null;
 }
 
-async function openFresh(hash: string, startFresh: () => void): Promise<void> {
+async function openFresh(hash: string, startFresh: () => void, navigation: Navigation): Promise<void> {
   const wasPresenting = ['stage', 'speaker'].includes(appStore.getState().view.mode ?? '');
   // A route such as `#/learn` names no run, so open the default run, which shows when the user leaves that page.
-  const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/');
+  const outcome = await openUrlHash(parseRouteHash(hash) === null ? hash : '#/', navigation);
+  if (outcome.kind === 'superseded') return;
   // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
   if (!['fine', 'differs', 'written', 'badScreen'].includes(outcome.kind)) startFresh();
@@ -340,6 +350,7 @@ function describeLinkProblem(outcome: OpenLinkResult, text: Messages): string | 
   switch (outcome.kind) {
     case 'fine':
     case 'home':
+    case 'superseded':
       return null;
     case 'problem':
       return outcome.message;

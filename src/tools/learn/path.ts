@@ -51,5 +51,5 @@ export const getLearningPathFollowUp: NonNullable<ToolPlugin['followUp']> = (sta
   const { toSafeEnding, toRecap } = getLearnLabels(state.language);
   if (index === PATH.length - 1) return { label: toRecap, open: () => openRoute('learn', RECAP_PART) };
   if (index === null || !isScene(state, SAFE_ENDING.id, null)) return null;
-  return { label: toSafeEnding, open: () => openSceneByRef(SAFE_ENDING).then(() => seekToStop(SAFE_ENDING.stop)) };
+  return { label: toSafeEnding, open: () => openSceneByRef(SAFE_ENDING, () => seekToStop(SAFE_ENDING.stop)) };
 };

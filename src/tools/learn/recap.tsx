@@ -48,7 +48,7 @@ function RecapRule({ id }: { readonly id: RecapClause }) {
   const scene = { id: sceneId, variant: null };
   return (
     <li>
-      <Button onClick={() => void openSceneByRef(scene).then(() => seekToStop(stop))}>
+      <Button onClick={() => void openSceneByRef(scene, () => seekToStop(stop))}>
         {summary.clauses[id]} <small>{getTitle(scene)}</small>
       </Button>
     </li>

@@ -58,6 +58,25 @@ it('says what the client waits for without a leader, and names its target with t
   expect(lastAction()).toMatchObject({ order: { server: 1 } });
 });
 
+it('sends the typed command from the menu, too, and explains one that it cannot read', async () => {
+  openDefaultRun({}, 200);
+  applyActions({ do: 'partition', groups: [[1], [2, 3, 4, 5]] });
+  seekToMs(1000);
+  renderBar();
+  const typeAndChoose = async (typed: string, item: string): Promise<void> => {
+    await replaceFieldText(screen.getByRole('textbox'), typed);
+    await press('More ways to send');
+    await choose(item);
+  };
+  await typeAndChoose('get y', 'Send to S1');
+  expect(lastAction()).toMatchObject({ order: { operation: { kind: 'get', key: 'y' }, server: 1 } });
+  await typeAndChoose('add z 4', 'Send 5 commands at once');
+  const burst = timeline().spec.actions.slice(-5);
+  expect(burst).toMatchObject(Array(5).fill({ action: { order: { operation: { kind: 'add', amount: 4 } } } }));
+  await typeAndChoose('put x', 'Send to S1');
+  expect([lastAction(), app().notice?.kind]).toEqual([burst[4]?.action, 'problem']);
+});
+
 it('crashes the selected server, else the leader, and offers the restart', async () => {
   openDefaultRun({}, 200);
   renderBar();

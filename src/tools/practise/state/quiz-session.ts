@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { persistedAnswers } from '../../../page/scene/answers.ts';
 import { seekToStop } from '../../../page/scene/presenting.ts';
+import { beginNavigation } from '../../../page/store/navigation.ts';
 import { withLoadError } from '../../../page/store/resource-loading.ts';
 import { closeRoute } from '../../../page/store/route.ts';
 import { appStore } from '../../../page/store/store.ts';
@@ -57,8 +58,9 @@ function findUnansweredStop({ id, questions }: ListedScene): number | undefined 
 /** Opens a scene at its first question that has not been asked yet or answered correctly. */
 export async function openSceneAtQuestion(scene: ListedScene): Promise<void> {
   const beat = findUnansweredStop(scene) ?? scene.questions[0] ?? 0;
+  const navigation = beginNavigation();
   const found = await withLoadError('scene', loadSceneScenario(scene.id));
-  if (!found.ok) return;
+  if (!found.ok || navigation.isSuperseded()) return;
   asked.add(`${scene.id} ${beat}`);
   const source = { kind: 'scene', id: scene.id, variant: null, isPractised: true } as const;
   appStore.getState().openScenario(found.value, source);
@@ -79,7 +81,8 @@ export async function openNextQuizQuestion(): Promise<void> {
     continuesSequence && lastRandom !== null
       ? nextRandomQuestionSource(lastRandom)
       : createRandomQuestionSource(kind, level);
-  appStore.getState().openScenario(await withLoadError('scene', loadRandomQuestionScenario(source.order)), source);
+  const navigation = beginNavigation();
+  if (!navigation.open(await withLoadError('scene', loadRandomQuestionScenario(source.order)), source)) return;
   lastRandom = source;
   seekToStop(0);
   closeRoute();

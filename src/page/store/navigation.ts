@@ -1,0 +1,27 @@
+import type { Scenario } from '../../run/scenario/types.ts';
+import { appStore } from './store.ts';
+import type { ScenarioOrigin } from './types.ts';
+
+/** A request to open a link, scene or file that has to wait for downloads. Of several, the latest one wins. */
+export interface Navigation {
+  /** True once a later navigation has begun, or another run was opened before this one's. */
+  readonly isSuperseded: () => boolean;
+  /** Opens the scenario unless the navigation is superseded. Returns whether it did. */
+  readonly open: (scenario: Scenario, source: ScenarioOrigin) => boolean;
+}
+
+let latest = 0;
+
+export function beginNavigation(): Navigation {
+  const own = ++latest;
+  const before = appStore.getState().source;
+  let hasOpened = false;
+  const isSuperseded = (): boolean => own !== latest || (!hasOpened && appStore.getState().source !== before);
+  const open: Navigation['open'] = (scenario, source) => {
+    if (isSuperseded()) return false;
+    hasOpened = true;
+    appStore.getState().openScenario(scenario, source);
+    return true;
+  };
+  return { isSuperseded, open };
+}

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { openPlaylist } from '../../../src/page/scene/playlist.ts';
+import { openUrlHash } from '../../../src/page/sharing/share.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { resetAppStore } from '../reset-store.ts';
+
+/** These have to load a scene, so they finish after those below. */
+const SLOW = {
+  link: (id: string) => openUrlHash(`#/scene/${id}`),
+  playlist: (id: string) => openPlaylist([{ id, variant: null }]),
+};
+const QUICK = {
+  link: () => openUrlHash('#/run?servers=4&event=0'),
+  cluster: () => Promise.resolve(appStore.getState().openScenario({ raftlight: 1, servers: 4 }, { kind: 'custom' })),
+};
+
+it.each([
+  ['link', 'link', 'one-vote-per-term'],
+  ['link', 'cluster', 'figure-8'],
+  ['playlist', 'link', 'first-election'],
+] as const)('a slow %s does not replace a later %s', async (slow, quick, scene) => {
+  resetAppStore({ raftlight: 1, servers: 3 });
+  await Promise.all([SLOW[slow](scene), QUICK[quick]()]);
+  const { scenario, view } = appStore.getState();
+  expect([scenario.servers, view.list]).toEqual([4, undefined]);
+});
