@@ -2,6 +2,7 @@ import { commitTo } from '../../raft/basic/all-servers.ts';
 import { commitValues } from '../../raft/basic/leader.ts';
 import { configurationCommitted } from '../../raft/extensions/membership.ts';
 import type { Input } from '../../raft/inputs-and-effects.ts';
+import { entriesOf, Log } from '../../raft/log.ts';
 import { type Decision, decide, type RuleId } from '../../raft/rules.ts';
 import { needsPersist } from '../../raft/step.ts';
 import { note, type Protocol, Turn } from '../../raft/turn.ts';
@@ -43,8 +44,44 @@ export function forceDecision({ rule, answer }: DecideOrder, onFlip?: () => void
   };
   return {
     decides: { [rule]: decideAsTold },
-    replaces: (raft) => ({ asksEveryRule: true, ...(answer && getHooksForYes(rule, raft)) }),
+    replaces: (raft) => ({
+      asksEveryRule: true,
+      ...(answer && getHooksForYes(rule, raft)),
+      ...(rule === 'retainedEntriesRule' && {
+        logBehindSnapshot: (log, lastIndex, lastTerm) =>
+          Log.after(lastIndex, lastTerm, answer ? entriesOf(log.range(lastIndex + 1, log.lastIndex)) : []),
+      }),
+    }),
   };
+}
+
+const READS_WAIT = 'a waiting read has no single decision; choose another read mode instead';
+const IN_STATE_MACHINE = 'the state machine decides this, not Raft; change the session settings instead';
+
+/** The rules that only describe what a server does, each with the reason why it cannot be told to do otherwise. */
+const UNFORCEABLE_RULES: { readonly [R in RuleId]?: string } = {
+  leaderOnlyRule: 'only a leader has the state for this work; set the role by hand instead',
+  matchIndexRule: 'this rule cannot be forced; set matchIndex by hand instead',
+  snapshotNeededRule: 'a leader cannot send entries that it has discarded',
+  readIndexRule: READS_WAIT,
+  followerReadRule: READS_WAIT,
+  monotonicReadRule: READS_WAIT,
+  sessionRule: IN_STATE_MACHINE,
+  sessionExpiryRule: IN_STATE_MACHINE,
+};
+
+/** The rules that a server asks only where they say yes. */
+const ASKED_ONLY_IF_YES: readonly RuleId[] = [
+  'electionTimeoutRule',
+  'currentLeaderRule',
+  'transferPauseRule',
+  'duplicateCommandRule',
+];
+
+/** Returns why the order could never change what a server does, or null if it can. */
+export function findDecideRefusal({ rule, answer }: Omit<DecideOrder, 'type'>): string | null {
+  if (answer && ASKED_ONLY_IF_YES.includes(rule)) return 'a server asks this rule only where it says yes';
+  return UNFORCEABLE_RULES[rule] ?? null;
 }
 
 /** Where Raft says no, it also has no index to commit up to, so a forced yes takes the furthest one in sight. */
@@ -66,7 +103,10 @@ function getHooksForYes(rule: RuleId, raft: Protocol): Partial<Protocol> {
 }
 
 /** A server cannot do a leader's work in another role, or use a feature that is off: it lacks the state for that. */
-export function canBeFlipped({ values, outcome }: Decision): boolean {
+export function canBeFlipped({ rule, values, outcome }: Decision): boolean {
+  if (findDecideRefusal({ rule, answer: !outcome }) !== null) return false;
+  // A log that ends before the snapshot has no entries to retain.
+  if (values['termAtLastIndex'] === null) return false;
   const lacksRole = values['isLeader'] === false && 'enabled' in values;
   return outcome ? values['roleExpected'] !== false : !lacksRole && values['enabled'] !== false;
 }

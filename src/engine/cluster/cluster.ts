@@ -2,6 +2,7 @@ import { at } from '../../base/assert.ts';
 import { extractDurableState } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
 import { createServerBehaviour } from '../broken-rules/behaviour.ts';
+import { findDecideRefusal } from '../broken-rules/forced-answer.ts';
 import { type ActionPlan, getActionPlan } from '../simulation/plan.ts';
 import { Simulation } from '../simulation/simulation.ts';
 import {
@@ -30,6 +31,7 @@ import {
   type ClusterSpec,
   type Disk,
   isClientOrder,
+  isDecideOrder,
   type ServerMember,
   type ServerWork,
   TIMER_NAMES,
@@ -144,6 +146,7 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
         : blank;
     },
     resolveLeader: resolveLeaderPlaceholder,
+    refuseOrder: (order) => (isDecideOrder(order) ? findDecideRefusal(order) : null),
     ...(spec.work !== undefined && { workUs: createSendCost(spec.work) }),
   };
 }

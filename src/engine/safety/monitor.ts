@@ -1,7 +1,14 @@
 import { restoreFromDisk, type Server } from '../../raft/server.ts';
 import { createBlankDisk } from '../cluster/initial-world.ts';
 import { createServerMember } from '../cluster/member.ts';
-import type { ClusterHost, ClusterRun, ClusterSpec, World } from '../cluster/types.ts';
+import {
+  type ClusterAction,
+  type ClusterHost,
+  type ClusterRun,
+  type ClusterSpec,
+  isEditOrder,
+  type World,
+} from '../cluster/types.ts';
 import { CLIENT_ADDRESS_BASE } from '../simulation/types.ts';
 import { messagesInFlight } from '../simulation/world.ts';
 import { firstChangedLogIndex, type ServerChange } from './change.ts';
@@ -16,6 +23,13 @@ export interface MonitorMark {
   readonly facts: FactCounts;
   readonly reported: number;
   readonly staleReads: number;
+  readonly openEdit: OpenEdit | null;
+}
+
+/** The effect of the parts of an `edit` so far, while more parts follow. */
+interface OpenEdit {
+  readonly before: ClusterHost;
+  readonly after: ClusterHost;
 }
 
 const NO_VIOLATIONS: readonly Violation[] = [];
@@ -49,6 +63,7 @@ export class InvariantMonitor {
   private readonly stale: RewindableList<Violation>;
   /** The violations already present in the initial world (step 0). `observe` does not return these. */
   readonly atStart: Violation[] = [];
+  private openEdit: OpenEdit | null = null;
   private step = 0;
   private atUs = 0;
   /** The invariant that is being checked. */
@@ -69,10 +84,11 @@ export class InvariantMonitor {
   observe(run: ClusterRun): readonly Violation[] {
     const { record } = run;
     const { before, after, sent } = record;
-    if (before === after && sent.length === 0) return NO_VIOLATIONS;
+    if (before === after && sent.length === 0 && this.openEdit === null) return NO_VIOLATIONS;
     this.step = record.step;
     this.atUs = record.atUs;
-    if (before !== after && before !== null && after !== null) {
+    const isEdit = (record.action !== null || this.openEdit !== null) && this.observeEdit(run);
+    if (!isEdit && before !== after && before !== null && after !== null) {
       if (after.address > CLIENT_ADDRESS_BASE) this.checkAnswers(before, after, run.hosts);
       else this.checkHosts(before, after, run);
       if (before.clock !== after.clock)
@@ -97,13 +113,19 @@ export class InvariantMonitor {
   }
 
   mark(): MonitorMark {
-    return { facts: this.facts.mark(), reported: this.reported.length, staleReads: this.stale.count };
+    return {
+      facts: this.facts.mark(),
+      reported: this.reported.length,
+      staleReads: this.stale.count,
+      openEdit: this.openEdit,
+    };
   }
 
   /** Discards everything recorded since the mark. Later marks become invalid. */
   rewind(mark: MonitorMark): void {
     this.facts.rewind(mark.facts);
     this.stale.rewind(mark.staleReads);
+    this.openEdit = mark.openEdit;
     while (this.reported.length > mark.reported) this.known.delete(this.reported.pop() ?? '');
   }
 
@@ -113,7 +135,9 @@ export class InvariantMonitor {
     facts.rewind(mark.facts);
     const stale = this.stale.copy();
     stale.rewind(mark.staleReads);
-    return new InvariantMonitor(facts, this.checks, this.reported.slice(0, mark.reported), stale);
+    const fork = new InvariantMonitor(facts, this.checks, this.reported.slice(0, mark.reported), stale);
+    fork.openEdit = mark.openEdit;
+    return fork;
   }
 
   /** Records a server's initial state as facts. `blank` is the same server with an empty disk. */
@@ -138,6 +162,26 @@ export class InvariantMonitor {
   /** Records a vote that is already in flight at the start of the run as granted. */
   recordInitialVote(voter: number, term: number, candidate: number): void {
     this.facts.votes.add(voter, term, candidate);
+  }
+
+  /**
+   * An `edit` takes one step for each value, and the states in between are nobody's intention. So it is judged as one
+   * change, after its last part, or at the step that interrupts it in a branch. Returns whether this step is a part.
+   */
+  private observeEdit(run: ClusterRun): boolean {
+    const { action, before, after } = run.record;
+    const open = this.openEdit;
+    const server = getEditedServer(action);
+    const isPart = server !== null && before !== null && after !== null;
+    const continues = isPart && open?.after === before;
+    this.openEdit = null;
+    if (open !== null && !continues) this.checkHosts(open.before, open.after, run);
+    if (!isPart) return false;
+    const first = continues ? open.before : before;
+    if (getEditedServer(run.nextActionOfSameTrigger()?.action ?? null) === server)
+      this.openEdit = { before: first, after };
+    else this.checkHosts(first, after, run);
+    return true;
   }
 
   private checkHosts(before: ClusterHost, after: ClusterHost, { hosts, record }: ClusterRun): void {
@@ -212,6 +256,10 @@ export function createInvariantMonitor(
       monitor.recordInitialVote(from, message.term, to);
   }
   return monitor;
+}
+
+function getEditedServer(action: ClusterAction | null): number | null {
+  return action?.do === 'tell' && isEditOrder(action.order) ? action.address : null;
 }
 
 function blankHost(spec: ClusterSpec, host: ClusterHost): ClusterHost {

@@ -160,6 +160,8 @@ function giveOrder<State, Disk, Message, Note, Order>(
   const host = sim.host(address);
   sim.record.address = address;
   if (!host.up || host.paused) return ignore(sim, address, 'tell', host.up ? 'it is paused' : 'it is down');
+  const refusal = sim.protocol.refuseOrder?.(order) ?? null;
+  if (refusal !== null) return ignore(sim, address, 'tell', refusal);
   sim.emit(address, { type: 'OrderGiven', order }, []);
   sim.stepHost(address, { type: 'Told', order, localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });
 }

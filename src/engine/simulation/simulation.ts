@@ -51,6 +51,7 @@ export class Simulation<State, Disk, Message, Note, Order>
   /** The events of the last step. Empty unless `explaining`. */
   readonly events: SimTraceEvent<SimFact<Message> | Note>[] = [];
   explaining = false;
+  private lastTaken: ScheduledAction<Order> | null = null;
 
   nowUs: number;
   step: number;
@@ -146,6 +147,13 @@ export class Simulation<State, Disk, Message, Note, Order>
     return this.schedule.next(this.step, this.nextItemAtUs());
   }
 
+  /** Returns the next action if it has the same trigger as the one that the last step took, else null. */
+  nextActionOfSameTrigger(): ScheduledAction<Order> | null {
+    const { lastTaken } = this;
+    const next = lastTaken?.action === this.record.action ? this.nextAction() : null;
+    return next !== null && JSON.stringify(next.place) === JSON.stringify(lastTaken?.place) ? next : null;
+  }
+
   protected nextItemAtUs(): number {
     const top = this.queue.peek()?.dueAtUs ?? Infinity;
     const timer = this.timers.firstBefore(top);
@@ -178,6 +186,7 @@ export class Simulation<State, Disk, Message, Note, Order>
     const atUs = this.actionTime(placed);
     if (atUs > limitUs) return false;
     this.schedule.take(placed);
+    this.lastTaken = placed;
     runActionStep(this, placed.action, atUs);
     if (this.schedule.watches) this.watch();
     return true;

@@ -86,6 +86,8 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
    * none.
    */
   resolveLeader?(action: SimAction<Order>, hosts: readonly Host<State, Disk, Message>[]): SimAction<Order> | null;
+  /** Returns why an order can have no effect, or null if the host should get it. */
+  refuseOrder?(order: Order): string | null;
 }
 
 /** One direction of a network link. Loss and duplication rates are in parts per million. */

@@ -6,6 +6,7 @@ import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import {
   type ClusterAction,
+  type ClusterHost,
   type ClusterOrder,
   type ClusterRun,
   type ClusterSpec,
@@ -123,6 +124,7 @@ function executeRun(scenario: Scenario, args: RunArguments, io: CliIo): ExitCode
   const undone: UnfinishedItems = {
     undone: actions.found,
     unreachedActions: actions.listUnreached(),
+    unusedDecisions: actions.listUnusedDecisions(),
     unreachedStops: findUnreachedStops(scenario, { atUs: run.nowUs, steps: run.step }, io),
   };
   const output = args.json
@@ -139,15 +141,23 @@ interface UnfinishedItems {
   readonly undone: readonly string[];
   /** Indexes in the scenario's `actions`. */
   readonly unreachedActions: readonly number[];
+  /** Those of the `decide` actions that were given, and changed no decision. */
+  readonly unusedDecisions: readonly number[];
   readonly unreachedStops: readonly number[];
 }
 
-function formatUnfinished({ undone, unreachedActions, unreachedStops: stops }: UnfinishedItems): string[] {
+function formatUnfinished({
+  undone,
+  unreachedActions,
+  unusedDecisions,
+  unreachedStops: stops,
+}: UnfinishedItems): string[] {
   const [first, ...later] = unreachedActions;
   const more = later.length === 0 ? '' : ` and ${later.length} more`;
   return [
     ...undone.map((sentence) => `NOT DONE ${sentence}`),
     ...(first === undefined ? [] : [`NOT REACHED the run does not come to actions[${first}]${more}`]),
+    ...unusedDecisions.map((index) => `NOT REACHED the run does not come to a decision that actions[${index}] changes`),
     ...stops.map((stop) => `NOT REACHED the run does not come to stop ${stop}`),
   ];
 }
@@ -233,6 +243,8 @@ class ActionTracker {
 
   /** The actions that have not been applied yet, each with its index in the scenario. */
   private readonly unreached = new Map<ClusterAction, number>();
+  /** The `decide` orders that a server has been given and has not used, each with the index of its action. */
+  private readonly unused = new Map<ClusterOrder, number>();
 
   constructor(scenario: Scenario, { actions }: ClusterSpec, run: ClusterRun) {
     const indexes = (scenario.actions ?? []).flatMap((json, index) => scheduledActionsFromJson(json).map(() => index));
@@ -246,12 +258,23 @@ class ActionTracker {
     return [...new Set(this.unreached.values())];
   }
 
+  listUnusedDecisions(): number[] {
+    return [...this.unused.values()];
+  }
+
   beforeStep(run: ClusterRun): void {
     run.explaining = this.explains || run.nextAction() !== null;
   }
 
   afterStep({ record, events }: ClusterRun): void {
+    // A crash also empties the pending orders, without using them.
+    if (this.unused.size > 0 && record.after?.up === true)
+      for (const order of listForced(record.before))
+        if (!listForced(record.after).includes(order)) this.unused.delete(order);
     if (record.action === null) return;
+    const index = this.unreached.get(record.action);
+    if (index !== undefined && record.action.do === 'tell' && listForced(record.after).includes(record.action.order))
+      this.unused.set(record.action.order, index);
     this.unreached.delete(record.action);
     for (const event of events) {
       const isIntervention = isOverruledDecision(event) || isManualChange(event);
@@ -262,6 +285,10 @@ class ActionTracker {
       );
     }
   }
+}
+
+function listForced(host: ClusterHost | null): readonly ClusterOrder[] {
+  return host?.state.kind === 'server' ? (host.state.forced ?? []) : [];
 }
 
 /** Returns the 1-based numbers of the scene's stops that the run does not reach within the limit. */

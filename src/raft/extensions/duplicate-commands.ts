@@ -15,6 +15,7 @@ export function handleDuplicateInLog(turn: Turn, leader: Leader, command: Comman
   const index = indexOfCopy(leader, tag);
   if (index === null) return false;
   const decision = decideBy(turn, 'duplicateCommandRule', { copyAt: index });
+  if (!decision.outcome) return false;
   note(turn, () => ({ type: 'CopyFound', tag, index, decision }));
   const term = leader.log.termAt(index) ?? 0;
   turn.effects.push({ type: index <= leader.lastApplied ? 'Repeat' : 'Track', index, term, tag });

@@ -89,6 +89,7 @@ function install(turn: Turn, snapshot: Snapshot): void {
   const { server } = turn;
   const { lastIndex, lastTerm, configuration, data } = snapshot;
   const termAtLastIndex = server.log.termAt(lastIndex) ?? null;
+  const decision = decideBy(turn, 'retainedEntriesRule', { lastTerm, termAtLastIndex });
   const log = turn.protocol.logBehindSnapshot(server.log, lastIndex, lastTerm);
   const standing = latestConfiguration(log, log.lastIndex, configuration);
   const next = replaceByCopy(turn, server);
@@ -103,10 +104,7 @@ function install(turn: Turn, snapshot: Snapshot): void {
   if (termAtLastIndex !== lastTerm) next.superseded = supersededFrom(server, server.log.baseIndex + 1);
   next.partial = null;
   turn.effects.push({ type: 'RestoreMachine', data });
-  note(turn, () => {
-    const decision = decideBy(turn, 'retainedEntriesRule', { lastTerm, termAtLastIndex });
-    return { type: 'SnapshotInstalled', lastIndex, lastTerm, retained: log.lastIndex - lastIndex, decision };
-  });
+  note(turn, () => ({ type: 'SnapshotInstalled', lastIndex, lastTerm, retained: log.lastIndex - lastIndex, decision }));
 }
 
 /** If the log has the last entry of the snapshot, the entries that follow it stay. Otherwise nothing stays. */

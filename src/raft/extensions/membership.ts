@@ -28,8 +28,9 @@ export function changeOrdered(turn: Turn, change: ConfigurationChange): void {
     answer(turn, 'NOT_LEADER', server.leaderId, decideBy(turn, 'leaderOnlyRule', { isLeader: false }));
     return;
   }
-  if (server.transfer !== null) {
-    answer(turn, 'RETRY', null, decideBy(turn, 'transferPauseRule', { transferTo: server.transfer.to }));
+  const pause = server.transfer && decideBy(turn, 'transferPauseRule', { transferTo: server.transfer.to });
+  if (pause?.outcome === true) {
+    answer(turn, 'RETRY', null, pause);
     return;
   }
   const target = getTargetConfiguration(server.configuration, change);
@@ -190,8 +191,10 @@ export function giveUpSlowNewcomers(turn: Turn): void {
   const catchUp = leader.change?.catchUp ?? null;
   if (catchUp === null) return;
   const decision = decideSlowness(turn, leader, catchUp);
-  const { values } = decision;
-  if (Number(values['sinceProgressUs']) >= Number(values['electionTimeoutUs'])) giveUp(turn, leader, decision);
+  const { values, brokenBy, outcome } = decision;
+  // A round that takes too long is judged only when it ends.
+  const isStalled = Number(values['sinceProgressUs']) >= Number(values['electionTimeoutUs']);
+  if (outcome && (isStalled || brokenBy !== undefined)) giveUp(turn, leader, decision);
 }
 
 function hasCaughtUp(leader: Leader, { servers, endIndex }: CatchUp, position: number): boolean {

@@ -26,7 +26,8 @@ export function transferOrdered(turn: Turn, order: TransferOrder): void {
   };
   const decision = decideBy(turn, 'transferTargetRule', values);
   const before = server.role === 'leader' ? server.transfer : null;
-  if (before !== null && values.enabled && values.targetIsSelf) giveUp(turn, before, 'ordered', decision);
+  if (before !== null && values.enabled && values.targetIsSelf && !decision.outcome)
+    giveUp(turn, before, 'ordered', decision);
   else if (!decision.outcome) note(turn, () => ({ type: 'OrderRefused', order, decision }));
   else if (before?.to === order.to) {
     // The same order again does not give the transfer more time.
@@ -75,7 +76,8 @@ export function retryOrAbortTransfer(turn: Turn): void {
   if (late.outcome) giveUp(turn, transfer, 'timeout', late);
   else if (!turn.protocol.configurationOf(server).voters.includes(transfer.to)) {
     const values = { enabled: true, isLeader: true, targetIsVoter: false, targetIsSelf: false };
-    giveUp(turn, transfer, 'targetRemoved', decideBy(turn, 'transferTargetRule', values));
+    const decision = decideBy(turn, 'transferTargetRule', values);
+    if (!decision.outcome) giveUp(turn, transfer, 'targetRemoved', decision);
   } else if (wasSentTimeoutNow(server, transfer.to)) sendTimeoutNow(turn, server, transfer.to);
 }
 

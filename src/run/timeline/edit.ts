@@ -1,5 +1,5 @@
 import { assert } from '../../base/assert.ts';
-import { BROKEN_BY_FORCED_ANSWER } from '../../engine/broken-rules/forced-answer.ts';
+import { BROKEN_BY_FORCED_ANSWER, findDecideRefusal } from '../../engine/broken-rules/forced-answer.ts';
 import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
 import {
   type ClusterAction,
@@ -133,7 +133,7 @@ export function listOverruledSteps(timeline: Timeline, step: number): number[] {
   const overrules = ({ action, step: applied }: AppliedAction): boolean =>
     action.do === 'decide'
       ? timeline.eventsOf(applied).some(isOverruledDecision)
-      : action.do === 'tell' && isDecideOrder(action.order);
+      : action.do === 'tell' && isDecideOrder(action.order) && findDecideRefusal(action.order) === null;
   return timeline.tamperingActions.filter((one) => one.step <= step && overrules(one)).map((one) => one.step);
 }
 

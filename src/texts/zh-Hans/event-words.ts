@@ -111,6 +111,15 @@ export const eventWords = {
     'it is not cut': '没有切断',
     'it is held already': '已经扣住',
     'it is not held': '没有扣住',
+    'a server asks this rule only where it says yes': '服务器只在这条规则成立时才询问它',
+    'only a leader has the state for this work; set the role by hand instead':
+      '只有领导者才有做这件事所需的状态，请改为手动设置角色',
+    'this rule cannot be forced; set matchIndex by hand instead': '这条规则无法强制，请改为手动设置 matchIndex',
+    'a leader cannot send entries that it has discarded': '领导者无法发送已丢弃的条目',
+    'a waiting read has no single decision; choose another read mode instead':
+      '等待中的读没有单独的一次决定，请改用另一种读方式',
+    'the state machine decides this, not Raft; change the session settings instead':
+      '这由状态机而不是 Raft 决定，请改为修改会话设置',
     'nothing would change': '不会有任何变化',
     'it runs at this rate already': '它已按此快慢运行',
   },

@@ -7,6 +7,8 @@ import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/ty
 import { listOverruledSteps } from '../../../src/run/timeline/edit.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
+import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 /** S1 asks for votes at 10 ms and leads at 30. Its entry arrives at 60, and the answers to that at 70. */
 const BASE: Scenario = { raftlight: 1, servers: 5, network: { latencyMs: 10 }, timers: { frozen: true } };
@@ -83,5 +85,68 @@ describe('the action decide', () => {
     const lesson = { ...BASE, clients: 0, lesson: { protocol: 'bully' } };
     expect(parseScenario(lesson).ok).toBe(true);
     expect(parseScenario({ ...lesson, actions: [decide(1, 'S1>S2#1', true)] }).ok).toBe(false);
+  });
+});
+
+describe('the action decide with a rule', () => {
+  const tell = (server: string, rule: string, answer: boolean) => ({ at: 0, do: 'decide', server, rule, answer });
+
+  it.each([
+    [2, false, 0],
+    [3, true, 2],
+  ])('decides whether the entries behind a snapshot of term %i stay: %s', (lastTerm, answer, retained) => {
+    const snapshot = { type: 'InstallSnapshotRequest', lastIndex: 2, lastTerm, contents: { y: 1 } };
+    const scenario = {
+      ...BASE,
+      servers: [
+        { id: 'S1', state: { currentTerm: 3 } },
+        { id: 'S2', state: { currentTerm: 3, log: [1, 2, 2, 2] } },
+        { id: 'S3' },
+      ],
+      messages: [{ from: 'S1', to: 'S2', term: 3, ...snapshot }],
+      actions: [tell('S2', 'retainedEntriesRule', answer)],
+    };
+    const timeline = runTimeline(scenario, { atUs: 100_000 });
+    expect(serverAt(timeline, timeline.steps, 2).log).toMatchObject({ baseIndex: 2, lastIndex: 2 + retained });
+  });
+
+  it('makes a leader append a command that it has in its log already', () => {
+    const actions = [
+      ...PLAN,
+      tell('S1', 'duplicateCommandRule', false),
+      { at: 45, do: 'duplicate', message: 'C1>S1#1' },
+    ];
+    const timeline = runTimeline({ ...BASE, raft: { sessions: 'scanLog' }, actions }, { atUs: 100_000 });
+    expect(serverAt(timeline, timeline.steps, 1).log.lastIndex).toBe(2);
+  });
+
+  it('makes a leader change the configuration during a transfer', () => {
+    const actions = [
+      ...PLAN,
+      tell('S1', 'transferPauseRule', false),
+      { at: 90, do: 'transfer', server: 'S1', to: 'S2' },
+      { at: 91, do: 'removeServer', server: 'S1', remove: 'S5' },
+    ];
+    const raft = { leadershipTransfer: true, membership: 'single' };
+    const timeline = runTimeline({ ...BASE, raft, actions }, { atUs: 92_000 });
+    expect(serverAt(timeline, timeline.steps, 1).configuration.voters).toEqual([1, 2, 3, 4]);
+  });
+
+  it.each([
+    ['matchIndexRule', false, 'set matchIndex by hand'],
+    ['readIndexRule', true, 'another read mode'],
+    ['sessionRule', false, 'the state machine decides'],
+    ['electionTimeoutRule', true, 'only where it says yes'],
+  ])('is refused for %s: %s', async (rule, answer, reason) => {
+    const { exit, output } = await runCliInMemory('run a --steps 5 --strict', {
+      a: { actions: [tell('S1', rule, answer)] },
+    });
+    expect([exit, output]).toEqual([5, expect.stringMatching(new RegExp(`^NOT DONE .*${reason}.*\\nseed`))]);
+  });
+
+  it('is named by run if it changes no decision', async () => {
+    const actions = [...PLAN, tell('S2', 'voteRule', false), tell('S2', 'preVoteRule', false)];
+    const { output } = await runCliInMemory('run a --until 100ms --json', { a: { ...BASE, actions } });
+    expect(JSON.parse(output)).toMatchObject({ unusedDecisions: [3] });
   });
 });

@@ -16,6 +16,7 @@ import { formatScenarioProblem } from '../../../src/run/scenario/problem.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { caseCount } from '../../full-suite.ts';
+import { runTimeline } from '../../run-timeline.ts';
 
 const base: Scenario = { raftlight: 1, servers: 3, raft: { noOpOnElection: true } };
 
@@ -238,5 +239,33 @@ describe('an edit in a scenario', () => {
     [{ server: 'S1', matchindex: { S2: 1 } }, /not known here/],
   ])('is rejected with an error message: %j', (action, sentence) => {
     expect(problemsOf(action)).toMatch(sentence);
+  });
+});
+
+describe('an edit of several values', () => {
+  const leader = (currentTerm: number, id: string) => ({
+    id,
+    state: { currentTerm, role: 'leader', votedFor: id, votes: [id, 'S3'], log: [1] },
+  });
+  const servers = [leader(3, 'S1'), leader(4, 'S2'), { id: 'S3', state: { currentTerm: 4, votedFor: 'S2', log: [1] } }];
+  const play = (...actions: readonly object[]) => runTimeline({ raftlight: 1, servers, actions }, { steps: 4 });
+  const stepDown = { afterStep: 0, do: 'edit', server: 'S1', currentTerm: 4, role: 'follower' };
+  const listBroken = ({ violations }: ReturnType<typeof play>) =>
+    violations.map(({ invariant, step }) => `${invariant} ${step}`);
+
+  test('is not judged between its parts, also when it was saved part by part', () => {
+    const timeline = play(stepDown);
+    expect(listBroken(timeline)).toEqual([]);
+    expect(listBroken(play(...timeline.spec.actions.map(scheduledActionToJson)))).toEqual([]);
+  });
+
+  test('is judged after its last part, against the state before its first', () => {
+    expect(listBroken(play({ ...stepDown, currentTerm: 2 }))).toEqual(['termsAndVotes 2']);
+  });
+
+  test('is judged as far as it came if a what-if interrupts it', () => {
+    const branch = play(stepDown).branch(1, [{ place: { afterStep: 1 }, action: { do: 'crash', server: 3 } }]);
+    branch.extendTo({ steps: 2 });
+    expect(listBroken(branch)).toContain('electionSafety 2');
   });
 });
