@@ -64,6 +64,7 @@ export function createTextFormatters(texts: TextTemplates) {
     leadershipText: (leadership: LeadershipStatus, name: HostNamer) => describeLeadership(leadership, { name, texts }),
     repairText: (actions: readonly ClusterAction[], name: HostNamer) => getRepairLabel(actions, { name, texts }),
     verdictText: (verdict: ClaimVerdict) => describeClaimVerdict(verdict, texts),
+    queryRoundsDown: texts.queryTexts.roundsDown,
     queryProblem: (problem: QueryProblem) => describeQueryError(problem, texts),
     sceneProblem: (problem: SceneProblem) => describeSceneProblem(problem, texts),
     slipsText: (slips: readonly LinkParamWarning[]) => describeLinkMistakes(slips, texts),

@@ -2,6 +2,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { US_PER_MS } from '../../base/time.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
 import { scheduledActionToJson, triggerFromJson } from '../../run/scenario/action-json.ts';
+import { findRuleWarnings } from '../../run/scenario/check-rules.ts';
 import { resolveLinkVariant } from '../../run/scenario/former-run.ts';
 import type { LinkMoment, LinkParamWarning, LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import { loadLesson } from '../../run/scenario/lessons.ts';
@@ -113,6 +114,7 @@ export async function loadLinkArgument(
     used === 'all'
       ? { scenario: first, moment: null, notes: [] }
       : await chooseCurrentRun(link, first, usesMoment ? locateMoment(link, first, warnings, io) : null, warnings);
+  if (used !== 'all') warnings.push(...findRuleWarnings(scenario).map(formatScenarioProblem));
   const unused = used === 'all' ? [] : listParts(link, task).filter((part) => !used.includes(part));
   if (unused.length > 0)
     notes.push(`not used from this link: its ${unused.map((part) => LINK_PARTS[part]).join(', its ')}`);

@@ -16,6 +16,7 @@ import {
 } from '../../engine/cluster/types.ts';
 import { describeViolation, type Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
+import { formatOnOneLine } from '../../run/query/tokens.ts';
 import { scheduledActionsFromJson, triggerFromJson } from '../../run/scenario/action-json.ts';
 import { SCENARIO_DEFAULTS } from '../../run/scenario/published.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
@@ -206,7 +207,7 @@ function formatReport(
   return [
     ...(broken.length === 0 ? [] : [`NOT RAFT: broken on purpose: ${broken.join(', ')}`]),
     ...Object.entries(scenario.rules ?? {}).map(
-      ([name, source]) => `NOT RAFT: custom rule ${name}: ${source.replace(/\s+/g, ' ')}`,
+      ([name, source]) => `NOT RAFT: custom rule ${name}: ${formatOnOneLine(source)}`,
     ),
     ...interventions.map((sentence) => `NOT RAFT: ${sentence}`),
     ...(state ? formatClusterState(scenario, world) : []),

@@ -2,6 +2,7 @@ import './query-editor.css';
 import { type KeyboardEvent, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { QueryCompletion } from '../../run/query/complete.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
+import { expectsFraction } from '../../run/query/tokens.ts';
 import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
 
@@ -53,6 +54,7 @@ export function QueryEditor(props: Props) {
     event.currentTarget.form?.requestSubmit();
   };
   const { at, length } = problem ?? highlight ?? { at: source.length, length: 0 };
+  const warning = expectsFraction(source) ? text.queryRoundsDown : null;
   const end = at + Math.max(1, length);
   return (
     <>
@@ -87,7 +89,7 @@ export function QueryEditor(props: Props) {
         {children}
       </div>
       <p id={`${id}-problem`} className="query-problem" role="status">
-        {problem === null ? refusal : text.queryProblem(problem)}
+        {problem === null ? (refusal ?? warning) : text.queryProblem(problem)}
       </p>
       <ul className="text-buttons query-completions" aria-label={text.dialogs.breakpoints.goesOn}>
         {completion.words.slice(0, MAX_COMPLETIONS).map((word) => (

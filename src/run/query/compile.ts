@@ -6,6 +6,7 @@ import { findQueryField, listQueryFieldNames, SUBSCRIPT_ACCESSORS } from './fiel
 import { deriveStepPrefilter, type StepPrefilter } from './narrow.ts';
 import type { QueryScope } from './scope.ts';
 import { findServerAddress, listServerNames, type QueryServers, renameServer } from './server-names.ts';
+import { findQualifiedInput, respell } from './spelling.ts';
 import {
   CLAIM_KEYWORDS,
   type ClaimKeyword,
@@ -226,8 +227,10 @@ export class QueryCompiler {
     throw new QueryError({ type: 'wrongKind', wanted: kind, found: part.kind, at: node.at, length: node.length });
   }
 
-  private name(node: QueryNode, name: string, inside: boolean): CompiledExpression {
-    if (this.inputs !== null) return inputExpression(node, name, this.inputs);
+  private name(node: QueryNode, written: string, inside: boolean): CompiledExpression {
+    if (this.inputs !== null) return inputExpression(node, respell(written, Object.keys(this.inputs)), this.inputs);
+    const names = [...listGlobalQueryNames(true), ...listServerNames(this.servers)];
+    const name = respell(written, [...new Set(names)]);
     const own = inside ? findQueryField('server', name) : null;
     if (own !== null) return { ...own, read: (_, self) => (self === null ? null : own.read(self as never)) };
     const known = Object.hasOwn(GLOBALS, name) ? GLOBALS[name] : undefined;
@@ -251,8 +254,14 @@ export class QueryCompiler {
   }
 
   private field(node: Extract<QueryNode, { readonly type: 'field' }>, inside: boolean): CompiledExpression {
+    if (this.inputs !== null && node.of.type === 'name' && !Object.hasOwn(this.inputs, node.of.name)) {
+      const { at, length } = node;
+      const name = findQualifiedInput(node.of.name, node.name, Object.keys(this.inputs));
+      if (name !== null) return inputExpression(node, name, this.inputs);
+      throw new QueryError({ type: 'unknownName', name: `${node.of.name}.${node.name}`, near: null, at, length });
+    }
     const of = this.compile(node.of, inside);
-    const field = findQueryField(of.kind, node.name);
+    const field = findQueryField(of.kind, respell(node.name, listQueryFieldNames(of.kind)));
     if (field === null) {
       const { name, nameAt: at } = node;
       const near = findClosestName(name, listQueryFieldNames(of.kind));
@@ -286,7 +295,8 @@ export class QueryCompiler {
   }
 
   private call(node: Extract<QueryNode, { readonly type: 'call' }>, inside: boolean): CompiledExpression {
-    const { name, argument, second, at, length } = node;
+    const { argument, second, at, length } = node;
+    const name = respell(node.name, CALLS);
     const isExtremum = name === 'min' || name === 'max';
     if (isExtremum && second !== null) {
       const one = this.compileAs(argument, 'number', inside);
@@ -394,9 +404,12 @@ export class QueryCompiler {
     return { kind: 'flag', read: (scope, self) => left(scope, self) === true || right(scope, self) === true };
   }
 
-  private compare(node: Extract<QueryNode, { readonly type: 'compare' }>, inside: boolean): CompiledExpression {
-    const left = this.compile(node.left, inside);
-    const right = this.compile(node.right, inside);
+  private compare(written: Comparison, inside: boolean): CompiledExpression {
+    const writtenLeft = this.compile(written.left, inside);
+    const rightNode = respellOperand(written.right, writtenLeft);
+    const right = this.compile(rightNode, inside);
+    const node = { ...written, left: respellOperand(written.left, right), right: rightNode };
+    const left = node.left === written.left ? writtenLeft : this.compile(node.left, inside);
     const one = comparableKind(left.kind);
     const other = comparableKind(right.kind);
     const { at, length, sign } = node;
@@ -405,7 +418,8 @@ export class QueryCompiler {
     const fits = one === other || one === 'any' || other === 'any' || (nothing && !isOrder);
     const orders = [one, other].every((kind) => kind === 'number' || kind === 'any');
     if (!COMPARABLE.includes(one) || !COMPARABLE.includes(other) || !fits || (isOrder && !orders)) {
-      throw new QueryError({ type: 'notComparable', left: left.kind, right: right.kind, at, length });
+      const near = one === 'address' && !isOrder ? suggestServer(node.right) : null;
+      throw new QueryError({ type: 'notComparable', left: left.kind, right: right.kind, near, at, length });
     }
     const readLeft = resolveEnumLiteral(left.read, node.left, right);
     const readRight = resolveEnumLiteral(right.read, node.right, left);
@@ -417,6 +431,24 @@ export class QueryCompiler {
   }
 }
 
+type Comparison = Extract<QueryNode, { readonly type: 'compare' }>;
+
+/** Reads an operand in the light of the other one: beside a server, -1 is `none`, and a role needs no quotes. */
+function respellOperand(node: QueryNode, { kind, words = [] }: CompiledExpression): QueryNode {
+  const { at, length } = node;
+  const isMinusOne = node.type === 'minus' && node.of.type === 'literal' && node.of.value === 1;
+  if (isMinusOne && kind === 'address') return { type: 'literal', value: null, at, length };
+  const role = node.type === 'name' && words.includes('follower') ? respell(node.name, words) : '';
+  return words.includes(role) ? { type: 'literal', value: role, at, length } : node;
+}
+
+/** Programs number their servers from 0 or from 1, so a number is never taken for a server. */
+function suggestServer(node: QueryNode): string | null {
+  if (node.type !== 'literal') return null;
+  if (node.value === 0 || node.value === '') return 'none';
+  return typeof node.value === 'number' ? `S${node.value}` : null;
+}
+
 /** Checks that a string literal compared with an enum is one of its values, and resolves aliases. */
 function resolveEnumLiteral(
   read: Evaluator,
@@ -424,7 +456,7 @@ function resolveEnumLiteral(
   { words, meant }: CompiledExpression,
 ): Evaluator {
   if (words === undefined || type !== 'literal' || !('value' in node) || typeof node.value !== 'string') return read;
-  const word = meant?.(node.value) ?? node.value;
+  const word = meant?.(node.value) ?? respell(node.value, words);
   if (!words.includes(word))
     throw new QueryError({ type: 'unknownWord', word, near: findClosestName(word, words), at, length });
   return () => word;
@@ -444,7 +476,7 @@ function literal(value: QueryScalar): CompiledExpression {
 function inputExpression({ at, length }: QueryNode, name: string, inputs: InputTypes): CompiledExpression {
   const type = Object.hasOwn(inputs, name) ? inputs[name] : undefined;
   if (type !== undefined) return { ...type, read: (scope) => scope.inputs?.[name] ?? null };
-  const near = /^(?:null|nil|None|undefined)$/.test(name) ? 'none' : findClosestName(name, Object.keys(inputs));
+  const near = findClosestName(name, Object.keys(inputs));
   throw new QueryError({ type: 'unknownName', name, near, at, length });
 }
 

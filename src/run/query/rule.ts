@@ -10,6 +10,7 @@ import { type InputTypes, QueryCompiler } from './compile.ts';
 import type { QueryCompletion } from './complete.ts';
 import { findQueryField } from './fields.ts';
 import type { QueryScope } from './scope.ts';
+import { respell } from './spelling.ts';
 import { parseQuerySyntax, QueryError, type QueryNode, type QueryProblem } from './syntax.ts';
 import { type QueryScalar, toQueryScalar } from './values.ts';
 
@@ -35,7 +36,8 @@ export function parseRule(name: CustomRuleName, source: string): Result<ParsedRu
       length: source.length - MAX_RULE_LENGTH,
     });
   try {
-    const { claim, node } = parseQuerySyntax(source);
+    const names = Object.keys(CUSTOM_RULES[name].inputs);
+    const { claim, node } = parseQuerySyntax(source, (word) => names.includes(respell(word, names)));
     if (claim !== null) return fail({ type: 'isClaim', ...claim, length: claim.word.length });
     const compiler = new QueryCompiler(0, false, getInputTypes(name));
     const compile = (part: QueryNode): ParsedRule['evaluate'] => {

@@ -1,3 +1,4 @@
+import { formatOnOneLine, type QueryToken, tokenize } from './tokens.ts';
 import type { ArithmeticSign, QueryKind } from './values.ts';
 
 /** The temporal operators that turn a condition into a claim about a whole run. */
@@ -6,13 +7,20 @@ export type ClaimKeyword = (typeof CLAIM_KEYWORDS)[number];
 
 /** An error in a query, with its position (`at` is a zero-based character offset). The messages are in src/texts. */
 export type QueryProblem = { readonly at: number; readonly length: number } & (
-  | { readonly type: 'strayCharacter'; readonly found: string }
-  | { readonly type: 'openText' }
+  | { readonly type: 'strayCharacter'; readonly found: string; readonly near: string | null }
+  | { readonly type: 'openText' | 'commentOrDivision' }
+  /** `a < b < c`, and an `if` statement. `near` is the corrected query. */
+  | { readonly type: 'chainedComparison' | 'statement'; readonly near: string | null }
   | { readonly type: 'expected'; readonly what: Expected; readonly found: string }
   | { readonly type: 'unknownName'; readonly name: string; readonly near: string | null }
   | { readonly type: 'unknownField'; readonly name: string; readonly of: QueryKind; readonly near: string | null }
   | { readonly type: 'wrongKind'; readonly wanted: QueryKind; readonly found: QueryKind }
-  | { readonly type: 'notComparable'; readonly left: QueryKind; readonly right: QueryKind }
+  | {
+      readonly type: 'notComparable';
+      readonly left: QueryKind;
+      readonly right: QueryKind;
+      readonly near: string | null;
+    }
   | { readonly type: 'onlyInside'; readonly name: string }
   | { readonly type: 'tooDeep' }
   | { readonly type: 'tooLong'; readonly limit: number }
@@ -26,7 +34,7 @@ export type QueryProblem = { readonly at: number; readonly length: number } & (
   | { readonly type: 'noClaim' }
 );
 
-type Expected = 'value' | ')' | ']' | 'field' | 'end';
+type Expected = 'value' | ')' | ']' | 'field' | 'end' | 'operator';
 
 /** Thrown only within this folder. `parseQuery` returns it as data. */
 export class QueryError extends Error {
@@ -63,25 +71,39 @@ interface QuerySyntaxTree {
 }
 
 /**
- * Parses a query. Precedence from lowest to highest: `||`, `&&`, comparisons, `+ -`, `* /`, unary `! -`. Throws
- * QueryError.
+ * Parses a query. Precedence from lowest to highest: `||`, `&&`, `not`, comparisons, `+ -`, `* /`, unary `! -`. Throws
+ * QueryError. `isValue` is passed to `tokenize`.
  */
-export function parseQuerySyntax(source: string): QuerySyntaxTree {
-  return new QueryParser(tokenize(source)).parse();
+export function parseQuerySyntax(source: string, isValue?: (word: string) => boolean): QuerySyntaxTree {
+  const tokens = tokenize(source, isValue);
+  if (tokens[0]?.kind === 'name' && tokens[0].text === 'if') {
+    const near = IF_RETURNS_TRUE.exec(formatOnOneLine(source))?.[1]?.trim() ?? null;
+    throw new QueryError({ type: 'statement', near, at: tokens[0].at, length: tokens[0].length });
+  }
+  const invalid = tokens.find(({ kind }) => kind === 'invalid');
+  if (invalid !== undefined) throw toInvalidTokenError(invalid, source);
+  return new QueryParser(source, tokens).parse();
 }
 
+const IF_RETURNS_TRUE = /^if\b([^:{;]+)[:{]? ?return true\b[ ;:{}]*(?:else\b[ :{]*)?(?:return false\b[ ;}]*)?$/i;
+const NONE = /^(?:none|null|nil|nullptr|undefined)$/i;
+
 class QueryParser {
+  private readonly source: string;
   private readonly tokens: readonly QueryToken[];
   private position = 0;
   private depth = 0;
 
-  constructor(tokens: readonly QueryToken[]) {
+  constructor(source: string, tokens: readonly QueryToken[]) {
+    this.source = source;
     this.tokens = tokens;
   }
 
   parse(): QuerySyntaxTree {
     const claim = this.claim();
+    if (this.next.kind === 'name' && this.next.text === 'return') this.take();
     const node = this.disjunction();
+    this.acceptSign(';');
     if (this.next.kind !== 'end') throw this.expected('end');
     return { claim, node };
   }
@@ -114,12 +136,14 @@ class QueryParser {
   }
 
   private expected(what: Expected): QueryError {
-    const { at, length, text } = this.next;
-    return new QueryError({ type: 'expected', what, found: text, at, length });
+    const { at, length } = this.next;
+    return new QueryError({ type: 'expected', what, found: this.source.slice(at, at + length), at, length });
   }
 
   private close(sign: ')' | ']'): QueryToken {
-    if (this.next.kind !== 'sign' || this.next.text !== sign) throw this.expected(sign);
+    const { kind, text } = this.next;
+    if (kind !== 'end' && (kind !== 'sign' || ['(', '!', 'not'].includes(text))) throw this.expected('operator');
+    if (text !== sign) throw this.expected(sign);
     return this.take();
   }
 
@@ -139,19 +163,36 @@ class QueryParser {
   }
 
   private conjunction(): QueryNode {
-    let left = this.comparison();
+    let left = this.negation();
     while (this.acceptSign('&&') !== null) {
       const first = left;
-      left = spanning(first, this.comparison(), (right) => ({ type: 'both', left: first, right }));
+      left = spanning(first, this.negation(), (right) => ({ type: 'both', left: first, right }));
     }
     return left;
+  }
+
+  /** As in Python, `not a == b` negates the comparison, whereas `!` binds to its operand. */
+  private negation(): QueryNode {
+    const { at } = this.next;
+    if (this.acceptSign('not') === null) return this.comparison();
+    this.enterNested();
+    const of = this.negation();
+    this.depth--;
+    return { type: 'not', of, at, length: of.at + of.length - at };
   }
 
   private comparison(): QueryNode {
     const left = this.sum();
     const sign = this.acceptSign(...COMPARISONS);
     if (sign === null) return left;
-    return spanning(left, this.sum(), (right) => ({ type: 'compare', sign, left, right }));
+    const from = this.next.at;
+    const right = this.sum();
+    const { at, length } = this.next;
+    if (this.acceptSign(...COMPARISONS) !== null) {
+      const near = replaceRange(this.source, { at, length: 0 }, ` && ${this.source.slice(from, at)}`);
+      throw new QueryError({ type: 'chainedComparison', near, at, length });
+    }
+    return spanning(left, right, () => ({ type: 'compare', sign, left, right }));
   }
 
   private sum(): QueryNode {
@@ -213,8 +254,8 @@ class QueryParser {
     this.take();
     if (kind === 'number') return { type: 'literal', value: Number(text), at, length };
     if (kind === 'text') return { type: 'literal', value: text, at, length };
-    if (text === 'true' || text === 'false') return { type: 'literal', value: text === 'true', at, length };
-    if (text === 'none') return { type: 'literal', value: null, at, length };
+    if (/^(?:true|false)$/i.test(text)) return { type: 'literal', value: text.toLowerCase() === 'true', at, length };
+    if (NONE.test(text)) return { type: 'literal', value: null, at, length };
     if (this.acceptSign('(') === null) return { type: 'name', name: text, at, length };
     const argument = this.disjunction();
     const second = this.acceptSign(',') === null ? null : this.disjunction();
@@ -230,42 +271,18 @@ function spanning(left: QueryNode, right: QueryNode, shape: (right: QueryNode) =
   return { ...shape(right), at: left.at, length: right.at + right.length - left.at };
 }
 
-interface QueryToken {
-  readonly kind: 'number' | 'text' | 'name' | 'sign' | 'end';
-  readonly text: string;
-  readonly at: number;
-  readonly length: number;
+/** What was probably meant by a sign that has no certain meaning. */
+const MEANT_SIGNS = new Map(Object.entries({ '&': '&&', '|': '||', '=>': '>=', '=<': '<=', '~': '!' }));
+
+function toInvalidTokenError({ text: found, at, length }: QueryToken, source: string): QueryError {
+  if (/["'“„”‘’]/.test(found)) return new QueryError({ type: 'openText', at, length: source.length - at });
+  if (found === '//') return new QueryError({ type: 'commentOrDivision', at, length });
+  const meant = MEANT_SIGNS.get(found);
+  const near = meant === undefined ? null : replaceRange(source, { at, length }, meant);
+  return new QueryError({ type: 'strayCharacter', found, near, at, length });
 }
 
-const TOKEN_PATTERN =
-  /\s*(?:(\d+(?:\.\d+)?)|([A-Za-z_][A-Za-z0-9_]*)|"([^"\n]*)"|(&&|\|\||==|!=|<=|>=|[<>!+\-*/().,[\]]))/y;
-
-/** Splits a query into tokens. The last one is an `end` token. */
-function tokenize(source: string): QueryToken[] {
-  const tokens: QueryToken[] = [];
-  let position = 0;
-  while (source.slice(position).trim() !== '') {
-    TOKEN_PATTERN.lastIndex = position;
-    const found = TOKEN_PATTERN.exec(source);
-    if (found === null) throw unexpectedCharacterError(source, position);
-    const [all, number, name, text, sign] = found;
-    const kind = number !== undefined ? 'number' : name !== undefined ? 'name' : text !== undefined ? 'text' : 'sign';
-    const start = position + all.length - all.trimStart().length;
-    tokens.push({
-      kind,
-      text: number ?? name ?? text ?? sign ?? '',
-      at: start,
-      length: TOKEN_PATTERN.lastIndex - start,
-    });
-    position = TOKEN_PATTERN.lastIndex;
-  }
-  tokens.push({ kind: 'end', text: '', at: source.length, length: 0 });
-  return tokens;
-}
-
-function unexpectedCharacterError(source: string, position: number): QueryError {
-  const at = position + source.slice(position).length - source.slice(position).trimStart().length;
-  const found = source.charAt(at);
-  const type = found === '"' ? { type: 'openText' as const } : { type: 'strayCharacter' as const, found };
-  return new QueryError({ at, length: found === '"' ? source.length - at : 1, ...type });
+/** Returns the corrected text for a message: the query on one line, with a part replaced. */
+function replaceRange(source: string, { at, length }: Pick<QueryToken, 'at' | 'length'>, by: string): string {
+  return formatOnOneLine(source.slice(0, at) + by + source.slice(at + length));
 }

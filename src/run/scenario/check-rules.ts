@@ -1,8 +1,9 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
 import { parseRule } from '../query/rule.ts';
 import type { QueryProblem } from '../query/syntax.ts';
+import { expectsFraction } from '../query/tokens.ts';
 import type { QueryKind } from '../query/values.ts';
-import type { ProblemCollector } from './problem.ts';
+import type { ProblemCollector, ScenarioProblem } from './problem.ts';
 import type { Scenario } from './types.ts';
 
 /** Checks that each custom rule parses and has the right type. Like all problems of a file, these are in English. */
@@ -17,9 +18,27 @@ export function checkCustomRules({ rules = {}, lesson }: Scenario, problems: Pro
   }
 }
 
+/** Warns of rules that are valid, but probably mean something else than their author thinks. */
+export function findRuleWarnings({ rules = {} }: Scenario): ScenarioProblem[] {
+  const message = '/ rounds down, so 2 / 3 is 0; multiply instead, as in 2 * votes > servers';
+  return CUSTOM_RULE_NAMES.filter((name) => expectsFraction(rules[name] ?? '')).map((name) => ({
+    path: `rules.${name}`,
+    message,
+  }));
+}
+
 function describeKind(kind: QueryKind): string {
   return kind === 'flag' ? 'a condition' : kind === 'address' ? 'a server' : `a ${kind}`;
 }
+
+const EXPECTED = {
+  end: 'an operator such as && or the end',
+  operator: 'an operator such as &&',
+  value: 'a value',
+  field: 'a name',
+  ')': '")"',
+  ']': '"]"',
+};
 
 function describe(problem: QueryProblem, rule: CustomRuleName): string {
   const hint = 'near' in problem && problem.near !== null ? `; did you mean "${problem.near}"?` : '';
@@ -33,11 +52,17 @@ function describe(problem: QueryProblem, rule: CustomRuleName): string {
     case 'wrongKind':
       return `expected ${describeKind(problem.wanted)}, found ${describeKind(problem.found)}`;
     case 'notComparable':
-      return `${describeKind(problem.left)} cannot be compared with ${describeKind(problem.right)} like this`;
+      return `${describeKind(problem.left)} cannot be compared with ${describeKind(problem.right)} like this${hint}`;
     case 'expected':
-      return `expected ${problem.what === 'end' ? 'an operator such as && or the end' : problem.what === 'value' ? 'a value' : `"${problem.what}"`}, found ${problem.found === '' ? 'the end' : `"${problem.found}"`}`;
+      return `expected ${EXPECTED[problem.what]}, found ${problem.found === '' ? 'the end' : `"${problem.found}"`}`;
     case 'strayCharacter':
-      return `"${problem.found}" is no operator; expected one of == != < <= > >= && || ! + - * /`;
+      return `"${problem.found}" is no operator${hint || '; expected one of == != < <= > >= && || ! + - * /'}`;
+    case 'commentOrDivision':
+      return '// could divide or begin a comment; write / to divide, or # for a comment';
+    case 'chainedComparison':
+      return `a comparison has only two sides${hint}`;
+    case 'statement':
+      return `a rule is one expression, without "if"${hint}`;
     case 'needsTwo':
       return `${problem.name} takes two values, as in ${problem.name}(a, b)`;
     case 'tooLong':
@@ -45,7 +70,7 @@ function describe(problem: QueryProblem, rule: CustomRuleName): string {
     case 'tooDeep':
       return 'too many parentheses are nested; write the rule with fewer';
     case 'openText':
-      return 'the closing " is missing';
+      return 'the closing quotation mark is missing';
     default:
       return `expected a rule such as ${CUSTOM_RULES[rule].raft}`;
   }

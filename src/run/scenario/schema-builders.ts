@@ -106,7 +106,8 @@ export function textSchema(max: number) {
 function hasControl(value: string): boolean {
   for (let index = 0; index < value.length; index++) {
     const code = value.charCodeAt(index);
-    if (code < 32 && code !== 9 && code !== 10) return true;
+    const isLineEnd = code === 10 || value.startsWith('\r\n', index);
+    if (code < 32 && code !== 9 && !isLineEnd) return true;
   }
   return false;
 }

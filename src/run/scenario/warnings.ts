@@ -1,4 +1,5 @@
 import { SWITCHES, type SwitchName } from '../../raft/switches.ts';
+import { findRuleWarnings } from './check-rules.ts';
 import { getFactFieldOptions } from './facts.ts';
 import { type JsonPath, ProblemCollector, type ScenarioProblem } from './problem.ts';
 import { MEMBERSHIP_ACTION_NAMES } from './references.ts';
@@ -24,7 +25,7 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
     checkWhen(beat, ['beats', index], scenario, problems);
     if (beat.reveal !== undefined) checkWhen(beat.reveal, ['beats', index, 'reveal'], scenario, problems);
   });
-  return problems.list;
+  return [...findRuleWarnings(scenario), ...problems.list];
 }
 
 /** The events that can only occur if a particular switch is on. */

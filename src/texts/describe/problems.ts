@@ -57,6 +57,7 @@ function expectedText(
   texts: TextTemplates['queryTexts'],
 ): string {
   if (what === 'value') return texts.valueMissing;
+  if (what === 'operator') return fillTemplate(texts.operatorMissing, { found });
   if (what === 'field') return texts.fieldMissing;
   return what === 'end' ? fillTemplate(texts.endExpected, { found }) : fillTemplate(texts.bracketMissing, { what });
 }

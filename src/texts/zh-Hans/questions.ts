@@ -24,6 +24,11 @@ export const queryTexts = {
   similar: '{problem}是不是“{near}”？',
   strayCharacter: '“{found}”在这里没有意义。',
   openText: '这段文本缺少结尾的引号。',
+  commentOrDivision: '“//”可能是除法，也可能是注释。除法请写 /，注释请写 #。',
+  chainedComparison: '一个比较只能有两边。',
+  statement: '只写条件，不要写“if”。',
+  roundsDown: '/ 向下取整，所以 2 / 3 等于 0。请改用乘法，例如 2 * a > b。',
+  operatorMissing: '请在“{found}”之前加一个运算符，例如 && 或 ||。',
   unknownName: '没有“{name}”。',
   unknownField: '这是{kind}，它没有“{name}”。',
   wrongKind: '这里需要{wanted}，而这是{found}。',
@@ -39,7 +44,7 @@ export const queryTexts = {
   noClaim: '性质以 always、sometimes 或 eventually 开头。',
   valueMissing: '请在这里加一个值。',
   fieldMissing: '请在点号之后加字段名。',
-  endExpected: '查询应在“{found}”之前结束。用 && 或 || 链路两个条件。',
+  endExpected: '查询应在“{found}”之前结束。用 && 或 || 连接两个条件。',
   bracketMissing: '请在这里加结尾的 {what}。',
 } as const;
 

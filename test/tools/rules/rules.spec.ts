@@ -20,7 +20,9 @@ test('an exercise breaks the naive rule, shows Raft beside it, and keeps the sol
   await field.fill('vots > servers / 2');
   await expect(pane.locator('mark')).toHaveText('vots');
   await expect(pane.getByRole('button', { name: rules.tryIt })).toBeDisabled();
-  await field.fill('votes > servers / 2');
+  await field.fill('votes / servers > 0.5');
+  await expect(pane.getByText(/rounds down, so 2 \/ 3 is 0/)).toBeVisible();
+  await field.fill('return Votes > servers / 2;');
   await field.press('Enter');
   await expect(pane.getByText(rules.verdicts.sameAsRaft)).toBeVisible();
 
