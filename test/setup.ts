@@ -1,11 +1,9 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
-import { closeDialog } from '../src/page/store/open-dialog.ts';
-import { closeMenu } from '../src/page/store/open-menu.ts';
-import { closeRoute } from '../src/page/store/route.ts';
 import { appStore } from '../src/page/store/store.ts';
 import { registerTools } from '../src/page/store/tool.ts';
+import { createViewState } from '../src/page/store/view.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
 registerTools(TOOLS);
@@ -22,13 +20,10 @@ beforeEach(() => {
 // component that loaded after the last test would find no DOM.
 afterEach(async () => {
   cleanup();
-  closeDialog();
-  closeMenu();
-  const { language, languageOfLink, preferences, speed } = appStore.getInitialState();
-  appStore.setState({ view: {}, playing: false, language, languageOfLink, preferences, speed });
-  closeRoute();
   localStorage.clear();
   sessionStorage.clear();
+  const { language, languageOfLink, speed } = appStore.getInitialState();
+  appStore.setState({ ...createViewState(), playing: false, language, languageOfLink, speed });
   await vi.dynamicImportSettled();
 });
 

@@ -1,5 +1,6 @@
 // Runs in jsdom at build time (first-frame.ts), and renders the first visit with the page's own components.
 import { createRoot } from 'react-dom/client';
+import { measureViewport } from '../../src/page/layout/use-layout.ts';
 import { openFirstVisitRun } from '../../src/page/scene/first-run.ts';
 import { waitForCompletePicture } from '../../src/page/shell/first-frame.ts';
 import { AppShell } from '../../src/page/shell/shell.tsx';
@@ -9,6 +10,7 @@ import { appStore } from '../../src/page/store/store.ts';
 export async function renderFirstVisit(): Promise<HTMLElement> {
   const container = document.body.appendChild(document.createElement('div'));
   appStore.playhead.reducedMotion = () => true;
+  measureViewport();
   openFirstVisitRun();
   appStore.getState().play();
   const root = createRoot(container);

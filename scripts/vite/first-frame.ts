@@ -7,7 +7,7 @@ import { THEME_SCRIPT } from './theme-script.ts';
 type Size = readonly [width: number, height: number];
 
 interface Screen {
-  /** The viewports that get this frame. The same limits as in src/page/shell/live-picture.tsx. */
+  /** The viewports that get this frame. The same limits as in src/page/layout/use-layout.ts. */
   readonly media: string;
   readonly viewport: Size;
   /**

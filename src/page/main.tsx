@@ -4,14 +4,14 @@ import { createRoot } from 'react-dom/client';
 import { loadMessages } from '../texts/index.ts';
 import { ErrorBoundary } from './controls/error-boundary.tsx';
 import { preloadAll } from './controls/lazy-component.ts';
+import { measureViewport } from './layout/use-layout.ts';
 import { openFirstVisitRun } from './scene/first-run.ts';
 import { removeFirstFrame, waitForCompletePicture } from './shell/first-frame.ts';
 import { startFrameLoop } from './shell/frame-loop.ts';
 import { AppShell } from './shell/shell.tsx';
 import { applyPreferencesToDocument, retryFailedStylesheets } from './shell/theme.ts';
 import { loadWithRetry } from './store/resource-loading.ts';
-import { parseRouteHash, routeStore } from './store/route.ts';
-import { isOpeningLinkStore } from './store/startup.ts';
+import { parseRouteHash } from './store/route.ts';
 import { appStore, isEmbedded } from './store/store.ts';
 import { registerTools } from './store/tool.ts';
 
@@ -20,6 +20,8 @@ if (root === null) throw new Error('index.html has no #root');
 applyPreferencesToDocument();
 retryFailedStylesheets();
 startFrameLoop();
+measureViewport();
+addEventListener('resize', measureViewport);
 
 function startFirstVisit(): void {
   openFirstVisitRun();
@@ -43,9 +45,9 @@ async function loadDeferredModules(isHome: boolean, hash: string): Promise<void>
   deferred.listenToFileDrops();
   deferred.installConsoleApi();
   deferred.reportFailedLoads();
-  deferred.syncPreferencesAcrossTabs();
+  deferred.syncStoredViewAcrossTabs();
   // Nothing has listened to the history so far, so catch up on a navigation in the meantime.
-  if (location.hash !== hash) routeStore.setState(parseRouteHash(location.hash), true);
+  if (location.hash !== hash) appStore.setState({ route: parseRouteHash(location.hash) });
   await deferred.startUrlSync(startFirstVisit, isHome && location.hash === hash);
   if (isFrame || isEmbedded(appStore.getState())) deferred.listenToEmbeddingPage();
   else void preloadAll().then(deferred.registerServiceWorker);
@@ -63,9 +65,9 @@ async function start(container: HTMLElement): Promise<void> {
   await loadMessages(appStore.getState().language).catch(fallBackToEnglish);
   const { hash } = location;
   const isHome = ['', '#', '#/'].includes(hash) && history.state === null;
-  routeStore.setState(parseRouteHash(hash), true);
+  appStore.setState({ route: parseRouteHash(hash) });
   if (isHome) startFirstVisit();
-  else isOpeningLinkStore.setState(true);
+  else appStore.setState({ isOpeningLink: true });
   createRoot(container).render(
     <StrictMode>
       <ErrorBoundary>

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
+import { runPaletteCommand } from './palette.ts';
 import {
   advanceToQuestion,
   getCursorPosition,
@@ -56,11 +57,9 @@ test('with all panels open, servers are at least 90 px wide, and the panels are 
 }) => {
   await openScenePage(page, SCENE);
   await advanceToQuestion(page);
-  const arrow = page.getByRole('button', { name: en.actionBar.panels });
-  await arrow.click();
-  const closed = page.locator('.panel-row [aria-pressed="false"]');
-  while ((await closed.count()) > 0) await closed.first().click();
-  await arrow.click();
+  for (const pane of [en.shell.spaceTime, en.shell.details])
+    await runPaletteCommand(page, en.actionBar.showPanel(pane));
+  await page.keyboard.press('s');
   await expect(page.locator('.region')).toHaveCount(3);
   await expect(page.locator('[data-coming]')).toHaveCount(0);
   expect(Math.min(...(await servers(page)).map(({ width }) => width))).toBeGreaterThanOrEqual(90);

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import type { RouteName } from '../../src/page/store/route.ts';
+import type { RouteName } from '../../src/page/store/view-types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { experiments } from '../../src/tools/experiment/texts/en/experiments.ts';
 import { messages as practiseTexts } from '../../src/tools/practise/texts/en/index.ts';

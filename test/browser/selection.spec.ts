@@ -3,6 +3,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { testWithInputMethod } from './each-input-method.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith, LEADER_ELECTED_MS, THREE_CLIENT_COMMANDS } from './moments.ts';
+import { runPaletteCommand } from './palette.ts';
 import { openMoment } from './raftlight.ts';
 import { entryTarget, findClickPoint, linkTarget, messageTarget, type PageTarget, serverTarget } from './targets.ts';
 
@@ -61,13 +62,8 @@ const SELECTIONS: readonly {
   },
 ];
 
-/** Opens a panel, unless it is open already. */
 async function show(page: Page, name: string): Promise<void> {
-  const arrow = page.getByRole('button', { name: en.actionBar.panels });
-  await arrow.click();
-  const button = page.locator('.panel-row').getByRole('button', { name, exact: true });
-  if ((await button.getAttribute('aria-pressed')) === 'false') await button.click();
-  await arrow.click();
+  await runPaletteCommand(page, en.actionBar.showPanel(name));
 }
 
 testWithInputMethod('touch', 'whatever is selected shows every field in the inspector', async (hand, page) => {

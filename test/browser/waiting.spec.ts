@@ -47,7 +47,6 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   const letGo = await holdBack(page, '**/assets/*.js');
   const key = (name: string) => () => page.keyboard.press(name);
   const click = (what: string) => () => page.locator(what).first().click();
-  const panel = (title: string) => click(`.panel-row button:text-is("${title}")`);
   const times: string[] = [];
   const measure = async (what: string, deed: Action, selector: string | null, end?: Action): Promise<void> => {
     const seen = await page.evaluateHandle(untilShown, selector);
@@ -61,14 +60,6 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));
   await measure('the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape'));
   await measure('Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape'));
-  await click('.live-foot .action-arrow[popovertarget]')();
-  for (const open of await page.locator('.panel-row [aria-pressed="true"]').all()) await open.click();
-  for (const [title, selector] of [
-    ['Logs', '.region-logs svg, .region-logs table'],
-    ['Space and time', '.st-view svg'],
-    ['Details', '.inspector'],
-  ] as const)
-    await measure(`the panel ${title}`, panel(title), selector, panel(title));
   await measure('the workbench', key('p'), '.event-row', key('p'));
   const toQuestions = click('.place a[href$="questions"]');
   await measure('Practise', click('.topbar a[href="#/practise"]'), '.place h1', toQuestions);

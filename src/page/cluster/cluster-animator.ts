@@ -16,7 +16,8 @@ import { createSvgElement, patchMarksIntoElement } from '../../picture/marks/dra
 import type { StopFocus } from '../scene/focus.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { appStore } from '../store/store.ts';
-import type { AnimationFrameState, Selection } from '../store/types.ts';
+import type { AnimationFrameState } from '../store/types.ts';
+import type { Selection } from '../store/view-types.ts';
 
 function messageId({ from, to, ordinal, copy }: MessageRef): string {
   return `${from} ${to} ${ordinal} ${copy}`;

@@ -1,17 +1,12 @@
 import { type ToggleEvent, useId, useRef } from 'react';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { ColumnChoices } from '../../picture/figure/logs.ts';
 import { COUNT_LINE_HEIGHT, type LogGrid } from '../../picture/layout/log-grid.ts';
 import type { TableColumn } from '../../run/scenario/types.ts';
 import { Button } from '../controls/button.tsx';
+import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
-import { setTableFolded, useIsWorkbenchOpen } from '../store/panels.ts';
-import { isEmbedded } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
-
-/** The columns that the viewer has switched on or off. They override those of every scene. */
-export const columnChoicesStore = createStore<ColumnChoices>()(() => ({}));
 
 /** The approximate height of the open menu, in px. */
 const MENU_HEIGHT = 290;
@@ -28,9 +23,8 @@ export function ColumnsMenu({ grid, zoom, columns }: Props) {
   const { table } = useText();
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
-  const choices = useStore(columnChoicesStore);
-  const isInWorkbench = useIsWorkbenchOpen();
-  const isFrame = useAppState(isEmbedded);
+  const choices = useAppState((state) => state.columns);
+  const { canFold } = useLayout().table;
   const width = grid.sideColumns.find((column) => column.id === 'commitIndex')?.width ?? 0;
   const position = { left: (grid.right + width / 2) * zoom, top: (grid.bottom + COUNT_LINE_HEIGHT / 2 + 3) * zoom };
   const isShown = (column: TableColumn): boolean =>
@@ -62,15 +56,15 @@ export function ColumnsMenu({ grid, zoom, columns }: Props) {
             <input
               type="checkbox"
               checked={choices[column] ?? isShown(column)}
-              onChange={({ target }) => columnChoicesStore.setState({ [column]: target.checked })}
+              onChange={({ target }) => appStore.setState({ columns: { ...choices, [column]: target.checked } })}
             />
             {table.columns[column]}
           </label>
         ))}
         {Object.keys(choices).length > 0 && (
-          <Button onClick={() => columnChoicesStore.setState({}, true)}>{table.automatic}</Button>
+          <Button onClick={() => appStore.setState({ columns: {} })}>{table.automatic}</Button>
         )}
-        {!isFrame && !isInWorkbench && <Button onClick={() => setTableFolded(true)}>{table.fold}</Button>}
+        {canFold && <Button onClick={() => appStore.setState({ table: 'folded' })}>{table.fold}</Button>}
       </fieldset>
     </>
   );

@@ -1,5 +1,4 @@
 import { memo } from 'react';
-import { useStore } from 'zustand';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import type { ClusterDrawContext, HostFigure, TimeGauge } from '../../picture/figure/hosts.ts';
 import { getHostPosition } from '../../picture/layout/cluster-layout.ts';
@@ -8,7 +7,7 @@ import { clientBox, OUTER_RADIUS, SERVER_RADIUS } from '../../picture/layout/rin
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useCausalConeClassName } from '../controls/cones.ts';
 import { useSelectableProps } from '../controls/pointing.ts';
-import { getPredictedLeader, leaderBetStore } from '../scene/bet.ts';
+import { getPredictedLeader } from '../scene/bet.ts';
 import type { StopFocus } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
@@ -33,7 +32,7 @@ export const HostNode = memo(function HostNode({ host, setting, draw, parts, foc
   const kind = disc === null ? 'client' : 'server';
   const node = useRoleChangeMotion(disc);
   const isDimmed = kind === 'server' && focus !== null && focus.servers.length > 0 && !focus.servers.includes(address);
-  const currentBet = useStore(leaderBetStore);
+  const currentBet = useAppState((state) => state.bet);
   const isFavourite = useAppState((state) => getPredictedLeader(state, currentBet) === address);
   const isTabStop = useAppState(
     ({ selection }) =>

@@ -8,9 +8,7 @@ import {
   useMemo,
   useRef,
   useState,
-  useSyncExternalStore,
 } from 'react';
-import { useStore } from 'zustand';
 import { formatRole } from '../../picture/figure/log-columns.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import {
@@ -43,6 +41,7 @@ import {
   useSelectionHighlight,
 } from '../controls/pointing.ts';
 import { useElementSize } from '../controls/use-size.ts';
+import { getLayout, useLayout } from '../layout/use-layout.ts';
 import {
   areCellsNeutral,
   getHiddenByQuestion,
@@ -54,10 +53,9 @@ import {
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
-import { panelOverridesStore, persistedOpenPanels } from '../store/panels.ts';
-import { appStore, isEmbedded, isPresentationMode } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import { ColumnsMenu, columnChoicesStore } from './columns-menu.tsx';
+import { ColumnsMenu } from './columns-menu.tsx';
 import type { TableMotion } from './table-motion.tsx';
 
 /** Height of the toolbar below the logs, in px. */
@@ -69,23 +67,13 @@ const LONG_LOG_ENTRIES = 16;
 /** Shows the server table. The layout adapts to the container's size. */
 export function LogsView() {
   const [box, size] = useElementSize<HTMLDivElement>();
-  const isDebugging = useIsDebugging();
   useSvgPatterns();
   useEffect(() => (box.current === null ? undefined : watchLongPress(box.current)), [box]);
   return (
     <div className="logs-view" ref={box}>
-      {size.width > 0 && size.height > 0 && <Logs {...size} isDebugging={isDebugging} />}
+      {size.width > 0 && size.height > 0 && <Logs {...size} />}
     </div>
   );
-}
-
-/** Returns whether the Details or Events panel is open. Always false on the first visit and in presentation mode. */
-function useIsDebugging(): boolean {
-  const { chosen, latest } = useStore(panelOverridesStore);
-  const persisted = useSyncExternalStore(persistedOpenPanels.subscribe, persistedOpenPanels.get);
-  const open = useAppState(isEmbedded) ? latest : [...latest, ...persisted];
-  const hasPanel = (['details', 'events'] as const).some((panel) => chosen[panel] ?? open.includes(panel));
-  return useAppState((state) => hasPanel && !isPresentationMode(state) && !state.firstVisit);
 }
 
 function useLogViewOptions(isDebugging: boolean): LogViewOptions {
@@ -104,7 +92,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
       ...(isDebugging && { term: true }),
       progress,
       ...requestColumns(useAppStateShallow(listSceneColumns)),
-      ...useStore(columnChoicesStore),
+      ...useAppState((state) => state.columns),
     },
     name: useHostNamer(),
     text,
@@ -138,17 +126,15 @@ function useFirstVisibleIndex() {
   return [from, setFrom] as const;
 }
 
-function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boolean }) {
-  const options = useLogViewOptions(isDebugging);
+function Logs({ width, height }: Size) {
+  const { table, hasPaneControls, isEnlarged } = useLayout();
+  const options = useLogViewOptions(table.isDetailed);
   const [from, setFrom] = useFirstVisibleIndex();
-  const isPresenting = useAppState(isPresentationMode);
-  const isFrame = useAppState(isEmbedded);
   const isLong = listLogRows(options.world).some(({ member }) => member.raft.log.lastIndex > LONG_LOG_ENTRIES);
-  const hasTools = !isPresenting && (isDebugging || isLong);
-  // On a large screen, the table scales up like the servers. When debugging, the space is used for more entries.
-  const zoom = isDebugging || isFrame ? 1 : Math.max(1, Math.min(1.5, width / 620, height / 300));
+  const hasTools = hasPaneControls && (table.isDetailed || isLong);
+  const zoom = table.canScale ? Math.max(1, Math.min(1.5, width / 620, height / 300)) : 1;
   const size = { width: width / zoom, height: (height - (hasTools ? TOOLBAR_HEIGHT : 0)) / zoom };
-  const picture = drawLogs({ ...options, from, omitsKey: isPresenting }, size);
+  const picture = drawLogs({ ...options, from, omitsKey: isEnlarged }, size);
   const { grid, rows, lastIndex } = picture;
   const { svg, focus, onKeyDown } = useCellKeys(picture, setFrom);
 
@@ -184,10 +170,10 @@ function Logs({ width, height, isDebugging }: Size & { readonly isDebugging: boo
           <Pointers picture={picture} timeline={options.timeline} step={options.step} />
         </g>
       </SvgCanvas>
-      {!isPresenting && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
+      {hasPaneControls && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
       {hasTools && (
         <div className="log-tools">
-          {isDebugging && <Button onClick={() => runToFirstLogDivergence()}>{text.toDifference}</Button>}
+          {table.isDetailed && <Button onClick={() => runToFirstLogDivergence()}>{text.toDifference}</Button>}
           {lastFrom > 1 && (
             <input
               type="range"
@@ -335,7 +321,7 @@ function useCellKeys({ grid, rows, lastIndex }: LogsDrawing, setFrom: (index: nu
     const item = findSelectionForElement(target);
     const move = event.shiftKey ? undefined : MOVES[event.key];
     const [row, index = 0] = target.dataset['cell']?.split(' ').map(Number) ?? [];
-    if (move !== undefined && row !== undefined && !isPresentationMode(appStore.getState()))
+    if (move !== undefined && row !== undefined && getLayout(appStore.getState()).hasPaneControls)
       moveTo(row + move[0], index + move[1]);
     else if (item === null) return;
     else if (isContextMenuKey(event)) openMenu(item, getElementCentre(target));

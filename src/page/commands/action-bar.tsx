@@ -1,16 +1,17 @@
 import './action-bar.css';
 import { type ComponentProps, type MouseEvent, type SubmitEvent, useEffect, useState } from 'react';
-import { useStore } from 'zustand';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
 import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { type CommandContext, createCommandContext, type MenuCommand } from '../store/command.ts';
 import { useAppState } from '../store/hooks.ts';
-import { type ActionMenuName, openMenu, openMenuStore } from '../store/open-menu.ts';
-import { appStore, isPresentationMode } from '../store/store.ts';
+import { openMenu } from '../store/open-menu.ts';
+import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
+import type { ActionMenuName } from '../store/view-types.ts';
 import {
   getCrashCommand,
   getHealCommand,
@@ -25,10 +26,11 @@ import { setCommandDraft, useCommandDraft } from './command-draft.ts';
  * The controls for sending a command, crashing a server and partitioning the network. The compact bar of phones and of
  * the room has no command field, and shows Heal in place of Partition.
  */
-export function ActionBar({ isCompact }: { readonly isCompact: boolean }) {
+export function ActionBar() {
+  const { hasCompactActionBar: isCompact, isEnlarged } = useLayout();
   const { actionBar: text, menus } = useText();
   const context = useCommandContext();
-  const isResting = usePointerRest(useAppState(isPresentationMode));
+  const isResting = usePointerRest(isEnlarged);
   const crash = getCrashCommand(context);
   const restart = getRestartCommand(context);
   const heal = getHealCommand(context, isCompact && restart !== null);
@@ -155,10 +157,7 @@ interface MenuButtonProps {
 
 function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
   const title = useText().actionBar.menus[menu];
-  const isOpen = useStore(
-    openMenuStore,
-    (request) => request?.target.kind === 'actions' && request.target.menu === menu,
-  );
+  const isOpen = useAppState(({ menu: open }) => open?.target.kind === 'actions' && open.target.menu === menu);
   const open = ({ currentTarget }: MouseEvent): void => {
     const { left, top } = (currentTarget.closest('.action-group') ?? currentTarget).getBoundingClientRect();
     openMenu({ kind: 'actions', menu }, { x: left, y: top - 4 });

@@ -5,7 +5,7 @@ import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
 import { type CommandContext, createMenuCommand, type MenuCommand } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
-import type { ActionMenuName } from '../store/open-menu.ts';
+import type { ActionMenuName } from '../store/view-types.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { createSendCommand, listLeaders, pickLeader, suggestOperation } from './client-commands.ts';
 import { getCommandDraft, setCommandDraft } from './command-draft.ts';

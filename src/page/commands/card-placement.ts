@@ -1,5 +1,5 @@
 import { type Box, expandBox, minBy, type Point } from '../../picture/layout/point.ts';
-import type { MenuRequest } from '../store/open-menu.ts';
+import type { MenuRequest } from '../store/view-types.ts';
 
 /** The distance from the card to its message and to the edge of the viewport, in px. */
 const GAP = 8;

@@ -3,7 +3,7 @@ import type { ClientMember, ClusterAction, World } from '../../engine/cluster/ty
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
 import type { CommandContext, MenuCommand } from '../store/command.ts';
-import type { Selection } from '../store/types.ts';
+import type { Selection } from '../store/view-types.ts';
 import { createActionCommand } from './action-command.ts';
 
 function listClients({ hosts }: World): ClientMember[] {

@@ -7,9 +7,10 @@ import type { Operation, ReadMode } from '../../raft/command.ts';
 import { SelectField, TextField } from '../controls/fields.tsx';
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
-import { closeDialog, type DialogRequest } from '../store/open-dialog.ts';
+import { closeDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
+import type { DialogRequest } from '../store/view-types.ts';
 import { listClientAddresses, listServerAddresses } from './topology.ts';
 
 const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local'];

@@ -14,40 +14,36 @@ import { listLanguages } from '../../texts/index.ts';
 import { LANGUAGE_NAMES } from '../../texts/languages.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { getSceneDiagram, getTimestampMode, setSceneDiagram, setTimestampMode } from '../scene/diagram-options.ts';
+import { DEBUGGER_PANES } from '../layout/layout.ts';
+import {
+  askWhyNot,
+  openEventSearch,
+  openPane,
+  openQueryList,
+  openWhatIfs,
+  showSceneDiagram,
+  startManualScheduling,
+} from '../layout/panes.ts';
+import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
 import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../scene/playlist.ts';
 import { exitPresentationMode } from '../scene/presenting.ts';
 import { createBreakpoint } from '../store/breakpoints.ts';
-import {
-  type CommandContext,
-  createMenuCommand,
-  type MenuCommand,
-  type MenuLabelKey,
-  replayBlockedReason,
-} from '../store/command.ts';
-import { openDialog, type ParameterlessDialogKind } from '../store/open-dialog.ts';
-import { isSelection, type MenuTarget } from '../store/open-menu.ts';
-import {
-  DEBUGGER_PANELS,
-  openEventSearch,
-  openPanel,
-  openQueryList,
-  openWhatIfs,
-  type QueryKind,
-} from '../store/panels.ts';
+import { type CommandContext, createMenuCommand, type MenuCommand, replayBlockedReason } from '../store/command.ts';
+import { openDialog } from '../store/open-dialog.ts';
+import { isSelection } from '../store/open-menu.ts';
 import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
 import { getQueryServers } from '../store/query-servers.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
+import type { MenuTarget, QueryKind } from '../store/view-types.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { listActionMenuCommands } from './bar-commands.ts';
-import { startManualScheduling, stopManualScheduling } from './scheduling.ts';
 import { buildLinkActions, listAddServerCommands, listServerCommands } from './server-commands.ts';
 import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from './stepping.ts';
 import { isLinkCut } from './topology.ts';
-import { askWhyNot, closeWhyNotPanel, listWhyNotQuestions } from './why-not.ts';
+import { listWhyNotQuestions } from './why-not.ts';
 
 export type { MenuCommand } from '../store/command.ts';
 
@@ -68,9 +64,8 @@ function detailsCommands(target: MenuTarget, { store, text }: CommandContext): r
   if (!isSelection(target) || (isPresentationMode(store) && target.kind !== 'entry')) return [];
   const show = (): void => {
     store.select(target);
-    closeWhyNotPanel(false);
-    stopManualScheduling(false);
-    openPanel(isPresentationMode(store) ? 'logs' : 'details');
+    appStore.setState({ whyNot: null, isChoosing: false, hover: null });
+    openPane(isPresentationMode(store) ? 'logs' : 'details');
   };
   return [createMenuCommand('details', target.kind === 'entry' ? text.menus.showEntry : text.menus.details, show)];
 }
@@ -258,26 +253,24 @@ function buildSimilarEventCondition(step: number, i: number, timeline: Timeline,
 /** Commands that switch the logical timestamps shown in the space-time diagram. */
 function stampCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { stamps, stampNames } = text.spacetime;
-  const current = getTimestampMode(store.scenario);
+  const current = getTimestampMode(store);
   return (['none', 'lamport', 'vector'] as const)
     .filter((name) => name !== current)
     .map((name) =>
-      createMenuCommand(`stamps.${name}`, stamps(stampNames[name]), () => setTimestampMode(store.scenario, name)),
+      createMenuCommand(`stamps.${name}`, stamps(stampNames[name]), () => appStore.setState({ timestamps: name })),
     );
 }
 
 /** Commands that switch which diagram is displayed in place of the logs. */
 function pictureCommands({ store, text }: CommandContext): readonly MenuCommand[] {
   const { names, show, toLogs } = text.pictures;
-  const current = getSceneDiagram(store.scenario);
+  const current = getSceneDiagram(store);
   if (store.scenario.lesson !== undefined) return [];
   const pictures = (['elections', 'vote', 'clocks', 'roles'] as const)
     .filter((picture) => picture !== current)
-    .map((picture) =>
-      createMenuCommand(`picture.${picture}`, show(names[picture]), () => setSceneDiagram(store.scenario, picture)),
-    );
+    .map((picture) => createMenuCommand(`picture.${picture}`, show(names[picture]), () => showSceneDiagram(picture)));
   if (current === 'none') return pictures;
-  return [...pictures, createMenuCommand('picture.none', toLogs, () => setSceneDiagram(store.scenario, 'none'))];
+  return [...pictures, createMenuCommand('picture.none', toLogs, () => showSceneDiagram('none'))];
 }
 
 function showQueries(kind: QueryKind): void {
@@ -290,7 +283,7 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
   const servers = world.hosts.filter((host) => !isClient(host.address)).length;
   const stops = store.breakpoints.some(({ isOn }) => isOn) ? null : why.noBreakpoint;
   const open = (
-    kind: ParameterlessDialogKind & MenuLabelKey,
+    kind: 'partition' | 'settings' | 'present' | 'share' | 'palette' | 'help',
     reason: string | null = null,
     hint: string | null = null,
   ): MenuCommand => item(kind, () => openDialog({ kind }), reason, hint);
@@ -308,10 +301,10 @@ function clusterCommands(context: CommandContext): readonly MenuCommand[] {
     // The settings dialog configures Raft, so it is not offered for lesson protocols.
     ...(isLesson ? [] : [open('settings', replayBlockedReason(context))]),
     open('present'),
-    item('summary', () => openPanel('rules'), null, 'S'),
-    ...DEBUGGER_PANELS.map((panel) =>
+    item('summary', () => openPane('rules'), null, 'S'),
+    ...DEBUGGER_PANES.map((panel) =>
       createMenuCommand(`panel.${panel}`, context.text.actionBar.showPanel(context.text.shell[panel]), () =>
-        openPanel(panel),
+        openPane(panel),
       ),
     ),
     ...playlistCommands(context),

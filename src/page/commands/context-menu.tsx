@@ -1,14 +1,15 @@
 import './context-menu.css';
 import { Fragment, type KeyboardEvent, type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { SELECTABLE_ELEMENT_SELECTOR } from '../controls/pointing.ts';
+import { getLayout } from '../layout/use-layout.ts';
 import { createCommandContext } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import { cancelMenu, closeMenu, type MenuRequest, openMenuStore } from '../store/open-menu.ts';
+import { cancelMenu, closeMenu } from '../store/open-menu.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
+import type { MenuRequest } from '../store/view-types.ts';
 import { describeMenuTarget } from './commands.ts';
 import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } from './menu-entries.ts';
 import { runCommand, useDismissal } from './menu-lifecycle.ts';
@@ -19,7 +20,7 @@ const MAX_PHONE_WIDTH = 700;
 
 /** Renders the menu requested with `openMenu`. Messages in flight get a card instead. Mounted once per page. */
 export function ContextMenu() {
-  const request = useStore(openMenuStore);
+  const request = useAppState((state) => state.menu);
   if (request === null) return null;
   if (listCardMessages(request.target, getWorldAtCursor(appStore.getState())).length > 0)
     return <MessageCard key={JSON.stringify(request.target)} request={request} />;
@@ -61,7 +62,7 @@ function Menu({ request }: { readonly request: MenuRequest }) {
   return (
     <div
       ref={menu}
-      className={store.view.mode === 'stage' ? 'menu menu-large' : 'menu'}
+      className={getLayout(store).shell === 'stage' ? 'menu menu-large' : 'menu'}
       role="menu"
       aria-label={isPage || target.kind === 'speed' || target.kind === 'actions' ? targetName : menus.title(targetName)}
       onKeyDown={onKeyDown}

@@ -1,6 +1,14 @@
 import { loadMessages } from '../../texts/index.ts';
 import type { Messages } from '../../texts/table.ts';
 import {
+  closeWhyNotPanel,
+  openEventSearch,
+  startManualScheduling,
+  stopManualScheduling,
+  toggleDebugger,
+  togglePane,
+} from '../layout/panes.ts';
+import {
   exitPresentationMode,
   isAtSceneEnd,
   navigateByArrowKey,
@@ -8,17 +16,14 @@ import {
   togglePresentationMode,
 } from '../scene/presenting.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
-import { togglePanels } from '../shell/panels.tsx';
-import { openDialog, openDialogStore } from '../store/open-dialog.ts';
-import { DEBUGGER_PANELS, openEventSearch, searchFocusRequestStore } from '../store/panels.ts';
+import { openDialog } from '../store/open-dialog.ts';
 import { PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
-import { overlayStore, toggleAnnotationTool } from '../store/presentation-overlay.ts';
-import { closeRoute, routeStore } from '../store/route.ts';
+import { toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
+import { closeRoute } from '../store/route.ts';
 import { appStore, isAudienceWindow, isPresentationMode } from '../store/store.ts';
 import { toggleCurrentEventSelection } from './commands.ts';
-import { manualSchedulingStore, startManualScheduling, stopManualScheduling } from './scheduling.ts';
 import { runToBreakpointHit, stepOut, stepOver } from './stepping.ts';
-import { askWhyNotAboutSelection, closeWhyNotPanel, whyNotStore } from './why-not.ts';
+import { askWhyNotAboutSelection } from './why-not.ts';
 
 type Help = Messages['dialogs']['help'];
 type Handler = () => void;
@@ -41,7 +46,7 @@ const row = (group: ShortcutRow['group'], what: ShortcutRow['what'], keys: Short
 const forward: Handler = () => navigateByArrowKey(1);
 const back: Handler = () => navigateByArrowKey(-1);
 const redo: Handler = () => appStore.getState().redo();
-const toggleBlank: Handler = () => overlayStore.setState(({ blank }) => ({ blank: !blank }));
+const toggleBlank: Handler = () => updateOverlay({ blank: !appStore.getState().overlay.blank });
 
 /** All global keyboard shortcuts, in the order in which the help dialog lists them. */
 export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
@@ -71,14 +76,14 @@ export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
   row('page', 'help', { '?': () => openDialog({ kind: 'help' }) }),
   row('page', 'escape', { Esc: closeOrLeave }),
 
-  row('panels', 'panels', { P: () => togglePanels(DEBUGGER_PANELS) }),
-  row('panels', 'summary', { S: () => togglePanels(['rules']) }),
+  row('panels', 'panels', { P: () => toggleDebugger() }),
+  row('panels', 'summary', { S: () => togglePane('rules') }),
   row('panels', 'whyNot', {
     W: () => void loadMessages(appStore.getState().language).then(() => askWhyNotAboutSelection(appStore.getState())),
   }),
   row('panels', 'searchEvents', { E: openEventSearch }),
   row('panels', 'choose', {
-    N: () => (manualSchedulingStore.getState() ? stopManualScheduling() : startManualScheduling()),
+    N: () => (appStore.getState().isChoosing ? stopManualScheduling() : startManualScheduling()),
   }),
   row('panels', 'lightCones', { L: () => toggleCurrentEventSelection(appStore.getState()) }),
   row('panels', 'compare', { '=': toggleComparedEvent }),
@@ -128,7 +133,7 @@ function isHandledByTarget(key: string, target: EventTarget | null): boolean {
     return true;
   if (
     (isCharacter(key) || key === 'Space') &&
-    (openDialogStore.getState() !== null || searchFocusRequestStore.getState())
+    (appStore.getState().dialog !== null || appStore.getState().requestedField === 'eventSearch')
   )
     return true;
   return (key === 'Space' || key === 'Enter') && isIn('button, [role="button"], a, summary, input');
@@ -139,10 +144,10 @@ function findHandler(key: string): Handler | null {
   const isPresenting = isPresentationMode(state);
   // Single-character shortcuts can be disabled (WCAG 2.1.4).
   if (isCharacter(key) && !state.preferences.singleKeys) return null;
-  if (routeStore.getState() !== null && !['Ctrl K', '?', 'Esc'].includes(key)) return null;
+  if (appStore.getState().route !== null && !['Ctrl K', '?', 'Esc'].includes(key)) return null;
   // A clicker's start button sends F5, which must not reload a full-screen presentation.
   if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
-  if (isAudienceWindow(state) && overlayStore.getState().frozen && key !== 'F') return null;
+  if (isAudienceWindow(state) && appStore.getState().overlay.frozen && key !== 'F') return null;
   const answer = getAnswerKeyHandler(isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
   const found = KEYBOARD_SHORTCUTS.find(
     ({ group, keys }) => group !== (isPresenting ? 'panels' : 'room') && key in keys,
@@ -192,9 +197,9 @@ export function toggleComparedEvent(): void {
 }
 
 function closeOrLeave(): void {
-  if (routeStore.getState() !== null) closeRoute();
-  else if (overlayStore.getState().blank) toggleBlank();
+  if (appStore.getState().route !== null) closeRoute();
+  else if (appStore.getState().overlay.blank) toggleBlank();
   else if (isPresentationMode(appStore.getState())) exitPresentationMode();
   else appStore.getState().select(null);
-  if (whyNotStore.getState() !== null) closeWhyNotPanel();
+  if (appStore.getState().whyNot !== null) closeWhyNotPanel();
 }

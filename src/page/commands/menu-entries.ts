@@ -1,5 +1,5 @@
 import type { CommandContext, MenuCommand } from '../store/command.ts';
-import type { MenuTarget } from '../store/open-menu.ts';
+import type { MenuTarget } from '../store/view-types.ts';
 import { listMenuCommands } from './commands.ts';
 
 /** A menu entry that replaces the menu with its own entries when chosen. */

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect } from 'react';
-import { openDialogStore } from '../store/open-dialog.ts';
-import { cancelMenu, closeMenu, dismissMenu, type MenuRequest } from '../store/open-menu.ts';
+import { cancelMenu, closeMenu, dismissMenu } from '../store/open-menu.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
+import type { MenuRequest } from '../store/view-types.ts';
 
 /**
  * Runs a command. If opening the menu paused playback and the command changes the run or opens a dialog, resumes it.
@@ -10,7 +10,7 @@ export function runCommand(run: () => void, { hasPaused }: MenuRequest): void {
   const before = currentTimeline(appStore.getState());
   closeMenu();
   run();
-  const isChange = currentTimeline(appStore.getState()) !== before || openDialogStore.getState() !== null;
+  const isChange = currentTimeline(appStore.getState()) !== before || appStore.getState().dialog !== null;
   if (hasPaused && isChange) appStore.getState().play();
 }
 

@@ -6,11 +6,13 @@ import { toMessageRef } from '../../engine/simulation/world.ts';
 import { getMessageName } from '../../picture/figure/message-appearance.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
+import { getLayout } from '../layout/use-layout.ts';
 import { isCommitmentHidden } from '../scene/focus.ts';
 import { type CommandContext, createCommandContext, type MenuCommand } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import { cancelMenu, closeMenu, type MenuRequest, type MenuTarget } from '../store/open-menu.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { cancelMenu, closeMenu } from '../store/open-menu.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
+import type { MenuRequest, MenuTarget } from '../store/view-types.ts';
 import { placeCard } from './card-placement.ts';
 import { findMessageInFlight, listMenuCommands } from './commands.ts';
 import { runCommand, useDismissal } from './menu-lifecycle.ts';
@@ -62,7 +64,7 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
   return (
     <div
       ref={card}
-      className={isPresentationMode(store) ? 'message-card message-card-large' : 'message-card'}
+      className={getLayout(store).isEnlarged ? 'message-card message-card-large' : 'message-card'}
       role="dialog"
       aria-label={title}
       tabIndex={-1}
@@ -154,6 +156,7 @@ function useCardLifecycle(request: MenuRequest): RefObject<HTMLDivElement | null
   useEffect(
     () =>
       appStore.subscribe((state, before) => {
+        if (state.menu === null) return;
         if (currentTimeline(state) !== currentTimeline(before)) cancelMenu();
         else if (state.playing || state.cursor.step !== before.cursor.step) closeMenu();
       }),

@@ -1,5 +1,7 @@
 import { getElementCentre } from '../controls/pointing.ts';
-import { cancelMenu, type MenuTarget, openMenu, openMenuStore } from '../store/open-menu.ts';
+import { cancelMenu, openMenu } from '../store/open-menu.ts';
+import { appStore } from '../store/store.ts';
+import type { MenuTarget } from '../store/view-types.ts';
 
 /** How long a preview stays after the pointer has left, in ms. Enough to cross from the message to the card. */
 const LINGER_MS = 250;
@@ -7,7 +9,7 @@ const LINGER_MS = 250;
 /** Opens the card of a hovered or focused message, unless a menu or a pinned card is open. */
 export function previewMessage(target: MenuTarget | null, element: Element): void {
   const beside = element.closest('.message');
-  const open = openMenuStore.getState();
+  const open = appStore.getState().menu;
   if (target === null || beside === null || (open !== null && (open.isPreview !== true || open.beside === beside)))
     return;
   openMenu(target, getElementCentre(beside), true, { beside, isPreview: true, opener: null });
@@ -15,15 +17,15 @@ export function previewMessage(target: MenuTarget | null, element: Element): voi
 
 /** Closes a preview, and resumes playback if the preview had paused it. Returns whether one was open. */
 function closePreview(): boolean {
-  const isOpen = openMenuStore.getState()?.isPreview === true;
+  const isOpen = appStore.getState().menu?.isPreview === true;
   if (isOpen) cancelMenu();
   return isOpen;
 }
 
 /** Keeps the card open when the pointer leaves it. */
 export function pinPreview(): void {
-  const open = openMenuStore.getState();
-  if (open?.isPreview === true) openMenuStore.setState({ ...open, isPreview: false }, true);
+  const open = appStore.getState().menu;
+  if (open?.isPreview === true) appStore.setState({ menu: { ...open, isPreview: false } });
 }
 
 /** Closes a preview on Escape, or when the pointer or the focus leaves its message. Returns a cleanup function. */

@@ -15,9 +15,10 @@ import {
 import { DialogFooter, ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { createCommandContext } from '../store/command.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
-import { closeDialog, type DialogRequest } from '../store/open-dialog.ts';
+import { closeDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
+import type { DialogRequest } from '../store/view-types.ts';
 import { describeMenuTarget } from './commands.ts';
 import { NETWORK_LINK_FIELDS } from './settings-form.ts';
 import { findLink, isLinkCut, listServerAddresses } from './topology.ts';

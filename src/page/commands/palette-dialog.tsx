@@ -11,13 +11,13 @@ import { type SearchableItem, searchItems, toSearchableScene } from '../scene/se
 import { createCommandContext } from '../store/command.ts';
 import { useWorldAtCursor } from '../store/hooks.ts';
 import { closeDialog } from '../store/open-dialog.ts';
-import type { MenuTarget } from '../store/open-menu.ts';
 import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
 import { closeRoute } from '../store/route.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
+import type { MenuTarget } from '../store/view-types.ts';
 import { describeMenuTarget, listMenuCommands } from './commands.ts';
 import { toggleComparedEvent } from './keyboard-shortcuts.ts';
 

@@ -4,8 +4,8 @@ import { findLogDivergence } from '../../run/query/values.ts';
 import { findFirstCausalReply } from '../../run/timeline/cones.ts';
 import type { StepIndex } from '../../run/timeline/step-index.ts';
 import { getMessages } from '../../texts/index.ts';
+import { openPane } from '../layout/panes.ts';
 import { createBreakpoint, findNextBreakpointHit, findPreviousBreakpointHit } from '../store/breakpoints.ts';
-import { openPanel } from '../store/panels.ts';
 import { appStore, currentTimeline, searchRunAhead } from '../store/store.ts';
 import { getHostNamer } from '../store/text.ts';
 
@@ -81,7 +81,7 @@ export function runToFirstLogDivergence(): void {
     const { index, term, servers } = entry;
     const name = getHostNamer(scenario);
     select({ kind: 'entry', index, term });
-    openPanel('logs');
+    openPane('logs');
     setNotice({ kind: 'info', text: labels.differSince(step, index, name(servers[0]), name(servers[1])) });
   };
   pause();

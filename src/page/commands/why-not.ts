@@ -1,47 +1,14 @@
-import { createStore } from 'zustand/vanilla';
 import { formatOperation } from '../../engine/cluster/command-text.ts';
 import type { ClusterHost, Fact, World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { peersOf, type Server } from '../../raft/server.ts';
 import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { askWhyNot } from '../layout/panes.ts';
 import { type CommandContext, createCommandContext } from '../store/command.ts';
-import { type MenuTarget, restoreFocusTo } from '../store/open-menu.ts';
-import { openPanel } from '../store/panels.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
-import type { AppStore, Selection } from '../store/types.ts';
-
-interface OpenQuestion {
-  readonly question: WhyNotQuestion;
-  /** The selection when the question was asked. Changing the selection closes the answer. */
-  readonly selection: Selection | null;
-  /** The element that gets the focus back when the answer closes. */
-  readonly opener: Element | null;
-}
-
-/** The open "why not?" question, or null if there is none. */
-export const whyNotStore = createStore<OpenQuestion | null>()(() => null);
-let unsubscribe: (() => void) | null = null;
-
-/** Pauses playback and shows in the Details panel why something has not happened. */
-export function askWhyNot(question: WhyNotQuestion): void {
-  const { selection, playing, pause } = appStore.getState();
-  if (playing) pause();
-  openPanel('details');
-  unsubscribe ??= appStore.subscribe((state) => {
-    const current = whyNotStore.getState();
-    if (current !== null && state.selection !== current.selection) closeWhyNotPanel(false);
-  });
-  whyNotStore.setState({ question, selection, opener: document.activeElement }, true);
-}
-
-export function closeWhyNotPanel(restoreFocus = true): void {
-  const opener = whyNotStore.getState()?.opener ?? null;
-  unsubscribe?.();
-  unsubscribe = null;
-  whyNotStore.setState(null, true);
-  if (restoreFocus) restoreFocusTo(opener);
-}
+import { currentTimeline } from '../store/store.ts';
+import type { AppStore } from '../store/types.ts';
+import type { MenuTarget } from '../store/view-types.ts';
 
 /** Asks the first applicable "why not?" question about the selection or, without one, about the cluster. */
 export function askWhyNotAboutSelection(store: AppStore): void {

@@ -1,6 +1,5 @@
 import { animate } from 'framer-motion/dom/mini';
 import { type RefObject, useEffect, useRef } from 'react';
-import { overlayStore } from '../store/presentation-overlay.ts';
 import { appStore } from '../store/store.ts';
 
 const PANEL_SECONDS = 0.22;
@@ -23,9 +22,9 @@ export const slideInFromRight: Origin = () => 'translateX(16px)';
 
 /** Grows the headline out of the card that the user clicked on a route page. Later headlines slide up slightly. */
 export const growFromClickedCard: Origin = (element) => {
-  const { card } = overlayStore.getState();
+  const card = appStore.getState().clickedCard;
   if (card === null) return 'translateY(6px)';
-  overlayStore.setState({ card: null });
+  appStore.setState({ clickedCard: null });
   const { x, y } = element.getBoundingClientRect();
   return `translate(${card.x - x}px, ${card.y - y}px) scale(0.4)`;
 };

@@ -1,8 +1,8 @@
 import type { AriaAttributes, AriaRole, MouseEvent, PointerEvent } from 'react';
 import { useAppState } from '../store/hooks.ts';
-import { isSelection, type MenuTarget, openMenu } from '../store/open-menu.ts';
+import { isSelection, openMenu } from '../store/open-menu.ts';
 import { appStore, isSameSelection } from '../store/store.ts';
-import type { Selection } from '../store/types.ts';
+import type { MenuTarget, Selection } from '../store/view-types.ts';
 
 function parseNumbers(text: string): number[] {
   return text.split(' ').map(Number);

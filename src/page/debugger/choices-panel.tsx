@@ -9,15 +9,16 @@ import { drawMessageGlyph } from '../../picture/figure/message-glyph.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { previewActionEvents } from '../../run/timeline/edit.ts';
 import type { Messages } from '../../texts/index.ts';
-import { chooseNextEvent, stopManualScheduling, undoLastChoice } from '../commands/scheduling.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { hoverHighlightProps } from '../controls/pointing.ts';
+import { stopManualScheduling } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { appStore, isSameSelection } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import type { Selection } from '../store/types.ts';
+import type { Selection } from '../store/view-types.ts';
+import { chooseNextEvent, undoLastChoice } from './scheduling.ts';
 
 /** Lists all possible next events, grouped by host, each with a preview of its effect. */
 export default function ChoicesPanel() {

@@ -1,12 +1,12 @@
 import './debugger.css';
 import type { ReactNode } from 'react';
 import { Group, type Layout, Panel, Separator } from 'react-resizable-panels';
-import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
-import { manualSchedulingStore } from '../commands/scheduling.ts';
 import { Button } from '../controls/button.tsx';
-import { panelOverridesStore, type WorkbenchArea } from '../store/panels.ts';
+import { useAppState } from '../store/hooks.ts';
+import type { DebuggerArea } from '../store/pane-choice.ts';
 import { persistedValue } from '../store/persisted.ts';
+import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 
 /** The share of each split's first part, in percent. */
@@ -26,7 +26,7 @@ function getShare(name: SplitName): number {
 }
 
 interface Props {
-  readonly panes: { readonly [A in WorkbenchArea]: ReactNode };
+  readonly panes: { readonly [A in DebuggerArea]: ReactNode };
   /** The answers to a question, and the cards of tools. They take their space from the left column. */
   readonly asks: ReactNode;
   /** Takes the place of the cluster, the servers and space and time, as a comparison does. */
@@ -34,10 +34,10 @@ interface Props {
 }
 
 /** The debugger's layout: five areas that the user can resize and maximise. */
-export default function Workbench({ panes, asks, main }: Props) {
-  const maximised = useStore(panelOverridesStore, (state) => state.maximised);
-  const isChoosing = useStore(manualSchedulingStore);
-  const area = (name: WorkbenchArea): ReactNode => (
+export default function Debugger({ panes, asks, main }: Props) {
+  const maximised = useAppState((state) => state.maximised);
+  const isChoosing = useAppState((state) => state.isChoosing);
+  const area = (name: DebuggerArea): ReactNode => (
     <Area name={name} isMaximised={name === maximised}>
       {panes[name]}
     </Area>
@@ -95,7 +95,7 @@ function Split({ name, orientation, first, second }: SplitProps) {
 }
 
 /** A maximised area covers the others, which stay mounted so that they keep their filters and scroll positions. */
-function Area(props: { readonly name: WorkbenchArea; readonly isMaximised: boolean; readonly children: ReactNode }) {
+function Area(props: { readonly name: DebuggerArea; readonly isMaximised: boolean; readonly children: ReactNode }) {
   const { name, isMaximised, children } = props;
   const { maximise, restore, areas } = useText().workbench;
   const label = isMaximised ? restore : maximise(areas[name]);
@@ -107,7 +107,7 @@ function Area(props: { readonly name: WorkbenchArea; readonly isMaximised: boole
         aria-label={label}
         title={label}
         onMouseDown={(event) => event.preventDefault()}
-        onClick={() => panelOverridesStore.setState({ maximised: isMaximised ? null : name })}
+        onClick={() => appStore.setState({ maximised: isMaximised ? null : name })}
       >
         <Icon name={isMaximised ? 'notFull' : 'full'} size={14} />
       </Button>

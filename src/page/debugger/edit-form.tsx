@@ -12,9 +12,10 @@ import { Button } from '../controls/button.tsx';
 import { CheckboxField, SelectField, TextField } from '../controls/fields.tsx';
 import { ModalDialog, ValidationErrorList } from '../controls/modal-dialog.tsx';
 import { useWorldAtCursor } from '../store/hooks.ts';
-import { closeDialog, type DialogRequest } from '../store/open-dialog.ts';
+import { closeDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
+import type { DialogRequest } from '../store/view-types.ts';
 
 interface Editor {
   /** Renders a value as a button that opens the edit form, or as plain text if it cannot be edited. */

@@ -1,6 +1,4 @@
 import { useCallback, useMemo } from 'react';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Work } from '../../base/work.ts';
 import { getCitedRule } from '../../engine/cluster/cited-rule.ts';
 import { HEARTBEAT_TIMER, type TraceEvent, type World } from '../../engine/cluster/types.ts';
@@ -19,10 +17,10 @@ import type { DisplayedStep, TimelineStep } from '../controls/displayed-step.ts'
 import { getElementCentre } from '../controls/pointing.ts';
 import { useWork } from '../controls/use-work.ts';
 import { buildHeadline } from '../headline/headline-content.ts';
+import { showRuleInSummary } from '../layout/panes.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
-import { showRuleInSummary } from '../store/panels.ts';
 import { appStore, isRunLong } from '../store/store.ts';
 import { useHostNamer, useText, useTextContext } from '../store/text.ts';
 import { type ChangedValue, formatPersistentState, formatVolatileState, listServerChanges } from './changes.ts';
@@ -44,14 +42,11 @@ import {
 } from './order-section.tsx';
 import { explainEvent } from './reason.ts';
 
-/** The event that the pane keeps showing while the cursor moves. */
-export const pinnedEventStore = createStore<TimelineStep | null>()(() => null);
-
 function PinButton({ timeline, step }: TimelineStep) {
   const { pin, unpin } = useText().workbench;
-  const isPinned = useStore(pinnedEventStore)?.timeline === timeline;
+  const isPinned = useAppState((state) => state.pinned)?.timeline === timeline;
   return (
-    <Button onClick={() => pinnedEventStore.setState(isPinned ? null : { timeline, step }, true)}>
+    <Button onClick={() => appStore.setState({ pinned: isPinned ? null : { timeline, step } })}>
       {isPinned ? unpin : pin}
     </Button>
   );

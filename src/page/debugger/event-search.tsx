@@ -12,12 +12,11 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { copyStateToClipboard, JUMP_EVENT_KINDS } from '../commands/commands.ts';
-import { startManualScheduling } from '../commands/scheduling.ts';
 import { Button } from '../controls/button.tsx';
 import { type ScanProgress, ScanProgressBar } from '../controls/scan-progress.tsx';
+import { startManualScheduling } from '../layout/panes.ts';
 import { createCommandContext } from '../store/command.ts';
-import { getWorldAtCursor } from '../store/hooks.ts';
-import { searchFocusRequestStore } from '../store/panels.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { getQueryServers } from '../store/query-servers.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
@@ -187,16 +186,13 @@ export function EventSearchField({ value, onChange, problem, servers, count, sca
 }
 
 function useFocusOnRequest(input: { readonly current: HTMLInputElement | null }): void {
+  const isRequested = useAppState((state) => state.requestedField === 'eventSearch');
   useEffect(() => {
-    const focus = (): void => {
-      if (!searchFocusRequestStore.getState()) return;
-      searchFocusRequestStore.setState(false, true);
-      input.current?.focus();
-      input.current?.select();
-    };
-    focus();
-    return searchFocusRequestStore.subscribe(focus);
-  }, [input]);
+    if (!isRequested) return;
+    input.current?.focus();
+    input.current?.select();
+    appStore.setState({ requestedField: null });
+  }, [input, isRequested]);
 }
 
 /** A running search and its results so far. */

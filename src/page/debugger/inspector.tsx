@@ -1,12 +1,9 @@
 import { useLayoutEffect, useRef } from 'react';
-import { useStore } from 'zustand';
 import { assertNever } from '../../base/assert.ts';
 import { formatCommand } from '../../engine/cluster/command-text.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isQuorum } from '../../raft/configuration.ts';
 import type { Messages } from '../../texts/index.ts';
-import { manualSchedulingStore } from '../commands/scheduling.ts';
-import { whyNotStore } from '../commands/why-not.ts';
 import { Button } from '../controls/button.tsx';
 import { useDeferredIfRunIsLong, useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
@@ -14,9 +11,9 @@ import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import type { Selection } from '../store/types.ts';
+import type { Selection } from '../store/view-types.ts';
 import { ClientPanel } from './client-panel.tsx';
-import { EventPanel, pinnedEventStore } from './event-panel.tsx';
+import { EventPanel } from './event-panel.tsx';
 import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
@@ -31,8 +28,8 @@ const WhyNotPanel = lazyComponent(() => import('./why-not-panel.tsx'));
 export default function Inspector() {
   const { inspector } = useText();
   const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
-  const question = useStore(whyNotStore)?.question ?? null;
-  const isScheduling = useStore(manualSchedulingStore);
+  const question = useAppState((state) => state.whyNot);
+  const isScheduling = useAppState((state) => state.isChoosing);
   const overridePanel =
     question === null ? (
       isScheduling && <ChoicesPanel />
@@ -67,7 +64,7 @@ export default function Inspector() {
 /** Follows the cursor, unless the user has pinned an event of this run. */
 function CurrentEvent() {
   const { timeline, step, steps } = useDisplayedStep();
-  const pinned = useStore(pinnedEventStore);
+  const pinned = useAppState((state) => state.pinned);
   const shown = pinned?.timeline === timeline ? pinned.step : step;
   const i = useAppState(({ selection }) =>
     selection?.kind === 'event' && selection.step === shown ? selection.i : null,

@@ -1,12 +1,12 @@
 import '../controls/controls.css';
 import './lists-pane.css';
 import type { ComponentType } from 'react';
-import { useStore } from 'zustand';
 import { ErrorBoundary } from '../controls/error-boundary.tsx';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { TabList } from '../controls/tab-list.tsx';
+import { bringTabToFront } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
-import { bringPanelToFront, type ListPaneId, panelOverridesStore } from '../store/panels.ts';
+import type { ListPaneId } from '../store/pane-choice.ts';
 import { useText } from '../store/text.ts';
 import { useTools } from '../store/tool.ts';
 import EventsView from './events-view.tsx';
@@ -40,7 +40,7 @@ function useListPanes(): readonly ListPane[] {
 /** Events, breakpoints, watches, what-ifs and the panes of tools, as the tabs of one pane. */
 export default function ListsPane() {
   const panes = useListPanes();
-  const latest = useStore(panelOverridesStore, (state) => state.latest);
+  const latest = useAppState((state) => state.tabs);
   const [active] = [...latest.flatMap((name) => panes.filter(({ id }) => name === `list-${id}`)), ...panes];
   const { areas } = useText().workbench;
   if (active === undefined) return null;
@@ -52,7 +52,7 @@ export default function ListsPane() {
         tabs={panes}
         active={id}
         controls="list-pane"
-        onSelect={(pane) => bringPanelToFront(`list-${pane}`)}
+        onSelect={(pane) => bringTabToFront(`list-${pane}`)}
       />
       <div className="region-content" id="list-pane" role="tabpanel">
         <ErrorBoundary key={id}>

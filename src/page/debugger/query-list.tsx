@@ -1,15 +1,15 @@
 import { type ComponentProps, type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import { Icon } from '../../picture/marks/icons.tsx';
 import type { parseQuery, Query } from '../../run/query/compile.ts';
 import { getQueryCompletions } from '../../run/query/complete.ts';
 import { listServerNames } from '../../run/query/server-names.ts';
 import { Button } from '../controls/button.tsx';
 import { QueryEditor } from '../controls/query-editor.tsx';
-import { useCurrentTimeline } from '../store/hooks.ts';
-import { type QueryKind, queryFocusRequestStore } from '../store/panels.ts';
+import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { getQueryServers } from '../store/query-servers.ts';
+import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
+import type { QueryKind } from '../store/view-types.ts';
 
 interface Props extends Pick<ComponentProps<typeof QueryField>, 'kind' | 'parse' | 'refuse'> {
   readonly labels: Record<'about' | 'condition' | 'example', string>;
@@ -75,11 +75,11 @@ function QueryField({ label, example, parse, kind, refuse, onAdd }: QueryFieldPr
   const [source, setSource] = useState('');
   const input = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  const isRequested = useStore(queryFocusRequestStore) === kind;
+  const isRequested = useAppState((state) => state.requestedField) === kind;
   useEffect(() => {
     if (!isRequested) return;
     input.current?.focus();
-    queryFocusRequestStore.setState(null, true);
+    appStore.setState({ requestedField: null });
   }, [isRequested]);
   const timeline = useCurrentTimeline();
   const name = useHostNamer();

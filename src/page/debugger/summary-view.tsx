@@ -1,7 +1,6 @@
 import { useWork } from '../controls/use-work.ts';
 import './summary.css';
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import { weakMemoize } from '../../base/memoize.ts';
 import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import {
@@ -21,8 +20,8 @@ import { pickPrincipalEvent } from '../../texts/principal.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
+import { openPane } from '../layout/panes.ts';
 import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
-import { openPanel, requestedRuleStore } from '../store/panels.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { EventLinkList } from './inspector-components.tsx';
@@ -35,7 +34,7 @@ export default function RaftSummaryView() {
   const { summary: labels } = text;
   const { timeline, step } = useDisplayedStep();
   const tally = useTally();
-  const asked = useStore(requestedRuleStore);
+  const asked = useAppState((state) => state.requestedRule);
   const page = useRef<HTMLDivElement>(null);
   const [answered, setAnswered] = useState<typeof asked>(null);
   const [open, setOpen] = useState<ClauseId | null>(null);
@@ -259,7 +258,7 @@ function ClauseOccurrences({ clause, timeline, tally, onClose }: OccurrencesProp
           <ToolSlot at="rule" goal={{ kind: 'anyRule' }} what={text.ruleTitle(getBrokenRule(broken).breaks)} />
         )}
         <ToolSlot at="clause" rules={CLAUSES[clause].rules} />
-        <Button onClick={() => openPanel('details')}>{labels.toInspector}</Button>
+        <Button onClick={() => openPane('details')}>{labels.toInspector}</Button>
         <Button onClick={onClose}>{labels.closePlaces}</Button>
       </div>
       <EventLinkList links={links} current={useAppState((state) => state.cursor.step)} />

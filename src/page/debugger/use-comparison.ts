@@ -2,7 +2,6 @@ import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { DifferenceFinder, type FirstDifference, findMatchingStep } from '../../run/timeline/comparison.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { RenderedStep } from '../controls/displayed-step.ts';
-import { firstDifferenceUsStore } from '../store/comparison.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { Branch } from '../store/types.ts';
@@ -76,7 +75,7 @@ export function useFirstDifference([first, second]: readonly [Branch, Branch]): 
       const hasMore = finder.advance(COMPARED_STEPS_PER_TASK);
       timer = hasGrown || hasMore ? setTimeout(work) : undefined;
       setFound(finder.found);
-      firstDifferenceUsStore.setState(finder.found?.atUs ?? null, true);
+      appStore.setState({ firstDifferenceUs: finder.found?.atUs ?? null });
       if (current.steps > steps) appStore.setState(({ revision }) => ({ revision: revision + 1 }));
     };
     timer = setTimeout(work);
@@ -86,7 +85,7 @@ export function useFirstDifference([first, second]: readonly [Branch, Branch]): 
     return () => {
       unsubscribe();
       clearTimeout(timer);
-      firstDifferenceUsStore.setState(null, true);
+      appStore.setState({ firstDifferenceUs: null });
     };
   }, [finder, one, other]);
   return finder.found;

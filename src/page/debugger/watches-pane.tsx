@@ -7,7 +7,8 @@ import { ClaimStatus } from '../controls/claim-state.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { ScanProgressBar, useScans } from '../controls/scan-progress.tsx';
 import { ToolSlot } from '../controls/tool-slot.tsx';
-import { setClaims, setWatches, useClaims, useWatches } from '../store/debug-queries.ts';
+import { setClaims, setWatches } from '../store/debug-queries.ts';
+import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { QueryList } from './query-list.tsx';
@@ -25,7 +26,7 @@ export default function WatchesPane() {
           labels={watches}
           parse={parseQuery}
           refuse={({ usesEvents }) => (usesEvents ? watches.noEvents : null)}
-          queries={useWatches()}
+          queries={useAppState((state) => state.watches)}
           onChange={setWatches}
           renderDetails={(query) => <WatchRow query={query} />}
         />
@@ -36,7 +37,7 @@ export default function WatchesPane() {
           labels={claims}
           parse={parseClaim}
           kind="properties"
-          queries={useClaims()}
+          queries={useAppState((state) => state.claims)}
           onChange={setClaims}
           renderDetails={(claim) => {
             const goal = claimToSearchGoal(claim);

@@ -24,11 +24,11 @@ import { answerWhyNotAt, type WhyNotAnswer, type WhyNotQuestion } from '../../ru
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { findMessageInFlight } from '../commands/commands.ts';
-import { closeWhyNotPanel } from '../commands/why-not.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useWork } from '../controls/use-work.ts';
 import { useWhyNotForecast } from '../headline/use-why-not-forecast.ts';
+import { closeWhyNotPanel } from '../layout/panes.ts';
 import { useWorldAtCursor } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';

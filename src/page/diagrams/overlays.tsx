@@ -20,7 +20,6 @@ import type { Timeline } from '../../run/timeline/timeline.ts';
 import { highlightsWhereClaimHolds } from '../controls/claim-state.tsx';
 import type { TimelineStep } from '../controls/displayed-step.ts';
 import { useScans } from '../controls/scan-progress.tsx';
-import { useClaims } from '../store/debug-queries.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState } from '../store/hooks.ts';
 import { isSameSelection } from '../store/store.ts';
@@ -115,7 +114,7 @@ export function TimeCursor({
  */
 export function ClaimRows({ frame, timeline }: FrameProps) {
   const labels = useText().claims;
-  const scans = useClaims().map((claim) => getClaimScan(timeline, claim));
+  const scans = useAppState((state) => state.claims).map((claim) => getClaimScan(timeline, claim));
   useScans(scans, timeline.steps);
   const x = (step: number): number => timeToX(frame, timeline.index.atUs(step));
   return scans.map(({ query, truths, step }, position) => {

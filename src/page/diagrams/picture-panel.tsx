@@ -4,10 +4,11 @@ import { listLogRows } from '../../picture/figure/log-facts.ts';
 import type { PictureName } from '../../run/scenario/types.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { openMenuAtPointer, selectAndOpenMenu, useSelectionHighlight } from '../controls/pointing.ts';
-import { type SceneDiagramProps, useSceneDiagram } from '../scene/diagram-options.ts';
+import { useLayout } from '../layout/use-layout.ts';
+import { getSceneDiagram, type SceneDiagramProps } from '../scene/diagram-options.ts';
 import { wouldDiagramSpoilQuestion } from '../scene/spoiler-guards.ts';
 import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
-import { appStore, isPresentationMode } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 
 const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<SceneDiagramProps> } = {
@@ -20,9 +21,9 @@ const PICTURES: { readonly [P in Exclude<PictureName, 'none'>]: ComponentType<Sc
 /** Shows the scene-specific diagram. */
 export default function SceneDiagramPanel() {
   const { pictures } = useText();
-  const picture = useSceneDiagram();
+  const picture = useAppState(getSceneDiagram);
   const isAsking = useAppState(wouldDiagramSpoilQuestion);
-  const isPresenting = useAppState(isPresentationMode);
+  const { isEnlarged } = useLayout();
   if (picture === 'none') return null;
   const Picture = PICTURES[picture];
   return (
@@ -31,7 +32,7 @@ export default function SceneDiagramPanel() {
         <p className="picture-withheld">{pictures.withheld[picture]}</p>
       )}
       <Picture isAsking={isAsking} />
-      {isPresenting && picture === 'vote' && <Servers />}
+      {isEnlarged && picture === 'vote' && <Servers />}
     </AutoFitBox>
   );
 }

@@ -8,10 +8,10 @@ import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { ariaRoleProps } from '../controls/pointing.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { useAppState } from '../store/hooks.ts';
-import { isPresentationMode } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { AutoFitBox, HostMenuButton } from './picture-panel.tsx';
 
@@ -24,7 +24,7 @@ export default function ProcessesView() {
   const { timeline, step, world } = useDisplayedStep('picture');
   const isCompared = useAppState(shouldShowFileSystemComparison);
   const asking = useAppState(isAwaitingAnswer);
-  const isPresenting = useAppState(isPresentationMode);
+  const { isEnlarged } = useLayout();
   // While paused, use the cursor's exact time, because the processes' clocks keep running between events.
   const atUs = useAppState((state) => (state.playing ? world.nowUs : Math.max(world.nowUs, state.cursor.atUs)));
   const { hosts, clocks, columns } = buildProcessTable({ timeline, step, atUs, name, text });
@@ -40,7 +40,7 @@ export default function ProcessesView() {
   return (
     <AutoFitBox className="processes">
       {isCompared && <FileSystemComparison />}
-      <table className={isCompared ? 'minor' : ''} hidden={isCompared && isPresenting}>
+      <table className={isCompared ? 'minor' : ''} hidden={isCompared && isEnlarged}>
         <thead>
           <tr>
             <th scope="col">{names?.head}</th>
@@ -81,7 +81,7 @@ function Accepted(props: {
 }) {
   const { host, hosts, label } = props;
   const asking = useAppState(isAwaitingAnswer);
-  const height = useAppState(isPresentationMode) ? 20 : 30;
+  const height = useLayout().isEnlarged ? 20 : 30;
   const getProposal = ({ state }: ClusterHost) => (state.kind === 'process' ? state.values['accepted'] : null);
   const own = getProposal(host);
   if (typeof own !== 'object' || own === null) return label;

@@ -1,7 +1,5 @@
 import './spacetime.css';
-import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, useMemo, useRef } from 'react';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
+import { type KeyboardEvent, type MouseEvent, memo, type PointerEvent, useMemo, useRef, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
@@ -40,13 +38,12 @@ import {
 } from '../controls/pointing.ts';
 import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../controls/time-window.ts';
 import { useElementSize } from '../controls/use-size.ts';
-import { setTimestampMode, useTimestampMode } from '../scene/diagram-options.ts';
+import { getLayout, useLayout } from '../layout/use-layout.ts';
+import { getTimestampMode } from '../scene/diagram-options.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
-import { useClaims } from '../store/debug-queries.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
-import { useIsWorkbenchOpen } from '../store/panels.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { appStore, currentTimeline } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
 import { CausalConeArea, CausalOrderVerdict, ClaimRows, DiagramHighlights, TimeCursor } from './overlays.tsx';
@@ -54,8 +51,6 @@ import { CausalConeArea, CausalOrderVerdict, ClaimRows, DiagramHighlights, TimeC
 /** A click within this many px of a message or event hits it. */
 const HIT_RADIUS = 9;
 const ZOOM_STEP = 1.6;
-/** Whether the workbench shows the heartbeats and retries that change nothing. Elsewhere they are always shown. */
-const idleMessagesStore = createStore<boolean>()(() => false);
 const MemoizedMarks = memo(SvgMarks);
 
 /** The space-time diagram of the run's messages. It shares the cursor with all other views. */
@@ -67,13 +62,13 @@ export default function SpaceTimeView() {
 }
 
 function hidesFuture(state: AppState): boolean {
-  return isPresentationMode(state) || isAwaitingAnswer(state);
+  return !getLayout(state).showsFuture || isAwaitingAnswer(state);
 }
 
-function useDiagram(size: Size) {
+function useDiagram(size: Size, showsIdle: boolean) {
   const text = useText();
   const name = useHostNamer();
-  const stamps = useTimestampMode();
+  const stamps = useAppState(getTimestampMode);
   const paced = useDisplayedStep();
   // The time at which the drawing ends, or null to draw the whole run. During playback it is null and an overlay hides
   // the future, because an overlay can move on every frame without a redraw.
@@ -83,7 +78,7 @@ function useDiagram(size: Size) {
   const lanes = addresses.join();
   const left = computeLaneStartX(addresses.map((address) => name(address)));
   const right = Math.max(left + 40, size.width - 10);
-  const claims = useClaims().length;
+  const claims = useAppState((state) => state.claims).length;
   const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right });
   const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
   const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
@@ -92,8 +87,8 @@ function useDiagram(size: Size) {
     () => ({ ...createSpaceTimeFrame(size, lanes.split(',').map(Number), window, claims, 12), left, right }),
     [size, lanes, window, claims, left, right],
   );
-  const isInWorkbench = useIsWorkbenchOpen();
-  const hidesIdle = !useStore(idleMessagesStore) && isInWorkbench;
+  const { isDebugging } = useLayout();
+  const hidesIdle = !showsIdle && isDebugging;
   // Paused only: during playback, a drawing that depended on the cursor would be redone at every step.
   const keptStep = useAppState((state) => (hidesIdle && !state.playing ? step : -1));
   const drawn = useMemo(() => {
@@ -103,8 +98,8 @@ function useDiagram(size: Size) {
       hidesIdle && range.passages !== null
         ? withoutIdleMessages(range.passages, timeline.index, keptStep)
         : range.passages;
-    return { stretch: range, picture: drawSpaceTimeDiagram(run, frame, { ...range, passages }, isInWorkbench) };
-  }, [timeline, shown.lastStep, shown.atUs, name, stamps, text, frame, hidesIdle, keptStep, isInWorkbench]);
+    return { stretch: range, picture: drawSpaceTimeDiagram(run, frame, { ...range, passages }, isDebugging) };
+  }, [timeline, shown.lastStep, shown.atUs, name, stamps, text, frame, hidesIdle, keptStep, isDebugging]);
   const showAll = (): void => show({ fromUs: -atUs * 0.02, spanUs: Math.max(1000, atUs * 1.06) });
   return { ...drawn, timeline, step, frame, svg, stamps, zoom: { zoomBy, showAll } };
 }
@@ -122,23 +117,33 @@ function useHighlights({ timeline, step }: TimelineStep, stamps: LogicalClockKin
 function Diagram() {
   const text = useText().spacetime;
   const [box, size] = useElementSize<HTMLDivElement>();
-  const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size);
+  // Whether the debugger shows the heartbeats and retries that change nothing. Elsewhere they are always shown.
+  const [showsIdle, setShowsIdle] = useState(false);
+  const { timeline, step, frame, svg, stamps, zoom, stretch: range, picture } = useDiagram(size, showsIdle);
   const { slants } = picture;
   const playing = useAppState((state) => state.playing);
   const asking = useAppState(isAwaitingAnswer);
-  const isPresenting = useAppState(isPresentationMode);
+  const { hasPaneControls, showsFuture } = useLayout();
   const {
     selected,
     cones,
     ofSelected,
     kept: comparedStep,
   } = useHighlights({ timeline, step }, stamps, !playing && !asking);
-  const effects = isPresenting ? null : ofSelected;
+  const effects = showsFuture ? ofSelected : null;
   const { fromUs, spanUs } = frame.window;
   const { hosts } = timeline.worldAt(step);
   return (
     <div className="st-panel">
-      {!isPresenting && <Toolbar stamps={stamps} showsCones={selected !== null} zoom={zoom} />}
+      {hasPaneControls && (
+        <Toolbar
+          stamps={stamps}
+          showsCones={selected !== null}
+          zoom={zoom}
+          showsIdle={showsIdle}
+          onShowIdle={setShowsIdle}
+        />
+      )}
       <div className="st-view" ref={box}>
         <SvgCanvas
           ref={svg}
@@ -169,11 +174,11 @@ function Diagram() {
           <Axis frame={frame} />
           <rect className="st-spot" width={2 * HIT_RADIUS} height={2 * HIT_RADIUS} />
         </SvgCanvas>
-        <TimeCursor frame={frame} futureOpacity={asking || isPresenting ? Number(playing) : 0.62} />
+        <TimeCursor frame={frame} futureOpacity={asking || !showsFuture ? Number(playing) : 0.62} />
       </div>
       {range.passages === null && <p>{text.tooMany((range.toStep - range.fromStep).toLocaleString('en'))}</p>}
       {comparedStep !== null && <CausalOrderVerdict timeline={timeline} step={step} comparedStep={comparedStep} />}
-      {cones !== null && !isPresenting && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}
+      {cones !== null && hasPaneControls && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}
     </div>
   );
 }
@@ -182,10 +187,14 @@ function Toolbar({
   stamps,
   showsCones,
   zoom,
+  showsIdle,
+  onShowIdle,
 }: {
   readonly stamps: LogicalClockKind;
   readonly showsCones: boolean;
   readonly zoom: Zoom;
+  readonly showsIdle: boolean;
+  readonly onShowIdle: (isShown: boolean) => void;
 }) {
   const text = useText().spacetime;
   const toggleCones = (): void => {
@@ -195,14 +204,13 @@ function Toolbar({
     store.select(event && { kind: 'event', step: event.step, i: event.i });
   };
   const { workbench } = useText();
-  const showsIdle = useStore(idleMessagesStore);
-  const isInWorkbench = useIsWorkbenchOpen();
+  const { isDebugging } = useLayout();
   const isRaft = useAppState((state) => state.scenario.lesson === undefined);
   return (
     <div className="st-tools">
-      {isInWorkbench && isRaft && (
+      {isDebugging && isRaft && (
         <label>
-          <input type="checkbox" checked={showsIdle} onChange={() => idleMessagesStore.setState(!showsIdle, true)} />
+          <input type="checkbox" checked={showsIdle} onChange={() => onShowIdle(!showsIdle)} />
           {workbench.idle}
         </label>
       )}
@@ -212,7 +220,7 @@ function Toolbar({
       <select
         aria-label={text.clocks}
         value={stamps}
-        onChange={({ target }) => setTimestampMode(appStore.getState().scenario, target.value as LogicalClockKind)}
+        onChange={({ target }) => appStore.setState({ timestamps: target.value as LogicalClockKind })}
       >
         {Object.entries(text.stampNames).map(([name, label]) => (
           <option key={name} value={name}>
@@ -337,7 +345,7 @@ function onKeyDown(event: KeyboardEvent<SVGSVGElement>, zoom: Zoom): void {
   if (event.ctrlKey || event.altKey || event.metaKey) return;
   const store = appStore.getState();
   // In presentation mode, the arrow keys are reserved for the speaker's clicker.
-  if (event.key.startsWith('Arrow') && (event.shiftKey || isPresentationMode(store))) return;
+  if (event.key.startsWith('Arrow') && (event.shiftKey || !getLayout(store).hasPaneControls)) return;
   const go = (direction: 1 | -1): void => {
     const step = findAdjacentStepOfHost(currentTimeline(store), item.id, store.cursor.step, direction);
     if (step !== null) store.seekStep(step);

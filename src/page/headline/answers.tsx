@@ -5,6 +5,7 @@ import { getChoiceText, isClaimChoice } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { Button } from '../controls/button.tsx';
 import { interceptSelectionClicks } from '../controls/pointing.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { advanceScene } from '../scene/presenting.ts';
 import {
   computeCorrectAnswer,
@@ -16,7 +17,7 @@ import {
   submitGuess,
 } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow, useWorldAtCursor } from '../store/hooks.ts';
-import { appStore, isPresentationMode } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import { useTextContext } from '../store/text.ts';
 import { listWrongGuessFeedback } from './headline-content.ts';
 
@@ -73,9 +74,9 @@ function AnswerForm(question: DisplayedQuestion) {
 /** A presenter skips with the clicker, so the room has no button for it. */
 function SkipButton() {
   const { beat } = useTextContext().text;
-  const isPresenting = useAppState(isPresentationMode);
+  const { hasPaneControls } = useLayout();
   return (
-    !isPresenting && (
+    hasPaneControls && (
       <Button className="quiet answers-skip" onClick={() => void advanceScene()}>
         {beat.skip}
       </Button>

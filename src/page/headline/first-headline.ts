@@ -1,8 +1,7 @@
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { isLeaderBetOpen, leaderBetStore } from '../scene/bet.ts';
-import { openMenuStore } from '../store/open-menu.ts';
+import { isLeaderBetOpen } from '../scene/bet.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { getTutorialState } from './tutorial-state.ts';
@@ -12,8 +11,8 @@ import { getTutorialState } from './tutorial-state.ts';
  * while the user steps through the events, and after actions that the tutorial has no text for.
  */
 export function describeFirstVisit(state: AppState, { firstSteps }: Messages, name: HostNamer): string | null {
-  const isRunning = state.playing || openMenuStore.getState()?.hasPaused === true;
-  if (!state.firstVisit || !isRunning || isLeaderBetOpen(state, leaderBetStore.getState())) return null;
+  const isRunning = state.playing || state.menu?.hasPaused === true;
+  if (!state.firstVisit || !isRunning || isLeaderBetOpen(state, state.bet)) return null;
   const tutorial = getTutorialState(currentTimeline(state), state.cursor.step);
   const { phase, leader, other, first, voters = [], ...numbers } = tutorial;
   if (phase === 'leads') return null;

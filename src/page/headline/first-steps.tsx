@@ -1,15 +1,14 @@
 import './first-steps.css';
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { useStore } from 'zustand';
 import type { Address } from '../../engine/simulation/types.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
-import { getPredictedLeader, isLeaderBetOpen, leaderBetStore, placeBet, reopenBet } from '../scene/bet.ts';
+import { openPane } from '../layout/panes.ts';
+import { getPredictedLeader, isLeaderBetOpen, placeBet, reopenBet } from '../scene/bet.ts';
 import { openPlaylist } from '../scene/playlist.ts';
 import { useAppState } from '../store/hooks.ts';
-import { openPanel } from '../store/panels.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import {
@@ -42,7 +41,7 @@ export function FirstSteps() {
   const { firstSteps } = useText();
   const name = useHostNamer();
   const { timeline, step, world } = useDisplayedStep('picture');
-  const bet = useStore(leaderBetStore);
+  const bet = useAppState((state) => state.bet);
   const isAsking = useAppState((state) => isLeaderBetOpen(state, bet));
   const favourite = useAppState((state) => getPredictedLeader(state, bet));
   const tutorial = getTutorialState(timeline, step);
@@ -158,7 +157,7 @@ function showElection(): void {
   const election = findFirstElection(currentTimeline(state), state.cursor.step);
   state.pause();
   if (election !== null) state.seekStep(election.step);
-  openPanel('details');
+  openPane('details');
 }
 
 /** Sets the playback speed automatically until the user picks one, and restores it when the first visit ends. */

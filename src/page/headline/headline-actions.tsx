@@ -1,16 +1,15 @@
 import { detectStallAt, getLeadershipStatus } from '../../run/why-not/stall.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
-import { askWhyNot } from '../commands/why-not.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { lazyComponent, preload } from '../controls/lazy-component.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
+import { askWhyNot, openPane } from '../layout/panes.ts';
 import { returnToOriginalScene } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { findOriginalSceneBranch } from '../store/branching.ts';
 import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
-import { openPanel } from '../store/panels.ts';
 import { sceneHasQuestions } from '../store/scene-stops.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useText } from '../store/text.ts';
@@ -36,7 +35,7 @@ export function HeadlineActions() {
     const events = timeline.eventsOf(at);
     const decided = events.find(({ fact }) => 'decision' in fact && fact.decision.brokenBy !== undefined);
     appStore.getState().select({ kind: 'event', step: at, i: (decided ?? pickPrincipalEvent(events))?.i ?? 0 });
-    openPanel('details');
+    openPane('details');
   };
   return (
     <div className="ways headline-ways">

@@ -10,6 +10,7 @@ import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { TimelineStep } from '../controls/displayed-step.ts';
+import { getLayout } from '../layout/use-layout.ts';
 import {
   compareCursors,
   computeCorrectAnswer,
@@ -20,7 +21,7 @@ import {
 import { findOriginalSceneBranch } from '../store/branching.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
-import { currentTimeline, isPresentationMode } from '../store/store.ts';
+import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState, AppStore } from '../store/types.ts';
@@ -108,7 +109,7 @@ function describeScene(state: AppStore, texts: TextContext): HeadlineContent | n
   if (scenario.beats === undefined || playing || cursor.step > 0 || cursor.atUs > 0) return null;
   const { title = text.topbar.untitled, about } = scenario;
   // Presentation mode has no title bar, and the scene's summary could give away the speaker's questions.
-  if (isPresentationMode(state)) return { kind: 'opening', main: localize(title) };
+  if (getLayout(state).isEnlarged) return { kind: 'opening', main: localize(title) };
   const main = describeStep({ timeline: currentTimeline(state), step: 0 }, text, texts.name);
   if (about === undefined) return { kind: 'opening', main };
   // Only the summary's first sentence describes the setup. The rest would give away the answers.

@@ -1,10 +1,10 @@
 import { Button } from '../controls/button.tsx';
+import { getLayout } from '../layout/use-layout.ts';
 import { getNextSceneForReader, openSceneByRef } from '../scene/playlist.ts';
 import { useSceneTitle } from '../scene/playlist-schedule.ts';
 import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
-import { isEmbedded } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { type SceneFollowUp, useTools } from '../store/tool.ts';
 
@@ -22,7 +22,7 @@ export default function NextButton() {
     isEnd: isAtSceneEnd(state),
     isAsked: getDisplayedQuestion(state)?.stage === 'asked',
     here: state.source.kind === 'scene' ? state.source.id : null,
-    source: isEmbedded(state) ? null : state.source,
+    source: getLayout(state).offersNextScene ? state.source : null,
     view: state.view,
     language: state.language,
   }));

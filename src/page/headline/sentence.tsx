@@ -6,7 +6,7 @@ import { isCommitmentHidden } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer } from '../store/text.ts';
-import type { Selection } from '../store/types.ts';
+import type { Selection } from '../store/view-types.ts';
 
 /**
  * A text in which servers and entries look as they do in the picture. They are plain spans, so screen readers and the

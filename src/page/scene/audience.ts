@@ -1,8 +1,9 @@
 import { getStorageKey } from '../store/persisted.ts';
-import { type OverlayState, overlayStore } from '../store/presentation-overlay.ts';
+import { updateOverlay } from '../store/presentation-overlay.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
 import { appStore, currentTimeline, isAudienceWindow, seekToCursor } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
+import type { OverlayState } from '../store/view-types.ts';
 
 /**
  * Syncs the speaker's window and the audience's window within one browser, without a server. The window used last
@@ -48,7 +49,7 @@ export function syncPresentationWindows(): () => void {
     if (!leads) return;
     const { playing, speed, playUntil } = appStore.getState();
     const session = serializeSession(appStore.getState(), appStore.playhead.position());
-    const shown = overlayStore.getState();
+    const shown = appStore.getState().overlay;
     send(shown.frozen ? { kind: 'frozen' } : { kind: 'show', session, playing, speed, playUntil, display: shown });
   };
   const scheduleBroadcast = (): void => {
@@ -58,12 +59,12 @@ export function syncPresentationWindows(): () => void {
   // the speaker's window.
   let isSynced = isSpeaker;
   const lead = (): void => {
-    leads = isSpeaker || (isSynced && !overlayStore.getState().frozen);
+    leads = isSpeaker || (isSynced && !appStore.getState().overlay.frozen);
   };
   channel.onmessage = ({ data }: MessageEvent<SyncMessage>) => {
     leads = isSpeaker && data.kind === 'hello';
     if (leads) scheduleBroadcast();
-    if (data.kind === 'frozen') overlayStore.setState({ frozen: true });
+    if (data.kind === 'frozen') updateOverlay({ frozen: true });
     if (data.kind !== 'show') return;
     isSynced = true;
     void loadSessionDependencies(data.session).then(() => show(data));
@@ -71,18 +72,16 @@ export function syncPresentationWindows(): () => void {
   const listening = new AbortController();
   for (const type of ['pointerdown', 'click', 'keydown', TAKE_LEAD_EVENT])
     addEventListener(type, lead, { capture: true, signal: listening.signal });
-  const unsubscribers = [
-    // Both windows play the run independently, so the progress of playback is not broadcast.
-    appStore.subscribe((state, before) => {
-      if (!state.playing || !before.playing || state.speed !== before.speed || state.branches !== before.branches)
-        scheduleBroadcast();
-    }),
-    overlayStore.subscribe(scheduleBroadcast),
-  ];
+  // Both windows play the run independently, so the progress of playback is not broadcast.
+  const unsubscribe = appStore.subscribe((state, before) => {
+    const isSame =
+      state.speed === before.speed && state.branches === before.branches && state.overlay === before.overlay;
+    if (!state.playing || !before.playing || !isSame) scheduleBroadcast();
+  });
   if (isSpeaker) scheduleBroadcast();
   else send({ kind: 'hello' });
   return () => {
-    for (const unsubscribe of unsubscribers) unsubscribe();
+    unsubscribe();
     listening.abort();
     clearTimeout(timer);
     channel.close();
@@ -105,6 +104,5 @@ function show({ session, playing, speed, playUntil, display: shown }: ShowMessag
   }
   currentTimeline(appStore.getState()).extendTo({ steps: cursor.step });
   seekToCursor(cursor);
-  appStore.setState({ guesses, told, speed, playing, playUntil });
-  overlayStore.setState(shown);
+  appStore.setState({ guesses, told, speed, playing, playUntil, overlay: shown });
 }

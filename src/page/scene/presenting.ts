@@ -1,7 +1,7 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { findOriginalSceneBranch } from '../store/branching.ts';
-import { overlayStore } from '../store/presentation-overlay.ts';
+import { updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { getStopFinder } from '../store/scene-stops.ts';
 import {
@@ -51,7 +51,7 @@ export function startPresenting(mode: 'stage' | 'speaker'): void {
 export function exitPresentationMode(): void {
   if (document.fullscreenElement) toggleFullScreen();
   if (isAudienceWindow(appStore.getState())) return;
-  overlayStore.setState({ blank: false, frozen: false, hand: 'none' });
+  updateOverlay({ blank: false, frozen: false, hand: 'none' });
   appStore.setState(({ view }) => ({ view: withViewMode(view) }));
 }
 
@@ -95,7 +95,7 @@ export function navigateByArrowKey(direction: 1 | -1): void {
   const state = appStore.getState();
   const isPresenting = isPresentationMode(state);
   const hasStops = state.scenario.beats !== undefined;
-  if (overlayStore.getState().blank) overlayStore.setState({ blank: false });
+  if (appStore.getState().overlay.blank) updateOverlay({ blank: false });
   else if (getTools().some((tool) => tool.onArrowKey?.(direction))) return;
   else if (direction === -1 && !hasStops) state.stepBack();
   else if (direction === -1 && !isPresenting && isAtFirstStop()) state.seekStep(0);

@@ -7,7 +7,7 @@ import { compareCursors } from './quiz.ts';
 export function wouldDiagramSpoilQuestion(state: AppState): boolean {
   const { scenario, guesses } = state;
   const defaultDiagram = scenario.view?.picture;
-  if (defaultDiagram === undefined || defaultDiagram !== getSceneDiagram(scenario)) return false;
+  if (defaultDiagram === undefined || defaultDiagram !== getSceneDiagram(state)) return false;
   const first = (scenario.beats ?? []).findIndex(({ question }) => question !== undefined);
   return first >= 0 && guesses[first] === undefined && !hasPassed(state, first);
 }

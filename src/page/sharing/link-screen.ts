@@ -7,32 +7,51 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { findMatchingStep } from '../../run/timeline/comparison.ts';
 import { shareActions } from '../../run/timeline/lapsed-actions.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { askWhyNot, whyNotStore } from '../commands/why-not.ts';
+import { getPaneChoice } from '../layout/layout.ts';
+import { askWhyNot } from '../layout/panes.ts';
 import { getBranchScenario } from '../store/branching.ts';
 import { switchSides } from '../store/comparison.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { getWorkbenchView, setWorkbenchView, WORKBENCH_AREAS } from '../store/panels.ts';
+import { DEBUGGER_AREAS, SIDE_PANES } from '../store/pane-choice.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
-import { appStore, currentBranch, currentTimeline, isEmbedded, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
+import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState, Branch, RunCursor } from '../store/types.ts';
+import type { ViewFieldIn, ViewState } from '../store/view.ts';
 
 /** Converts between the page's state and what a link says about the screen. */
 
 type Beside = NonNullable<LinkScreen['beside']>;
 const MAX_NAME_LENGTH = 200;
 
+type LinkedView = Pick<ViewState, ViewFieldIn<'link'>>;
+
 /** Returns the panes, the selection and the open question, leaving out whatever is in its initial state. */
 export function getScreen(): LinkScreen {
   const state = appStore.getState();
-  const { selection } = state;
-  const panes = getWorkbenchView();
-  const whyNot = whyNotStore.getState()?.question;
-  const hasPanes = !isEmbedded(state) && (panes.isOpen || panes.tabs.length > 0);
+  return toLinkScreen({ ...state, panes: getPaneChoice(state, state.firstVisit) });
+}
+
+/** In a link, a pane is open if it is among the tabs. A frame names its panes in `view` instead. */
+function toLinkScreen({ view, panes, tabs, maximised, selection, whyNot }: LinkedView): LinkScreen {
+  const isOpen = panes?.isDebuggerOpen === true;
+  const hasPanes = view.mode !== 'embed' && (isOpen || tabs.length > 0);
   return {
-    ...(hasPanes && { panes: { ...panes, tabs: [...panes.tabs] } }),
+    ...(hasPanes && { panes: { isOpen, tabs: [...tabs], maximised } }),
     ...(selection !== null && { selection }),
-    ...(whyNot !== undefined && { whyNot }),
+    ...(whyNot !== null && { whyNot }),
   };
+}
+
+/** Shows a link's panes in the current scene, without changing the saved ones. */
+function showPanes({ isOpen, tabs, maximised }: NonNullable<LinkScreen['panes']>): void {
+  const state = appStore.getState();
+  const { sidePanes } = getPaneChoice(state, state.firstVisit);
+  appStore.setState({
+    panes: { isDebuggerOpen: isOpen, sidePanes: SIDE_PANES.filter((pane) => [...tabs, ...sidePanes].includes(pane)) },
+    tabs,
+    maximised: DEBUGGER_AREAS.find((area) => area === maximised) ?? null,
+    ...(tabs.includes('logs') && { table: 'unfolded' }),
+  });
 }
 
 /** Returns the cursor of either compared branch at the current branch's moment. */
@@ -85,8 +104,7 @@ export function showScreen({ panes, selection, whyNot }: LinkScreen): boolean {
   const isValid = (selection === undefined || existsInRun(selection)) && (whyNot === undefined || existsInRun(whyNot));
   if (isValid && selection !== undefined) appStore.getState().select(selection);
   if (isValid && whyNot !== undefined) askWhyNot(whyNot);
-  if (panes !== undefined)
-    setWorkbenchView({ ...panes, maximised: WORKBENCH_AREAS.find((area) => area === panes.maximised) ?? null });
+  if (panes !== undefined) showPanes(panes);
   return isValid;
 }
 

@@ -2,20 +2,19 @@ import { isLinkTooLong } from '../../run/scenario/link.ts';
 import type { LinkScreen } from '../../run/scenario/link-screen.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
-import { whyNotStore } from '../commands/why-not.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
 import { getPlaylistLinkView } from '../scene/playlist.ts';
 import { type SerializedDebugQueries, serializeDebugQueries } from '../store/debug-queries.ts';
 import { beginNavigation, type Navigation } from '../store/navigation.ts';
-import { panelOverridesStore } from '../store/panels.ts';
 import { getStorageKey } from '../store/persisted.ts';
 import { loadWithRetry, onBeforeReload, retryFailedLoads } from '../store/resource-loading.ts';
-import { closeRoute, formatRouteHash, parseRouteHash, type RouteLocation, routeStore } from '../store/route.ts';
+import { closeRoute, formatRouteHash, parseRouteHash } from '../store/route.ts';
 import { loadSessionDependencies, restoreSession, type SerializedSession, serializeSession } from '../store/session.ts';
-import { isOpeningLinkStore } from '../store/startup.ts';
 import { appStore, currentTimeline, isEmbedded, isRunLong } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
+import { isTransientField } from '../store/view.ts';
+import type { RouteLocation } from '../store/view-types.ts';
 import { getScreen, showScreen } from './link-screen.ts';
 import { reloadIfOutdated } from './offline.ts';
 import { applyLinkLanguage, buildLinkHash, type OpenLinkResult, openUrlHash, waitForSeekToFinish } from './share.ts';
@@ -63,14 +62,13 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   const follow = (): void => {
     if (isFollowing) return;
     isFollowing = true;
-    // For a long run, build the link in a separate task from the one that renders the page.
-    routeStore.subscribe(() => update(isRunLong(appStore.getState()) ? 1 : 0));
-    for (const store of [panelOverridesStore, whyNotStore]) store.subscribe(() => update(URL_UPDATE_DELAY_MS));
     appStore.subscribe((now, before) => {
       // Close the route page (such as Learn) when the user changes the run behind it, through the menu or with a file.
       const isChanged = now.branches !== before.branches || now.view.mode !== before.view.mode;
-      if (isChanged && entry.opening === null) closeRoute();
-      update(URL_UPDATE_DELAY_MS);
+      if (isChanged && entry.opening === null && now.route !== null) closeRoute();
+      // For a long run, build the link in a separate task from the one that renders the page.
+      if (now.route !== before.route) update(isRunLong(now) ? 1 : 0);
+      else if (mayChangeEntry(now, before)) update(URL_UPDATE_DELAY_MS);
     });
   };
   const open = async (hash: string, state: EntryState | null): Promise<void> => {
@@ -82,7 +80,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
       pending.fallbackBranches = null;
       await openEntry(hash, state, startFresh, navigation).catch((error: unknown) => {
         pending.fallbackBranches = appStore.getState().branches;
-        isOpeningLinkStore.setState(false);
+        appStore.setState({ isOpeningLink: false });
         follow();
         throw error;
       });
@@ -90,16 +88,16 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
     if (entry.opening !== pending) return;
     entry.shown = currentTimeline(appStore.getState());
     entry.opening = null;
-    isOpeningLinkStore.setState(false);
+    appStore.setState({ isOpeningLink: false });
     clearUnloadState();
-    if (routeStore.getState() !== null) appStore.getState().pause();
+    if (appStore.getState().route !== null) appStore.getState().pause();
   };
 
   addEventListener('popstate', (event) => {
     const state = parseEntryState(event.state);
     const route = parseRouteHash(location.hash);
     const isSameRun = canKeepRun(route, state);
-    routeStore.setState(route, true);
+    appStore.setState({ route });
     if (isSameRun) appStore.getState().pause();
     else void open(location.hash, state);
   });
@@ -110,7 +108,7 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   // Show the linked run as soon as it is there, since seeking to its moment can take long.
   const stopWaiting = appStore.subscribe(({ branches }, before) => {
     if (branches === before.branches) return;
-    isOpeningLinkStore.setState(false);
+    appStore.setState({ isOpeningLink: false });
     stopWaiting();
   });
   const saved = loadUnloadState();
@@ -121,15 +119,19 @@ export async function startUrlSync(startFresh: () => void, isStarted: boolean): 
   else await open(location.hash, state);
   follow();
   // Changes that the user made while this module was loading are not in the URL yet.
-  if (isStarted || parseRouteHash(location.hash) !== routeStore.getState()) update(0);
+  if (isStarted || parseRouteHash(location.hash) !== appStore.getState().route) update(0);
   await restoreQuestions(state?.questions);
+}
+
+function mayChangeEntry(now: AppState, before: AppState): boolean {
+  return (Object.keys(now) as (keyof AppState)[]).some((name) => now[name] !== before[name] && !isTransientField(name));
 }
 
 /** Returns whether a navigation is between the picture and a route page and keeps the same run. */
 function canKeepRun(route: RouteLocation | null, state: EntryState | null): boolean {
   if (state === null) return route !== null;
   const isSame = JSON.stringify(state.raftlight) === JSON.stringify(getEntryState().raftlight);
-  return isSame && (route ?? routeStore.getState()) !== null;
+  return isSame && (route ?? appStore.getState().route) !== null;
 }
 
 /**
@@ -158,7 +160,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
   const urlRoute = parseRouteHash(before);
   // During playback the moment changes constantly, so only user actions update the link.
   const isWritten = playing && timeline === entry.shown && (!hasUserActions(timeline) || history.state !== null);
-  const needsLink = urlRoute === null ? !isWritten : routeStore.getState() === null;
+  const needsLink = urlRoute === null ? !isWritten : appStore.getState().route === null;
   if (needsLink && progress === null && entry.opening === null) {
     const hash = await buildCursorHash();
     // If the run has changed meanwhile, writing would overwrite the old run's entry. Another update is scheduled.
@@ -167,7 +169,7 @@ async function sync(entry: CurrentEntry): Promise<void> {
     write(urlRoute !== null || timeline !== entry.shown, hash);
     entry.shown = timeline;
   }
-  const route = routeStore.getState();
+  const route = appStore.getState().route;
   if (route !== null)
     write(urlRoute === null || formatRouteHash(urlRoute) !== formatRouteHash(route), formatRouteHash(route));
 }
@@ -233,7 +235,7 @@ async function openEntry(
   const restored = restoreSession(state?.raftlight);
   const { recorded } = (state?.raftlight ?? {}) as Partial<SerializedSession>;
   if (restored === null && recorded !== undefined)
-    routeStore.setState(parseRouteHash(hash) ?? parseRouteHash(recorded), true);
+    appStore.setState({ route: parseRouteHash(hash) ?? parseRouteHash(recorded) });
   if (restored === null) return openFresh(hash, startFresh, navigation);
   await applyLinkLanguage(state?.language);
   if (navigation.isSuperseded()) return;

@@ -1,10 +1,10 @@
 import { getMessages } from '../../texts/index.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { openScenarioFile } from '../sharing/share.ts';
-import { persistedPreferences } from '../store/preferences.ts';
 import { type LoadableResource, loadWithRetry, ResourceLoadError } from '../store/resource-loading.ts';
 import { appStore, isEmbedded } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
+import { readStoredView } from '../store/view.ts';
 
 /** The code that is loaded as one chunk after the first render. */
 
@@ -63,15 +63,13 @@ async function openDroppedFiles(files: readonly File[]): Promise<void> {
   appStore.getState().setNotice({ kind: 'problem', text: `${file.name}: ${outcome.message}` });
 }
 
-/** Applies preference changes made in other tabs. Returns a cleanup function. */
-export function syncPreferencesAcrossTabs(): () => void {
+/** Applies what other tabs have stored. Returns a cleanup function. */
+export function syncStoredViewAcrossTabs(): () => void {
   const follow = (): void => {
     if (isEmbedded(appStore.getState())) return;
     const { preferences: before, languageOfLink } = appStore.getState();
-    const preferences = persistedPreferences.get();
-    if (preferences === before) return;
-    appStore.setState({ preferences });
-    const { language } = preferences;
+    appStore.setState(readStoredView());
+    const { language } = appStore.getState().preferences;
     if (language === null || language === before.language || languageOfLink) return;
     void loadWithRetry('language', () => loadTextsForLanguage(language)).then(() => appStore.setState({ language }));
   };

@@ -1,9 +1,9 @@
 import { type ComponentType, useEffect } from 'react';
-import { useStore } from 'zustand';
 import { lazyComponent, preload } from '../controls/lazy-component.ts';
-import { type DialogParams, type DialogRequest, openDialogStore } from '../store/open-dialog.ts';
+import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { getTools, type ToolPlugin } from '../store/tool.ts';
+import type { DialogParams, DialogRequest } from '../store/view-types.ts';
 
 const lazyDialog = <P extends object>(load: Parameters<typeof lazyComponent<P>>[0]) => lazyComponent(load, 'window');
 
@@ -43,14 +43,14 @@ function usePauseWhileOpen(kind: keyof DialogParams | undefined): void {
     pause();
     return () => {
       // Do not resume if another dialog has opened (such as the picture export) or another scenario was loaded.
-      if (openDialogStore.getState() === null && appStore.getState().source === source) appStore.getState().play();
+      if (appStore.getState().dialog === null && appStore.getState().source === source) appStore.getState().play();
     };
   }, [shouldPause]);
 }
 
 /** Renders the dialog requested with `openDialog`, whether built in or from a tool. Mounted once per page. */
 export function DialogHost() {
-  const request = useStore(openDialogStore);
+  const request = useAppState((state) => state.dialog);
   usePauseWhileOpen(request?.kind);
   if (request === null) return null;
   const owner = [{ windows }, ...getTools()].find((one) => one.windows?.[request.kind] !== undefined);

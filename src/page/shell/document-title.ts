@@ -1,8 +1,6 @@
 import { useEffect } from 'react';
-import { useStore } from 'zustand';
 import { useAppState } from '../store/hooks.ts';
 import { useRoute } from '../store/route.ts';
-import { isOpeningLinkStore } from '../store/startup.ts';
 import { useScenarioTitle, useText } from '../store/text.ts';
 
 /** The title of index.html. */
@@ -13,7 +11,7 @@ export function useDocumentTitle(): void {
   const { topbar } = useText();
   const route = useRoute();
   const title = useScenarioTitle();
-  const isOpening = useStore(isOpeningLinkStore);
+  const isOpening = useAppState((state) => state.isOpeningLink);
   const hasName = !useAppState((state) => state.firstVisit) && !isOpening;
   const name = route === null ? hasName && title : topbar.places[route.place];
   useEffect(() => {

@@ -1,8 +1,9 @@
 import './live-picture.css';
-import { type CSSProperties, Fragment, type TouchEvent, useRef, useSyncExternalStore } from 'react';
+import { type CSSProperties, Fragment, type TouchEvent, useRef } from 'react';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { LegendButton } from '../cluster/legend-button.tsx';
 import { ActionBar } from '../commands/action-bar.tsx';
+import { Button } from '../controls/button.tsx';
 import { ErrorBoundary } from '../controls/error-boundary.tsx';
 import { lazyComponent } from '../controls/lazy-component.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
@@ -10,30 +11,16 @@ import { QuestionAnswers } from '../headline/answers.tsx';
 import { Headline } from '../headline/headline.tsx';
 import { HeadlineActions, SceneBranchActions } from '../headline/headline-actions.tsx';
 import { InvariantStatus } from '../headline/safety-rules.tsx';
+import type { Layout } from '../layout/layout.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { navigateByArrowKey } from '../scene/presenting.ts';
-import { getBesideBranch } from '../store/comparison.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
-import { useIsWorkbenchOpen } from '../store/panels.ts';
-import { isEmbedded, isPresentationMode } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
+import { useText } from '../store/text.ts';
 import { useTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
-import {
-  DebuggerButton,
-  PanelSlot,
-  type ScreenLayout,
-  UnfoldTableButton,
-  usePanelSlots,
-  ViewTabs,
-  WorkbenchPanels,
-} from './panels.tsx';
-
-const matchesMedia = (query: string): boolean => matchMedia(query).matches;
-
-function getViewportLayout(): ScreenLayout {
-  if (!matchesMedia('(min-height: 440px)') && matchesMedia('(min-width: 560px)')) return 'sideways';
-  if (!matchesMedia('(min-width: 700px)')) return 'phone';
-  return matchesMedia('(min-width: 1600px)') ? 'wide' : matchesMedia('(min-width: 1200px)') ? 'laptop' : 'tablet';
-}
+import type { ScreenSize } from '../store/view-types.ts';
+import { DebuggerButton, DebuggerPanes, PaneRegion, PaneTabs } from './panels.tsx';
 
 /** Logs with more entries than this take space from the cluster, and the full width of a 4:3 projector. */
 const LONG_LOG_ENTRIES = 8;
@@ -47,41 +34,27 @@ function hasLongLogs(state: AppStore): boolean {
   );
 }
 
-function onResize(listener: () => void): () => void {
-  addEventListener('resize', listener);
-  return () => removeEventListener('resize', listener);
-}
-
-interface Props {
-  readonly layout?: ScreenLayout;
-}
-
 /**
  * The main view: the headline, the cluster, and the panels and answers beside it. Desktop, presentation, phone and
  * embedded modes all use it and differ only in font size and layout.
  */
-export default function LivePicture({ layout: given }: Props) {
-  const viewportLayout = useSyncExternalStore(onResize, getViewportLayout);
-  const layout = given ?? viewportLayout;
-  const isComparing = useAppState((state) => getBesideBranch(state) !== null);
-  return isComparing ? <ComparisonPicture layout={layout} /> : <RunPicture layout={layout} />;
+export default function LivePicture({ screen }: { readonly screen?: ScreenSize }) {
+  const layout = useLayout(screen);
+  return layout.isComparison ? <ComparisonPicture layout={layout} /> : <RunPicture layout={layout} />;
 }
 
 const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx'));
 
-function RunPicture({ layout }: Required<Props>) {
-  const isTall = useSyncExternalStore(onResize, () => matchesMedia('(min-height: 600px)'));
-  const isPresenting = useAppState(isPresentationMode);
-  const [main = [], ...slots] = usePanelSlots(layout, isTall);
+function RunPicture({ layout }: { readonly layout: Layout }) {
+  const { screen, main, beside, debugger: areas, headlineActions } = layout;
   const rows = useAppState((state) => listLogRows(getWorldAtCursor(state)).length);
   const areLogsLong = useAppState(hasLongLogs);
-  const isSmall = layout === 'phone' || layout === 'sideways';
-  const isWorkbench = useIsWorkbenchOpen() && !isSmall;
-  const asks = <Asks hasActions={!isPresenting && isSmall} />;
+  const asks = <Asks hasActions={headlineActions === 'asks'} />;
+  const hasTabs = main.panes.length > 1;
   return (
     <div
-      className={`live live-${layout}${isWorkbench ? ' live-workbench' : ''}`}
-      data-slots={isWorkbench ? undefined : slots.length}
+      className={`live live-${screen}${areas === null ? '' : ' live-workbench'}`}
+      data-slots={areas === null ? beside.length : undefined}
       data-long-logs={areLogsLong}
       style={{ '--rows': rows } as CSSProperties}
       {...useSwipe()}
@@ -89,31 +62,51 @@ function RunPicture({ layout }: Required<Props>) {
       <div className="live-head">
         <ErrorBoundary>
           <Headline />
-          {!isPresenting && !isSmall && <HeadlineActions />}
+          {headlineActions === 'head' && <HeadlineActions />}
           <ToolSlot at="head" />
         </ErrorBoundary>
       </div>
-      {isWorkbench ? (
-        <ErrorBoundary>
-          <WorkbenchPanels asks={asks} />
-        </ErrorBoundary>
-      ) : (
+      {areas === null ? (
         <>
-          <PanelSlot views={main} isMain />
-          {main.length === 1 && <UnfoldTableButton />}
+          <PaneRegion slot={main} isMain />
+          {!hasTabs && layout.table.canUnfold && <UnfoldTableButton />}
           {asks}
-          {slots.length > 0 && (
+          {beside.length > 0 && (
             <div className="live-panels">
-              {slots.map((views) => (
-                <PanelSlot key={views[0]} views={views} />
+              {beside.map((slot) => (
+                <PaneRegion key={slot.panes[0]} slot={slot} />
               ))}
             </div>
           )}
+          {hasTabs && <PaneTabs slot={main} isMain />}
         </>
+      ) : (
+        <ErrorBoundary>
+          <DebuggerPanes areas={areas} asks={asks} />
+        </ErrorBoundary>
       )}
-      {isSmall && main.length > 1 && <ViewTabs views={main} isMain />}
-      <Foot isCompact={isPresenting || isSmall} />
+      <div className="live-foot">
+        <ErrorBoundary>
+          <ActionBar />
+        </ErrorBoundary>
+        {!layout.hasCompactActionBar && (
+          <>
+            <InvariantStatus />
+            <LegendButton />
+          </>
+        )}
+        {layout.hasDebuggerButton && <DebuggerButton />}
+      </div>
     </div>
+  );
+}
+
+/** Brings back a server table that the scene or the viewer has folded away. */
+function UnfoldTableButton() {
+  return (
+    <Button className="quiet unfold-table" onClick={() => appStore.setState({ table: 'unfolded' })}>
+      {useText().table.unfold}
+    </Button>
   );
 }
 
@@ -132,24 +125,6 @@ function Asks({ hasActions }: { readonly hasActions: boolean }) {
           </div>
         )}
       </ErrorBoundary>
-    </div>
-  );
-}
-
-function Foot({ isCompact }: { readonly isCompact: boolean }) {
-  const areViewsGiven = useAppState((state) => isEmbedded(state) && state.view.panels !== undefined);
-  return (
-    <div className="live-foot">
-      <ErrorBoundary>
-        <ActionBar isCompact={isCompact} />
-      </ErrorBoundary>
-      {!isCompact && (
-        <>
-          <InvariantStatus />
-          <LegendButton />
-          {!areViewsGiven && <DebuggerButton />}
-        </>
-      )}
     </div>
   );
 }

@@ -5,9 +5,10 @@ import { useElementSize } from '../controls/use-size.ts';
 import { syncPresentationWindows } from '../scene/audience.ts';
 import { exitPresentationMode, navigateByArrowKey } from '../scene/presenting.ts';
 import { useAppState } from '../store/hooks.ts';
-import { clearPenStrokes, type OverlayPoint, overlayStore, useOverlayState } from '../store/presentation-overlay.ts';
+import { clearPenStrokes, updateOverlay } from '../store/presentation-overlay.ts';
 import { appStore, isAudienceWindow } from '../store/store.ts';
 import { useScenarioTitle, useText } from '../store/text.ts';
+import type { OverlayPoint } from '../store/view-types.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import LivePicture from './live-picture.tsx';
 // Must be imported after the live picture's styles, some of which it overrides.
@@ -17,7 +18,7 @@ import './room.css';
 export default function PresentationView() {
   const { fullScreen, leave, next } = useText().stage;
   const isSecond = useAppState(isAudienceWindow);
-  const isFrozen = useOverlayState((state) => state.frozen);
+  const isFrozen = useAppState((state) => state.overlay.frozen);
   useEffect(() => (isSecond ? syncPresentationWindows() : undefined), [isSecond]);
   return (
     <main className="stage" inert={isFrozen}>
@@ -54,7 +55,7 @@ export function PresentationPicture() {
     <div ref={box} className="stage-box">
       {zoom > 0 && (
         <div className="stage-enlarged" style={style}>
-          <LivePicture layout={size.width < size.height ? 'phone' : 'room'} />
+          <LivePicture screen={size.width < size.height ? 'phone' : 'room'} />
         </div>
       )}
       <InkLayer />
@@ -64,9 +65,9 @@ export function PresentationPicture() {
 
 /** Overlay for the speaker's pointer and pen strokes. Accepts mouse, touch and stylus input. */
 function InkLayer() {
-  const hand = useOverlayState((state) => state.hand);
-  const pointer = useOverlayState((state) => state.pointer);
-  const strokes = useOverlayState((state) => state.strokes);
+  const hand = useAppState((state) => state.overlay.hand);
+  const pointer = useAppState((state) => state.overlay.pointer);
+  const strokes = useAppState((state) => state.overlay.strokes);
   const isDown = useRef(false);
   useEffect(
     () => appStore.subscribe(({ cursor }, before) => cursor.step !== before.cursor.step && clearPenStrokes()),
@@ -79,16 +80,14 @@ function InkLayer() {
   const onDown = (event: PointerEvent): void => {
     isDown.current = true;
     const point = toInkPoint(event);
-    if (hand === 'pen') overlayStore.setState((state) => ({ strokes: [...state.strokes, [point]] }));
+    if (hand === 'pen') updateOverlay({ strokes: [...appStore.getState().overlay.strokes, [point]] });
   };
   const onMove = (event: PointerEvent): void => {
     const point = toInkPoint(event);
-    if (hand === 'pointer') overlayStore.setState({ pointer: point });
+    if (hand === 'pointer') updateOverlay({ pointer: point });
     else if (hand === 'pen' && isDown.current) {
-      overlayStore.setState((state) => {
-        const last = state.strokes[state.strokes.length - 1] ?? [];
-        return { strokes: [...state.strokes.slice(0, -1), [...last, point]] };
-      });
+      const drawn = appStore.getState().overlay.strokes;
+      updateOverlay({ strokes: [...drawn.slice(0, -1), [...(drawn.at(-1) ?? []), point]] });
     }
   };
   return (
@@ -104,7 +103,7 @@ function InkLayer() {
       }}
       onPointerLeave={() => {
         isDown.current = false;
-        if (hand === 'pointer') overlayStore.setState({ pointer: null });
+        if (hand === 'pointer') updateOverlay({ pointer: null });
       }}
     >
       {strokes.map((stroke) => (

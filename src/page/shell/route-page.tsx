@@ -7,9 +7,10 @@ import { lazyComponent } from '../controls/lazy-component.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
 import { useAppState } from '../store/hooks.ts';
-import { formatRouteHash, type RouteLocation, useRoute } from '../store/route.ts';
+import { formatRouteHash, useRoute } from '../store/route.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
+import type { RouteLocation } from '../store/view-types.ts';
 
 /** Renders the open route, whose content comes from the tools, in place of the picture and the timeline. */
 export default function RoutePage() {

@@ -1,20 +1,17 @@
 import './shell.css';
 import type { MouseEvent } from 'react';
-import { useStore } from 'zustand';
 import { Button } from '../controls/button.tsx';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder, NOTICE_AREA_ID } from '../controls/error-boundary.tsx';
 import { lazyComponent, preload } from '../controls/lazy-component.ts';
 import { ToolSlot } from '../controls/tool-slot.tsx';
+import { useLayout } from '../layout/use-layout.ts';
 import { useAppState } from '../store/hooks.ts';
-import { closeDialog, openDialogStore } from '../store/open-dialog.ts';
-import { closeMenu, openMenuStore } from '../store/open-menu.ts';
-import { overlayStore, useOverlayState } from '../store/presentation-overlay.ts';
+import { closeDialog } from '../store/open-dialog.ts';
+import { closeMenu } from '../store/open-menu.ts';
+import { updateOverlay } from '../store/presentation-overlay.ts';
 import { type LoadableResource, useLoadFailures } from '../store/resource-loading.ts';
-import { useRoute } from '../store/route.ts';
-import { isOpeningLinkStore } from '../store/startup.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
-import type { AppState } from '../store/types.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import { useDocumentTitle } from './document-title.ts';
 import LivePicture from './live-picture.tsx';
@@ -29,17 +26,10 @@ const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));
 
-function getShellKind({ view: { mode } }: AppState) {
-  if (mode === 'stage' || mode === 'speaker' || mode === 'embed') return mode;
-  return 'desk';
-}
-
 /** Root component. Shows the picture in desktop, presentation or embedded mode, or one of the four route pages. */
 export function AppShell() {
   useDocumentTitle();
-  const pictureKind = useAppState(getShellKind);
-  const isOpening = useStore(isOpeningLinkStore);
-  const kind = useRoute() !== null ? 'place' : isOpening ? 'opening' : pictureKind;
+  const kind = useLayout().shell;
   return (
     <div
       className={kind === 'place' ? 'shell-place' : `shell shell-${kind}`}
@@ -77,14 +67,14 @@ export function AppShell() {
 
 function rememberCard({ target }: MouseEvent): void {
   const card = target instanceof Element ? target.closest('main :is(a, button)') : null;
-  overlayStore.setState({ card: card?.getBoundingClientRect() ?? null });
+  appStore.setState({ clickedCard: card?.getBoundingClientRect() ?? null });
 }
 
 /** A black screen that directs the audience's attention to the speaker. */
 function BlankScreen() {
   const { blank } = useText().shell;
-  if (!useOverlayState((state) => state.blank)) return null;
-  return <Button className="blank" aria-label={blank} onClick={() => overlayStore.setState({ blank: false })} />;
+  if (!useAppState((state) => state.overlay.blank)) return null;
+  return <Button className="blank" aria-label={blank} onClick={() => updateOverlay({ blank: false })} />;
 }
 
 /** Shows the progress of a long seek, with a button to cancel it. */
@@ -122,8 +112,8 @@ function GlobalLoadError() {
   const all = [...useLoadFailures((state) => state.resources).values()];
   const isRequested: { readonly [T in LoadableResource]?: boolean } = {
     part: false,
-    window: useStore(openDialogStore) !== null,
-    menu: useStore(openMenuStore) !== null,
+    window: useAppState((state) => state.dialog) !== null,
+    menu: useAppState((state) => state.menu) !== null,
   };
   const resource = (Object.keys(text.things) as LoadableResource[]).find(
     (one) => all.includes(one) && isRequested[one] !== false,

@@ -8,9 +8,11 @@ import { ToolSlot } from '../controls/tool-slot.tsx';
 import { useAppState } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { openMenu } from '../store/open-menu.ts';
-import { closeRoute, formatRouteHash, openRoute, ROUTE_NAMES, type RouteName, useRoute } from '../store/route.ts';
+import { closeRoute, formatRouteHash, openRoute, useRoute } from '../store/route.ts';
 import { useScenarioTitle, useText } from '../store/text.ts';
 import { useTools } from '../store/tool.ts';
+import type { RouteName } from '../store/view-types.ts';
+import { ROUTE_NAMES } from '../store/view-types.ts';
 
 const NotRaftWarning = lazyComponent(() => import('./not-raft.tsx'), 'rest');
 

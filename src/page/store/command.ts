@@ -1,9 +1,10 @@
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { getMessages, type Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { openRoute, type RouteName } from './route.ts';
+import { openRoute } from './route.ts';
 import { getHostNamer } from './text.ts';
 import type { AppStore } from './types.ts';
+import type { RouteName } from './view-types.ts';
 
 /** A user command, as shown in menus and in the command palette. */
 export interface MenuCommand {

@@ -1,4 +1,3 @@
-import { createStore } from 'zustand/vanilla';
 import { appStore, currentBranch, seekToCursor } from './store.ts';
 import type { AppState, Branch } from './types.ts';
 
@@ -19,9 +18,6 @@ export function getComparedBranches(state: AppState): readonly [Branch, Branch] 
 export function compareWith(besideId: number | null): void {
   appStore.setState({ besideId, notice: null, firstVisit: false });
 }
-
-/** The time at which the compared runs first differ, for the timeline bar. The comparison view sets it. */
-export const firstDifferenceUsStore = createStore<number | null>()(() => null);
 
 /** Makes the branch beside the current one current, at one of its steps and the same time. */
 export function switchSides(step: number): void {

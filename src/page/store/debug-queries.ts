@@ -1,15 +1,6 @@
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { Query } from '../../run/query/compile.ts';
+import { appStore } from './store.ts';
 import type { AppState, Breakpoint } from './types.ts';
-
-/** The user's queries, which are never part of a link. `watches` are evaluated at each step, `claims` over the run. */
-interface DebugQueries {
-  readonly watches: readonly Query[];
-  readonly claims: readonly Query[];
-}
-
-const queryStore = createStore<DebugQueries>()(() => ({ watches: [], claims: [] }));
 
 /** Removes queries with duplicate source text, keeping the last of each. */
 function deduplicate(queries: readonly Query[]): readonly Query[] {
@@ -17,19 +8,11 @@ function deduplicate(queries: readonly Query[]): readonly Query[] {
 }
 
 export function setWatches(watches: readonly Query[]): void {
-  queryStore.setState({ watches: deduplicate(watches) });
-}
-
-export function useWatches(): readonly Query[] {
-  return useStore(queryStore, (state) => state.watches);
+  appStore.setState({ watches: deduplicate(watches) });
 }
 
 export function setClaims(claims: readonly Query[]): void {
-  queryStore.setState({ claims: deduplicate(claims) });
-}
-
-export function useClaims(): readonly Query[] {
-  return useStore(queryStore, (state) => state.claims);
+  appStore.setState({ claims: deduplicate(claims) });
 }
 
 /** The source text of the breakpoints, watches and claims, saved across a reload. */
@@ -40,8 +23,7 @@ export interface SerializedDebugQueries {
 }
 
 /** Returns undefined if there are no breakpoints, watches or claims. */
-export function serializeDebugQueries({ breakpoints }: AppState): SerializedDebugQueries | undefined {
-  const { watches, claims } = queryStore.getState();
+export function serializeDebugQueries({ breakpoints, watches, claims }: AppState): SerializedDebugQueries | undefined {
   if (breakpoints.length + watches.length + claims.length === 0) return undefined;
   const sourceOf = ({ source }: Query): string => source;
   return {

@@ -1,6 +1,13 @@
 import { type Language, matchLanguageTag } from '../../texts/index.ts';
 import { persistedValue } from './persisted.ts';
-import type { AppState, Preferences } from './types.ts';
+
+export interface Preferences {
+  readonly theme: 'light' | 'dark' | 'system';
+  /** Null means that the browser's language is used. */
+  readonly language: Language | null;
+  /** Whether single-character shortcuts are enabled. WCAG 2.1.4 requires that they can be turned off. */
+  readonly singleKeys: boolean;
+}
 
 const DEFAULTS: Preferences = {
   theme: 'system',
@@ -30,7 +37,7 @@ function withDefaults(stored: { readonly [K in keyof Preferences]?: unknown }): 
  * Picks the initial language: the URL's (`?l=zh-Hans`), else the stored preference, else the first supported browser
  * language.
  */
-export function getInitialLanguage({ language }: Preferences): Pick<AppState, 'language' | 'languageOfLink'> {
+export function getInitialLanguage({ language }: Preferences): { language: Language; languageOfLink: boolean } {
   const requested = matchLanguageTag(/[?&]l=([\w-]+)/.exec(location.href)?.[1] ?? '');
   if (requested !== null) return { language: requested, languageOfLink: true };
   const firstSupported = (found: Language | null, tag: string): Language | null => found ?? matchLanguageTag(tag);

@@ -20,20 +20,13 @@ import {
   withVariantBranch,
 } from './branching.ts';
 import { clampCursorToRun, Playhead, STEPS_PER_BUDGET_CHECK } from './playhead.ts';
-import { getInitialLanguage, persistedPreferences } from './preferences.ts';
+import { getInitialLanguage } from './preferences.ts';
 import { getStopFinder } from './scene-stops.ts';
 import { precomputeStepData } from './step-data.ts';
-import type {
-  AppActions,
-  AppState,
-  AppStore,
-  Branch,
-  Preferences,
-  RunCursor,
-  ScenarioOrigin,
-  Selection,
-  UndoSnapshot,
-} from './types.ts';
+import type { AppActions, AppState, AppStore, Branch, RunCursor, ScenarioOrigin, UndoSnapshot } from './types.ts';
+import type { ViewFieldIn, ViewState } from './view.ts';
+import { createViewState, getViewStorage, PER_SCENE_DEFAULTS } from './view.ts';
+import type { Selection } from './view-types.ts';
 
 /**
  * Limits of a forward search: the virtual time after which it gives up, and the steps that it runs without yielding.
@@ -53,9 +46,16 @@ const store = createStore<AppStore>()(() => ({
   ...viewActions(),
 }));
 
-/** The application's single store. Components subscribe through the hooks in hooks.ts; all other code imports it. */
+/** The run and the view state. Components subscribe through the hooks in hooks.ts; all other code imports it. */
 export const appStore: StoreApi<AppStore> & { readonly playhead: Playhead } = Object.assign(store, {
   playhead: new Playhead(store),
+});
+
+// View state that ends with what it refers to.
+appStore.subscribe((state, before) => {
+  if (state.source !== before.source) appStore.setState(PER_SCENE_DEFAULTS);
+  if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
+  if (state.isChoosing && state.playing) appStore.setState({ isChoosing: false, hover: null });
 });
 
 // Load the lesson texts together with the lesson protocols, so that no lesson is shown without them.
@@ -101,23 +101,32 @@ export function isEmbedded({ view }: AppState): boolean {
   return view.mode === 'embed';
 }
 
+/** Edits a view field that is kept in storage. A frame stores nothing, so there the change lasts for the visit. */
+export function updateStoredField<F extends ViewFieldIn<'storage'>>(
+  name: F,
+  edit: (current: ViewState[F]) => ViewState[F],
+): void {
+  const state = appStore.getState();
+  if (isEmbedded(state)) return appStore.setState({ [name]: edit(state[name]) });
+  const storage = getViewStorage(name);
+  storage.update(edit);
+  appStore.setState({ [name]: storage.get() });
+}
+
 function createInitialState(): AppState {
-  const preferences = persistedPreferences.get();
-  const initialLanguage = getInitialLanguage(preferences);
+  const viewState = createViewState();
+  const initialLanguage = getInitialLanguage(viewState.preferences);
   return {
     ...createInitialSnapshot(defaultScenario, { kind: 'first' }, getMessages(initialLanguage.language).shell),
-    view: {},
+    ...viewState,
     revision: 0,
     playing: false,
     speed: 0.01,
-    selection: null,
-    hover: null,
-    compared: null,
-    notice: null,
     firstVisit: true,
-    preferences,
     ...initialLanguage,
     breakpoints: [],
+    watches: [],
+    claims: [],
     undoStack: [],
     redoStack: [],
     progress: null,
@@ -423,14 +432,10 @@ function viewActions() {
     },
     setNotice: (notice) => appStore.setState({ notice }),
     setPreferences: (change) => {
-      const changed = (now: Preferences): Preferences => ({ ...now, ...change });
-      const shouldPersist = !isEmbedded(appStore.getState());
-      if (shouldPersist) persistedPreferences.update(changed);
-      const preferences = shouldPersist ? persistedPreferences.get() : changed(appStore.getState().preferences);
+      updateStoredField('preferences', (current) => ({ ...current, ...change }));
       // Choosing a theme overrides the one requested by a link.
       const { theme: _, ...view } = appStore.getState().view;
       appStore.setState({
-        preferences,
         ...(change.theme !== undefined && { view }),
         ...(typeof change.language === 'string' && { language: change.language, languageOfLink: false }),
       });

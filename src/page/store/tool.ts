@@ -12,10 +12,8 @@ import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
 import type { CommandContext, MenuCommand } from './command.ts';
-import type { DialogParams, DialogRequest } from './open-dialog.ts';
-import type { MenuTarget } from './open-menu.ts';
-import type { RouteName } from './route.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
+import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view-types.ts';
 
 /**
  * The extension points through which a tool plugs into the page. The page knows tools only through this interface, so
@@ -25,7 +23,7 @@ export interface ToolPlugin {
   readonly windows?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
   /** The components that the tool renders in the page's slots. */
   readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
-  /** Tabs beside the workbench's event list. `openListPane('tool-<id>')` brings one to the front. */
+  /** Tabs beside the debugger's event list. `openListPane('tool-<id>')` brings one to the front. */
   readonly panes?: readonly {
     readonly id: string;
     readonly title: (language: Language) => string;

@@ -1,30 +1,21 @@
 import type { ClusterAction, World } from '../../engine/cluster/types.ts';
-import type { Address, MessageRef } from '../../engine/simulation/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
 import type { Query } from '../../run/query/compile.ts';
 import type { SceneRef } from '../../run/scenario/playlist.ts';
-import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import type { StepMarkName } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Variant } from '../../run/timeline/variant.ts';
 import type { Language } from '../../texts/index.ts';
+import type { Preferences } from './preferences.ts';
+import type { ViewState } from './view.ts';
+import type { Notice, Selection } from './view-types.ts';
 
 /** A position in a run: the last executed step, and a virtual time at or after that step and before the next. */
 export interface RunCursor {
   readonly step: number;
   readonly atUs: number;
 }
-
-/** An item that the user can select or hover over. It is highlighted in all views. */
-export type Selection =
-  | { readonly kind: 'server'; readonly id: Address }
-  | { readonly kind: 'client'; readonly id: Address }
-  /** Both directions of a link; `from` < `to`. */
-  | { readonly kind: 'link'; readonly from: Address; readonly to: Address }
-  | { readonly kind: 'message'; readonly ref: MessageRef }
-  /** Identifies the entry with this index and term on every server. */
-  | { readonly kind: 'entry'; readonly index: number; readonly term: number }
-  | { readonly kind: 'event'; readonly step: number; readonly i: number };
 
 /** A run and its position in the branch tree. Acting in the past creates a new branch and keeps the old future. */
 export interface Branch {
@@ -74,34 +65,10 @@ export interface Breakpoint {
   readonly firstStop: (timeline: Timeline, from: number, to: number) => number | null;
 }
 
-interface ComparedEvent {
-  readonly branchId: number;
-  readonly step: number;
-}
-
-type Theme = 'light' | 'dark' | 'system';
-
-/** A status message that is not about an event, such as "the link is damaged" or "link copied". */
-interface Notice {
-  readonly kind: 'info' | 'problem';
-  readonly text: string;
-  /** A button that offers the obvious next step. */
-  readonly action?: { readonly label: string; readonly run: () => void };
-}
-
-export interface Preferences {
-  readonly theme: Theme;
-  /** Null means that the browser's language is used. */
-  readonly language: Language | null;
-  /** Whether single-character shortcuts are enabled. WCAG 2.1.4 requires that they can be turned off. */
-  readonly singleKeys: boolean;
-}
-
-export interface AppState {
+/** The run, its playback and the scene's progress. `ViewState` has what the page shows of them. */
+export interface AppState extends ViewState {
   readonly scenario: Scenario;
   readonly source: ScenarioOrigin;
-  /** The view options of the link that opened the page. */
-  readonly view: LinkViewOptions;
   readonly branches: readonly Branch[];
   readonly branchId: number;
   /** The branch that is shown side by side with the current one. Read it with `getBesideBranch`. */
@@ -115,19 +82,16 @@ export interface AppState {
   readonly playing: boolean;
   /** Virtual seconds per real second: 1 to 0.001. */
   readonly speed: number;
-  readonly selection: Selection | null;
-  readonly hover: Selection | null;
-  /** The reference event for comparisons, with its branch. */
-  readonly compared: ComparedEvent | null;
-  readonly notice: Notice | null;
   /** True during the first visit: free play, with a bet and one suggestion at a time below the headline. */
   readonly firstVisit: boolean;
-  readonly preferences: Preferences;
   /** The current UI language. */
   readonly language: Language;
   /** True if a link set the language. Links created on this page then carry it too. */
   readonly languageOfLink: boolean;
   readonly breakpoints: readonly Breakpoint[];
+  /** Watches are evaluated at each step, claims over the whole run. Like breakpoints, they are never part of a link. */
+  readonly watches: readonly Query[];
+  readonly claims: readonly Query[];
   readonly undoStack: readonly UndoSnapshot[];
   readonly redoStack: readonly UndoSnapshot[];
   /** Progress of the current long-running task from 0 to 1, or null if there is none. */
@@ -213,7 +177,7 @@ export interface AppActions {
   /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;
   readonly select: (selection: Selection | null) => void;
-  readonly setCompared: (event: ComparedEvent | null) => void;
+  readonly setCompared: (event: ViewState['compared']) => void;
   readonly setHover: (hover: Selection | null) => void;
   readonly setNotice: (notice: Notice | null) => void;
   readonly setPreferences: (change: Partial<Preferences>) => void;

@@ -2,9 +2,9 @@ import { useMemo } from 'react';
 import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
 import { getActionTimeUs, listActionsInRunOrder } from '../../run/timeline/edit.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { findOriginalSceneBranch } from '../store/branching.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
-import { useIsWorkbenchOpen } from '../store/panels.ts';
 import { currentTimeline } from '../store/store.ts';
 
 /** What the user did at one moment: one action, or one change of a connection in both directions. */
@@ -41,7 +41,7 @@ export function usePins(untilUs: number): readonly Pin[] {
     const timeline = currentTimeline(state);
     return { timeline, appliedCount: state.playing ? -1 : timeline.appliedActions.length };
   });
-  const isScriptShown = useIsWorkbenchOpen();
+  const isScriptShown = useLayout().isDebugging;
   const scene = useAppState((state) => {
     if (isScriptShown || state.scenario.view?.pins === true) return undefined;
     return state.scenario.beats === undefined ? findOriginalSceneBranch(state)?.timeline : currentTimeline(state);

@@ -1,5 +1,4 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
 import { getTermCssVariables, getTermPatternFill } from '../../picture/figure/term-pattern.ts';
@@ -12,7 +11,6 @@ import { useElementSize } from '../controls/use-size.ts';
 import { useWork } from '../controls/use-work.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../scene/step-buttons.ts';
 import { findOriginalSceneBranch } from '../store/branching.ts';
-import { firstDifferenceUsStore } from '../store/comparison.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { getStopFinder } from '../store/scene-stops.ts';
@@ -319,7 +317,7 @@ function Forks({ xOf }: Pick<Scale, 'xOf'>) {
 /** Marks the time at which two compared runs first differ. */
 function FirstDifferenceMark({ xOf }: Pick<Scale, 'xOf'>) {
   const { side } = useText().branches;
-  const atUs = useStore(firstDifferenceUsStore);
+  const atUs = useAppState((state) => state.firstDifferenceUs);
   if (atUs === null) return null;
   return (
     <path className="scrub-difference" d={`M${xOf(atUs)} ${HEIGHT - 2}V18l-5-7h10l-5 7`}>

@@ -4,12 +4,13 @@ import { US_PER_MS } from '../../base/time.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useLayout } from '../layout/use-layout.ts';
 import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../scene/step-buttons.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { formatPlaybackSpeed } from '../store/playback-speed.ts';
-import { appStore, currentBranch, isEmbedded } from '../store/store.ts';
+import { appStore, currentBranch } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
 
@@ -27,7 +28,7 @@ export function PlaybackBar() {
   const { play, pause } = appStore.getState();
   return (
     <section
-      className={useAppState(isEmbedded) ? 'transport transport-low' : 'transport'}
+      className={useLayout().hasLowTimeline ? 'transport transport-low' : 'transport'}
       aria-label={transport.region}
     >
       <Button

@@ -25,6 +25,5 @@ export const actionBar = {
   menus: { send: 'More ways to send', crash: 'Choose a server', partition: 'Ways to partition' },
   unavailable: (reason: string) => `Not possible now: ${reason}.`,
   debugger: 'Debugger',
-  panels: 'Choose panels',
   showPanel: (panel: string) => `Open the panel “${panel}”`,
 };

@@ -73,7 +73,7 @@ export const shell = {
   branchName: (count: number) => `what if ${count - 1}`,
   progress: (percent: number) => `Playing the run: ${percent} %`,
   stop: 'Stop here',
-  panels: 'Beside the picture:',
+  closePane: (title: string) => `Close “${title}”`,
   dismiss: 'Close',
   blank: 'The picture is off. Click, or press B or the full stop, to bring it back.',
 };

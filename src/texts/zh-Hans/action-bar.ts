@@ -27,6 +27,5 @@ export const actionBar: Messages['actionBar'] = {
   menus: { send: '更多发送方式', crash: '选择服务器', partition: '分区方式' },
   unavailable: (reason) => `现在不行：${reason}。`,
   debugger: '调试器',
-  panels: '选择面板',
   showPanel: (panel) => `打开“${panel}”面板`,
 };

@@ -63,7 +63,7 @@ export const shell: Messages['shell'] = {
   branchName: (count) => `假如 ${count - 1}`,
   progress: (percent) => `前往途中：${percent} %`,
   stop: '停在这里',
-  panels: '图旁显示：',
+  closePane: (title) => `关闭“${title}”`,
   dismiss: '关闭',
   blank: '画面已关闭。点击，或按 B 或句点键恢复。',
 };

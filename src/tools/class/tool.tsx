@@ -10,7 +10,7 @@ import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
 import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
 import { getClassLabels } from './texts/labels.ts';
 
-declare module '../../page/store/open-dialog.ts' {
+declare module '../../page/store/view-types.ts' {
   interface DialogParams {
     class: object;
     cards: object;

@@ -3,7 +3,8 @@ import { lazyModule } from '../../page/controls/lazy-module.ts';
 import { createRouteCommand } from '../../page/store/command.ts';
 import { useAppState } from '../../page/store/hooks.ts';
 import { closeDialog } from '../../page/store/open-dialog.ts';
-import { openRoute, routeStore } from '../../page/store/route.ts';
+import { openRoute } from '../../page/store/route.ts';
+import { appStore } from '../../page/store/store.ts';
 import type { ToolPlugin } from '../../page/store/tool.ts';
 
 declare module '../../page/store/types.ts' {
@@ -35,7 +36,7 @@ export const diagnoseTool: ToolPlugin = {
     if (await (await import('./state/opened-trace.ts')).openFilesIfTraces(files)) return true;
     const { looksLikeLogFile, openLogFiles } = await import('./state/opened-logs.ts');
     const [file, ...more] = files;
-    const isMeant = more.length > 0 || routeStore.getState()?.place === 'diagnose';
+    const isMeant = more.length > 0 || appStore.getState().route?.place === 'diagnose';
     if (file === undefined || !(isMeant || (await looksLikeLogFile(file)))) return false;
     closeDialog();
     openRoute('diagnose');

@@ -18,12 +18,7 @@ import { computeCorrectAnswer } from '../../page/scene/quiz.ts';
 import { PresentationPicture } from '../../page/shell/presentation-view.tsx';
 import { findOriginalSceneBranch } from '../../page/store/branching.ts';
 import { useAppState, useWorldAtCursor } from '../../page/store/hooks.ts';
-import {
-  clearPenStrokes,
-  overlayStore,
-  toggleAnnotationTool,
-  useOverlayState,
-} from '../../page/store/presentation-overlay.ts';
+import { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '../../page/store/presentation-overlay.ts';
 import { appStore } from '../../page/store/store.ts';
 import { useScenarioTitle, useSceneTextLocalizer, useTextContext, useToolTexts } from '../../page/store/text.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
@@ -35,7 +30,7 @@ import { getLectureTexts } from './texts/index.ts';
 /** The speaker's window: a preview of the audience's display, notes, the expected answer, the next stop and a clock. */
 export default function SpeakerView() {
   const { stage, speaker } = useToolTexts(getLectureTexts);
-  const isHeld = useOverlayState((state) => state.frozen);
+  const isHeld = useAppState((state) => state.overlay.frozen);
   const [status, setStatus] = useState('');
   const index = useAppState(() => findStopAtOrBeforeCursor()?.beat ?? -1);
   const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
@@ -84,17 +79,17 @@ function OpenAudienceWindowButton({ onStatus }: { readonly onStatus: (status: st
 
 function Controls({ isHeld }: { readonly isHeld: boolean }) {
   const { speaker } = useToolTexts(getLectureTexts);
-  const isBlank = useOverlayState((state) => state.blank);
-  const hand = useOverlayState((state) => state.hand);
+  const isBlank = useAppState((state) => state.overlay.blank);
+  const hand = useAppState((state) => state.overlay.hand);
   const controls: readonly (readonly [label: string, onClick: () => void, isPressed?: boolean])[] = [
     [speaker.previous, () => navigateByArrowKey(-1)],
     [speaker.next, () => navigateByArrowKey(1)],
     [speaker.back, () => returnToOriginalScene()],
-    [isBlank ? speaker.unblank : speaker.blank, () => overlayStore.setState({ blank: !isBlank }), isBlank],
+    [isBlank ? speaker.unblank : speaker.blank, () => updateOverlay({ blank: !isBlank }), isBlank],
     [speaker.pointer, () => toggleAnnotationTool('pointer'), hand === 'pointer'],
     [speaker.pen, () => toggleAnnotationTool('pen'), hand === 'pen'],
     [speaker.wipe, clearPenStrokes],
-    [isHeld ? speaker.unhold : speaker.hold, () => overlayStore.setState({ frozen: !isHeld }), isHeld],
+    [isHeld ? speaker.unhold : speaker.hold, () => updateOverlay({ frozen: !isHeld }), isHeld],
   ];
   return (
     <div className="speaker-controls">

@@ -10,11 +10,11 @@ import { buildPlaylistSchedule, useSceneTitle } from '../../page/scene/playlist-
 import { withReplacedScenario } from '../../page/scene/quiz.ts';
 import { downloadFile, getCsvSeparator } from '../../page/sharing/save-file.ts';
 import { buildPlaylistHash, titleToFileName } from '../../page/sharing/share.ts';
-import type { DialogRequest } from '../../page/store/open-dialog.ts';
 import { loadWithRetry } from '../../page/store/resource-loading.ts';
 import { appStore } from '../../page/store/store.ts';
 import type { TextContext } from '../../page/store/text.ts';
 import { getHostNamer, useTextContext, useToolTexts } from '../../page/store/text.ts';
+import type { DialogRequest } from '../../page/store/view-types.ts';
 import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
 import { formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { loadPlaylistScene } from '../../run/scenario/scene.ts';
@@ -190,7 +190,7 @@ async function* simulateScenes(list: Playlist, words: TextContext): AsyncWork<re
     if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
     const state = appStore.getState();
     if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
-    const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref) };
+    const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref), timestamps: null };
     all.push(await buildPrintedStops(alone, { ...words, name: getHostNamer(scene.value) }, null, false));
     yield;
   }

@@ -86,7 +86,7 @@ export function getFigureDisplayNames(
 
 function listExportSources(text: PicturesTexts): readonly ExportSource[] {
   const names = getFigureDisplayNames(text, appStore.getState().scenario.lesson !== undefined);
-  const picture = getSceneDiagram(appStore.getState().scenario);
+  const picture = getSceneDiagram(appStore.getState());
   const parts: ExportSource[] =
     findScenePicture() === null || picture === 'none'
       ? []
@@ -115,5 +115,5 @@ export function getCurrentFigureSubject({ spanUs }: PictureExportSettings): Figu
   const { scenario, language, cursor } = state;
   const fromUs = getSpanStartUs(cursor.atUs, spanUs);
   const subject = createFigureInput(scenario, currentTimeline(state), cursor, fromUs, getMessages(language));
-  return { ...subject, stamps: getTimestampMode(scenario) };
+  return { ...subject, stamps: getTimestampMode(state) };
 }

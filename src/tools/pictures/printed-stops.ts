@@ -59,7 +59,7 @@ export async function buildPrintedStops(
       words.name.isLesson === true && step <= MAX_DIAGRAM_STEPS ? 0 : hasNews ? before : getSpanStartUs(atUs);
     const subject = {
       ...createFigureInput(scene.scenario, timeline, { step, atUs }, fromUs, words.text),
-      stamps: getTimestampMode(state.scenario),
+      stamps: getTimestampMode(state),
       isCommitmentHidden: !isStrip && hidesCommitment(json),
       ...(isStrip && { room: STRIP_PICTURE_WIDTH }),
     };

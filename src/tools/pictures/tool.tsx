@@ -6,7 +6,7 @@ import { useScenarioTitle, useText, useToolTexts } from '../../page/store/text.t
 import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
 import { getPicturesLabels } from './texts/labels.ts';
 
-declare module '../../page/store/open-dialog.ts' {
+declare module '../../page/store/view-types.ts' {
   interface DialogParams {
     picture: object;
     course: ToolSlotProps['scenes'];

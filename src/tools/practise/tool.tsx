@@ -7,12 +7,12 @@ import {
   type MenuCommand,
 } from '../../page/store/command.ts';
 import { useAppState } from '../../page/store/hooks.ts';
-import type { MenuTarget } from '../../page/store/open-menu.ts';
 import { openRoute } from '../../page/store/route.ts';
 import { sceneHasQuestions } from '../../page/store/scene-stops.ts';
 import { appStore } from '../../page/store/store.ts';
 import type { ToolPlugin } from '../../page/store/tool.ts';
 import type { ScenarioOrigin } from '../../page/store/types.ts';
+import type { MenuTarget } from '../../page/store/view-types.ts';
 import type { LabOutcome } from './model/lab.ts';
 import { PATH_TASKS } from './model/path-tasks.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';

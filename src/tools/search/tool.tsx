@@ -6,8 +6,8 @@ import {
   type MenuCommand,
   replayBlockedReason,
 } from '../../page/store/command.ts';
-import type { MenuTarget } from '../../page/store/open-menu.ts';
 import type { ToolPlugin } from '../../page/store/tool.ts';
+import type { MenuTarget } from '../../page/store/view-types.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 

@@ -1,10 +1,8 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { columnChoicesStore } from '../../../src/page/cluster/columns-menu.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
-import { openMenuStore } from '../../../src/page/store/open-menu.ts';
-import { openPanel } from '../../../src/page/store/panels.ts';
+import { openPane } from '../../../src/page/layout/panes.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { en } from '../../../src/texts/en/index.ts';
@@ -36,7 +34,7 @@ const scenario: Scenario = {
 const row = (name: string) => screen.getByRole('row', { name: new RegExp(`^${name}, `) });
 
 beforeEach(() => {
-  columnChoicesStore.setState({}, true);
+  appStore.setState({ columns: {} });
   app().openScenario(scenario, { kind: 'custom' });
 });
 
@@ -108,7 +106,7 @@ it('selects a server by its name, and opens its small menu', async () => {
   render(<LogsView />);
   await userEvent.click(screen.getByRole('button', { name: 'S2, follower, term 3' }));
   expect(app().selection).toEqual({ kind: 'server', id: 2 });
-  expect(openMenuStore.getState()).toMatchObject({ target: app().selection, isSmall: true });
+  expect(appStore.getState().menu).toMatchObject({ target: app().selection, isSmall: true });
 });
 
 it.each([
@@ -195,7 +193,7 @@ it.each([
   ['pipelining', en.logs.neverDiffer, null],
 ])('finds where two logs of %s first differ, also when they are equal again', async (scene, said, entry) => {
   await openSceneAt(scene, null, 3000);
-  openPanel('details');
+  openPane('details');
   render(<LogsView />);
   await userEvent.click(screen.getByRole('button', { name: en.logs.toDifference }));
   expect([app().notice?.text, app().selection]).toEqual([said, entry]);

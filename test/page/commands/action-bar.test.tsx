@@ -4,14 +4,16 @@ import { expect, it } from 'vitest';
 import { ActionBar } from '../../../src/page/commands/action-bar.tsx';
 import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
 import { selectAndOpenMenu } from '../../../src/page/controls/pointing.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { PRACTISE_TASKS } from '../../../src/tools/practise/model/tasks.ts';
 import { practiseTool } from '../../../src/tools/practise/tool.tsx';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, timeline } from '../page.tsx';
 
 function renderBar(isCompact = false): void {
+  appStore.setState({ viewport: { screen: isCompact ? 'phone' : 'wide', isTall: true } });
   render(
     <>
-      <ActionBar isCompact={isCompact} />
+      <ActionBar />
       <ContextMenu />
     </>,
   );

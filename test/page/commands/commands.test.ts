@@ -9,8 +9,9 @@ import {
   type MenuCommand,
 } from '../../../src/page/commands/commands.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
-import { closeDialog, openDialogStore } from '../../../src/page/store/open-dialog.ts';
-import type { MenuTarget } from '../../../src/page/store/open-menu.ts';
+import { closeDialog } from '../../../src/page/store/open-dialog.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import type { MenuTarget } from '../../../src/page/store/view-types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToMs, world } from '../page.tsx';
 
@@ -209,7 +210,7 @@ describe('reading at a server', () => {
     expect(idsOf(target)).not.toContain('readHere');
     openDefaultRun({ raft: { reads: 'readIndex' } });
     find(target, 'readHere').run();
-    expect(openDialogStore.getState()).toEqual({ kind: 'command', client: null, server: 3, written: 'get x' });
+    expect(appStore.getState().dialog).toEqual({ kind: 'command', client: null, server: 3, written: 'get x' });
     closeDialog();
     openDefaultRun({ clients: 0, actions: [], raft: { reads: 'local' } });
     expect(find(target, 'readHere')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.noClient });

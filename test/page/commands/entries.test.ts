@@ -6,7 +6,8 @@ import { listMenuCommands } from '../../../src/page/commands/commands.ts';
 import { buildMenuEntries, type MenuEntry } from '../../../src/page/commands/menu-entries.ts';
 import { listServerAddresses } from '../../../src/page/commands/topology.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
-import { isSelection, type MenuTarget } from '../../../src/page/store/open-menu.ts';
+import { isSelection } from '../../../src/page/store/open-menu.ts';
+import type { MenuTarget } from '../../../src/page/store/view-types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, applyActions, goToNextStop, openDefaultRun, openSceneAt, seekToMs, world } from '../page.tsx';
 

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
-import { closeDialog, openDialogStore } from '../../../src/page/store/open-dialog.ts';
+import { closeDialog } from '../../../src/page/store/open-dialog.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { app, openDefaultRun } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
@@ -23,17 +23,17 @@ afterEach(() => {
 it('opens the palette from another search field, which keeps plain letter keys', async () => {
   render(<input type="search" />);
   await userEvent.type(screen.getByRole('searchbox'), 'k');
-  expect(openDialogStore.getState()).toBeNull();
+  expect(appStore.getState().dialog).toBeNull();
   await userEvent.keyboard('{Control>}k{/Control}');
-  expect(openDialogStore.getState()).toEqual({ kind: 'palette' });
+  expect(appStore.getState().dialog).toEqual({ kind: 'palette' });
 });
 
 it('ignores letters typed for a dialog that is still loading', async () => {
   await userEvent.keyboard('{Control>}k{/Control}?');
-  expect(openDialogStore.getState()).toEqual({ kind: 'palette' });
+  expect(appStore.getState().dialog).toEqual({ kind: 'palette' });
   closeDialog();
   await userEvent.keyboard('?');
-  expect(openDialogStore.getState()).toEqual({ kind: 'help' });
+  expect(appStore.getState().dialog).toEqual({ kind: 'help' });
 });
 
 it('steps through the events after a server was clicked', async () => {

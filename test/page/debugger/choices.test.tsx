@@ -2,8 +2,8 @@ import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
-import { startManualScheduling, stopManualScheduling } from '../../../src/page/commands/scheduling.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
+import { startManualScheduling, stopManualScheduling } from '../../../src/page/layout/panes.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, select, timeline } from '../page.tsx';
 

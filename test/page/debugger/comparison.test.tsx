@@ -2,13 +2,13 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
-import { askWhyNot, whyNotStore } from '../../../src/page/commands/why-not.ts';
 import ComparisonView from '../../../src/page/debugger/comparison-view.tsx';
+import { askWhyNot, openListPane } from '../../../src/page/layout/panes.ts';
+import { getScreen } from '../../../src/page/sharing/link-screen.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
-import { compareWith, firstDifferenceUsStore, getComparedBranches } from '../../../src/page/store/comparison.ts';
-import { getWorkbenchView, openListPane } from '../../../src/page/store/panels.ts';
+import { compareWith, getComparedBranches } from '../../../src/page/store/comparison.ts';
 import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
-import { currentBranch } from '../../../src/page/store/store.ts';
+import { appStore, currentBranch } from '../../../src/page/store/store.ts';
 import { openBesideVariant, openVariant, withRaftRules } from '../../../src/page/store/variants.ts';
 import { appendLinkScreen } from '../../../src/run/scenario/link.ts';
 import { deflateCompression } from '../../../src/runner/compression.ts';
@@ -85,7 +85,7 @@ it('shows a bug beside Raft: the first difference, every differing value, and th
   const first = await screen.findByRole('button', { name: /^They first differ at event/ }, { timeout: 5000 });
   expect(first.parentElement).toHaveTextContent(/S1’s commitIndex is 2 on the left and \d on the right\./);
   await userEvent.click(first);
-  expect(firstDifferenceUsStore.getState()).toBe(app().cursor.atUs);
+  expect(appStore.getState().firstDifferenceUs).toBe(app().cursor.atUs);
   expect(screen.getByRole('row', { name: /^S1 commitIndex 2 \d$/, hidden: true })).toBeInTheDocument();
   seekStep(app().cursor.step - 1);
   expect(screen.getByText(side.differences(0))).toBeVisible();
@@ -131,7 +131,7 @@ describe('a link', () => {
       expect(await reopen(received)).toEqual({ kind: 'fine' });
       expect(timeline().spec.broken).toEqual([]);
       expect(app().selection).toEqual({ kind: 'server', id: 3 });
-      expect(whyNotStore.getState()?.question).toEqual({ kind: 'lead', server: 3 });
+      expect(appStore.getState().whyNot).toEqual({ kind: 'lead', server: 3 });
     }
   });
 
@@ -154,8 +154,8 @@ describe('a link', () => {
 
   it('carries the panes', async () => {
     act(() => openListPane('watches'));
-    const view = getWorkbenchView();
+    const view = getScreen();
     await reopen(await buildLinkHash());
-    expect(getWorkbenchView()).toEqual(view);
+    expect(getScreen()).toEqual(view);
   });
 });

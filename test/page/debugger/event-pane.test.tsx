@@ -4,7 +4,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { runToCompletion } from '../../../src/base/work.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
 import ListsPane from '../../../src/page/debugger/lists-pane.tsx';
-import { getWorkbenchView, openListPane, setWorkbenchView } from '../../../src/page/store/panels.ts';
+import { openListPane } from '../../../src/page/layout/panes.ts';
+import { getScreen, showScreen } from '../../../src/page/sharing/link-screen.ts';
 import { getTools, registerTools, type ToolPlugin } from '../../../src/page/store/tool.ts';
 import { withoutIdleMessages } from '../../../src/picture/figure/idle-messages.ts';
 import { listMessageTransits } from '../../../src/run/timeline/message-transits.ts';
@@ -107,10 +108,10 @@ it('shows the pane of a tool as a tab, and restores it from a description', () =
   openDefaultRun();
   render(<ListsPane />);
   act(() => openListPane('tool-notes'));
-  const view = getWorkbenchView();
+  const view = getScreen();
   act(() => openListPane('events'));
   expect(screen.queryByText('my notes')).toBeNull();
-  act(() => setWorkbenchView(view));
+  act(() => void showScreen(view));
   expect(screen.getByRole('tabpanel')).toHaveTextContent('my notes');
 });
 

@@ -6,10 +6,10 @@ import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import { listMenuCommands } from '../../../src/page/commands/commands.ts';
 import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
-import { closeWhyNotPanel } from '../../../src/page/commands/why-not.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
+import { closeWhyNotPanel } from '../../../src/page/layout/panes.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
-import type { Selection } from '../../../src/page/store/types.ts';
+import type { Selection } from '../../../src/page/store/view-types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import {
   app,

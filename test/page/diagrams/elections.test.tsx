@@ -2,8 +2,8 @@ import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import PicturePanel from '../../../src/page/diagrams/picture-panel.tsx';
-import { setSceneDiagram } from '../../../src/page/scene/diagram-options.ts';
-import { app, goToNextStop, openSceneAt } from '../page.tsx';
+import { showSceneDiagram } from '../../../src/page/layout/panes.ts';
+import { goToNextStop, openSceneAt } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 180);
@@ -33,7 +33,7 @@ it('hides the answer to its scene’s question, and then computes with the scene
 
 it('recomputes for another timeout and latency, and can be stopped and resumed', async () => {
   await openSceneAt('first-election');
-  act(() => setSceneDiagram(app().scenario, 'elections'));
+  act(() => showSceneDiagram('elections'));
   render(<PicturePanel />);
   const slider = await screen.findByRole('slider');
   fireEvent.change(slider, { target: { value: '0' } });

@@ -2,7 +2,6 @@ import { act, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import SpaceTimeView from '../../../src/page/diagrams/space-time-view.tsx';
-import { openMenuStore } from '../../../src/page/store/open-menu.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep, timeline } from '../page.tsx';
@@ -77,7 +76,7 @@ describe('the space-time diagram', () => {
     seekStep(60);
     fireEvent.click(screen.getByRole('group'), { clientX: (x1 + x2) / 2, clientY: (y1 + y2) / 2 });
     expect(app().cursor.step).toBe(arrival - 1);
-    expect(openMenuStore.getState()?.target).toMatchObject({
+    expect(appStore.getState().menu?.target).toMatchObject({
       kind: 'message',
       ref: { to: timeline().index.server(arrival) },
     });

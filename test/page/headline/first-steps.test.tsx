@@ -3,15 +3,13 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { Headline } from '../../../src/page/headline/headline.tsx';
-import { leaderBetStore } from '../../../src/page/scene/bet.ts';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
-import { persistedOpenPanels } from '../../../src/page/store/panels.ts';
+import { persistedPanes } from '../../../src/page/store/pane-choice.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { app, currentLeaderId, factTypesAtCursor, getRaftState, timeline, world } from '../page.tsx';
 
 beforeEach(() => {
   localStorage.clear();
-  leaderBetStore.setState(leaderBetStore.getInitialState());
 });
 
 function openFirst(): void {
@@ -110,5 +108,5 @@ it('leads from an election back to its first event, with the details beside it',
   playUntilText(/takes over\./);
   await press(/^See the vote step by step$/);
   expect(factTypesAtCursor()).toContain('RoleChanged');
-  expect([currentLeaderId(), app().firstVisit, persistedOpenPanels.get()]).toEqual([0, false, ['details']]);
+  expect([currentLeaderId(), app().firstVisit, persistedPanes.get().sidePanes]).toEqual([0, false, ['details']]);
 });

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { syncPreferencesAcrossTabs } from '../../../src/page/shell/deferred.ts';
+import { syncStoredViewAcrossTabs } from '../../../src/page/shell/deferred.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { loadMessages } from '../../../src/texts/index.ts';
@@ -12,7 +12,7 @@ beforeEach(() => {
 it('adopts the preferences chosen in another tab, including the language', async () => {
   await loadMessages('zh-Hans');
   resetAppStore(defaultScenario);
-  onTestFinished(syncPreferencesAcrossTabs());
+  onTestFinished(syncStoredViewAcrossTabs());
   localStorage.setItem('raftlight.preferences', '{"theme":"dark","language":"zh-Hans"}');
   dispatchEvent(new StorageEvent('storage'));
   expect(appStore.getState().preferences.theme).toBe('dark');

@@ -1,9 +1,10 @@
 import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
+import { openPane } from '../../../src/page/layout/panes.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
-import { openPanel } from '../../../src/page/store/panels.ts';
 import { appStore } from '../../../src/page/store/store.ts';
+import { readStoredView } from '../../../src/page/store/view.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { openDefaultRun, openSceneAt } from '../page.tsx';
 
@@ -22,19 +23,41 @@ it('shows the table unless the scene folds it, and one click brings it back', as
   expect(shown()).toEqual([cluster, logs]);
   await openSceneAt('split-vote');
   expect(shown()).toEqual([cluster, logs]);
-  await press(logs);
+  await openSceneAt('connected-majority');
   expect(shown()).toEqual([cluster]);
+});
+
+it('keeps a pane that the user has opened for the next scene, until its button closes it', async () => {
+  openDefaultRun();
+  render(<LivePicture />);
+  act(() => openPane('details'));
+  await openSceneAt('split-vote');
+  expect(shown()).toEqual([cluster, logs, details]);
+  await press(en.shell.closePane(details));
+  await openSceneAt('two-leaders');
+  expect(shown()).toEqual([cluster, logs]);
+});
+
+it('neither reads nor writes the saved panes in a frame', () => {
+  act(() => openPane('rules'));
+  const saved = localStorage.getItem('raftlight.panels');
+  appStore.setState({ view: { mode: 'embed' } });
+  openDefaultRun();
+  render(<LivePicture />);
+  act(() => openPane('details'));
+  expect(shown()).toEqual([cluster, logs, details]);
+  expect(localStorage.getItem('raftlight.panels')).toBe(saved);
 });
 
 it('stacks cluster and table on a phone, and leaves out the cluster where logs are the subject', async () => {
   await openSceneAt('two-leaders');
-  const { rerender } = render(<LivePicture layout="phone" />);
+  const { rerender } = render(<LivePicture screen="phone" />);
   expect([shown(), screen.queryAllByRole('tab')]).toEqual([[cluster, logs], []]);
   await openSceneAt('repairing-logs');
   expect(shown()).toEqual([logs]);
-  rerender(<LivePicture layout="room" />);
+  rerender(<LivePicture screen="room" />);
   expect(shown()).toEqual([logs]);
-  rerender(<LivePicture layout="laptop" />);
+  rerender(<LivePicture screen="laptop" />);
   expect(shown()).toEqual([cluster, logs]);
 });
 
@@ -53,18 +76,19 @@ it('opens four panels with one press, keeps them for the next scene, and hides t
 
 it('brings a panel to the front of the slot that it shares with another', () => {
   openDefaultRun();
-  render(<LivePicture layout="laptop" />);
-  act(() => openPanel('details'));
-  act(() => openPanel('spaceTime'));
+  render(<LivePicture screen="laptop" />);
+  act(() => openPane('details'));
+  act(() => openPane('spaceTime'));
   expect(shown()).toEqual([cluster, spaceTime, details]);
-  act(() => openPanel('logs'));
+  act(() => openPane('logs'));
   expect(shown()).toEqual([cluster, logs, details]);
 });
 
 it.each([{ open: ['events'] }, { closed: ['logs'] }])('opens the workbench for the stored choice %j', async (kept) => {
   localStorage.setItem('raftlight.panels', JSON.stringify(kept));
+  appStore.setState(readStoredView());
   openDefaultRun();
-  render(<LivePicture layout="laptop" />);
+  render(<LivePicture screen="laptop" />);
   await waitFor(() => expect(shown()).toEqual(WORKBENCH));
 });
 
@@ -74,6 +98,7 @@ it.each([
   [{ open: 7 }, [logs]],
 ])('reads the persisted value %j', (kept, panels) => {
   localStorage.setItem('raftlight.panels', JSON.stringify(kept));
+  appStore.setState(readStoredView());
   openDefaultRun();
   render(<LivePicture />);
   expect(shown()).toEqual([cluster, ...panels]);

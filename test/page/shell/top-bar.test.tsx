@@ -2,8 +2,7 @@ import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { TopBar } from '../../../src/page/shell/top-bar.tsx';
-import { openDialogStore } from '../../../src/page/store/open-dialog.ts';
-import { openMenuStore } from '../../../src/page/store/open-menu.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun } from '../page.tsx';
 
@@ -23,7 +22,7 @@ it('shows a notice while a rule is broken on purpose', async () => {
 it('opens sharing and the menu', async () => {
   render(<TopBar />);
   await userEvent.click(screen.getByRole('button', { name: en.topbar.share }));
-  expect(openDialogStore.getState()).toEqual({ kind: 'share' });
+  expect(appStore.getState().dialog).toEqual({ kind: 'share' });
   await userEvent.click(screen.getByRole('button', { name: en.topbar.more }));
-  expect(openMenuStore.getState()?.target).toEqual({ kind: 'page' });
+  expect(appStore.getState().menu?.target).toEqual({ kind: 'page' });
 });

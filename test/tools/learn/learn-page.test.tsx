@@ -12,8 +12,8 @@ import {
 } from '../../../src/page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
 import { seekToStop } from '../../../src/page/scene/presenting.ts';
-import { routeStore } from '../../../src/page/store/route.ts';
 import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { getLearningPathHeadline } from '../../../src/tools/learn/path.ts';
 import { labels } from '../../../src/tools/learn/texts/en/labels.ts';
@@ -42,7 +42,7 @@ it('leads through ten scenes of Raft, each to the next', async () => {
   await renderRoute('learn');
   await userEvent.click(screen.getByRole('button', { current: true }));
   await expect.poll(() => app().view.list).toBe('path');
-  expect(routeStore.getState()).toBeNull();
+  expect(appStore.getState().route).toBeNull();
   const seen = [app().source];
   for (let next = getNextSceneForReader(app()); next !== null; next = getNextSceneForReader(app())) {
     await openSceneByRef(next);
@@ -76,7 +76,7 @@ it('introduces each scene of the learning path, links to the next at the last st
     expect(getLearningPathHeadline(app())).toEqual({ below: handOver });
   }
   await userEvent.click(screen.getByRole('button', { name: labels.toRecap }));
-  expect(routeStore.getState()).toEqual({ place: 'learn', part: 'recap' });
+  expect(appStore.getState().route).toEqual({ place: 'learn', part: 'recap' });
   act(() => leavePlaylist());
   expect(getLearningPathHeadline(app())).toBeNull();
 });

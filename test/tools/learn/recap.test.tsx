@@ -2,8 +2,8 @@ import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { CLAUSES, type ClauseId } from '../../../src/engine/cluster/clauses.ts';
-import { routeStore } from '../../../src/page/store/route.ts';
 import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { triggerFromJson } from '../../../src/run/scenario/action-json.ts';
 import { StopFinder } from '../../../src/run/timeline/stop-finder.ts';
 import { RECAP_MOMENTS } from '../../../src/tools/learn/recap-moments.ts';
@@ -37,11 +37,11 @@ it('opens the moment of a rule', async () => {
   await renderRoute('learn', 'recap');
   await userEvent.click(screen.getByText(en.summary.clauses.appendConflict));
   await expect.poll(() => getStopAtCursor(app())?.text.en).toMatch(/conflicts with the entry of L/);
-  expect(routeStore.getState()).toBeNull();
+  expect(appStore.getState().route).toBeNull();
 });
 
 it('leads to Practise', async () => {
   await renderRoute('learn', 'recap');
   await userEvent.click(screen.getByRole('button', { name: en.learn.toPractise }));
-  expect(routeStore.getState()).toMatchObject({ place: 'practise' });
+  expect(appStore.getState().route).toMatchObject({ place: 'practise' });
 });

@@ -1,7 +1,6 @@
 import { takeWindowSyncLead } from '../../../page/scene/audience.ts';
 import { hasJustAutoPaused } from '../../../page/scene/presenting.ts';
 import { compareCursors } from '../../../page/scene/quiz.ts';
-import { overlayStore } from '../../../page/store/presentation-overlay.ts';
 import { appStore, currentTimeline, isAudienceWindow, isPresentationMode } from '../../../page/store/store.ts';
 import { notifyToolsChanged } from '../../../page/store/tool.ts';
 import type { AppState } from '../../../page/store/types.ts';
@@ -81,7 +80,7 @@ let isSettling = false;
 async function updateDecisionRound(): Promise<void> {
   const state = appStore.getState();
   const classState = classroomStore.getState();
-  if (isSettling || overlayStore.getState().frozen) return;
+  if (isSettling || appStore.getState().overlay.frozen) return;
   // If the lecturer has rewound to before the last round of decisions, discard its result so that the groups decide
   // again.
   if (classState.decided !== null && compareCursors(state.cursor, classState.decided.at) < 0)

@@ -1,7 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { getStorageKey } from '../../../page/store/persisted.ts';
-import { overlayStore } from '../../../page/store/presentation-overlay.ts';
 import { appStore } from '../../../page/store/store.ts';
 import type { ToolPlugin } from '../../../page/store/tool.ts';
 import type { RunCursor } from '../../../page/store/types.ts';
@@ -139,7 +138,7 @@ let channel: BroadcastChannel | null = null;
  */
 export function updateClassroomState(patch: Partial<ClassroomState>): void {
   classroomStore.setState(patch);
-  if (!overlayStore.getState().frozen) channel?.postMessage(patch);
+  if (!appStore.getState().overlay.frozen) channel?.postMessage(patch);
 }
 
 /**
@@ -155,7 +154,9 @@ export function syncClassWithOtherWindow(isSpeaker: boolean): () => void {
     if (data !== 'hello') classroomStore.setState(data);
     else if (isSpeaker) requestOrSendFullState();
   };
-  const stop = overlayStore.subscribe(({ frozen }, before) => before.frozen && !frozen && requestOrSendFullState());
+  const stop = appStore.subscribe(
+    ({ overlay }, before) => before.overlay.frozen && !overlay.frozen && requestOrSendFullState(),
+  );
   requestOrSendFullState();
   return () => {
     stop();

@@ -1,6 +1,5 @@
 import { stateHash } from '../../../engine/cluster/encode.ts';
 import { compareCursors } from '../../../page/scene/quiz.ts';
-import { overlayStore } from '../../../page/store/presentation-overlay.ts';
 import { toScenarioWithActions } from '../../../page/store/scenario-actions.ts';
 import { getStopFinder } from '../../../page/store/scene-stops.ts';
 import { appStore, currentTimeline } from '../../../page/store/store.ts';
@@ -140,7 +139,7 @@ async function syncNow(): Promise<void> {
   const { key, isDoorOpen } = classroomStore.getState();
   if (key === null) return;
   // While the audience display is frozen, the phones keep their screen too.
-  const frozenScreen = overlayStore.getState().frozen ? shownScreen : null;
+  const frozenScreen = appStore.getState().overlay.frozen ? shownScreen : null;
   const screen = frozenScreen ?? (await buildScreen(appStore.getState(), classroomStore.getState()));
   shownScreen = screen;
   const reply = await post({ key, isDoorOpen, screen });

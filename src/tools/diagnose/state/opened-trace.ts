@@ -1,5 +1,5 @@
 import { type AsyncWork, mapProgress, type Work } from '../../../base/work.ts';
-import { closeRoute, routeStore } from '../../../page/store/route.ts';
+import { closeRoute } from '../../../page/store/route.ts';
 import { appStore, currentTimeline } from '../../../page/store/store.ts';
 import type { AppState } from '../../../page/store/types.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
@@ -60,7 +60,7 @@ async function readWithProgress<T>(
  */
 export async function openFilesIfTraces(files: readonly File[]): Promise<boolean> {
   const { language, setNotice } = appStore.getState();
-  const linked = Number(/^trace-(\d+)$/.exec(routeStore.getState()?.part ?? '')?.[1]);
+  const linked = Number(/^trace-(\d+)$/.exec(appStore.getState().route?.part ?? '')?.[1]);
   const found = await readWithProgress(files, async function* (sources, others) {
     const clusters = others.length === 0 ? yield* checkTraces(sources) : [];
     return { others, clusters, cutOff: sources.find(({ error }) => error !== null)?.name };

@@ -1,8 +1,8 @@
 import './own-raft.css';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { Button } from '../../../page/controls/button.tsx';
+import { showRuleInSummary } from '../../../page/layout/panes.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
-import { showRuleInSummary } from '../../../page/store/panels.ts';
 import { appStore, currentTimeline } from '../../../page/store/store.ts';
 import { useHostNamer, useToolTexts } from '../../../page/store/text.ts';
 import type { AppState } from '../../../page/store/types.ts';

@@ -5,9 +5,9 @@ import { at } from '../../../base/assert.ts';
 import { type BrokenRuleName, getBrokenRule } from '../../../engine/broken-rules/broken-rules.ts';
 import { Button } from '../../../page/controls/button.tsx';
 import { SelectField } from '../../../page/controls/fields.tsx';
-import { togglePanels } from '../../../page/shell/panels.tsx';
+import { showRuleInSummary, toggleDebugger } from '../../../page/layout/panes.ts';
+import { useLayout } from '../../../page/layout/use-layout.ts';
 import { useAppState } from '../../../page/store/hooks.ts';
-import { DEBUGGER_PANELS, showRuleInSummary, useIsWorkbenchOpen } from '../../../page/store/panels.ts';
 import { persistedValue } from '../../../page/store/persisted.ts';
 import { restoreSession, serializeSession } from '../../../page/store/session.ts';
 import { appStore, currentTimeline } from '../../../page/store/store.ts';
@@ -56,7 +56,7 @@ function GuessForm() {
   const rule = useAppState(({ scenario, source }) => (source.kind === 'lab' ? findLabBrokenRule(scenario) : undefined));
   const [wrong, setWrong] = useState<BrokenRuleName | null>(null);
   const isBroken = useAppState(hasViolation);
-  const isDebuggerOpen = useIsWorkbenchOpen();
+  const isDebuggerOpen = useLayout().isDebugging;
   const commit = (): void => {
     if (isBrokenRuleGuessCorrect(appStore.getState().scenario, guess)) revealBrokenRule(isBroken ? 'found' : 'guessed');
     else setWrong(guess);
@@ -79,7 +79,7 @@ function GuessForm() {
           {lab.commit}
         </Button>
         {isBroken && !isDebuggerOpen && (
-          <Button className="way" onClick={() => togglePanels(DEBUGGER_PANELS)}>
+          <Button className="way" onClick={toggleDebugger}>
             {lab.debug}
           </Button>
         )}

@@ -2,9 +2,9 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
 import { closeDialog } from '../../../page/store/open-dialog.ts';
-import { openRoute, routeStore } from '../../../page/store/route.ts';
+import { openRoute } from '../../../page/store/route.ts';
 import { toScenarioWithActions } from '../../../page/store/scenario-actions.ts';
-import { currentTimeline } from '../../../page/store/store.ts';
+import { appStore, currentTimeline } from '../../../page/store/store.ts';
 import type { AppState } from '../../../page/store/types.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';
 import {
@@ -38,7 +38,9 @@ export interface SearchPageRequest {
 
 /** The current request. It refers to the current position, so it is cleared when the user navigates away. */
 export const searchRequestStore = createStore<SearchPageRequest | null>()(() => null);
-routeStore.subscribe(() => searchRequestStore.setState(null, true));
+appStore.subscribe(({ route }, before) => {
+  if (route !== before.route) searchRequestStore.setState(null, true);
+});
 
 /** Opens the search page and starts a search. */
 export function openSearchPage(request: SearchPageRequest): void {

@@ -4,9 +4,9 @@ import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import { Button } from '../../../page/controls/button.tsx';
 import { SelectField } from '../../../page/controls/fields.tsx';
+import { openQueryList } from '../../../page/layout/panes.ts';
 import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
 import { useAppState } from '../../../page/store/hooks.ts';
-import { openQueryList } from '../../../page/store/panels.ts';
 import { closeRoute } from '../../../page/store/route.ts';
 import { appStore, currentTimeline } from '../../../page/store/store.ts';
 import { useToolTexts } from '../../../page/store/text.ts';

@@ -1,0 +1,226 @@
+import type { PaneChoice, PaneId } from '../store/pane-choice.ts';
+import { PLAIN_PICTURE } from '../store/pane-choice.ts';
+import type { ViewState } from '../store/view.ts';
+import type { ScreenSize, Viewport } from '../store/view-types.ts';
+
+/** What the layout depends on in the scene, at the cursor. */
+export interface SceneFacts {
+  readonly isLesson: boolean;
+  readonly hasDiagram: boolean;
+  /** The pane that the scene shows beside the cluster, or 'cluster' if it shows none. */
+  readonly primaryPane: PaneId;
+  /** Whether the server table matters more than the cluster, where only one of them fits. */
+  readonly isTableAlone: boolean;
+  /** Whether the question is answered by tapping something in the primary pane. */
+  readonly asksForTap: boolean;
+  readonly isFirstVisit: boolean;
+  readonly isComparing: boolean;
+}
+
+type LayoutView = Pick<
+  ViewState,
+  'view' | 'route' | 'isOpeningLink' | 'panes' | 'savedPanes' | 'tabs' | 'table' | 'diagram' | 'whyNot'
+>;
+
+/** A region of the page. Several panes in one slot are tabs. */
+export interface PaneSlot {
+  readonly panes: readonly PaneId[];
+  readonly active: PaneId;
+  /** Whether the active pane is there only because the user has opened it. */
+  readonly isClosable: boolean;
+}
+
+/** What is on the screen. Components read this instead of asking for the mode. */
+export interface Layout {
+  /** What surrounds the picture, or takes its place. */
+  readonly shell: 'desk' | 'embed' | 'stage' | 'speaker' | 'place' | 'opening';
+  readonly screen: ScreenSize;
+  /** Whether two runs side by side take the place of the picture. */
+  readonly isComparison: boolean;
+  /** Whether a "why not?" answer stands below the two runs. */
+  readonly hasComparisonAnswer: boolean;
+  /** The slots of the plain picture. */
+  readonly main: PaneSlot;
+  readonly beside: readonly PaneSlot[];
+  /** The debugger's areas that can have tabs. If this is not null, the debugger replaces `main` and `beside`. */
+  readonly debugger: { readonly servers: PaneSlot; readonly time: PaneSlot } | null;
+  /** Whether panes show what a debugging user needs. Also true on a phone, where the debugger's panes are tabs. */
+  readonly isDebugging: boolean;
+  /** Whether the picture is read from a distance, so that it leaves out fine print. */
+  readonly isEnlarged: boolean;
+  /** Whether panes have toolbars and take the arrow keys, which otherwise belong to the speaker's clicker. */
+  readonly hasPaneControls: boolean;
+  /** Whether diagrams show what comes after the cursor. */
+  readonly showsFuture: boolean;
+  /** Where the headline's buttons go: beside it, below the answers, or nowhere. */
+  readonly headlineActions: 'head' | 'asks' | null;
+  readonly offersNextScene: boolean;
+  readonly hasCompactActionBar: boolean;
+  readonly hasDebuggerButton: boolean;
+  readonly hasLowTimeline: boolean;
+  readonly table: {
+    readonly isDetailed: boolean;
+    /** Whether it scales up on a large screen, instead of showing more entries. */
+    readonly canScale: boolean;
+    readonly canFold: boolean;
+    readonly canUnfold: boolean;
+  };
+}
+
+/** Maps the names that frames and scenes use to panes. */
+export const PANES_BY_LINK_NAME = new Map<string | undefined, PaneId>([
+  ['cluster', 'cluster'],
+  ['logs', 'logs'],
+  ['spacetime', 'spaceTime'],
+  ['events', 'events'],
+  ['inspector', 'details'],
+]);
+
+export const DEBUGGER_PANES = ['logs', 'spaceTime', 'events', 'details'] as const;
+
+/** The panes that share a slot when more than two stand beside the main one. */
+const TAB_GROUPS: readonly (readonly PaneId[])[] = [
+  ['picture', 'logs', 'spaceTime'],
+  ['details', 'events', 'rules'],
+];
+
+/** Returns the user's choice of panes for this scene. Frames and the first visit ignore the saved one. */
+export function getPaneChoice(
+  view: Pick<ViewState, 'view' | 'panes' | 'savedPanes'>,
+  isFirstVisit: boolean,
+): PaneChoice {
+  return view.panes ?? (view.view.mode === 'embed' || isFirstVisit ? PLAIN_PICTURE : view.savedPanes);
+}
+
+/** The arguments of `computeLayout`, with what follows directly from them. */
+interface Inputs extends Viewport {
+  readonly view: LayoutView;
+  readonly scene: SceneFacts;
+  readonly isRoom: boolean;
+  readonly isFrame: boolean;
+  readonly isSmall: boolean;
+  /** The room has none of the user's panes. They return afterwards. */
+  readonly choice: PaneChoice;
+  /** The panes that a frame's link names, at most two. */
+  readonly given: readonly PaneId[];
+  /** The panes that the frame or else the scene asks for. */
+  readonly wanted: readonly PaneId[];
+}
+
+function gatherInputs(view: LayoutView, scene: SceneFacts, viewport: Viewport): Inputs {
+  const { mode, panels = [] } = view.view;
+  const isRoom = mode === 'stage' || mode === 'speaker';
+  const isFrame = mode === 'embed';
+  const isSmall = viewport.screen === 'phone' || viewport.screen === 'sideways';
+  const choice = isRoom ? PLAIN_PICTURE : getPaneChoice(view, scene.isFirstVisit);
+  const given = isFrame ? panels.flatMap((name) => PANES_BY_LINK_NAME.get(name) ?? []).slice(0, 2) : [];
+  const wanted = given.length > 0 ? given : [scene.primaryPane];
+  return { ...viewport, view, scene, isRoom, isFrame, isSmall, choice, given, wanted };
+}
+
+/** Decides what is on the screen. Pure, so that a table test covers every mode and screen. */
+export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Viewport): Layout {
+  const inputs = gatherInputs(view, scene, viewport);
+  const { screen, isRoom, isFrame, isSmall, choice } = inputs;
+  const open = listOfferedPanes(scene).filter((pane) => isPaneOpen(pane, inputs));
+  const toSlot = (panes: readonly PaneId[]): PaneSlot => createSlot(panes, inputs);
+  const [main = [], ...beside] = arrangePicture(open, inputs);
+  const hasDebugger = choice.isDebuggerOpen && !isSmall;
+  const areas = {
+    servers: toSlot(open.includes('picture') ? ['picture', 'logs'] : ['logs']),
+    time: toSlot(open.includes('rules') ? ['spaceTime', 'rules'] : ['spaceTime']),
+  };
+  return {
+    shell: chooseShell(inputs),
+    screen,
+    isComparison: scene.isComparing,
+    hasComparisonAnswer: view.whyNot !== null && !hasDebugger && screen !== 'room',
+    main: toSlot(main),
+    beside: beside.map(toSlot),
+    debugger: hasDebugger ? areas : null,
+    isDebugging: choice.isDebuggerOpen,
+    isEnlarged: isRoom,
+    hasPaneControls: !isRoom,
+    showsFuture: !isRoom,
+    headlineActions: isRoom ? null : isSmall ? 'asks' : 'head',
+    offersNextScene: !isFrame,
+    hasCompactActionBar: isRoom || isSmall,
+    hasDebuggerButton: !isRoom && !isSmall && !(isFrame && view.view.panels !== undefined),
+    hasLowTimeline: isFrame,
+    table: describeTable(open.includes('logs'), inputs),
+  };
+}
+
+function chooseShell({ view: { route, isOpeningLink, view } }: Inputs): Layout['shell'] {
+  if (route !== null) return 'place';
+  if (isOpeningLink) return 'opening';
+  return view.mode === 'stage' || view.mode === 'speaker' || view.mode === 'embed' ? view.mode : 'desk';
+}
+
+function listOfferedPanes({ isLesson, hasDiagram }: SceneFacts): readonly PaneId[] {
+  if (isLesson) return DEBUGGER_PANES;
+  return [...(hasDiagram ? (['picture'] as const) : []), ...DEBUGGER_PANES, 'rules'];
+}
+
+function isPaneOpen(pane: PaneId, { view, isRoom, choice, wanted }: Inputs): boolean {
+  // The room shows one pane beside the cluster, so the table can be unfolded only where the scene has none.
+  if (isRoom)
+    return wanted.includes(pane) || (pane === 'logs' && view.table === 'unfolded' && wanted.includes('cluster'));
+  if (pane === 'logs' && view.table !== null) return view.table === 'unfolded';
+  const isInDebugger = choice.isDebuggerOpen && DEBUGGER_PANES.some((other) => other === pane);
+  return isInDebugger || wanted.includes(pane) || choice.sidePanes.includes(pane);
+}
+
+/** Distributes the open panes of the plain picture over slots, the main slot first. */
+function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (readonly PaneId[])[] {
+  const { scene, screen, isSmall, given } = inputs;
+  const [main = 'cluster'] = given.includes('cluster') ? [] : given;
+  const beside = open.filter((pane) => pane !== main);
+  const hasOwnTable = !scene.isLesson && given.length === 0;
+  const fitsOnePane = screen === 'phone' || screen === 'room';
+  if (hasOwnTable && scene.isTableAlone && fitsOnePane && beside.join() === 'logs') return [['logs']];
+  if (isSmall) return arrangePhone(main, beside, hasOwnTable, inputs);
+  // The rules summary needs the full height, so it shares a slot with one other pane instead of being stacked.
+  if (beside.length === 2 && beside.includes('rules')) return [[main], beside];
+  const groups = beside.length > 2 ? TAB_GROUPS : beside.map((pane) => [pane]);
+  const slots = groups.map((panes) => panes.filter((pane) => beside.includes(pane)));
+  return [[main], ...slots.filter((panes) => panes.length > 0)];
+}
+
+/** A phone has tabs. If it is tall, the table goes below the cluster, and tabs appear only once another pane is open. */
+function arrangePhone(
+  main: PaneId,
+  beside: readonly PaneId[],
+  hasOwnTable: boolean,
+  inputs: Inputs,
+): (readonly PaneId[])[] {
+  const { scene, screen, isTall, isRoom, isFrame } = inputs;
+  const offersAll = !isRoom && !isFrame;
+  const offered = listOfferedPanes(scene);
+  const others = beside.filter((pane) => pane !== 'logs');
+  const canStack =
+    screen === 'phone' && isTall && hasOwnTable && others.every((pane) => offersAll && pane !== 'picture');
+  if (!canStack) return [[main, ...(offersAll ? offered : beside)]];
+  const tabs: PaneId[] = ['cluster', ...(others.length > 0 ? offered.filter((pane) => pane !== 'logs') : [])];
+  return beside.includes('logs') && createSlot(tabs, inputs).active === 'cluster' ? [tabs, ['logs']] : [tabs];
+}
+
+/** The active pane is the one that was requested last or, before any request, the one that frame or scene needs. */
+function createSlot(panes: readonly PaneId[], { view, scene, choice, given, wanted }: Inputs): PaneSlot {
+  const needed = given[0] ?? (scene.primaryPane !== 'logs' || scene.asksForTap ? scene.primaryPane : undefined);
+  const [active = 'cluster'] = [...view.tabs, needed, ...panes].flatMap((name) =>
+    panes.filter((pane) => pane === name),
+  );
+  const isUsers = active === 'picture' ? view.diagram !== null : !wanted.includes(active);
+  return { panes, active, isClosable: isUsers && !choice.isDebuggerOpen && choice.sidePanes.includes(active) };
+}
+
+function describeTable(isOpen: boolean, { scene, isRoom, isFrame, choice, given }: Inputs): Layout['table'] {
+  const isDetailed = !scene.isFirstVisit && (choice.isDebuggerOpen || choice.sidePanes.includes('details'));
+  return {
+    isDetailed,
+    canScale: !isDetailed && !isFrame,
+    canFold: !isFrame && !choice.isDebuggerOpen,
+    canUnfold: !isOpen && !scene.isLesson && given.length === 0 && (!isRoom || scene.primaryPane === 'cluster'),
+  };
+}

@@ -1,0 +1,67 @@
+import { getSceneDiagram } from '../scene/diagram-options.ts';
+import { getTablePlacement } from '../scene/focus.ts';
+import { getDisplayedQuestion } from '../scene/quiz.ts';
+import { getBesideBranch } from '../store/comparison.ts';
+import { useAppState } from '../store/hooks.ts';
+import type { PaneId } from '../store/pane-choice.ts';
+import { getLastReachedStop } from '../store/scene-stops.ts';
+import { appStore } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
+import type { ScreenSize } from '../store/view-types.ts';
+import type { Layout, SceneFacts } from './layout.ts';
+import { computeLayout, PANES_BY_LINK_NAME } from './layout.ts';
+
+/** Connects the pure layout function to the store and the window. */
+
+function getPrimaryPane(state: AppState): PaneId {
+  const { lesson, view } = state.scenario;
+  const focus = PANES_BY_LINK_NAME.get(getLastReachedStop(state)?.focus?.view);
+  if (focus !== undefined) return focus;
+  if (getSceneDiagram(state) !== 'none') return 'picture';
+  if (lesson !== undefined) return (view?.stamps ?? 'none') === 'none' ? 'logs' : 'spaceTime';
+  return getTablePlacement(state) === 'folded' ? 'cluster' : 'logs';
+}
+
+function getSceneFacts(state: AppState): SceneFacts {
+  return {
+    isLesson: state.scenario.lesson !== undefined,
+    hasDiagram: getSceneDiagram(state) !== 'none',
+    primaryPane: getPrimaryPane(state),
+    isTableAlone: getTablePlacement(state) === 'alone',
+    asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
+    isFirstVisit: state.firstVisit,
+    isComparing: getBesideBranch(state) !== null,
+  };
+}
+
+const latestByScreen = new Map<ScreenSize, { readonly state: AppState; readonly layout: Layout }>();
+
+/** Returns the same object for as long as the layout is the same, so that playback causes no renders through it. */
+export function getLayout(state: AppState, screen = state.viewport.screen): Layout {
+  const latest = latestByScreen.get(screen);
+  if (latest?.state === state) return latest.layout;
+  const computed = computeLayout(state, getSceneFacts(state), { ...state.viewport, screen });
+  const layout = latest && JSON.stringify(latest.layout) === JSON.stringify(computed) ? latest.layout : computed;
+  latestByScreen.set(screen, { state, layout });
+  return layout;
+}
+
+/** `screen` replaces the window's size class, for a picture that is scaled. */
+export function useLayout(screen?: ScreenSize): Layout {
+  return useAppState((state) => getLayout(state, screen));
+}
+
+const matches = (query: string): boolean => matchMedia(query).matches;
+
+function measureScreen(): ScreenSize {
+  if (!matches('(min-height: 440px)') && matches('(min-width: 560px)')) return 'sideways';
+  if (!matches('(min-width: 700px)')) return 'phone';
+  return matches('(min-width: 1600px)') ? 'wide' : matches('(min-width: 1200px)') ? 'laptop' : 'tablet';
+}
+
+/** Stores the window's size class. It comes from media queries, so that it agrees with the style sheets at any zoom. */
+export function measureViewport(): void {
+  const viewport = { screen: measureScreen(), isTall: matches('(min-height: 600px)') };
+  const { screen, isTall } = appStore.getState().viewport;
+  if (viewport.screen !== screen || viewport.isTall !== isTall) appStore.setState({ viewport });
+}

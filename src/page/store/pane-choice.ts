@@ -1,0 +1,46 @@
+import { persistedValue } from './persisted.ts';
+
+/** What a region of the page can show. `picture` is the diagram that some scenes bring. These names appear in links. */
+export type PaneId = 'cluster' | 'picture' | 'logs' | 'spaceTime' | 'events' | 'details' | 'rules';
+
+/** The tabs of the debugger's list pane. */
+export type ListPaneId = 'events' | 'breakpoints' | 'watches' | 'whatIfs' | `tool-${string}`;
+
+/** The areas of the debugger. Each shows one pane at a time. */
+export const DEBUGGER_AREAS = ['cluster', 'servers', 'time', 'event', 'lists'] as const;
+export type DebuggerArea = (typeof DEBUGGER_AREAS)[number];
+
+/** The panes that a command can open beside the plain picture. */
+export const SIDE_PANES: readonly PaneId[] = ['picture', 'logs', 'spaceTime', 'details', 'rules'];
+
+/** What the user has opened in addition to the panes of the scene. */
+export interface PaneChoice {
+  readonly isDebuggerOpen: boolean;
+  readonly sidePanes: readonly PaneId[];
+}
+
+export const PLAIN_PICTURE: PaneChoice = { isDebuggerOpen: false, sidePanes: [] };
+
+/** The stored format, in which `events` stands for the debugger. Only older versions write `closed` and `first`. */
+interface StoredPanes {
+  readonly open?: readonly unknown[];
+  readonly closed?: readonly unknown[];
+  readonly first?: unknown;
+}
+
+function read(text: string | null): PaneChoice {
+  const { open, closed = [], first } = JSON.parse(text ?? '{}') as StoredPanes;
+  const isOpen = (pane: PaneId): boolean => {
+    if (open !== undefined || closed.length === 0) return (open ?? [first]).includes(pane);
+    return pane !== 'rules' && !closed.includes(pane === 'events' ? 'spaceTime' : pane);
+  };
+  // A diagram belongs to its scene.
+  return {
+    isDebuggerOpen: isOpen('events'),
+    sidePanes: SIDE_PANES.filter((pane) => pane !== 'picture' && isOpen(pane)),
+  };
+}
+
+export const persistedPanes = persistedValue('panels', read, ({ isDebuggerOpen, sidePanes }) =>
+  JSON.stringify({ open: isDebuggerOpen ? [...sidePanes, 'events'] : sidePanes }),
+);

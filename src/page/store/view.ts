@@ -1,0 +1,144 @@
+import type { ColumnChoices } from '../../picture/figure/logs.ts';
+import type { RuleName } from '../../raft/rules/catalog.ts';
+import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
+import type { LogicalClockKind, PictureName } from '../../run/scenario/types.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
+import type { DebuggerArea, PaneChoice } from './pane-choice.ts';
+import { persistedPanes } from './pane-choice.ts';
+import type { Persisted } from './persisted.ts';
+import type { Preferences } from './preferences.ts';
+import { persistedPreferences } from './preferences.ts';
+import type {
+  DialogRequest,
+  LeaderBet,
+  MenuRequest,
+  Notice,
+  OverlayState,
+  QueryKind,
+  RouteLocation,
+  Selection,
+  Viewport,
+} from './view-types.ts';
+
+/** Everything that decides what the page shows of the run. It is part of the app's store. */
+export interface ViewState {
+  /** The options of the link that opened the page: mode, theme, playlist, and the panes of a frame. */
+  readonly view: LinkViewOptions;
+  /** The page that is shown instead of the picture. */
+  readonly route: RouteLocation | null;
+  readonly selection: Selection | null;
+  /** The question whose answer is open. Changing the selection closes it. */
+  readonly whyNot: WhyNotQuestion | null;
+  /** The panes of this scene. Null until the user or a link chooses some; `savedPanes` applies until then. */
+  readonly panes: PaneChoice | null;
+  /** The tabs that were brought to the front, most recent first. Unknown names are ignored. */
+  readonly tabs: readonly string[];
+  readonly maximised: DebuggerArea | null;
+
+  readonly preferences: Preferences;
+  /** The panes that the user has left open, for the next scene and the next visit. */
+  readonly savedPanes: PaneChoice;
+
+  /** These three override what the scene asks for, unless they are null. */
+  readonly table: 'folded' | 'unfolded' | null;
+  readonly diagram: PictureName | null;
+  readonly timestamps: LogicalClockKind | null;
+  /** The columns of the server table that the user has switched on or off. They override those of every scene. */
+  readonly columns: ColumnChoices;
+  readonly viewport: Viewport;
+  /** True until the run of the page's link is open. The store holds the default run meanwhile, which must not show. */
+  readonly isOpeningLink: boolean;
+  readonly dialog: DialogRequest | null;
+  readonly menu: MenuRequest | null;
+  readonly notice: Notice | null;
+  readonly hover: Selection | null;
+  readonly overlay: OverlayState;
+  /** The position of the card that was clicked on a route page, until the headline has grown out of it. */
+  readonly clickedCard: { readonly x: number; readonly y: number } | null;
+  /** The user's bet on the next leader during the first visit. */
+  readonly bet: LeaderBet;
+  /** True while the user picks each next event by hand. Playback ends this. */
+  readonly isChoosing: boolean;
+  /** The event that other events are compared with. */
+  readonly compared: { readonly branchId: number; readonly step: number } | null;
+  /** The event that the event pane keeps showing while the cursor moves. */
+  readonly pinned: { readonly timeline: Timeline; readonly step: number } | null;
+  /** The time at which two runs side by side first differ, once it is known. */
+  readonly firstDifferenceUs: number | null;
+  /** The rule whose link the user last followed. A new object each time, so that the same rule can be shown again. */
+  readonly requestedRule: { readonly rule: RuleName } | null;
+  /** The input field that a command has asked for, until it has taken the focus. */
+  readonly requestedField: QueryKind | 'eventSearch' | null;
+}
+
+type Field<T> =
+  | { readonly home: 'storage'; readonly persisted: Persisted<T> }
+  | { readonly home: 'link' | 'nowhere'; readonly initial: T; readonly isPerScene?: true };
+
+/**
+ * Where each field is kept. A 'link' field goes into the address (sharing/link-screen.ts, sharing/share.ts), a 'storage'
+ * field into this browser, and the rest ends with the visit. Opening another scene resets the `isPerScene` fields.
+ */
+const VIEW_FIELDS = {
+  view: { home: 'link', initial: {} },
+  route: { home: 'link', initial: null },
+  selection: { home: 'link', initial: null },
+  whyNot: { home: 'link', initial: null },
+  panes: { home: 'link', initial: null, isPerScene: true },
+  tabs: { home: 'link', initial: [], isPerScene: true },
+  maximised: { home: 'link', initial: null, isPerScene: true },
+
+  preferences: { home: 'storage', persisted: persistedPreferences },
+  savedPanes: { home: 'storage', persisted: persistedPanes },
+
+  table: { home: 'nowhere', initial: null, isPerScene: true },
+  diagram: { home: 'nowhere', initial: null, isPerScene: true },
+  timestamps: { home: 'nowhere', initial: null, isPerScene: true },
+  columns: { home: 'nowhere', initial: {} },
+  viewport: { home: 'nowhere', initial: { screen: 'wide', isTall: true } },
+  isOpeningLink: { home: 'nowhere', initial: false },
+  dialog: { home: 'nowhere', initial: null },
+  menu: { home: 'nowhere', initial: null },
+  notice: { home: 'nowhere', initial: null },
+  hover: { home: 'nowhere', initial: null },
+  overlay: { home: 'nowhere', initial: { blank: false, frozen: false, hand: 'none', pointer: null, strokes: [] } },
+  clickedCard: { home: 'nowhere', initial: null },
+  bet: { home: 'nowhere', initial: { after: 0, server: null } },
+  isChoosing: { home: 'nowhere', initial: false },
+  compared: { home: 'nowhere', initial: null },
+  pinned: { home: 'nowhere', initial: null },
+  firstDifferenceUs: { home: 'nowhere', initial: null },
+  requestedRule: { home: 'nowhere', initial: null },
+  requestedField: { home: 'nowhere', initial: null },
+} as const satisfies { readonly [F in keyof ViewState]: Field<ViewState[F]> };
+
+/** The names of the fields that are kept in `Home`. */
+export type ViewFieldIn<Home> = {
+  [F in keyof ViewState]: (typeof VIEW_FIELDS)[F]['home'] extends Home ? F : never;
+}[keyof ViewState];
+
+type AnyField = (typeof VIEW_FIELDS)[keyof ViewState];
+
+/** Returns the stored or initial values of the matching fields. */
+function readFields(matches: (field: AnyField) => boolean): Partial<ViewState> {
+  const fields = Object.entries(VIEW_FIELDS).filter(([, field]) => matches(field));
+  return Object.fromEntries(
+    fields.map(([name, field]) => [name, field.home === 'storage' ? field.persisted.get() : field.initial]),
+  );
+}
+
+export const createViewState = (): ViewState => readFields(() => true) as ViewState;
+export const readStoredView = (): Partial<ViewState> => readFields(({ home }) => home === 'storage');
+export const PER_SCENE_DEFAULTS = readFields((field) => 'isPerScene' in field);
+
+export function getViewStorage<F extends ViewFieldIn<'storage'>>(name: F): Persisted<ViewState[F]> {
+  const stored: { readonly [K in ViewFieldIn<'storage'>]: { readonly persisted: Persisted<ViewState[K]> } } =
+    VIEW_FIELDS;
+  return stored[name].persisted;
+}
+
+/** Returns whether a member of the store is a view field that is kept nowhere. */
+export function isTransientField(name: string): boolean {
+  return name in VIEW_FIELDS && VIEW_FIELDS[name as keyof ViewState].home === 'nowhere';
+}

@@ -1,0 +1,185 @@
+import { describe, expect, it } from 'vitest';
+import { computeLayout, type Layout, type PaneSlot, type SceneFacts } from '../../../src/page/layout/layout.ts';
+import type { PaneId } from '../../../src/page/store/pane-choice.ts';
+import { createViewState, type ViewState } from '../../../src/page/store/view.ts';
+import type { ScreenSize } from '../../../src/page/store/view-types.ts';
+
+const SCENE: SceneFacts = {
+  isLesson: false,
+  hasDiagram: false,
+  primaryPane: 'logs',
+  isTableAlone: false,
+  asksForTap: false,
+  isFirstVisit: false,
+  isComparing: false,
+};
+
+type Given = Partial<ViewState> & { readonly scene?: Partial<SceneFacts>; readonly isTall?: boolean };
+
+function layOut(screen: ScreenSize, { scene, isTall = true, ...view }: Given): Layout {
+  return computeLayout({ ...createViewState(), ...view }, { ...SCENE, ...scene }, { screen, isTall });
+}
+
+/** Writes tabs as `a/*b`, where `b` is in front, and marks a pane that can be closed with `×`. */
+function formatSlot({ panes, active, isClosable }: PaneSlot): string {
+  const tabs = panes.map((pane) => (pane === active && panes.length > 1 ? `*${pane}` : pane));
+  return tabs.join('/') + (isClosable ? '×' : '');
+}
+
+function formatSlots({ main, beside, debugger: areas }: Layout): string {
+  if (areas !== null) return `debugger: ${formatSlot(areas.servers)} | ${formatSlot(areas.time)}`;
+  return [formatSlot({ ...main, isClosable: false }), ...beside.map(formatSlot)].join(' | ');
+}
+
+const DEBUGGER = { savedPanes: { isDebuggerOpen: true, sidePanes: [] } };
+const ROOM = { view: { mode: 'stage' } };
+const FOLDED = { scene: { primaryPane: 'cluster' } } as const;
+const DIAGRAM = { scene: { hasDiagram: true, primaryPane: 'picture' } } as const;
+const TABLE_ALONE = { scene: { isTableAlone: true } };
+const frame = (...panels: string[]): Given => ({ view: { mode: 'embed', ...(panels.length > 0 && { panels }) } });
+const opened = (...sidePanes: PaneId[]): Given => ({ panes: { isDebuggerOpen: false, sidePanes }, tabs: sidePanes });
+
+const ALL_TABS = '*cluster/logs/spaceTime/events/details/rules';
+
+/** A case, and its slots on a desk of any width, on a phone, and on a phone in landscape. */
+const CASES: readonly (readonly [string, Given, desk: string, phone: string, sideways: string])[] = [
+  ['a plain run', {}, 'cluster | logs', 'cluster | logs', ALL_TABS],
+  ['a low window', { isTall: false }, 'cluster | logs', ALL_TABS, ALL_TABS],
+  ['a folded table', FOLDED, 'cluster', 'cluster', ALL_TABS],
+  ['an unfolded table', { ...FOLDED, table: 'unfolded' }, 'cluster | logs', 'cluster | logs', ALL_TABS],
+  ['a table that the user folds', { table: 'folded' }, 'cluster', 'cluster', ALL_TABS],
+  ['a scene about logs', TABLE_ALONE, 'cluster | logs', 'logs', ALL_TABS],
+  [
+    'a diagram',
+    DIAGRAM,
+    'cluster | picture',
+    'cluster/*picture/logs/spaceTime/events/details/rules',
+    'cluster/*picture/logs/spaceTime/events/details/rules',
+  ],
+  [
+    'a lesson',
+    { scene: { isLesson: true } },
+    'cluster | logs',
+    '*cluster/logs/spaceTime/events/details',
+    '*cluster/logs/spaceTime/events/details',
+  ],
+  [
+    'a tap on the table',
+    { scene: { asksForTap: true } },
+    'cluster | logs',
+    'cluster | logs',
+    'cluster/*logs/spaceTime/events/details/rules',
+  ],
+  [
+    'details',
+    opened('details'),
+    'cluster | logs | details×',
+    'cluster/spaceTime/events/*details/rules',
+    'cluster/logs/spaceTime/events/*details/rules',
+  ],
+  [
+    'the rules',
+    opened('rules'),
+    'cluster | logs/*rules×',
+    'cluster/spaceTime/events/details/*rules',
+    'cluster/logs/spaceTime/events/details/*rules',
+  ],
+  [
+    'three panes',
+    opened('spaceTime', 'details', 'rules'),
+    'cluster | logs/*spaceTime× | *details/rules×',
+    'cluster/*spaceTime/events/details/rules',
+    'cluster/logs/*spaceTime/events/details/rules',
+  ],
+  ['the debugger', DEBUGGER, 'debugger: logs | spaceTime', '*cluster/spaceTime/events/details/rules | logs', ALL_TABS],
+  [
+    'a saved debugger on a first visit',
+    { ...DEBUGGER, scene: { isFirstVisit: true } },
+    'cluster | logs',
+    'cluster | logs',
+    ALL_TABS,
+  ],
+  ['a frame, with a saved debugger', { ...DEBUGGER, ...frame() }, 'cluster | logs', 'cluster | logs', '*cluster/logs'],
+  ['a frame with one pane', frame('events'), 'events', 'events', 'events'],
+  [
+    'a frame with two panes',
+    frame('cluster', 'spacetime'),
+    'cluster | spaceTime',
+    '*cluster/spaceTime',
+    '*cluster/spaceTime',
+  ],
+  [
+    'a frame with too many',
+    frame('logs', 'nonsense', 'inspector', 'events'),
+    'logs | details',
+    '*logs/details',
+    '*logs/details',
+  ],
+];
+
+describe.each(CASES)('%s', (_, given, desk, phone, sideways) => {
+  it.each([
+    ['wide', desk],
+    ['laptop', desk],
+    ['tablet', desk],
+    ['phone', phone],
+    ['sideways', sideways],
+  ] as const)('on a %s screen is %s', (screen, slots) => expect(formatSlots(layOut(screen, given))).toBe(slots));
+});
+
+it.each<[string, Given, landscape: string, portrait: string]>([
+  ["none of the user's panes", { ...DEBUGGER, ...opened('details') }, 'cluster | logs', 'cluster | logs'],
+  ['only the table of a scene about logs', TABLE_ALONE, 'logs', 'logs'],
+  ['an unfolded table', { ...FOLDED, table: 'unfolded' }, 'cluster | logs', 'cluster | logs'],
+  ['no table beside a diagram', { ...DIAGRAM, table: 'unfolded' }, 'cluster | picture', 'cluster/*picture'],
+])('the room shows %s', (_, given, landscape, portrait) => {
+  for (const mode of ['stage', 'speaker']) {
+    const slots = (['room', 'phone'] as const).map((screen) =>
+      formatSlots(layOut(screen, { ...given, view: { mode } })),
+    );
+    expect(slots).toEqual([landscape, portrait]);
+  }
+});
+
+it("the debugger has a scene's diagram and the rules as tabs", () => {
+  const panes = { isDebuggerOpen: true, sidePanes: ['rules'] } as const;
+  expect(formatSlots(layOut('laptop', { ...DIAGRAM, panes }))).toBe('debugger: *picture/logs | *spaceTime/rules');
+});
+
+it.each<[string, ScreenSize, Given, Partial<Layout>]>([
+  [
+    'a desk',
+    'laptop',
+    {},
+    { shell: 'desk', headlineActions: 'head', hasDebuggerButton: true, hasCompactActionBar: false },
+  ],
+  [
+    'a phone',
+    'phone',
+    DEBUGGER,
+    { headlineActions: 'asks', hasDebuggerButton: false, hasCompactActionBar: true, isDebugging: true },
+  ],
+  [
+    'the room',
+    'room',
+    { ...ROOM, ...DEBUGGER },
+    { shell: 'stage', headlineActions: null, isDebugging: false, showsFuture: false, hasPaneControls: false },
+  ],
+  [
+    'a frame',
+    'tablet',
+    frame(),
+    { shell: 'embed', hasDebuggerButton: true, hasLowTimeline: true, offersNextScene: false },
+  ],
+  ['a frame with given panes', 'tablet', frame('logs'), { hasDebuggerButton: false }],
+  ['a route', 'wide', { ...ROOM, route: { place: 'learn', part: '' }, isOpeningLink: true }, { shell: 'place' }],
+  ['a link that is opening', 'wide', { ...ROOM, isOpeningLink: true }, { shell: 'opening' }],
+  [
+    'a comparison with a question',
+    'wide',
+    { whyNot: { kind: 'anyLeader' }, scene: { isComparing: true } },
+    { isComparison: true, hasComparisonAnswer: true },
+  ],
+])('%s has its controls', (_, screen, given, expected) => {
+  expect(layOut(screen, given)).toMatchObject(expected);
+});
