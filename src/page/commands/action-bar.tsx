@@ -6,21 +6,20 @@ import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useLayout } from '../layout/use-layout.ts';
-import { type CommandContext, createCommandContext, type MenuCommand } from '../store/command.ts';
+import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import type { ActionMenuName } from '../store/view-types.ts';
 import {
+  createPartitionCommand,
   getCrashCommand,
   getHealCommand,
-  getPartitionBlockedReason,
   getRestartCommand,
   getSendCommand,
 } from './bar-commands.ts';
 import { listLeaders, pickClient, suggestOperation } from './client-commands.ts';
-import { setCommandDraft, useCommandDraft } from './command-draft.ts';
 
 /**
  * The controls for sending a command, crashing a server and partitioning the network. The compact bar of phones and of
@@ -49,7 +48,7 @@ export function ActionBar() {
       </div>
       {restart !== null && <CommandButton command={restart} />}
       {!(isCompact && heal !== null) && (
-        <MenuButton menu="partition" label={text.partition} reasonIfNot={getPartitionBlockedReason(context)} />
+        <MenuButton menu="partition" label={text.partition} reasonIfNot={createPartitionCommand(context).reasonIfNot} />
       )}
       {heal !== null && <CommandButton command={heal} />}
     </fieldset>
@@ -78,11 +77,11 @@ function keepFocusInBar({ currentTarget: bar }: MouseEvent<HTMLElement>): void {
 
 const POINTER_REST_MS = 3000;
 
-/** Returns whether the pointer has not moved for a while. Always false unless `isEnabled`. */
-function usePointerRest(isEnabled: boolean): boolean {
+/** Returns whether the pointer has not moved for a while. Always false unless `isActive`. */
+function usePointerRest(isActive: boolean): boolean {
   const [isResting, setResting] = useState(false);
   useEffect(() => {
-    if (!isEnabled) return;
+    if (!isActive) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const wake = (): void => {
       setResting(false);
@@ -96,29 +95,30 @@ function usePointerRest(isEnabled: boolean): boolean {
       controller.abort();
       clearTimeout(timer);
     };
-  }, [isEnabled]);
-  return isEnabled && isResting;
+  }, [isActive]);
+  return isActive && isResting;
 }
 
 /** The command field with its buttons. The field shows a suggestion until the user edits it. */
 function SendControl({ context, isCompact }: { readonly context: CommandContext; readonly isCompact: boolean }) {
   const { world, store, name } = context;
   const text = context.text.actionBar;
-  const draft = useCommandDraft();
+  const draft = useAppState((state) => state.commandDraft);
+  useEffect(() => () => appStore.setState({ commandDraft: null }), []);
   const suggestion = suggestOperation(world);
   const parsed = draft === null || isCompact ? null : parseOperation(draft);
   const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
   const send = (): void => {
     if (parsed?.ok === false) return store.setNotice({ kind: 'problem', text: `${parsed.error}.` });
     command.run();
-    setCommandDraft(null);
+    appStore.setState({ commandDraft: null });
     const client = pickClient(world);
     if (client !== null && listLeaders(world).length === 0)
       store.setNotice({ kind: 'info', text: text.noLeader(name(client)) });
   };
   const onSubmit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (command.enabled) send();
+    if (isEnabled(command)) send();
   };
   return (
     <form className="action-group action-send" onSubmit={onSubmit}>
@@ -127,11 +127,11 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
           aria-label={text.field}
           aria-invalid={parsed?.ok === false}
           value={draft ?? formatOperation(suggestion)}
-          disabled={!command.enabled}
+          disabled={!isEnabled(command)}
           spellCheck={false}
           autoCapitalize="off"
           autoComplete="off"
-          onChange={({ target }) => setCommandDraft(target.value)}
+          onChange={({ target }) => appStore.setState({ commandDraft: target.value })}
         />
       )}
       <CommandButton command={{ ...command, run: send }} />
@@ -140,7 +140,7 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
   );
 }
 
-function CommandButton({ command: { label, run, reasonIfNot } }: { readonly command: MenuCommand }) {
+function CommandButton({ command: { label, run, reasonIfNot } }: { readonly command: UiCommand }) {
   return (
     <BarButton reasonIfNot={reasonIfNot} onClick={run}>
       {label}

@@ -1,5 +1,6 @@
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { type CommandContext, createMenuCommand, type MenuCommand } from '../store/command.ts';
+import type { CommandOptions } from '../store/command.ts';
+import { type CommandContext, createCommand, type UiCommand } from '../store/command.ts';
 import { getTools } from '../store/tool.ts';
 
 /** Returns why a tool does not allow one of the actions in the current run, or null if all are allowed. */
@@ -14,8 +15,9 @@ export function createActionCommand(
   id: string,
   label: string,
   actions: readonly ClusterAction[],
-  reasonIfNot: string | null = null,
-): MenuCommand {
+  options: CommandOptions = {},
+): UiCommand {
   const run = (): void => context.store.act(...actions);
-  return createMenuCommand(id, label, run, findActionRefusal(context, actions) ?? reasonIfNot);
+  const reasonIfNot = findActionRefusal(context, actions) ?? options.reasonIfNot ?? null;
+  return createCommand(id, label, run, { ...options, reasonIfNot });
 }

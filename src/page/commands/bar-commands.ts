@@ -3,13 +3,13 @@ import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
-import { type CommandContext, createMenuCommand, type MenuCommand } from '../store/command.ts';
+import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
+import { appStore } from '../store/store.ts';
 import type { ActionMenuName } from '../store/view-types.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { createSendCommand, listLeaders, pickLeader, suggestOperation } from './client-commands.ts';
-import { getCommandDraft, setCommandDraft } from './command-draft.ts';
-import { listServerCommands } from './server-commands.ts';
+import { listProcessCommands, listServerCommands } from './server-commands.ts';
 import { listServerAddresses } from './topology.ts';
 
 /** The commands of the action bar's buttons and menus. */
@@ -26,19 +26,20 @@ function findSelectedServer(context: CommandContext): ClusterHost | undefined {
 }
 
 /** Returns the commands with these ids from a server's own menu. */
-function pickServerCommands(host: ClusterHost, context: CommandContext, ids: readonly string[]): MenuCommand[] {
-  return listServerCommands(host, context).filter(({ id }) => ids.includes(id));
+function pickServerCommands(host: ClusterHost, context: CommandContext, ids: readonly string[]): UiCommand[] {
+  const commands = listServerCommands(host, context).filter(({ id }) => ids.includes(id));
+  return commands.map(({ id, label, run, reasonIfNot }) => createCommand(id, label, run, { reasonIfNot }));
 }
 
-/** Crashes a running server, or restarts a crashed one. */
-function createCrashOrRestart({ address: server, up }: ClusterHost, context: CommandContext): MenuCommand {
-  const what = up ? 'crash' : 'restart';
-  const label = context.text.actionBar[what](context.name(server));
-  return createActionCommand(context, `${what}.${server}`, label, [{ do: what, server }]);
+/** A server's command to crash or restart it, with the server's name in its label. */
+function createCrashOrRestart(host: ClusterHost, context: CommandContext): UiCommand {
+  const [command] = listProcessCommands(host, context);
+  const label = context.text.actionBar[host.up ? 'crash' : 'restart'](context.name(host.address));
+  return { ...command, id: `${command.id}.${host.address}`, label };
 }
 
 /** Sends the operation to the leader. The short label names the operation, for bars without a command field. */
-export function getSendCommand(context: CommandContext, operation: Operation, isShort: boolean): MenuCommand {
+export function getSendCommand(context: CommandContext, operation: Operation, isShort: boolean): UiCommand {
   const { world, store, name } = context;
   const text = context.text.actionBar;
   const leader = pickLeader(world, store.selection);
@@ -53,7 +54,7 @@ export function getSendCommand(context: CommandContext, operation: Operation, is
 }
 
 /** Crashes the selected server, else the leader. Null if there is neither, so that the user has to choose. */
-export function getCrashCommand(context: CommandContext): MenuCommand | null {
+export function getCrashCommand(context: CommandContext): UiCommand | null {
   const selected = findSelectedServer(context);
   const leader = pickLeader(context.world, null);
   const host = selected?.up === true ? selected : listServers(context).find(({ address }) => address === leader);
@@ -61,38 +62,43 @@ export function getCrashCommand(context: CommandContext): MenuCommand | null {
 }
 
 /** Restarts the selected server if it has crashed, else the first crashed one. Null if all are running. */
-export function getRestartCommand(context: CommandContext): MenuCommand | null {
+export function getRestartCommand(context: CommandContext): UiCommand | null {
   const selected = findSelectedServer(context);
   const host = selected?.up === false ? selected : listServers(context).find(({ up }) => !up);
   return host === undefined ? null : createCrashOrRestart(host, context);
 }
 
+export function createHealAllCommand(context: CommandContext): UiCommand {
+  const reasonIfNot = context.world.links.some(({ cut }) => cut) ? null : context.why.notCut;
+  return createActionCommand(context, 'healAll', context.text.menus.healAll, [{ do: 'healAll' }], { reasonIfNot });
+}
+
 /** Null if nothing is cut. */
-export function getHealCommand(context: CommandContext, isShort: boolean): MenuCommand | null {
+export function getHealCommand(context: CommandContext, isShort: boolean): UiCommand | null {
   const { heal, healShort } = context.text.actionBar;
   if (!context.world.links.some(({ cut }) => cut)) return null;
-  return createActionCommand(context, 'healAll', isShort ? healShort : heal, [{ do: 'healAll' }]);
+  return { ...createHealAllCommand(context), label: isShort ? healShort : heal };
 }
 
-/** Returns why the network cannot be partitioned, or null if it can. */
-export function getPartitionBlockedReason(context: CommandContext): string | null {
-  if (listServers(context).length < 2) return context.why.alone;
-  return findActionRefusal(context, [{ do: 'partition', groups: [] }]);
+export function createPartitionCommand(context: CommandContext): UiCommand {
+  const refusal = findActionRefusal(context, [{ do: 'partition', groups: [] }]);
+  const reasonIfNot = listServers(context).length < 2 ? context.why.alone : refusal;
+  return context.item('partition', () => openDialog({ kind: 'partition' }), { reasonIfNot });
 }
 
-export function listActionMenuCommands(menu: ActionMenuName, context: CommandContext): readonly MenuCommand[] {
+export function listActionMenuCommands(menu: ActionMenuName, context: CommandContext): readonly UiCommand[] {
   return { send: sendCommands, crash: serverCommands, partition: partitionCommands }[menu](context);
 }
 
-function sendCommands(context: CommandContext): readonly MenuCommand[] {
+function sendCommands(context: CommandContext): readonly UiCommand[] {
   const { world, store, name } = context;
   const text = context.text.actionBar;
   const leader = pickLeader(world, store.selection);
   const leaders = listLeaders(world);
-  const written = getCommandDraft();
+  const written = store.commandDraft;
   const typed = written === null ? null : parseOperation(written);
   /** Sends the typed command `count` times or, if nothing is typed, that many suggestions. */
-  const sendField = (id: string, label: string, server: Address | null, count: number): MenuCommand => {
+  const sendField = (id: string, label: string, server: Address | null, count: number): UiCommand => {
     const operations = Array.from({ length: count }, (_, offset) =>
       typed?.ok === true ? typed.value : suggestOperation(world, offset),
     );
@@ -100,7 +106,7 @@ function sendCommands(context: CommandContext): readonly MenuCommand[] {
     const run = (): void => {
       if (typed?.ok === false) return store.setNotice({ kind: 'problem', text: `${typed.error}.` });
       command.run();
-      setCommandDraft(null);
+      appStore.setState({ commandDraft: null });
     };
     return { ...command, run };
   };
@@ -113,12 +119,12 @@ function sendCommands(context: CommandContext): readonly MenuCommand[] {
     ),
     read,
     sendField('burst', text.burst(BURST_SIZE), leader, BURST_SIZE),
-    createMenuCommand('sendCommand', text.chooseTarget, choose, read.reasonIfNot),
+    createCommand('sendCommand', text.chooseTarget, choose, { reasonIfNot: read.reasonIfNot }),
   ];
 }
 
-/** Crash or restart for every server, followed by freezing and timing out, which the menu puts into submenus. */
-function serverCommands(context: CommandContext): readonly MenuCommand[] {
+/** Crash or restart for every server, followed by freezing and timing out. */
+function serverCommands(context: CommandContext): readonly UiCommand[] {
   const { name, text } = context;
   const servers = listServers(context);
   const describeState = ({ up, paused, state }: ClusterHost): string | null => {
@@ -131,24 +137,29 @@ function serverCommands(context: CommandContext): readonly MenuCommand[] {
     const state = describeState(host);
     return state === null ? command : { ...command, label: text.actionBar.withState(command.label, state) };
   });
-  const others = servers.flatMap((host) =>
-    pickServerCommands(host, context, ['pause', 'resume', 'timeOut']).map((command) => ({
-      ...command,
-      id: `${command.id}.${host.address}`,
-      label: name(host.address) + text.common.signs.colon + command.label,
-    })),
-  );
-  return [...crashes, ...others];
+  const forEachServer = (ids: readonly string[]): UiCommand[] =>
+    servers.flatMap((host) =>
+      pickServerCommands(host, context, ids).map((command) => ({
+        ...command,
+        id: `${command.id}.${host.address}`,
+        label: name(host.address) + text.common.signs.colon + command.label,
+      })),
+    );
+  return [
+    ...crashes,
+    ...withOptions({ group: 'freezing' }, forEachServer(['pause', 'resume'])),
+    ...withOptions({ group: 'timeouts' }, forEachServer(['timeOut'])),
+  ];
 }
 
-function partitionCommands(context: CommandContext): readonly MenuCommand[] {
+function partitionCommands(context: CommandContext): readonly UiCommand[] {
   const { world, name } = context;
   const text = context.text.actionBar;
   const servers = listServerAddresses(world);
   const leader = pickLeader(world, null);
   const selected = findSelectedServer(context)?.address;
   const first = leader ?? selected ?? servers[0] ?? 0;
-  const isolate = (server: Address): MenuCommand[] =>
+  const isolate = (server: Address): UiCommand[] =>
     listServers(context)
       .filter(({ address }) => address === server)
       .flatMap((host) => pickServerCommands(host, context, ['cutOff']))
@@ -167,6 +178,6 @@ function partitionCommands(context: CommandContext): readonly MenuCommand[] {
     ...isolate(first),
     ...(minority.length > 1 ? [split] : []),
     ...(selected === undefined || selected === first ? [] : isolate(selected)),
-    createMenuCommand('partition', text.custom, () => openDialog({ kind: 'partition' }), split.reasonIfNot),
+    { ...createPartitionCommand(context), label: text.custom },
   ];
 }

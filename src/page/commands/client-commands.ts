@@ -2,7 +2,7 @@ import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClientMember, ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
-import type { CommandContext, MenuCommand } from '../store/command.ts';
+import type { CommandContext, UiCommand } from '../store/command.ts';
 import type { Selection } from '../store/view-types.ts';
 import { createActionCommand } from './action-command.ts';
 
@@ -52,7 +52,9 @@ export function createSendCommand(
   label: string,
   server: Address | null,
   operations: readonly Operation[] = [suggestOperation(context.world)],
-): MenuCommand {
+): UiCommand {
   const actions = buildSendActions(context.world, server, operations);
-  return createActionCommand(context, id, label, actions, actions.length === 0 ? context.why.noClient : null);
+  return createActionCommand(context, id, label, actions, {
+    reasonIfNot: actions.length === 0 ? context.why.noClient : null,
+  });
 }

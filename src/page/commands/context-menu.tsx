@@ -4,7 +4,7 @@ import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { SELECTABLE_ELEMENT_SELECTOR } from '../controls/pointing.ts';
 import { getLayout } from '../layout/use-layout.ts';
-import { createCommandContext } from '../store/command.ts';
+import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { cancelMenu, closeMenu } from '../store/open-menu.ts';
 import { appStore } from '../store/store.ts';
@@ -46,12 +46,12 @@ function Menu({ request }: { readonly request: MenuRequest }) {
   const choose = (entry: MenuEntry): void => {
     if (entry.id === FULL_MENU_ENTRY_ID) setSmall(false);
     else if ('entries' in entry) setPath([...path, entry.id]);
-    else if (entry.enabled) runCommand(entry.run, request);
+    else if (isEnabled(entry)) runCommand(entry.run, request);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
-    const hinted = entries.find((entry) => 'hint' in entry && entry.hint?.toLowerCase() === event.key.toLowerCase());
+    const hinted = entries.find((entry) => 'run' in entry && hasKey(entry, event.key));
     if (isPlain && hinted !== undefined) choose(hinted);
     else if (isInGroup && event.key === 'ArrowLeft') back();
     // Other keys close the menu and reach the page, so the user can keep stepping after clicking on something.
@@ -99,7 +99,7 @@ function findSubmenu(outer: Submenu, id: string): Submenu {
 function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoose: () => void }) {
   const { menus } = useText();
   const isGroup = 'entries' in entry;
-  const { reasonIfNot = null, hint = null, unsafe = false, isChosen } = isGroup ? {} : entry;
+  const { reasonIfNot = null, keys: [hint] = [], unsafe = false, isChosen } = isGroup ? {} : entry;
   return (
     <Button
       role="menuitem"
@@ -112,7 +112,7 @@ function Item({ entry, onChoose }: { readonly entry: MenuEntry; readonly onChoos
     >
       <span>{entry.label}</span> {unsafe && <small>{menus.unsafe}</small>}{' '}
       {reasonIfNot !== null && <small className="menu-reason">{menus.notNow(reasonIfNot)}</small>}
-      {hint !== null && reasonIfNot === null && (
+      {hint !== undefined && reasonIfNot === null && (
         <small aria-hidden="true">
           <kbd>{hint}</kbd>
         </small>

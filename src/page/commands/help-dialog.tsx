@@ -1,9 +1,10 @@
 import { CheckboxField } from '../controls/fields.tsx';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
-import { useAppState } from '../store/hooks.ts';
+import { createCommandContext } from '../store/command.ts';
+import { useAppState, useWorldAtCursor } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
-import { KEYBOARD_SHORTCUTS } from './keyboard-shortcuts.ts';
+import { listPageCommands } from './page-commands.ts';
 
 type Row = readonly [keys: readonly string[], what: string];
 
@@ -11,8 +12,21 @@ type Row = readonly [keys: readonly string[], what: string];
 export default function KeyboardHelpDialog() {
   const { title, groups, rows, singleKeys } = useText().dialogs.help;
   const areOn = useAppState((state) => state.preferences.singleKeys);
-  const getRows = (group: string): readonly Row[] =>
-    KEYBOARD_SHORTCUTS.filter((row) => row.group === group).map(({ keys, what }) => [Object.keys(keys), rows[what]]);
+  const commands = listPageCommands(createCommandContext(useWorldAtCursor().world, appStore.getState()));
+  // These keys are no commands: what they do depends on the question or on the focused element.
+  const otherRows: Readonly<Record<string, readonly Row[]>> = {
+    time: [[['A … E', '1 … 5'], rows.answer]],
+    page: [
+      [['Tab', '← ↑ → ↓'], rows.around],
+      [['Shift F10'], rows.menu],
+    ],
+  };
+  const getRows = (group: string): readonly Row[] => [
+    ...commands.flatMap(({ keys, keySection = 'page', label }): Row[] =>
+      keys && keySection === group ? [[keys, label]] : [],
+    ),
+    ...(otherRows[group] ?? []),
+  ];
   return (
     <ModalDialog title={title}>
       {Object.entries(groups).map(([group, name]) => (

@@ -1,97 +1,9 @@
-import { loadMessages } from '../../texts/index.ts';
-import type { Messages } from '../../texts/table.ts';
-import {
-  closeWhyNotPanel,
-  openEventSearch,
-  startManualScheduling,
-  stopManualScheduling,
-  toggleDebugger,
-  togglePane,
-} from '../layout/panes.ts';
-import {
-  exitPresentationMode,
-  isAtSceneEnd,
-  navigateByArrowKey,
-  returnToOriginalScene,
-  togglePresentationMode,
-} from '../scene/presenting.ts';
 import { getAnswerKeyHandler } from '../scene/quiz.ts';
-import { openDialog } from '../store/open-dialog.ts';
-import { PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
-import { toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
-import { closeRoute } from '../store/route.ts';
+import { createCommandContext } from '../store/command.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
 import { appStore, isAudienceWindow, isPresentationMode } from '../store/store.ts';
-import { toggleCurrentEventSelection } from './commands.ts';
-import { runToBreakpointHit, stepOut, stepOver } from './stepping.ts';
-import { askWhyNotAboutSelection } from './why-not.ts';
-
-type Help = Messages['dialogs']['help'];
-type Handler = () => void;
-
-/** One row of the shortcut list: the keys that trigger one action. */
-interface ShortcutRow {
-  /** 'panels' shortcuts work only outside presentation mode, 'room' shortcuts only in it, and the rest everywhere. */
-  readonly group: keyof Help['groups'];
-  readonly what: keyof Help['rows'];
-  /** Handlers by key label, such as `Shift F8` or `K`. Null if the key is handled elsewhere. */
-  readonly keys: { readonly [key: string]: Handler | null };
-}
-
-const row = (group: ShortcutRow['group'], what: ShortcutRow['what'], keys: ShortcutRow['keys']): ShortcutRow => ({
-  group,
-  what,
-  keys,
-});
-
-const forward: Handler = () => navigateByArrowKey(1);
-const back: Handler = () => navigateByArrowKey(-1);
-const redo: Handler = () => appStore.getState().redo();
-const toggleBlank: Handler = () => updateOverlay({ blank: !appStore.getState().overlay.blank });
-
-/** All global keyboard shortcuts, in the order in which the help dialog lists them. */
-export const KEYBOARD_SHORTCUTS: readonly ShortcutRow[] = [
-  row('time', 'play', { Space: togglePlay, K: togglePlay }),
-  row('time', 'forward', { '→': forward, PageDown: forward }),
-  row('time', 'back', { '←': back, PageUp: back }),
-  row('time', 'event', {
-    'Shift →': () => appStore.getState().stepForward(),
-    'Shift ←': () => appStore.getState().stepBack(),
-  }),
-  row('time', 'answer', { 'A … E': null, '1 … 5': null }),
-  row('time', 'toScene', { R: returnToOriginalScene }),
-  row('time', 'branch', { O: switchToOtherBranch }),
-  row('time', 'start', { Home: () => appStore.getState().seekStep(0) }),
-  row('time', 'end', { End: () => appStore.getState().seekStep(Number.MAX_SAFE_INTEGER) }),
-  row('time', 'speed', { '[': changeSpeed(-1), ']': changeSpeed(1) }),
-  row('time', 'breakpoint', { F8: runToBreakpoint(1), 'Shift F8': runToBreakpoint(-1) }),
-  row('time', 'over', { F10: stepOver }),
-  row('time', 'out', { 'Shift F11': stepOut }),
-
-  row('page', 'present', { F: togglePresentationMode }),
-  row('page', 'blank', { B: toggleBlank, '.': toggleBlank }),
-  row('page', 'around', { Tab: null, '← ↑ → ↓': null }),
-  row('page', 'menu', { 'Shift F10': null }),
-  row('page', 'undo', { 'Ctrl Z': () => appStore.getState().undo(), 'Ctrl Y': redo, 'Ctrl Shift Z': redo }),
-  row('page', 'palette', { 'Ctrl K': () => openDialog({ kind: 'palette' }) }),
-  row('page', 'help', { '?': () => openDialog({ kind: 'help' }) }),
-  row('page', 'escape', { Esc: closeOrLeave }),
-
-  row('panels', 'panels', { P: () => toggleDebugger() }),
-  row('panels', 'summary', { S: () => togglePane('rules') }),
-  row('panels', 'whyNot', {
-    W: () => void loadMessages(appStore.getState().language).then(() => askWhyNotAboutSelection(appStore.getState())),
-  }),
-  row('panels', 'searchEvents', { E: openEventSearch }),
-  row('panels', 'choose', {
-    N: () => (appStore.getState().isChoosing ? stopManualScheduling() : startManualScheduling()),
-  }),
-  row('panels', 'lightCones', { L: () => toggleCurrentEventSelection(appStore.getState()) }),
-  row('panels', 'compare', { '=': toggleComparedEvent }),
-
-  row('room', 'clicker', { Enter: forward, Backspace: back }),
-  row('room', 'pen', { I: () => toggleAnnotationTool('pen'), L: () => toggleAnnotationTool('pointer') }),
-  row('room', 'leave', { Q: exitPresentationMode }),
-];
+import type { AppStore } from '../store/types.ts';
+import { listPageCommands } from './page-commands.ts';
 
 /**
  * Installs the global shortcuts and returns a cleanup function. A view that handles a key itself (such as the arrow
@@ -131,75 +43,33 @@ function isHandledByTarget(key: string, target: EventTarget | null): boolean {
   if (key === 'Ctrl K') return false;
   if (isIn('textarea, select, input:not([type="button"], [type="checkbox"], [type="radio"], [type="range"])'))
     return true;
-  if (
-    (isCharacter(key) || key === 'Space') &&
-    (appStore.getState().dialog !== null || appStore.getState().requestedField === 'eventSearch')
-  )
-    return true;
+  const { dialog, requestedField } = appStore.getState();
+  if ((isCharacter(key) || key === 'Space') && (dialog !== null || requestedField === 'eventSearch')) return true;
   return (key === 'Space' || key === 'Enter') && isIn('button, [role="button"], a, summary, input');
 }
 
-function findHandler(key: string): Handler | null {
+function findHandler(key: string): (() => void) | null {
   const state = appStore.getState();
   const isPresenting = isPresentationMode(state);
   // Single-character shortcuts can be disabled (WCAG 2.1.4).
   if (isCharacter(key) && !state.preferences.singleKeys) return null;
-  if (appStore.getState().route !== null && !['Ctrl K', '?', 'Esc'].includes(key)) return null;
+  if (state.route !== null) return findCommandHandler(key, state);
   // A clicker's start button sends F5, which must not reload a full-screen presentation.
   if (key === 'F5' && isPresenting && document.fullscreenElement !== null) return () => undefined;
-  if (isAudienceWindow(state) && appStore.getState().overlay.frozen && key !== 'F') return null;
+  if (isAudienceWindow(state) && state.overlay.frozen && key !== 'F') return null;
   const answer = getAnswerKeyHandler(isCharacter(key) ? 'ABCDEFGHI'.indexOf(key) + 1 || Number(key) : 0);
-  const found = KEYBOARD_SHORTCUTS.find(
-    ({ group, keys }) => group !== (isPresenting ? 'panels' : 'room') && key in keys,
+  return answer ?? findCommandHandler(key, state);
+}
+
+/** The key of a disabled command says why it is disabled. */
+function findCommandHandler(key: string, state: AppStore): (() => void) | null {
+  const context = createCommandContext(getWorldAtCursor(state), state);
+  const inactiveSection = isPresentationMode(state) ? 'panels' : 'room';
+  const command = listPageCommands(context).find(
+    ({ keys = [], keySection }) => keys.includes(key) && keySection !== inactiveSection,
   );
-  return answer ?? found?.keys[key] ?? null;
-}
-
-/** Toggles playback. In a paused scene, advances like the right arrow key, so that no answer is skipped. */
-function togglePlay(): void {
-  const state = appStore.getState();
-  if (state.playing) state.pause();
-  else if (isPresentationMode(state) ? state.scenario.beats === undefined : isAtSceneEnd(state)) state.play();
-  else navigateByArrowKey(1);
-}
-
-function changeSpeed(direction: 1 | -1) {
-  return (): void => {
-    const { speed, setSpeed } = appStore.getState();
-    const next =
-      PLAYBACK_SPEEDS[
-        Math.max(
-          0,
-          PLAYBACK_SPEEDS.findIndex((other) => other >= speed),
-        ) + direction
-      ];
-    if (next !== undefined) setSpeed(next);
-  };
-}
-
-function runToBreakpoint(direction: 1 | -1) {
-  return (): void => void loadMessages(appStore.getState().language).then(() => runToBreakpointHit(direction));
-}
-
-/** Switches to the parent branch or, from the root branch, to the newest one. */
-function switchToOtherBranch(): void {
-  const { branches, branchId, switchBranch } = appStore.getState();
-  const current = branches.find((branch) => branch.id === branchId);
-  const target = current?.parent ?? branches.at(-1)?.id;
-  if (target !== undefined) switchBranch(target);
-}
-
-/** Makes the current event the comparison reference, or clears the reference if it already is. */
-export function toggleComparedEvent(): void {
-  const { compared, branchId, cursor, setCompared } = appStore.getState();
-  const isCurrent = compared?.branchId === branchId && compared.step === cursor.step;
-  setCompared(isCurrent ? null : { branchId, step: cursor.step });
-}
-
-function closeOrLeave(): void {
-  if (appStore.getState().route !== null) closeRoute();
-  else if (appStore.getState().overlay.blank) toggleBlank();
-  else if (isPresentationMode(appStore.getState())) exitPresentationMode();
-  else appStore.getState().select(null);
-  if (appStore.getState().whyNot !== null) closeWhyNotPanel();
+  if (command === undefined || (state.route !== null && command.keepsRoute !== true)) return null;
+  const { run, reasonIfNot } = command;
+  if (reasonIfNot === null) return run;
+  return () => state.setNotice({ kind: 'info', text: context.text.actionBar.unavailable(reasonIfNot) });
 }

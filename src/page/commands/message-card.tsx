@@ -8,18 +8,17 @@ import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { getLayout } from '../layout/use-layout.ts';
 import { isCommitmentHidden } from '../scene/focus.ts';
-import { type CommandContext, createCommandContext, type MenuCommand } from '../store/command.ts';
+import { type CommandContext, createCommandContext, hasKey, isEnabled, type UiCommand } from '../store/command.ts';
 import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import { cancelMenu, closeMenu } from '../store/open-menu.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { MenuRequest, MenuTarget } from '../store/view-types.ts';
 import { placeCard } from './card-placement.ts';
-import { findMessageInFlight, listMenuCommands } from './commands.ts';
+import { findMessageInFlight, listCommands } from './commands.ts';
 import { runCommand, useDismissal } from './menu-lifecycle.ts';
 import { listMessageFields } from './message-fields.ts';
 import { pinPreview, watchPreview } from './message-preview.ts';
 
-const MAIN_COMMANDS: readonly string[] = ['drop', 'hold', 'release', 'deliver', 'duplicate'];
 /** A longer value gets a row of its own. */
 const MAX_SHORT_VALUE_LENGTH = 10;
 
@@ -44,17 +43,17 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
   const hidesCommitment = isCommitmentHidden(store);
   const labels = text.messageCard;
   const title = labels.title(getMessageName(message, text, hidesCommitment), name(from), name(to));
-  const commands = listMenuCommands({ kind: 'message', ref: toMessageRef(envelope) }, context);
-  const shown = isExpanded ? commands : commands.filter(({ id }) => MAIN_COMMANDS.includes(id));
+  const commands = listCommands({ kind: 'message', ref: toMessageRef(envelope) }, context);
+  const shown = isExpanded ? commands : commands.filter(({ contextMenu }) => contextMenu === 'compact');
   const reasons = new Set(shown.flatMap(({ reasonIfNot }) => reasonIfNot ?? []));
-  const choose = ({ enabled, run }: MenuCommand): void => {
-    if (enabled) runCommand(run, request);
+  const choose = (command: UiCommand): void => {
+    if (isEnabled(command)) runCommand(command.run, request);
   };
   const turnPage = (by: number): void => setIndex((index + by + envelopes.length) % envelopes.length);
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) return;
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey;
-    const hinted = commands.find(({ hint }) => hint?.toLowerCase() === event.key.toLowerCase());
+    const hinted = commands.find((command) => hasKey(command, event.key));
     if (isPlain && hinted !== undefined) choose(hinted);
     // As with a menu, other keys close the card and reach the page.
     else if (!isPlain || !handleCardKey(event)) return closeMenu();
@@ -98,9 +97,9 @@ export function MessageCard({ request }: { readonly request: MenuRequest }) {
           <Button
             key={command.id}
             className="button"
-            aria-disabled={!command.enabled}
+            aria-disabled={!isEnabled(command)}
             aria-description={command.reasonIfNot ?? undefined}
-            aria-keyshortcuts={command.hint ?? undefined}
+            aria-keyshortcuts={command.keys?.[0]}
             onClick={() => choose(command)}
           >
             {command.label}

@@ -4,33 +4,28 @@ import { msToUs, parseDurationMs } from '../../base/time.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { messagesInFlight } from '../../engine/simulation/world.ts';
+import type { Messages } from '../../texts/index.ts';
 import { getMessages } from '../../texts/index.ts';
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { openSceneByRef } from '../scene/playlist.ts';
 import { type SearchableItem, searchItems, toSearchableScene } from '../scene/search.ts';
-import { createCommandContext } from '../store/command.ts';
+import type { CommandContext, UiCommand } from '../store/command.ts';
+import { createCommand, createCommandContext, isEnabled, withOptions } from '../store/command.ts';
 import { useWorldAtCursor } from '../store/hooks.ts';
 import { closeDialog } from '../store/open-dialog.ts';
-import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
 import { closeRoute } from '../store/route.ts';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
-import { getTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
 import type { MenuTarget } from '../store/view-types.ts';
-import { describeMenuTarget, listMenuCommands } from './commands.ts';
-import { toggleComparedEvent } from './keyboard-shortcuts.ts';
+import { describeMenuTarget, listCommands } from './commands.ts';
 
 const MAX_RESULTS = 60;
-/**
- * Ids of the items that keep a route page (such as Learn) open. All other items close it, because their effect shows in
- * the cluster view that it covers.
- */
-const ROUTE_INDEPENDENT_IDS = /^(scene|broken|0\.(theme|language|help|share|search))/;
 
 /** The command palette: searches actions, scenes, jumps and event numbers by name. */
 export default function CommandPaletteDialog() {
-  const { palette } = useText();
+  const text = useText();
+  const { palette } = text;
   const { world } = useWorldAtCursor();
   const [query, setQuery] = useState('');
   const [index, setIndex] = useState(0);
@@ -39,9 +34,9 @@ export default function CommandPaletteDialog() {
   const { found, isNear } = searchPaletteItems(items, query, appStore.getState());
   const current = Math.min(index, found.length - 1);
   const runItem = (item: PaletteItem | undefined): void => {
-    if (item?.enabled !== true) return;
+    if (item === undefined || !isEnabled(item)) return;
     closeDialog();
-    if (!ROUTE_INDEPENDENT_IDS.test(item.id)) closeRoute();
+    if (item.keepsRoute !== true) closeRoute();
     item.run();
   };
   const onKey = (event: KeyboardEvent): void => {
@@ -82,7 +77,7 @@ export default function CommandPaletteDialog() {
             role="option"
             tabIndex={-1}
             aria-selected={row === current}
-            aria-disabled={!item.enabled}
+            aria-disabled={!isEnabled(item)}
             className="palette-item"
             ref={(element) => {
               if (row === current && element !== null && 'scrollIntoView' in element) {
@@ -93,7 +88,7 @@ export default function CommandPaletteDialog() {
             onClick={() => runItem(item)}
           >
             <span>{item.label}</span>
-            <small>{item.about}</small>
+            <small>{describeItem(item, text)}</small>
           </div>
         ))}
       </div>
@@ -101,55 +96,32 @@ export default function CommandPaletteDialog() {
   );
 }
 
-/** A searchable item of the command palette. */
-interface PaletteItem extends SearchableItem {
-  readonly id: string;
-  /** The item's category, or the reason why it is disabled. */
-  readonly about: string;
-  readonly enabled: boolean;
-  readonly run: () => void;
+/** A command with the words by which it is found. */
+type PaletteItem = UiCommand & SearchableItem;
+
+/** Returns the item's category, or why it is disabled. */
+function describeItem(
+  { reasonIfNot, palette: category = 'action' }: PaletteItem,
+  { menus, palette }: Messages,
+): string {
+  if (reasonIfNot !== null) return menus.notNow(reasonIfNot);
+  return category === 'hidden' ? '' : palette.groups[category];
 }
 
-/** Creates an item that is always enabled. */
-function item(id: string, label: string, about: string, run: () => void, also = ''): PaletteItem {
-  return { id, label, about, also, enabled: true, run };
-}
-
-/** Returns all palette items: commands, view options, scenes and tool commands. */
+/** Among equally good matches, actions come first, then scenes, then broken rules. */
 function paletteItems(world: World, store: AppStore): readonly PaletteItem[] {
-  return [...commandItems(world, store), ...viewItems(store), ...sceneItems(store), ...toolItems(world, store)];
-}
-
-/** Returns the palette-only commands of the tools. */
-function toolItems(world: World, store: AppStore): PaletteItem[] {
   const context = createCommandContext(world, store);
-  const { groups, also } = context.text.palette;
-  return getTools()
-    .flatMap(({ paletteCommands }) => paletteCommands?.(context) ?? [])
-    .map(({ id, label, run }) => item(id, label, groups.broken, run, also['broken']));
+  const items = [...commandItems(context), ...sceneItems(store)];
+  return ['action', 'scene', 'broken'].flatMap((category) =>
+    items.filter(({ palette = 'action' }) => palette === category),
+  );
 }
 
-/** Returns items for features that have a shortcut or control but no menu entry. */
-function viewItems({ language, setSpeed }: AppStore): PaletteItem[] {
-  const { palette } = getMessages(language);
-  const { action } = palette.groups;
-  return [
-    item('compare', palette.compare, action, () => toggleComparedEvent(), palette.also['compare']),
-    ...PLAYBACK_SPEEDS.map((speed) =>
-      item(
-        `speed.${speed}`,
-        palette.speed(formatPlaybackSpeed(speed)),
-        action,
-        () => setSpeed(speed),
-        palette.speedAlso,
-      ),
-    ),
-  ];
-}
-
-function commandItems(world: World, store: AppStore): PaletteItem[] {
-  const context = createCommandContext(world, store);
-  const { palette, menus } = context.text;
+function commandItems(context: CommandContext): PaletteItem[] {
+  const {
+    world,
+    text: { palette },
+  } = context;
   const targets: MenuTarget[] = [{ kind: 'cluster' }];
   for (const { address } of world.hosts) targets.push({ kind: isClient(address) ? 'client' : 'server', id: address });
   for (const { from, to, ordinal, copy } of messagesInFlight(world)) {
@@ -161,17 +133,20 @@ function commandItems(world: World, store: AppStore): PaletteItem[] {
     }
   }
   targets.push(...uncommittedEntries(world));
-  return targets.flatMap((target, index) =>
-    listMenuCommands(target, context).map((command) => ({
-      id: `${index}.${command.id}`,
-      label:
-        target.kind === 'cluster' ? command.label : palette.onThing(command.label, describeMenuTarget(target, context)),
-      about: command.reasonIfNot === null ? palette.groups.action : menus.notNow(command.reasonIfNot),
-      also: palette.also[command.id] ?? '',
-      enabled: command.enabled,
-      run: () => command.run(),
-    })),
+  const commands = targets.flatMap((target, index) =>
+    listCommands(target, context).map((command) => {
+      const id = `${index}.${command.id}`;
+      const label =
+        target.kind === 'cluster' ? command.label : palette.onThing(command.label, describeMenuTarget(target, context));
+      return { ...command, id, label, also: palette.also[command.palette ?? command.id] ?? '' };
+    }),
   );
+  const speeds = listCommands({ kind: 'speed' }, context).map((command) => ({
+    ...command,
+    label: palette.speed(command.label),
+    also: palette.speedAlso,
+  }));
+  return [...commands, ...speeds.reverse()];
 }
 
 const MAX_LISTED_ENTRIES = 5;
@@ -198,7 +173,7 @@ function sceneItems(store: AppStore): PaletteItem[] {
     const { id, title, variants } = listed;
     const scene = (variant: string | null, label: string): PaletteItem => {
       const open = (): void => void openSceneByRef({ id, variant });
-      return item(`scene.${id}.${variant ?? ''}`, label, palette.groups.scene, open);
+      return createCommand(`scene.${id}.${variant ?? ''}`, label, open, { palette: 'scene', keepsRoute: true });
     };
     // A single keyword, such as "PreVote", more likely means a command than a scene.
     const { topics = [], isPreferred: _, ...searchable } = toSearchableScene(listed, localize);
@@ -216,21 +191,21 @@ function numberItems(query: string, store: AppStore): PaletteItem[] {
   const ms = parseDurationMs(/^[\d.]+$/.test(value) ? `${value}ms` : value);
   if (ms === null) return [];
   const { palette } = getMessages(store.language);
-  const about = palette.groups.event;
   const us = sign === undefined ? msToUs(ms) : null;
   const step = /^\d+$/.test(value) ? Number(value) : null;
-  return [
-    ...(step === null ? [] : [item('go.step', palette.goToEvent(step), about, () => store.seekStep(step))]),
-    ...(us === null ? [] : [item('go.time', palette.goToTime(String(ms)), about, () => store.seekTime(us))]),
-  ];
+  return withOptions({ palette: 'event' }, [
+    ...(step === null ? [] : [createCommand('go.step', palette.goToEvent(step), () => store.seekStep(step))]),
+    ...(us === null ? [] : [createCommand('go.time', palette.goToTime(String(ms)), () => store.seekTime(us))]),
+  ]);
 }
 
 /** Searches the palette's items. Enabled items are listed first. */
 export function searchPaletteItems(items: readonly PaletteItem[], query: string, store: AppStore) {
   const numbers = numberItems(query, store);
-  const described = items.map((one) => ({ ...one, said: `${one.about} ${one.said ?? ''}` }));
+  const text = getMessages(store.language);
+  const described = items.map((item) => ({ ...item, said: `${describeItem(item, text)} ${item.said ?? ''}` }));
   const { found, isNear } = searchItems(described, query);
   if (isNear && numbers.length > 0) return { found: numbers, isNear: false };
-  found.sort((a, b) => Number(b.enabled) - Number(a.enabled));
+  found.sort((a, b) => Number(isEnabled(b)) - Number(isEnabled(a)));
   return { found: [...numbers, ...found].slice(0, MAX_RESULTS), isNear };
 }

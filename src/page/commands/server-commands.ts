@@ -12,11 +12,13 @@ import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
 import { findOriginalSceneBranch } from '../store/branching.ts';
 import {
   type CommandContext,
-  createMenuCommand,
+  createCommand,
   getHostUnavailableReason,
-  type MenuCommand,
+  isEnabled,
   type MenuLabelKey,
   replayBlockedReason,
+  type UiCommand,
+  withOptions,
 } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
@@ -36,50 +38,55 @@ export function buildLinkActions(
     .map(([from, to]) => ({ do: what, from, to }));
 }
 
-/** Returns the menu commands for a server or a lesson process. */
-export function listServerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
-  const { store, item } = context;
+/** Returns the commands for a server or a lesson process. */
+export function listServerCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
+  const { world, store, text, item, why } = context;
+  const server = host.address;
+  const { toggle, others } = connectionCommands(host, context);
   if (host.state.kind === 'process') {
+    const tell = withOptions({ group: 'tell' }, lessonCommands(host, context));
     return [
-      ...lessonCommands(host, context),
-      ...processCommands(host, context),
-      ...connectionCommands(host, context),
-      ...clockCommands(host, context),
+      ...withOptions({ contextMenu: 'compact' }, [...tell, ...listProcessCommands(host, context), toggle]),
+      ...withOptions({ group: 'connections' }, others),
+      ...withOptions({ group: 'clock' }, clockCommands(host, context)),
     ];
   }
-  const wipe = item('wipe', () => store.act({ do: 'wipe', server: host.address }));
-  const edit = item(
-    'edit',
-    () => openDialog({ kind: 'edit', server: host.address }),
-    getHostUnavailableReason(host, context),
-  );
-  const send = createSendCommand(context, 'send', context.text.actionBar.send, host.address);
+  const send = listLeaders(world).includes(server)
+    ? [createSendCommand(context, 'send', text.actionBar.send, server)]
+    : [];
+  const { timeOut, freeze } = timerCommands(host, context);
+  const reasonIfNot = getHostUnavailableReason(host, context);
   return [
-    ...(listLeaders(context.world).includes(host.address) ? [send] : []),
-    ...processCommands(host, context),
-    ...timerCommands(host, context),
-    ...transferCommands(host, context),
-    ...membershipCommands(host, context),
-    ...snapshotCommands(host, context),
+    ...withOptions({ contextMenu: 'compact' }, [...send, ...listProcessCommands(host, context), toggle, timeOut]),
+    item('sendCommand', () => openDialog({ kind: 'command', client: null, server }), {
+      reasonIfNot: listClientAddresses(world).length === 0 ? why.noClient : null,
+    }),
     ...readCommands(host, context),
-    ...connectionCommands(host, context),
-    ...clockCommands(host, context),
-    ...diskCommands(host, context),
-    { ...edit, unsafe: true },
-    { ...wipe, unsafe: true },
+    ...withOptions({ group: 'connections' }, others),
+    ...withOptions({ group: 'clock' }, [freeze, ...clockCommands(host, context)]),
+    ...withOptions({ group: 'disk' }, [
+      ...snapshotCommands(host, context),
+      ...diskCommands(host, context),
+      item('edit', () => openDialog({ kind: 'edit', server }), { reasonIfNot, unsafe: true }),
+      item('wipe', () => store.act({ do: 'wipe', server }), { unsafe: true }),
+    ]),
+    ...withOptions({ group: 'membership' }, [...transferCommands(host, context), ...membershipCommands(host, context)]),
   ];
 }
 
-function processCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
-  const create = (what: 'crash' | 'restart' | 'pause' | 'resume', reason: string | null = null): MenuCommand =>
-    createActionCommand(context, what, context.text.menus[what], [{ do: what, server: host.address }], reason);
+/** Returns crash or restart, and pause or resume. */
+export function listProcessCommands(host: ClusterHost, context: CommandContext): readonly [UiCommand, UiCommand] {
+  const create = (what: 'crash' | 'restart' | 'pause' | 'resume', reason: string | null = null): UiCommand =>
+    createActionCommand(context, what, context.text.menus[what], [{ do: what, server: host.address }], {
+      reasonIfNot: reason,
+    });
   return [
     create(host.up ? 'crash' : 'restart'),
     host.paused ? create('resume') : create('pause', host.up ? null : context.why.down),
   ];
 }
 
-function timerCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+function timerCommands(host: ClusterHost, context: CommandContext): Record<'timeOut' | 'freeze', UiCommand> {
   const { store, text } = context;
   const { menus } = text;
   const server = host.address;
@@ -90,12 +97,18 @@ function timerCommands(host: ClusterHost, context: CommandContext): readonly Men
   const [freeze, unfreeze, now] = leads
     ? [menus.freezeHeartbeat, menus.unfreezeHeartbeat, menus.heartbeatNow]
     : [menus.freeze, menus.unfreeze, menus.timeOut];
-  return [
-    createActionCommand(context, 'timeOut', now, [{ do: 'fireTimer', server, timer }], stopped),
-    frozen
-      ? createMenuCommand('unfreeze', unfreeze, () => store.act({ do: 'unfreezeTimer', server, timer }), stopped)
-      : createMenuCommand('freeze', freeze, () => store.act({ do: 'freezeTimer', server, timer }), stopped),
-  ];
+  return {
+    timeOut: createActionCommand(context, 'timeOut', now, [{ do: 'fireTimer', server, timer }], {
+      reasonIfNot: stopped,
+    }),
+    freeze: frozen
+      ? createCommand('unfreeze', unfreeze, () => store.act({ do: 'unfreezeTimer', server, timer }), {
+          reasonIfNot: stopped,
+        })
+      : createCommand('freeze', freeze, () => store.act({ do: 'freezeTimer', server, timer }), {
+          reasonIfNot: stopped,
+        }),
+  };
 }
 
 const CLOCK_RATES = [
@@ -107,10 +120,7 @@ const CLOCK_RATES = [
 const JUMP_US = -5_000_000;
 
 /** Always enabled, because a server's clock keeps running while the server is down. */
-function clockCommands(
-  { address: server, clock }: ClusterHost,
-  { store, item }: CommandContext,
-): readonly MenuCommand[] {
+function clockCommands({ address: server, clock }: ClusterHost, { store, item }: CommandContext): readonly UiCommand[] {
   const rates = CLOCK_RATES.filter(([, ratePpm]) => ratePpm !== getClockRate(clock));
   return [
     ...rates.map(([id, ratePpm]) => item(id, () => store.act({ do: 'setClock', server, ratePpm }))),
@@ -120,8 +130,8 @@ function clockCommands(
 
 const SLOW_DISK = { lowUs: 100_000, highUs: 100_000 };
 
-function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item }: CommandContext): MenuCommand[] {
-  const set = (id: 'diskHangs' | 'diskSlow' | 'diskWorks', speed: DiskSpeed | null): MenuCommand =>
+function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item }: CommandContext): UiCommand[] {
+  const set = (id: 'diskHangs' | 'diskSlow' | 'diskWorks', speed: DiskSpeed | null): UiCommand =>
     item(id, () => store.act({ do: 'setDisk', server, speed }));
   if (diskSpeed !== null) return [set('diskWorks', null)];
   return [set('diskSlow', SLOW_DISK), set('diskHangs', 'hangs')];
@@ -133,12 +143,12 @@ function diskCommands({ address: server, diskSpeed }: ClusterHost, { store, item
 function transferCommands(
   host: ClusterHost,
   { world, store, text, name, item, why }: CommandContext,
-): readonly MenuCommand[] {
+): readonly UiCommand[] {
   const { menus } = text;
   if (store.scenario.raft?.leadershipTransfer !== true) return [];
   const to = host.address;
   const leader = findCurrentLeader(world);
-  if (leader === null) return [item('takeOver', () => undefined, why.noLeader)];
+  if (leader === null) return [item('takeOver', () => undefined, { reasonIfNot: why.noLeader })];
   const { address } = leader.host;
   const order = (): void => store.act({ do: 'tell', address, order: { type: 'TransferLeadership', to } });
   const paused = leader.host.paused ? why.leaderPaused : null;
@@ -146,42 +156,43 @@ function transferCommands(
   if (address === to) {
     return transfer === null
       ? []
-      : [createMenuCommand('keepLeading', menus.keepLeading(name(transfer.to)), order, paused)];
+      : [createCommand('keepLeading', menus.keepLeading(name(transfer.to)), order, { reasonIfNot: paused })];
   }
   const already = transfer?.to === to ? why.takesOverAlready : null;
-  return [createMenuCommand('takeOver', menus.takeOverFrom(name(address)), order, paused ?? already)];
+  return [createCommand('takeOver', menus.takeOverFrom(name(address)), order, { reasonIfNot: paused ?? already })];
 }
 
 /** Offers "take snapshot" only if snapshots are enabled or some server already has one. */
-function snapshotCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+function snapshotCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
   const { world, store, item, why } = context;
   const concerned = (store.scenario.raft?.snapshotEntries ?? 0) > 0 || world.hosts.some(hasSnapshot);
   if (host.state.kind !== 'server' || !concerned) return [];
   const { lastApplied, snapshot } = host.state.raft;
   const covered = lastApplied > (snapshot?.lastIndex ?? 0) ? null : why.nothingApplied;
   const order = (): void => store.act({ do: 'tell', address: host.address, order: { type: 'TakeSnapshot' } });
-  return [item('snapshot', order, getHostUnavailableReason(host, context) ?? covered)];
+  return [item('snapshot', order, { reasonIfNot: getHostUnavailableReason(host, context) ?? covered })];
 }
 
 /** Offers reading at this server, unless reads go through the log, where the server makes no difference. */
 function readCommands(
   { address: server }: ClusterHost,
   { world, store, item, why }: CommandContext,
-): readonly MenuCommand[] {
+): readonly UiCommand[] {
   const { reads = 'log' } = store.scenario.raft ?? {};
   if (reads === 'log') return [];
   const open = (): void => openDialog({ kind: 'command', client: null, server, written: 'get x' });
-  return [item('readHere', open, listClientAddresses(world).length === 0 ? why.noClient : null)];
+  return [item('readHere', open, { reasonIfNot: listClientAddresses(world).length === 0 ? why.noClient : null })];
 }
 
 function hasSnapshot({ state }: ClusterHost): boolean {
   return state.kind === 'server' && state.raft.snapshot !== null;
 }
 
-function connectionCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
-  const { world, item, why } = context;
-  const create = (id: MenuLabelKey, actions: readonly ClusterAction[], reason: string | null): MenuCommand =>
-    createActionCommand(context, id, context.text.menus[id], actions, reason);
+/** `toggle` cuts the server off or, if it is cut off already, restores its connections. */
+function connectionCommands(host: ClusterHost, context: CommandContext): { toggle: UiCommand; others: UiCommand[] } {
+  const { world, why } = context;
+  const create = (id: MenuLabelKey, actions: readonly ClusterAction[], reason: string | null): UiCommand =>
+    createActionCommand(context, id, context.text.menus[id], actions, { reasonIfNot: reason });
   const server = host.address;
   const others = listServerAddresses(world).filter((other) => other !== server);
   const incoming = others.map((other) => [other, server] as const);
@@ -192,18 +203,14 @@ function connectionCommands(host: ClusterHost, context: CommandContext): readonl
   const alone = others.length === 0 ? why.alone : null;
   const already = (...cuts: readonly ClusterAction[]): string | null =>
     alone ?? (cuts.length === 0 ? why.cutAlready : null);
-  const send = item(
-    'sendCommand',
-    () => openDialog({ kind: 'command', client: null, server }),
-    listClientAddresses(world).length === 0 ? why.noClient : null,
-  );
-  return [
-    ...(host.state.kind === 'process' ? [] : [send]),
-    create('cutOff', buildCutOffActions(world, server), already(...cutIncoming, ...cutOutgoing)),
+  const cutOff = create('cutOff', buildCutOffActions(world, server), already(...cutIncoming, ...cutOutgoing));
+  const heal = create('healServer', healed, alone ?? (healed.length === 0 ? why.notCut : null));
+  const oneWay = [
     create('cutIncoming', cutIncoming, already(...cutIncoming)),
     create('cutOutgoing', cutOutgoing, already(...cutOutgoing)),
-    create('healServer', healed, alone ?? (healed.length === 0 ? why.notCut : null)),
   ];
+  if (!isEnabled(cutOff) && isEnabled(heal)) return { toggle: heal, others: [cutOff, ...oneWay] };
+  return { toggle: cutOff, others: [...oneWay, heal] };
 }
 
 /**
@@ -238,14 +245,16 @@ function requestChange({ world }: CommandContext, change: ConfigurationChange): 
 }
 
 /** Commands that ask the leader to add, remove, promote or demote a server. Empty if membership changes are off. */
-function membershipCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+function membershipCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
   if (!isMembershipChangeEnabled(context)) return [];
   const { menus } = context.text;
   const server = host.address;
   const configuration = findCurrentLeader(context.world)?.raft.configuration;
   const reason = getLeaderUnavailableReason(context);
-  const ask = (kind: Exclude<ConfigurationChange['kind'], 'setVoters'>, label: string): MenuCommand =>
-    createMenuCommand(kind, label, () => context.store.act(...requestChange(context, { kind, server })), reason);
+  const ask = (kind: Exclude<ConfigurationChange['kind'], 'setVoters'>, label: string): UiCommand =>
+    createCommand(kind, label, () => context.store.act(...requestChange(context, { kind, server })), {
+      reasonIfNot: reason,
+    });
   if (configuration !== undefined && isVoter(configuration, server)) {
     return [ask('removeServer', menus.removeServer), ask('demote', menus.demote)];
   }
@@ -259,7 +268,7 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
  * Commands that start a new server and ask the leader to add it. If membership changes are off, the run restarts with
  * one more server instead.
  */
-export function listAddServerCommands(context: CommandContext): readonly MenuCommand[] {
+export function listAddServerCommands(context: CommandContext): readonly UiCommand[] {
   if (context.store.scenario.lesson !== undefined) return [];
   const { world, store, text, item, why } = context;
   const next: Address = listServerAddresses(world).length + 1;
@@ -270,17 +279,19 @@ export function listAddServerCommands(context: CommandContext): readonly MenuCom
       store.play();
     };
     const isScene = store.scenario.beats !== undefined || findOriginalSceneBranch(store) !== null;
-    return [createMenuCommand('newServer', text.menus.startLarger, startLarger, isScene ? why.fixedServers : full)];
+    return [
+      createCommand('newServer', text.menus.startLarger, startLarger, {
+        reasonIfNot: isScene ? why.fixedServers : full,
+      }),
+    ];
   }
   const joins: ClusterAction = { do: 'join', server: next };
   const change: ConfigurationChange = { kind: 'addServer', server: next };
   return [
-    item(
-      'newServer',
-      () => store.act(joins, ...requestChange(context, change)),
-      full ?? getLeaderUnavailableReason(context),
-    ),
-    item('newWaitingServer', () => store.act(joins), full),
+    item('newServer', () => store.act(joins, ...requestChange(context, change)), {
+      reasonIfNot: full ?? getLeaderUnavailableReason(context),
+    }),
+    item('newWaitingServer', () => store.act(joins), { reasonIfNot: full, contextMenu: 'full' }),
   ];
 }
 
@@ -315,18 +326,20 @@ const LESSON_ACTIONS: { readonly [P in Protocol]?: readonly LessonAction[] } = {
 };
 
 /** Returns the actions that a lesson process can perform now. Empty for Raft servers. */
-function lessonCommands(host: ClusterHost, context: CommandContext): readonly MenuCommand[] {
+function lessonCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
   const { world, store, text, name } = context;
   const { lesson } = store.scenario;
   if (lesson === undefined) return [];
   const server = host.address;
   const others = world.hosts.map(({ address }) => address).filter((other) => other !== server && !isClient(other));
-  const tell = (what: string, to: Address | null, label: string): MenuCommand => {
+  const tell = (what: string, to: Address | null, label: string): UiCommand => {
     const run = (): void => {
       const named = what === 'event' ? nextEventName(store) : what;
       store.act({ do: 'tell', address: server, order: { type: 'Act', what: named, to } });
     };
-    return createMenuCommand(`tell.${what}.${to ?? ''}`, label, run, getHostUnavailableReason(host, context));
+    return createCommand(`tell.${what}.${to ?? ''}`, label, run, {
+      reasonIfNot: getHostUnavailableReason(host, context),
+    });
   };
   const running = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'process' ? [state] : []));
   const self = running.find(({ address }) => address === server);

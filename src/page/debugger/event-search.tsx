@@ -11,7 +11,7 @@ import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { copyStateToClipboard, JUMP_EVENT_KINDS } from '../commands/commands.ts';
+import { copyStateToClipboard, JUMP_EVENT_KINDS } from '../commands/page-commands.ts';
 import { Button } from '../controls/button.tsx';
 import { type ScanProgress, ScanProgressBar } from '../controls/scan-progress.tsx';
 import { startManualScheduling } from '../layout/panes.ts';

@@ -6,6 +6,7 @@ import { restoreFocusTo } from '../store/open-menu.ts';
 import type { ListPaneId, PaneChoice, PaneId } from '../store/pane-choice.ts';
 import { SIDE_PANES } from '../store/pane-choice.ts';
 import { appStore, isPresentationMode, updateStoredField } from '../store/store.ts';
+import type { AppState } from '../store/types.ts';
 import type { ViewState } from '../store/view.ts';
 import type { QueryKind } from '../store/view-types.ts';
 import { DEBUGGER_PANES, getPaneChoice } from './layout.ts';
@@ -48,13 +49,10 @@ export function closePane(pane: PaneId): void {
   });
 }
 
-/** Closes a pane that is in view, and opens it otherwise. */
-export function togglePane(pane: PaneId): void {
-  const layout = getLayout(appStore.getState());
-  const slots =
-    layout.debugger === null ? [layout.main, ...layout.beside] : [layout.debugger.servers, layout.debugger.time];
-  if (slots.some(({ active }) => active === pane)) closePane(pane);
-  else openPane(pane);
+/** Returns whether a pane is the active one of its slot. */
+export function isPaneInView(state: AppState, pane: PaneId): boolean {
+  const { main, beside, debugger: areas } = getLayout(state);
+  return (areas === null ? [main, ...beside] : [areas.servers, areas.time]).some(({ active }) => active === pane);
 }
 
 /** Closing the debugger closes its panes too, except for those that the scene shows. */

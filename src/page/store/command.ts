@@ -6,26 +6,49 @@ import { getHostNamer } from './text.ts';
 import type { AppStore } from './types.ts';
 import type { RouteName } from './view-types.ts';
 
-/** A user command, as shown in menus and in the command palette. */
-export interface MenuCommand {
+/**
+ * Something that the user can do at the cursor. Keys, menus, the palette, the action bar and the help are views of these
+ * records, and none of them has a list of its own.
+ */
+export interface UiCommand extends CommandOptions {
   readonly id: string;
   readonly label: string;
-  /** The keyboard shortcut, or null if there is none. */
-  readonly hint: string | null;
-  readonly enabled: boolean;
+  readonly run: () => void;
   /** Why the command is disabled, or null if it is enabled. */
   readonly reasonIfNot: string | null;
+}
+
+/** Without options, a command is enabled and in the palette. That of a selectable item is also in the item's menu. */
+export interface CommandOptions {
+  readonly reasonIfNot?: string | null;
+  /** Such as `Shift F8`; menus show the first. The keys of an item's command work only while its menu is open. */
+  readonly keys?: readonly string[];
+  /** The section of the help, by default 'page'. Keys of 'panels' work only outside the room, those of 'room' only in it. */
+  readonly keySection?: keyof Messages['dialogs']['help']['groups'];
+  /** The smallest form of the context menu that has it. */
+  readonly contextMenu?: 'compact' | 'full';
+  /** The section of the top bar's menu, and the position there, by default last. Only phones show 'places'. */
+  readonly mainMenu?: readonly [section: MainMenuSection, position?: number];
+  /** Commands of the same group share a submenu. */
+  readonly group?: keyof Menus['groups'];
+  /** The palette's category, by default 'action'. */
+  readonly palette?: keyof Messages['palette']['groups'] | 'hidden';
+  /** True if it makes sense over a route page, such as Learn. The palette closes that page for all other commands. */
+  readonly keepsRoute?: boolean;
+  /** True if a phone's main menu leaves it out. */
+  readonly needsLargeScreen?: boolean;
   /** True if the command voids Raft's safety guarantees. */
   readonly unsafe?: boolean;
   /** True for the active one among mutually exclusive commands. */
   readonly isChosen?: boolean;
-  readonly run: () => void;
 }
+
+export type MainMenuSection = 'places' | keyof Menus['headings'];
 
 type Menus = Messages['menus'];
 export type MenuLabelKey = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];
 
-/** The state and helpers needed to build menu commands. */
+/** The state and helpers needed to build commands. */
 export interface CommandContext {
   readonly world: World;
   readonly store: AppStore;
@@ -34,24 +57,29 @@ export interface CommandContext {
   /** Localized reasons why a command is disabled. */
   readonly why: Menus['why'];
   /** Creates a command whose label is the menu text with the same id. */
-  readonly item: (id: MenuLabelKey, run: () => void, reasonIfNot?: string | null, hint?: string | null) => MenuCommand;
+  readonly item: (id: MenuLabelKey, run: () => void, options?: CommandOptions) => UiCommand;
 }
 
 export function createCommandContext(world: World, store: AppStore): CommandContext {
   const text = getMessages(store.language);
-  const item: CommandContext['item'] = (id, ...rest) => createMenuCommand(id, text.menus[id], ...rest);
+  const item: CommandContext['item'] = (id, ...rest) => createCommand(id, text.menus[id], ...rest);
   return { world, store, text, name: getHostNamer(store.scenario), why: text.menus.why, item };
 }
 
-/** Creates a command, which is disabled if `reasonIfNot` is given. */
-export function createMenuCommand(
-  id: string,
-  label: string,
-  run: () => void,
-  reasonIfNot: string | null = null,
-  hint: string | null = null,
-): MenuCommand {
-  return { id, label, hint, enabled: reasonIfNot === null, reasonIfNot, run };
+export function createCommand(id: string, label: string, run: () => void, options: CommandOptions = {}): UiCommand {
+  return { reasonIfNot: null, ...options, id, label, run };
+}
+
+/** Applies options to several commands. A command's own options win. */
+export function withOptions(options: CommandOptions, commands: readonly UiCommand[]): UiCommand[] {
+  return commands.map((command) => ({ ...options, ...command }));
+}
+
+export const isEnabled = ({ reasonIfNot }: UiCommand): boolean => reasonIfNot === null;
+
+/** Returns whether the key of a keyboard event, pressed without modifiers, belongs to the command. */
+export function hasKey({ keys = [] }: UiCommand, pressed: string): boolean {
+  return keys.some((key) => key.toLowerCase() === pressed.toLowerCase());
 }
 
 /** Returns why a server cannot take commands (it is down or paused), or null if it can. */
@@ -61,8 +89,11 @@ export function getHostUnavailableReason(host: ClusterHost, { why }: CommandCont
 }
 
 /** Creates a command that navigates to a route, for the phone menu and the command palette. */
-export function createRouteCommand(route: RouteName, { topbar }: Messages): MenuCommand {
-  return createMenuCommand(`place.${route}`, topbar.places[route], () => openRoute(route));
+export function createRouteCommand(route: RouteName, { topbar }: Messages): UiCommand {
+  return createCommand(`place.${route}`, topbar.places[route], () => openRoute(route), {
+    mainMenu: ['places'],
+    group: 'places',
+  });
 }
 
 /** Returns why the scenario cannot be replayed, or null if it can. Only recorded runs cannot be replayed. */

@@ -11,7 +11,7 @@ import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Language } from '../../texts/index.ts';
-import type { CommandContext, MenuCommand } from './command.ts';
+import type { CommandContext, UiCommand } from './command.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
 import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view-types.ts';
 
@@ -29,10 +29,8 @@ export interface ToolPlugin {
     readonly title: (language: Language) => string;
     readonly Content: ComponentType;
   }[];
-  /** Returns the tool's commands for the context menu of a target. */
-  readonly commands?: (target: MenuTarget, context: CommandContext) => readonly MenuCommand[];
-  /** Returns additional commands that appear only in the command palette. */
-  readonly paletteCommands?: (context: CommandContext) => readonly MenuCommand[];
+  /** Returns the tool's commands for a target. Those for the whole page have the target `cluster`. */
+  readonly commands?: (target: MenuTarget, context: CommandContext) => readonly UiCommand[];
   /** Returns why the tool does not allow an action in the current run, or null if it does. */
   readonly refuseAction?: (action: ClusterAction, context: CommandContext) => string | null;
   /** Opens files that are not scenarios. Resolves to false if the tool does not recognize them. */

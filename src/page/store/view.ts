@@ -68,6 +68,8 @@ export interface ViewState {
   readonly firstDifferenceUs: number | null;
   /** The rule whose link the user last followed. A new object each time, so that the same rule can be shown again. */
   readonly requestedRule: { readonly rule: RuleName } | null;
+  /** What the user has typed into the action bar's command field. The field and its menu both send it. */
+  readonly commandDraft: string | null;
   /** The input field that a command has asked for, until it has taken the focus. */
   readonly requestedField: QueryKind | 'eventSearch' | null;
 }
@@ -110,6 +112,7 @@ const VIEW_FIELDS = {
   pinned: { home: 'nowhere', initial: null },
   firstDifferenceUs: { home: 'nowhere', initial: null },
   requestedRule: { home: 'nowhere', initial: null },
+  commandDraft: { home: 'nowhere', initial: null },
   requestedField: { home: 'nowhere', initial: null },
 } as const satisfies { readonly [F in keyof ViewState]: Field<ViewState[F]> };
 

@@ -94,6 +94,29 @@ export const menus = {
   redo: 'Redo',
   theme: 'Light or dark',
   language: (name: string) => `Language: ${name}`,
+  compare: 'Keep this event to compare others with it',
+
+  play: 'Play to the next stop, or pause',
+  nextStop: 'Go to the next stop, or to the next event where there are no stops',
+  previousStop: 'Go to the previous stop or event',
+  toScene: 'From a what-if back to the scene',
+  otherBranch: 'Switch between a what-if and the run that it came from',
+  toStart: 'To the start',
+  toEnd: 'To the end of what was played',
+  toggleRoom: 'Show the picture to the room, or return',
+  blank: 'Turn the picture off and on (while a question is open, B answers it)',
+  escape: 'Close what is open, or leave the room',
+  whyNot: 'Why what is selected has not happened',
+  leaveRoom: 'Leave the room',
+  nextEvent: 'Go one event forward',
+  previousEvent: 'Go one event back',
+  slower: 'Slower',
+  faster: 'Faster',
+  debugger: 'Open or close the debugger',
+  goOn: 'Go on',
+  goBack: 'Go back',
+  pen: 'Draw with the pen',
+  pointer: 'Point',
 
   why: {
     recorded: 'a recorded run has no scenario to play again',
@@ -161,8 +184,7 @@ export const palette = {
   goToTime: (ms: string) => `Go to ${ms} ms`,
   speed: (rate: string) => `Speed ${rate}`,
   speedAlso: 'slower faster tempo',
-  compare: 'Keep this event to compare others with it',
-  /** Additional search terms for commands, keyed by command id. */
+  /** Additional search terms for commands, keyed by their category or else their id. */
   also: {
     settings:
       'add remove server number of servers prevote pre-vote checkquorum switches latency timeout seed broken rules loss preset',

@@ -94,6 +94,29 @@ export const menus: Messages['menus'] = {
   redo: '重做',
   theme: '切换浅色与深色',
   language: (name) => `语言：${name}`,
+  compare: '保留这个事件，以便与其他事件比较',
+
+  play: '播放到下一站，或暂停',
+  nextStop: '到下一站；没有站时到下一个事件',
+  previousStop: '到上一站或上一个事件',
+  toScene: '从“假如”回到场景',
+  otherBranch: '在“假如”与它的来源之间切换',
+  toStart: '到开头',
+  toEnd: '到已推演部分的末尾',
+  toggleRoom: '向全场演示，或返回',
+  blank: '关闭或恢复画面（有问题时 B 用于作答）',
+  escape: '关闭已打开的内容，或退出演示',
+  whyNot: '选中的事为什么没有发生',
+  leaveRoom: '退出演示',
+  nextEvent: '前进一个事件',
+  previousEvent: '后退一个事件',
+  slower: '减速',
+  faster: '加速',
+  debugger: '打开或关闭调试器',
+  goOn: '继续',
+  goBack: '后退',
+  pen: '用画笔画',
+  pointer: '指示',
 
   why: {
     recorded: '所记录的运行没有可重放的场景文件',
@@ -160,7 +183,6 @@ export const palette: Messages['palette'] = {
   goToEvent: (step) => `转到事件 ${step}`,
   speed: (rate) => `速度 ${rate}`,
   speedAlso: '慢、快、speed',
-  compare: '保留这个事件，以便与其他事件比较',
   also: {
     settings:
       '添加、增加、移除、服务器、数量、预投票、prevote、checkquorum、开关、延迟、超时、种子、违反的规则、丢包、预设',

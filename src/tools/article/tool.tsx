@@ -1,5 +1,5 @@
 import './links.css';
-import { createMenuCommand } from '../../page/store/command.ts';
+import { createCommand } from '../../page/store/command.ts';
 import { useAppState } from '../../page/store/hooks.ts';
 import { useToolTexts } from '../../page/store/text.ts';
 import type { ToolPlugin } from '../../page/store/tool.ts';
@@ -11,10 +11,8 @@ export const articleTool: ToolPlugin = {
   parts: { title: FirstVisitLink, learnIntro: LearnLink },
   commands: ({ kind }, { store }) => {
     const site = getSiteUrl();
-    if (kind !== 'page' || site === null) return [];
-    return [
-      createMenuCommand('article', getArticleLabels(store.language).read, () => location.assign(`${site}article/`)),
-    ];
+    if (kind !== 'cluster' || site === null) return [];
+    return [createCommand('article', getArticleLabels(store.language).read, () => location.assign(`${site}article/`))];
   },
   toShareUrl: toScenePageUrl,
 };

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { Button } from '../../page/controls/button.tsx';
 import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { createMenuCommand } from '../../page/store/command.ts';
+import { createCommand } from '../../page/store/command.ts';
 import { useAppState } from '../../page/store/hooks.ts';
 import { openDialog } from '../../page/store/open-dialog.ts';
 import { isAudienceWindow } from '../../page/store/store.ts';
@@ -32,7 +32,14 @@ export const classTool: ToolPlugin = {
   },
   parts: { head: Head, answers: Answers, speakerNotes: Notes },
   commands: ({ kind }, { store }) =>
-    kind === 'cluster' ? [createMenuCommand('class', getClassLabels(store.language).command, openClassDialog)] : [],
+    kind === 'cluster'
+      ? [
+          createCommand('class', getClassLabels(store.language).command, openClassDialog, {
+            mainMenu: ['picture', 2],
+            needsLargeScreen: true,
+          }),
+        ]
+      : [],
   headline: (state, headline) => classToolHooks.hooks.headline?.(state, headline) ?? null,
   onArrowKey: (direction) => classToolHooks.hooks.onArrowKey?.(direction) ?? false,
   openLink: ({ panels }) => {

@@ -40,11 +40,14 @@ export const lectureTool: ToolPlugin = {
   },
   commands: ({ kind }, { item, store, why }) => {
     if (kind !== 'cluster') return [];
-    const reason = replayBlockedReason({ store, why });
+    const reasonIfNot = replayBlockedReason({ store, why });
     return [
-      item('speaker', () => startPresenting('speaker'), reason),
-      item('askHere', askHere, reason),
-      item('author', () => withEditor((editing) => editing.openSceneEditor()), reason),
+      item('speaker', () => startPresenting('speaker'), { reasonIfNot }),
+      item('askHere', askHere, { reasonIfNot, mainMenu: ['create', 1] }),
+      item('author', () => withEditor((editing) => editing.openSceneEditor()), {
+        reasonIfNot,
+        mainMenu: ['create', 2],
+      }),
     ];
   },
 };

@@ -1,11 +1,6 @@
 import { lazyComponent, preload } from '../../page/controls/lazy-component.ts';
 import { lazyModule } from '../../page/controls/lazy-module.ts';
-import {
-  type CommandContext,
-  createMenuCommand,
-  createRouteCommand,
-  type MenuCommand,
-} from '../../page/store/command.ts';
+import { type CommandContext, createCommand, createRouteCommand, type UiCommand } from '../../page/store/command.ts';
 import { useAppState } from '../../page/store/hooks.ts';
 import { openRoute } from '../../page/store/route.ts';
 import { sceneHasQuestions } from '../../page/store/scene-stops.ts';
@@ -85,19 +80,19 @@ function NextQuestionSlot() {
   return useAppState(({ source }) => isQuizQuestion(source)) && <NextQuestion />;
 }
 
-function commands({ kind }: MenuTarget, { store, text }: CommandContext): readonly MenuCommand[] {
+function commands({ kind }: MenuTarget, { store, text }: CommandContext): readonly UiCommand[] {
   if (kind !== 'cluster') return [];
   const labels = getPractiseLabels(store.language);
   return [
     createRouteCommand('practise', text),
-    createMenuCommand('questions', sceneHasQuestions(store) ? text.quiz.window : labels.questions, () =>
+    createCommand('questions', sceneHasQuestions(store) ? text.quiz.window : labels.questions, () =>
       openRoute('practise', 'questions'),
     ),
-    createMenuCommand(
+    createCommand(
       'lab',
       labels.lab,
       () => void import('./view/lab-card.tsx').then(({ openNextLabExercise }) => openNextLabExercise()),
     ),
-    createMenuCommand('drawnLogs', labels.drawnLogs, () => openRoute('practise', 'logs')),
+    createCommand('drawnLogs', labels.drawnLogs, () => openRoute('practise', 'logs')),
   ];
 }

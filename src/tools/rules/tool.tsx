@@ -4,7 +4,7 @@ import { Button } from '../../page/controls/button.tsx';
 import { lazyComponent } from '../../page/controls/lazy-component.ts';
 import { lazyModule } from '../../page/controls/lazy-module.ts';
 import { buildScenarioLinkHash } from '../../page/sharing/share.ts';
-import { createMenuCommand } from '../../page/store/command.ts';
+import { createCommand } from '../../page/store/command.ts';
 import { appStore } from '../../page/store/store.ts';
 import { useToolTexts } from '../../page/store/text.ts';
 import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
@@ -36,11 +36,13 @@ export const rulesTool: ToolPlugin = {
     decision: ({ decision }) => decision.custom !== null && <ChangeRuleButton name={decision.custom.name} />,
     clause: ClauseSlot,
   },
-  paletteCommands: ({ store }) => {
+  commands: ({ kind }, { store }) => {
     const labels = getRuleLabels(store.language);
-    if (store.scenario.lesson !== undefined) return [];
+    if (kind !== 'cluster' || store.scenario.lesson !== undefined) return [];
     return CUSTOM_RULE_NAMES.map((name) =>
-      createMenuCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name)),
+      createCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name), {
+        palette: 'broken',
+      }),
     );
   },
   headline: (state, content) => descriptions.peek()?.getVerdictHeadline(state, content) ?? null,

@@ -1,11 +1,6 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import {
-  type CommandContext,
-  createMenuCommand,
-  type MenuCommand,
-  replayBlockedReason,
-} from '../../page/store/command.ts';
+import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../../page/store/command.ts';
 import type { ToolPlugin } from '../../page/store/tool.ts';
 import type { MenuTarget } from '../../page/store/view-types.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
@@ -27,8 +22,10 @@ export const searchTool: ToolPlugin = {
     ),
     rule: lazyComponent(async () => ({ default: (await loadComponents()).FindRunButton }), 'part', renderNothing),
   },
-  commands: searchCommands,
-  paletteCommands: brokenRuleCommands,
+  commands: (target, context) => [
+    ...searchCommands(target, context),
+    ...(target.kind === 'cluster' ? brokenRuleCommands(context) : []),
+  ],
   openLink: async (_, request) =>
     request?.kind === 'search'
       ? (await import('./state/from-link.ts')).openSearchLink(request.find, request.hasCluster)
@@ -36,10 +33,10 @@ export const searchTool: ToolPlugin = {
 };
 
 /** Returns the commands that search for a violation after the current position, or minimise the run up to it. */
-function searchCommands(target: MenuTarget, { store, why }: CommandContext): readonly MenuCommand[] {
+function searchCommands(target: MenuTarget, { store, why }: CommandContext): readonly UiCommand[] {
   if (store.scenario.lesson !== undefined || (target.kind !== 'cluster' && target.kind !== 'event')) return [];
-  const item = (kind: 'anyRule' | 'event' | 'state', reason: string | null = null): MenuCommand =>
-    createMenuCommand(
+  const item = (kind: 'anyRule' | 'event' | 'state', reason: string | null = null): UiCommand =>
+    createCommand(
       `search.${kind}`,
       getSearchLabels(store.language)[kind],
       () => {
@@ -49,17 +46,20 @@ function searchCommands(target: MenuTarget, { store, why }: CommandContext): rea
         }
         requestSearch({ aim: { kind } });
       },
-      replayBlockedReason({ store, why }) ?? reason,
+      { reasonIfNot: replayBlockedReason({ store, why }) ?? reason, keepsRoute: true },
     );
   const atStart = store.cursor.step === 0 ? why.nothingHappened : null;
   return [item('anyRule'), item('event', atStart), item('state', atStart)];
 }
 
 /** Returns one command per broken rule, which searches for a run in which that rule causes a violation. */
-function brokenRuleCommands({ text }: CommandContext): readonly MenuCommand[] {
+function brokenRuleCommands({ text }: CommandContext): readonly UiCommand[] {
   return Object.entries(text.brokenRules).map(([breaking, label]) =>
-    createMenuCommand(`broken.${breaking}`, label, () =>
-      requestSearch({ aim: { kind: 'anyRule' }, breaking: breaking as BrokenRuleName }),
+    createCommand(
+      `broken.${breaking}`,
+      label,
+      () => requestSearch({ aim: { kind: 'anyRule' }, breaking: breaking as BrokenRuleName }),
+      { palette: 'broken', keepsRoute: true },
     ),
   );
 }

@@ -2,13 +2,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeWorld } from '../../../src/engine/cluster/encode.ts';
 import type { FactType } from '../../../src/engine/cluster/types.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import {
-  copyStateToClipboard,
-  describeMenuTarget,
-  listMenuCommands,
-  type MenuCommand,
-} from '../../../src/page/commands/commands.ts';
-import { createCommandContext } from '../../../src/page/store/command.ts';
+import { describeMenuTarget, listCommands } from '../../../src/page/commands/commands.ts';
+import { copyStateToClipboard } from '../../../src/page/commands/page-commands.ts';
+import type { UiCommand } from '../../../src/page/store/command.ts';
+import { createCommandContext, isEnabled } from '../../../src/page/store/command.ts';
 import { closeDialog } from '../../../src/page/store/open-dialog.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import type { MenuTarget } from '../../../src/page/store/view-types.ts';
@@ -18,10 +15,10 @@ import { app, applyActions, factTypesAtCursor, openDefaultRun, seekStep, seekToM
 /** The time at which leader S1 has just sent heartbeats that are still in flight. */
 const HEARTBEATS_MS = 286;
 
-const commands = (target: MenuTarget): readonly MenuCommand[] =>
-  listMenuCommands(target, createCommandContext(world(), app()));
+const commands = (target: MenuTarget): readonly UiCommand[] =>
+  listCommands(target, createCommandContext(world(), app()));
 const idsOf = (target: MenuTarget): string[] => commands(target).map(({ id }) => id);
-const find = (target: MenuTarget, id: string): MenuCommand => {
+const find = (target: MenuTarget, id: string): UiCommand => {
   const found = commands(target).find((command) => command.id === id);
   if (found === undefined) throw new Error(`there is no ${id} in ${idsOf(target).join()}`);
   return found;
@@ -75,15 +72,15 @@ describe('server commands', () => {
 
   it('gives the reason when it is disabled', () => {
     find(server, 'crash').run();
-    expect(find(server, 'timeOut')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.down });
-    expect(find(server, 'healServer')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.notCut });
+    expect(find(server, 'timeOut')).toMatchObject({ reasonIfNot: en.menus.why.down });
+    expect(find(server, 'healServer')).toMatchObject({ reasonIfNot: en.menus.why.notCut });
   });
 
   it('cuts off a server without healing what is cut elsewhere', () => {
     find({ kind: 'link', from: 4, to: 5 }, 'cutBoth').run();
     find(server, 'cutOff').run();
-    expect(find({ kind: 'link', from: 4, to: 5 }, 'cutBoth').enabled).toBe(false);
-    expect(find(server, 'cutOff').enabled).toBe(false);
+    expect(isEnabled(find({ kind: 'link', from: 4, to: 5 }, 'cutBoth'))).toBe(false);
+    expect(isEnabled(find(server, 'cutOff'))).toBe(false);
   });
 
   it('makes the leader send a heartbeat instead of timing out', () => {
@@ -99,11 +96,11 @@ describe('leadership transfer', () => {
   beforeEach(() => openDefaultRun({ raft: { leadershipTransfer: true } }, HEARTBEATS_MS));
 
   it('is offered on the target server, and names the leader that it asks', () => {
-    expect(find(target, 'takeOver')).toMatchObject({ label: 'Ask S1 to hand over to it', enabled: true });
+    expect(find(target, 'takeOver')).toMatchObject({ label: 'Ask S1 to hand over to it', reasonIfNot: null });
     find(target, 'takeOver').run();
     expect(factTypesAtCursor()).toContain('TransferStarted');
     expect(find(target, 'takeOver').reasonIfNot).toBe(en.menus.why.takesOverAlready);
-    expect(find({ kind: 'server', id: 2 }, 'takeOver').enabled).toBe(true);
+    expect(isEnabled(find({ kind: 'server', id: 2 }, 'takeOver'))).toBe(true);
   });
 
   it('can be aborted on the leader', () => {
@@ -134,12 +131,12 @@ describe('link commands', () => {
   it('cuts one direction, then the other, then heals both', () => {
     expect(find(link, 'cutThere').label).toBe('Cut only S1 → S3');
     find(link, 'cutThere').run();
-    expect(find(link, 'cutThere').enabled).toBe(false);
-    expect(find(link, 'cutBack').enabled).toBe(true);
+    expect(isEnabled(find(link, 'cutThere'))).toBe(false);
+    expect(isEnabled(find(link, 'cutBack'))).toBe(true);
     find(link, 'cutBoth').run();
-    expect(find(link, 'cutBoth').enabled).toBe(false);
+    expect(isEnabled(find(link, 'cutBoth'))).toBe(false);
     find(link, 'healBoth').run();
-    expect(find(link, 'healBoth').enabled).toBe(false);
+    expect(isEnabled(find(link, 'healBoth'))).toBe(false);
   });
 });
 
@@ -213,7 +210,7 @@ describe('reading at a server', () => {
     expect(appStore.getState().dialog).toEqual({ kind: 'command', client: null, server: 3, written: 'get x' });
     closeDialog();
     openDefaultRun({ clients: 0, actions: [], raft: { reads: 'local' } });
-    expect(find(target, 'readHere')).toMatchObject({ enabled: false, reasonIfNot: en.menus.why.noClient });
+    expect(find(target, 'readHere')).toMatchObject({ reasonIfNot: en.menus.why.noClient });
   });
 });
 

@@ -2,6 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { searchPaletteItems } from '../../../src/page/commands/palette-dialog.tsx';
+import { createCommand } from '../../../src/page/store/command.ts';
 import { openDialog } from '../../../src/page/store/open-dialog.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import {
@@ -150,7 +151,7 @@ it.each([
 });
 
 it('ranks exact name matches above matches inside other words', () => {
-  const called = (label: string) => ({ id: label, label, about: '', enabled: true, run: () => undefined });
+  const called = (label: string) => createCommand(label, label, () => undefined);
   const items = ['A server writes its vote, as in a scene', 'Write a scene'].map(called);
   const found = searchPaletteItems(items, 'write a scene', app()).found.map(({ label }) => label);
   expect(found).toEqual(['Write a scene', 'A server writes its vote, as in a scene']);

@@ -2,7 +2,7 @@ import { LIBRARY } from 'virtual:library';
 import { expect, it } from 'vitest';
 import { isClient } from '../../../src/engine/simulation/types.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
-import { listMenuCommands } from '../../../src/page/commands/commands.ts';
+import { listCommands } from '../../../src/page/commands/commands.ts';
 import { buildMenuEntries, type MenuEntry } from '../../../src/page/commands/menu-entries.ts';
 import { listServerAddresses } from '../../../src/page/commands/topology.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
@@ -35,7 +35,7 @@ function expectShortAndComplete(): void {
   for (const target of targets) {
     const ids = collectIds(buildMenuEntries(target, context(), { hasPlaces: true }));
     if (isSelection(target) || target.kind === 'cluster') expect(small(target).length).toBeLessThanOrEqual(5);
-    if (isSelection(target)) for (const { id } of listMenuCommands(target, context())) expect(ids).toContain(id);
+    if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);
   }
 }
 

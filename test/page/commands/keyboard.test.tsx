@@ -1,11 +1,17 @@
-import { act, render, screen } from '@testing-library/react';
+import { act, cleanup, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
+import { buildMenuEntries } from '../../../src/page/commands/menu-entries.ts';
+import { listPageCommands } from '../../../src/page/commands/page-commands.ts';
+import { createCommand, createCommandContext } from '../../../src/page/store/command.ts';
 import { closeDialog } from '../../../src/page/store/open-dialog.ts';
 import { appStore } from '../../../src/page/store/store.ts';
-import { app, openDefaultRun } from '../page.tsx';
+import { registerTools } from '../../../src/page/store/tool.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { TOOLS } from '../../../src/tools/list.ts';
+import { app, getFirstPaletteResult, openDefaultRun, renderDialog, world } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -44,4 +50,30 @@ it('steps through the events after a server was clicked', async () => {
   await act(() => Promise.resolve(appStore.playhead.settle()));
   expect(app().selection).toEqual({ kind: 'server', id: 2 });
   expect(app().cursor.step).toBe(step + 1);
+});
+
+it('says why the command of a key is disabled', async () => {
+  await userEvent.keyboard('{F8}');
+  expect(app().notice?.text).toBe(en.actionBar.unavailable(en.menus.why.noBreakpoint));
+});
+
+it.each(['panels', 'room'] as const)('binds each key once where the keys of %s work', (section) => {
+  const commands = listPageCommands(createCommandContext(world(), app()));
+  const active = commands.filter(({ keySection = 'page' }) => ['time', 'page', section].includes(keySection));
+  const keys = active.flatMap((command) => command.keys ?? []);
+  expect(keys).toEqual([...new Set(keys)]);
+});
+
+it('gives one record a key, a menu entry, a palette entry and a row in the help', async () => {
+  const run = vi.fn();
+  const command = createCommand('wave', 'Wave a flag', run, { keys: ['G'], mainMenu: ['app'] });
+  registerTools([...TOOLS, { commands: ({ kind }) => (kind === 'cluster' ? [command] : []) }]);
+  onTestFinished(() => registerTools(TOOLS));
+  await userEvent.keyboard('g');
+  expect(run).toHaveBeenCalledOnce();
+  expect(buildMenuEntries({ kind: 'page' }, createCommandContext(world(), app())).at(-1)).toBe(command);
+  expect(await getFirstPaletteResult('wave')).toMatch(/^Wave a flag/);
+  cleanup();
+  await renderDialog({ kind: 'help' }, en.dialogs.help.title);
+  expect(screen.getByRole('row', { name: /Wave a flag/ })).toHaveTextContent(/^G/);
 });

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
-import { toggleCurrentEventSelection } from '../../../src/page/commands/commands.ts';
+import { toggleCurrentEventSelection } from '../../../src/page/commands/page-commands.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
 import { computeCausalCones } from '../../../src/run/timeline/cones.ts';
 import { en } from '../../../src/texts/en/index.ts';

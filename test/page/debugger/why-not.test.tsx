@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { listMenuCommands } from '../../../src/page/commands/commands.ts';
+import { listCommands } from '../../../src/page/commands/commands.ts';
 import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
 import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
@@ -37,7 +37,7 @@ beforeEach(() => {
 const answer = () => screen.findByRole('region', { name: en.whyNot.region, busy: false });
 
 function askAbout(item: Selection, question: string): void {
-  const asking = listMenuCommands(item, createCommandContext(world(), app())).filter(({ label }) => label === question);
+  const asking = listCommands(item, createCommandContext(world(), app())).filter(({ label }) => label === question);
   act(at(asking, 0).run);
 }
 

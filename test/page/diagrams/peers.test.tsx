@@ -1,11 +1,11 @@
 import { act, render, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { listMenuCommands } from '../../../src/page/commands/commands.ts';
+import { listCommands } from '../../../src/page/commands/commands.ts';
 import ProcessesView from '../../../src/page/diagrams/processes-view.tsx';
 import { createCommandContext } from '../../../src/page/store/command.ts';
 import { app, goToNextStop, openSceneAt, timeline, world } from '../page.tsx';
 
-const commandsOf = (id: number) => listMenuCommands({ kind: 'server', id }, createCommandContext(world(), app()));
+const commandsOf = (id: number) => listCommands({ kind: 'server', id }, createCommandContext(world(), app()));
 
 it('offers a join for a node outside the Chord ring, and a lookup of every key for a node inside', async () => {
   await openSceneAt('chord', null, 10);

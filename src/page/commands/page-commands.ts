@@ -1,0 +1,333 @@
+import { encodeWorld } from '../../engine/cluster/encode.ts';
+import { defaultScenario } from '../../run/scenario/defaults.ts';
+import { type Language, listLanguages } from '../../texts/index.ts';
+import { LANGUAGE_NAMES } from '../../texts/languages.ts';
+import { loadTextsForLanguage } from '../../texts/lessons.ts';
+import { pickPrincipalEvent } from '../../texts/principal.ts';
+import { DEBUGGER_PANES } from '../layout/layout.ts';
+import {
+  closePane,
+  closeWhyNotPanel,
+  isPaneInView,
+  openEventSearch,
+  openPane,
+  openQueryList,
+  openWhatIfs,
+  showSceneDiagram,
+  startManualScheduling,
+  stopManualScheduling,
+  toggleDebugger,
+} from '../layout/panes.ts';
+import { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
+import { getAdjacentScene, getPlaylistPosition, leavePlaylist, openSceneByRef } from '../scene/playlist.ts';
+import {
+  exitPresentationMode,
+  isAtSceneEnd,
+  navigateByArrowKey,
+  returnToOriginalScene,
+  togglePresentationMode,
+} from '../scene/presenting.ts';
+import {
+  type CommandContext,
+  createCommand,
+  replayBlockedReason,
+  type UiCommand,
+  withOptions,
+} from '../store/command.ts';
+import { openDialog } from '../store/open-dialog.ts';
+import { PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
+import { toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
+import { withLoadError } from '../store/resource-loading.ts';
+import { closeRoute } from '../store/route.ts';
+import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { getTools } from '../store/tool.ts';
+import type { AppStore } from '../store/types.ts';
+import type { QueryKind } from '../store/view-types.ts';
+import { createHealAllCommand, createPartitionCommand } from './bar-commands.ts';
+import { listAddServerCommands } from './server-commands.ts';
+import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from './stepping.ts';
+import { askWhyNotAboutSelection } from './why-not.ts';
+
+/** The commands that concern the page or the whole cluster. A new one is one more record in this file. */
+
+/** Returns these commands and those of the tools. One that has keys must always be listed, so that the help has it. */
+export function listPageCommands(context: CommandContext): readonly UiCommand[] {
+  return [
+    ...withOptions({ keySection: 'time', palette: 'hidden' }, playbackCommands(context)),
+    ...clusterCommands(context),
+    ...appCommands(context),
+    ...playlistCommands(context),
+    ...withOptions({ keySection: 'panels' }, paneCommands(context)),
+    ...stampCommands(context),
+    ...pictureCommands(context),
+    ...jumpCommands(context),
+    ...withOptions({ keySection: 'time' }, steppingCommands(context)),
+    ...withOptions({ keySection: 'room', palette: 'hidden' }, roomCommands(context)),
+    ...languageCommands(context),
+    ...getTools().flatMap(({ commands }) => commands?.({ kind: 'cluster' }, context) ?? []),
+  ];
+}
+
+function playbackCommands({ store, item }: CommandContext): readonly UiCommand[] {
+  return [
+    item('play', togglePlay, { keys: ['Space', 'K'] }),
+    item('nextStop', () => navigateByArrowKey(1), { keys: ['→', 'PageDown'] }),
+    item('previousStop', () => navigateByArrowKey(-1), { keys: ['←', 'PageUp'] }),
+    item('nextEvent', store.stepForward, { keys: ['Shift →'] }),
+    item('previousEvent', store.stepBack, { keys: ['Shift ←'] }),
+    item('toScene', returnToOriginalScene, { keys: ['R'] }),
+    item('otherBranch', switchToOtherBranch, { keys: ['O'] }),
+    item('toStart', () => store.seekStep(0), { keys: ['Home'] }),
+    item('toEnd', () => store.seekStep(Number.MAX_SAFE_INTEGER), { keys: ['End'] }),
+    item('slower', () => changeSpeed(-1), { keys: ['['] }),
+    item('faster', () => changeSpeed(1), { keys: [']'] }),
+  ];
+}
+
+function clusterCommands(context: CommandContext): readonly UiCommand[] {
+  const { store, item, why } = context;
+  const reasonIfNot = replayBlockedReason(context);
+  const send = item('sendCommand', () => openDialog({ kind: 'command', client: null, server: null }), {
+    contextMenu: 'full',
+  });
+  const settings = item('settings', () => openDialog({ kind: 'settings' }), {
+    reasonIfNot,
+    contextMenu: 'full',
+    mainMenu: ['picture', 5],
+  });
+  const isRaft = store.scenario.lesson === undefined;
+  return [
+    ...(isRaft ? [send] : []),
+    ...withOptions({ contextMenu: 'compact' }, [
+      createPartitionCommand(context),
+      createHealAllCommand(context),
+      ...listAddServerCommands(context),
+    ]),
+    ...withOptions({ mainMenu: ['picture', 4], group: 'whatIfs' }, [
+      item('branches', openWhatIfs),
+      item('undo', store.undo, {
+        keys: ['Ctrl Z'],
+        reasonIfNot: store.undoStack.length > 0 ? null : why.nothingToUndo,
+      }),
+      item('redo', store.redo, {
+        keys: ['Ctrl Y', 'Ctrl Shift Z'],
+        reasonIfNot: store.redoStack.length > 0 ? null : why.nothingToRedo,
+      }),
+      item('startAgain', () => store.openScenario(store.scenario, store.source), { reasonIfNot }),
+    ]),
+    ...(isRaft ? [settings] : []),
+    item('newCluster', startNewCluster, { mainMenu: ['create', 3] }),
+    item('copyState', () => void copyStateToClipboard(context)),
+  ];
+}
+
+function appCommands({ item }: CommandContext): readonly UiCommand[] {
+  return [
+    item('present', () => openDialog({ kind: 'present' }), { mainMenu: ['picture', 1] }),
+    item('toggleRoom', togglePresentationMode, { keys: ['F'], palette: 'hidden' }),
+    item('blank', toggleBlank, { keys: ['B', '.'], palette: 'hidden' }),
+    ...withOptions({ keepsRoute: true }, [
+      item('share', () => openDialog({ kind: 'share' }), { mainMenu: ['picture', 3] }),
+      item('palette', () => openDialog({ kind: 'palette' }), { keys: ['Ctrl K'], mainMenu: ['app', 1] }),
+      item('theme', toggleTheme, { mainMenu: ['app', 2] }),
+      item('help', () => openDialog({ kind: 'help' }), { keys: ['?'], mainMenu: ['app', 4] }),
+      item('escape', closeOrLeave, { keys: ['Esc'], palette: 'hidden' }),
+    ]),
+  ];
+}
+
+function paneCommands({ store, text, item }: CommandContext): readonly UiCommand[] {
+  const { menus, shell, choices, actionBar } = text;
+  const queries = store.scenario.lesson === undefined ? (['watches', 'properties'] as const) : [];
+  return [
+    item('debugger', toggleDebugger, { keys: ['P'], palette: 'hidden' }),
+    isPaneInView(store, 'rules')
+      ? createCommand('summary', shell.closePane(menus.summary), () => closePane('rules'), { keys: ['S'] })
+      : item('summary', () => openPane('rules'), { keys: ['S'] }),
+    ...DEBUGGER_PANES.map((pane) =>
+      createCommand(`panel.${pane}`, actionBar.showPanel(shell[pane]), () => openPane(pane)),
+    ),
+    item('whyNot', () => askWhyNotAboutSelection(store), { keys: ['W'], palette: 'hidden' }),
+    item('lightCones', () => toggleCurrentEventSelection(store), { keys: ['L'] }),
+    item('searchEvents', openEventSearch, { keys: ['E'] }),
+    store.isChoosing
+      ? createCommand('choose', choices.leave, stopManualScheduling, { keys: ['N'] })
+      : item('choose', startManualScheduling, { keys: ['N'] }),
+    item('compare', toggleComparedEvent, { keys: ['='] }),
+    ...(['breakpoints', ...queries] as const).map((kind) => item(kind, () => showQueries(kind))),
+  ];
+}
+
+function steppingCommands({ store, item, why }: CommandContext): readonly UiCommand[] {
+  const reasonIfNot = store.breakpoints.some(({ isOn }) => isOn) ? null : why.noBreakpoint;
+  return [
+    item('runOn', () => runToBreakpointHit(1), { keys: ['F8'], reasonIfNot }),
+    item('runBack', () => runToBreakpointHit(-1), { keys: ['Shift F8'], reasonIfNot }),
+    item('stepOver', stepOver, { keys: ['F10'] }),
+    item('stepOut', stepOut, { keys: ['Shift F11'] }),
+  ];
+}
+
+function roomCommands({ item }: CommandContext): readonly UiCommand[] {
+  return [
+    item('goOn', () => navigateByArrowKey(1), { keys: ['Enter'] }),
+    item('goBack', () => navigateByArrowKey(-1), { keys: ['Backspace'] }),
+    item('pen', () => toggleAnnotationTool('pen'), { keys: ['I'] }),
+    item('pointer', () => toggleAnnotationTool('pointer'), { keys: ['L'] }),
+    item('leaveRoom', exitPresentationMode, { keys: ['Q'] }),
+  ];
+}
+
+/** Commands that switch the logical timestamps shown in the space-time diagram. */
+function stampCommands({ store, text }: CommandContext): readonly UiCommand[] {
+  const { stamps, stampNames } = text.spacetime;
+  const current = getTimestampMode(store);
+  return (['none', 'lamport', 'vector'] as const)
+    .filter((name) => name !== current)
+    .map((name) =>
+      createCommand(`stamps.${name}`, stamps(stampNames[name]), () => appStore.setState({ timestamps: name })),
+    );
+}
+
+/** Commands that switch which diagram is displayed in place of the logs. */
+function pictureCommands({ store, text }: CommandContext): readonly UiCommand[] {
+  const { names, show, toLogs } = text.pictures;
+  const current = getSceneDiagram(store);
+  if (store.scenario.lesson !== undefined) return [];
+  const pictures = (['elections', 'vote', 'clocks', 'roles'] as const)
+    .filter((picture) => picture !== current)
+    .map((picture) => createCommand(`picture.${picture}`, show(names[picture]), () => showSceneDiagram(picture)));
+  if (current === 'none') return pictures;
+  return [...pictures, createCommand('picture.none', toLogs, () => showSceneDiagram('none'))];
+}
+
+function showQueries(kind: QueryKind): void {
+  if (isPresentationMode(appStore.getState())) exitPresentationMode();
+  openQueryList(kind);
+}
+
+/** The kinds of event that the "jump to next/previous" commands can seek to. */
+export const JUMP_EVENT_KINDS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
+
+function jumpCommands({ store, text: { transport, logs } }: CommandContext): readonly UiCommand[] {
+  const jumps = JUMP_EVENT_KINDS.flatMap((mark) => [
+    createCommand(`jump.${mark}.1`, transport.jumpNext(transport.kinds[mark]), () => store.jump([mark], 1)),
+    createCommand(`jump.${mark}.-1`, transport.jumpPrevious(transport.kinds[mark]), () => store.jump([mark], -1)),
+  ]);
+  if (store.scenario.lesson !== undefined) return jumps;
+  return [...jumps, createCommand('jump.logsDiffer', logs.toDifference, () => runToFirstLogDivergence())];
+}
+
+/** Commands for navigating and leaving a playlist. */
+function playlistCommands({ store, text }: CommandContext): readonly UiCommand[] {
+  const { playlists } = text;
+  const isIn = getPlaylistPosition(store) !== null;
+  const navigate = (direction: 1 | -1, label: string, atEnd: string): UiCommand => {
+    const ref = isIn ? getAdjacentScene(store, direction) : null;
+    const reasonIfNot = ref === null ? (isIn ? atEnd : playlists.notIn) : null;
+    return createCommand(`playlist.${direction}`, label, () => ref !== null && void openSceneByRef(ref), {
+      reasonIfNot,
+    });
+  };
+  return [
+    navigate(1, playlists.nextScene, playlists.noNext),
+    navigate(-1, playlists.previousScene, playlists.noPrevious),
+    createCommand('playlist.leave', playlists.leave, () => leavePlaylist(), {
+      reasonIfNot: store.view.list === undefined ? playlists.notIn : null,
+    }),
+  ];
+}
+
+/** Commands that switch the UI language. Each language is labelled with its native name. */
+function languageCommands({ store, text }: CommandContext): readonly UiCommand[] {
+  const commands = listLanguages()
+    .filter((language) => language !== store.language)
+    .map((language) =>
+      createCommand(
+        `language.${language}`,
+        text.menus.language(LANGUAGE_NAMES[language]),
+        () => void switchLanguage(language),
+      ),
+    );
+  return withOptions({ mainMenu: ['app', 3], group: 'languages', keepsRoute: true }, commands);
+}
+
+async function switchLanguage(language: Language): Promise<void> {
+  await withLoadError('language', loadTextsForLanguage(language));
+  // Setting `lang` triggers a font lookup. Switch the texts one frame later, since both are too slow for one frame.
+  document.documentElement.lang = language;
+  requestAnimationFrame(() => setTimeout(() => appStore.getState().setPreferences({ language })));
+}
+
+/** Copies the current state as indented JSON. This is the input of `stateHash` (see docs/traces.md). */
+export async function copyStateToClipboard({ world, store, text }: CommandContext): Promise<void> {
+  const { menus } = text;
+  try {
+    await navigator.clipboard.writeText(`${JSON.stringify(encodeWorld(world), null, 2)}\n`);
+    store.setNotice({ kind: 'info', text: menus.stateCopied(world.step) });
+  } catch {
+    store.setNotice({ kind: 'problem', text: menus.stateNotCopied });
+  }
+}
+
+/** Selects the current event, which highlights its causes and effects, or deselects it if it is already selected. */
+export function toggleCurrentEventSelection(store: AppStore): void {
+  const { selection, cursor } = store;
+  const event = pickPrincipalEvent(currentTimeline(store).eventsOf(cursor.step));
+  const isSelected = selection?.kind === 'event' && selection.step === cursor.step;
+  store.pause();
+  store.select(isSelected || event === null ? null : { kind: 'event', step: event.step, i: event.i });
+}
+
+/** Toggles playback. In a paused scene, advances like the right arrow key, so that no answer is skipped. */
+function togglePlay(): void {
+  const state = appStore.getState();
+  if (state.playing) state.pause();
+  else if (isPresentationMode(state) ? state.scenario.beats === undefined : isAtSceneEnd(state)) state.play();
+  else navigateByArrowKey(1);
+}
+
+function changeSpeed(direction: 1 | -1): void {
+  const { speed, setSpeed } = appStore.getState();
+  const index = PLAYBACK_SPEEDS.findIndex((other) => other >= speed);
+  const next = PLAYBACK_SPEEDS[Math.max(0, index) + direction];
+  if (next !== undefined) setSpeed(next);
+}
+
+/** Switches to the parent branch or, from the root branch, to the newest one. */
+function switchToOtherBranch(): void {
+  const { branches, branchId, switchBranch } = appStore.getState();
+  const current = branches.find((branch) => branch.id === branchId);
+  const target = current?.parent ?? branches.at(-1)?.id;
+  if (target !== undefined) switchBranch(target);
+}
+
+/** Makes the current event the comparison reference, or clears the reference if it already is. */
+function toggleComparedEvent(): void {
+  const { compared, branchId, cursor, setCompared } = appStore.getState();
+  const isCurrent = compared?.branchId === branchId && compared.step === cursor.step;
+  setCompared(isCurrent ? null : { branchId, step: cursor.step });
+}
+
+function closeOrLeave(): void {
+  if (appStore.getState().route !== null) closeRoute();
+  else if (appStore.getState().overlay.blank) toggleBlank();
+  else if (isPresentationMode(appStore.getState())) exitPresentationMode();
+  else appStore.getState().select(null);
+  if (appStore.getState().whyNot !== null) closeWhyNotPanel();
+}
+
+function toggleBlank(): void {
+  updateOverlay({ blank: !appStore.getState().overlay.blank });
+}
+
+function toggleTheme(): void {
+  appStore
+    .getState()
+    .setPreferences({ theme: document.documentElement.dataset['theme'] === 'dark' ? 'light' : 'dark' });
+}
+
+function startNewCluster(): void {
+  appStore.getState().openScenario(defaultScenario, { kind: 'custom' });
+  appStore.getState().play();
+}
