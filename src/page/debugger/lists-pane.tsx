@@ -8,7 +8,6 @@ import { bringTabToFront } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import type { ListPaneId } from '../store/pane-choice.ts';
 import { useText } from '../store/text.ts';
-import { useTools } from '../store/tool.ts';
 import EventsView from './events-view.tsx';
 
 const BreakpointsPane = lazyComponent(() => import('./breakpoints-pane.tsx'));
@@ -25,19 +24,16 @@ interface ListPane {
 
 function useListPanes(): readonly ListPane[] {
   const { shell, dialogs, watches, workbench } = useText();
-  const language = useAppState((state) => state.language);
   const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
-  const ofTools = useTools().flatMap(({ panes = [] }) => panes);
   return [
     { id: 'events', title: shell.events, Content: EventsView },
     { id: 'breakpoints', title: dialogs.breakpoints.title, Content: BreakpointsPane },
     ...(isLesson ? [] : [{ id: 'watches', title: watches.title, Content: WatchesPane } as const]),
     { id: 'whatIfs', title: workbench.whatIfs, Content: WhatIfsPane },
-    ...ofTools.map(({ id, title, Content }): ListPane => ({ id: `tool-${id}`, title: title(language), Content })),
   ];
 }
 
-/** Events, breakpoints, watches, what-ifs and the panes of tools, as the tabs of one pane. */
+/** Events, breakpoints, watches and what-ifs, as the tabs of one pane. */
 export default function ListsPane() {
   const panes = useListPanes();
   const latest = useAppState((state) => state.tabs);

@@ -4,7 +4,7 @@ import { persistedValue } from './persisted.ts';
 export type PaneId = 'cluster' | 'picture' | 'logs' | 'spaceTime' | 'events' | 'details' | 'rules';
 
 /** The tabs of the debugger's list pane. */
-export type ListPaneId = 'events' | 'breakpoints' | 'watches' | 'whatIfs' | `tool-${string}`;
+export type ListPaneId = 'events' | 'breakpoints' | 'watches' | 'whatIfs';
 
 /** The areas of the debugger. Each shows one pane at a time. */
 export const DEBUGGER_AREAS = ['cluster', 'servers', 'time', 'event', 'lists'] as const;

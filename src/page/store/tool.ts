@@ -10,7 +10,6 @@ import type { Playlist } from '../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import type { Language } from '../../texts/index.ts';
 import type { CommandContext, UiCommand } from './command.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
 import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view-types.ts';
@@ -23,12 +22,6 @@ export interface ToolPlugin {
   readonly windows?: { readonly [K in keyof DialogParams]?: ComponentType<{ readonly request: RequestFor<K> }> };
   /** The components that the tool renders in the page's slots. */
   readonly parts?: { readonly [P in keyof ToolSlotProps]?: ComponentType<ToolSlotProps[P]> };
-  /** Tabs beside the debugger's event list. `openListPane('tool-<id>')` brings one to the front. */
-  readonly panes?: readonly {
-    readonly id: string;
-    readonly title: (language: Language) => string;
-    readonly Content: ComponentType;
-  }[];
   /** Returns the tool's commands for a target. Those for the whole page have the target `cluster`. */
   readonly commands?: (target: MenuTarget, context: CommandContext) => readonly UiCommand[];
   /** Returns why the tool does not allow an action in the current run, or null if it does. */

@@ -21,7 +21,10 @@ import type {
   Viewport,
 } from './view-types.ts';
 
-/** Everything that decides what the page shows of the run. It is part of the app's store. */
+/**
+ * Everything that decides what the page shows of the run. It is part of the app's store. A tool adds its own fields by
+ * augmenting this; they are optional, and kept nowhere.
+ */
 export interface ViewState {
   /** The options of the link that opened the page: mode, theme, playlist, and the panes of a frame. */
   readonly view: LinkViewOptions;
@@ -116,12 +119,14 @@ const VIEW_FIELDS = {
   requestedField: { home: 'nowhere', initial: null },
 } as const satisfies { readonly [F in keyof ViewState]: Field<ViewState[F]> };
 
+type Fields = typeof VIEW_FIELDS;
+
 /** The names of the fields that are kept in `Home`. */
 export type ViewFieldIn<Home> = {
-  [F in keyof ViewState]: (typeof VIEW_FIELDS)[F]['home'] extends Home ? F : never;
-}[keyof ViewState];
+  [F in keyof Fields]: Fields[F]['home'] extends Home ? F : never;
+}[keyof Fields];
 
-type AnyField = (typeof VIEW_FIELDS)[keyof ViewState];
+type AnyField = Fields[keyof Fields];
 
 /** Returns the stored or initial values of the matching fields. */
 function readFields(matches: (field: AnyField) => boolean): Partial<ViewState> {
@@ -143,5 +148,5 @@ export function getViewStorage<F extends ViewFieldIn<'storage'>>(name: F): Persi
 
 /** Returns whether a member of the store is a view field that is kept nowhere. */
 export function isTransientField(name: string): boolean {
-  return name in VIEW_FIELDS && VIEW_FIELDS[name as keyof ViewState].home === 'nowhere';
+  return name in VIEW_FIELDS && VIEW_FIELDS[name as keyof Fields].home === 'nowhere';
 }

@@ -32,7 +32,7 @@ import {
 } from '../../run/scenario/types.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
-import { closeSceneEditor, sceneEditorStore, updateSceneEditor } from './editor-store.ts';
+import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { getLectureTexts } from './texts/index.ts';
 
 /** The actions of the scene editor. They change the stops of the open scenario, never its run. */
@@ -88,7 +88,7 @@ export function addStopAtCursor(asks: boolean): void {
   const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
   const sorted = sortStops(currentTimeline(state), beats.toSpliced(index, 1, edited));
   if (edited !== beats[index] && !changeScene({ beats: sorted })) return;
-  const focusRequests = (sceneEditorStore.getState()?.focusRequests ?? 0) + 1;
+  const focusRequests = (appStore.getState().sceneEditor?.focusRequests ?? 0) + 1;
   updateSceneEditor({ openStop: sorted.indexOf(edited), focusRequests });
 }
 

@@ -2,7 +2,6 @@ import '../../page/controls/controls.css';
 import '../../page/controls/side-pane.css';
 import './author.css';
 import { useState, useSyncExternalStore } from 'react';
-import { useStore } from 'zustand';
 import { Button } from '../../page/controls/button.tsx';
 import { CheckboxField } from '../../page/controls/fields.tsx';
 import { ValidationErrorList } from '../../page/controls/modal-dialog.tsx';
@@ -14,7 +13,7 @@ import { useSceneTextLocalizer, useToolTexts } from '../../page/store/text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
 import { addStopAtCursor, changeScene, checkScene, findSaveTarget, saveToPlaylist } from './editing.ts';
-import { closeSceneEditor, sceneEditorStore, updateSceneEditor } from './editor-store.ts';
+import { closeSceneEditor, updateSceneEditor } from './editor-state.ts';
 import { StopEditor, usePositionFormatter } from './stop-editor.tsx';
 import { getLectureTexts } from './texts/index.ts';
 
@@ -59,7 +58,7 @@ function StopList({ beats }: { readonly beats: readonly StopJson[] }) {
   const { author } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const formatPosition = usePositionFormatter();
-  const openStop = useStore(sceneEditorStore, (editor) => editor?.openStop);
+  const openStop = useAppState((state) => state.sceneEditor?.openStop);
   const toggle = (index: number): void => {
     updateSceneEditor({ openStop: openStop === index ? null : index, focusRequests: 0 });
     if (openStop !== index) seekToStop(index);
@@ -103,7 +102,7 @@ function StopList({ beats }: { readonly beats: readonly StopJson[] }) {
 
 function Footer() {
   const { author } = useToolTexts(getLectureTexts);
-  const problems = useStore(sceneEditorStore, (editor) => editor?.problems) ?? [];
+  const problems = useAppState((state) => state.sceneEditor?.problems) ?? [];
   const scenario = useAppState((state) => state.scenario);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const isReplacing = useAppState((state) => findSaveTarget(state, own).index >= 0);

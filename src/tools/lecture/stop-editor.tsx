@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'react';
-import { useStore } from 'zustand';
 import { omit } from '../../base/omit.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { Button } from '../../page/controls/button.tsx';
@@ -11,7 +10,6 @@ import { useToolTexts } from '../../page/store/text.ts';
 import type { StopJson, TriggerJson } from '../../run/scenario/types.ts';
 import { QuestionAnswerEditor } from './answer-fields.tsx';
 import { BLANK_QUESTION, getCursorPosition } from './editing.ts';
-import { sceneEditorStore } from './editor-store.ts';
 import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';
 
@@ -24,7 +22,7 @@ interface Props {
 export function StopEditor({ beat, index, onChange }: Props & { readonly index: number }) {
   const { author } = useToolTexts(getLectureTexts);
   const first = useRef<HTMLTextAreaElement>(null);
-  const focusRequests = useStore(sceneEditorStore, (editor) => editor?.focusRequests ?? 0);
+  const focusRequests = useAppState((state) => state.sceneEditor?.focusRequests ?? 0);
   useEffect(() => {
     if (focusRequests > 0) first.current?.focus();
   }, [focusRequests]);

@@ -1,4 +1,3 @@
-import { useStore } from 'zustand';
 import { Button } from '../../page/controls/button.tsx';
 import { lazyComponent } from '../../page/controls/lazy-component.ts';
 import { getPlaylistPosition } from '../../page/scene/playlist.ts';
@@ -13,7 +12,7 @@ import { useText, useToolTexts } from '../../page/store/text.ts';
 import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
 import type { AppState } from '../../page/store/types.ts';
 import type * as Editing from './editing.ts';
-import { sceneEditorStore, updateSceneEditor } from './editor-store.ts';
+import { updateSceneEditor } from './editor-state.ts';
 import { getLectureLabels } from './texts/labels.ts';
 
 const SceneEditorPane = lazyComponent(() => import('./scene-editor-pane.tsx'));
@@ -52,7 +51,7 @@ export const lectureTool: ToolPlugin = {
   },
 };
 
-const useIsEditorOpen = (): boolean => useStore(sceneEditorStore, (editor) => editor !== null);
+const useIsEditorOpen = (): boolean => useAppState((state) => state.sceneEditor !== undefined);
 
 function SceneEditorSlot() {
   const isOpen = useIsEditorOpen();

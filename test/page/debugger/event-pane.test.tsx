@@ -103,16 +103,14 @@ it('shows what a tool puts beside a decision', () => {
   expect(checks()[1]).toHaveTextContent('rule vote');
 });
 
-it('shows the pane of a tool as a tab, and restores it from a description', () => {
-  addTool({ panes: [{ id: 'notes', title: () => 'Notes', Content: () => <p>my notes</p> }] });
+it('restores the tab of the list pane from a description', () => {
   openDefaultRun();
   render(<ListsPane />);
-  act(() => openListPane('tool-notes'));
+  act(() => openListPane('whatIfs'));
   const view = getScreen();
   act(() => openListPane('events'));
-  expect(screen.queryByText('my notes')).toBeNull();
   act(() => void showScreen(view));
-  expect(screen.getByRole('tabpanel')).toHaveTextContent('my notes');
+  expect(screen.getByRole('tab', { selected: true })).toHaveTextContent(en.workbench.whatIfs);
 });
 
 it('hides idle heartbeats, but not those by which followers learn of the leader', () => {

@@ -5,6 +5,7 @@ import { en } from '../../../src/texts/en/index.ts';
 import { labels } from '../../../src/tools/article/texts/en/labels.ts';
 import { findAxeViolationsInBothThemes } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
+import { runPaletteCommand } from '../../browser/palette.ts';
 import { getCursorPosition, getPageScenario, getStateHash, openPage } from '../../browser/raftlight.ts';
 import { expectControlled, serveStaticFiles } from '../../browser/serve.ts';
 
@@ -186,4 +187,10 @@ test('a shared scene has the address of its page, and opens at its moment, also 
     await expect.poll(() => getStateHash(other)).toBe(hash);
   }
   await context.close();
+});
+
+test('the palette leads to the article', async ({ page }) => {
+  await openPage(page, '');
+  await runPaletteCommand(page, labels.read);
+  await expect(page).toHaveURL(/\/article\/$/);
 });

@@ -14,7 +14,7 @@ import { computeCorrectAnswer, getDisplayedQuestion } from '../../../src/page/sc
 import { buildScenarioFile } from '../../../src/page/sharing/share.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { NAMED_PLAYLISTS, type SceneRef } from '../../../src/run/scenario/playlist.ts';
-import { closeSceneEditor } from '../../../src/tools/lecture/editor-store.ts';
+import { closeSceneEditor } from '../../../src/tools/lecture/editor-state.ts';
 import SceneEditorPane from '../../../src/tools/lecture/scene-editor-pane.tsx';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs } from '../../page/page.tsx';
 

@@ -24,14 +24,15 @@ import { getPractiseTexts } from '../texts/index.ts';
 
 /** Runs a quiz session: the questions of scenes, interleaved with and followed by randomly generated ones. */
 
-/**
- * The chosen subject and difficulty. `about` is empty for any subject, a chapter title, a kind of random question, or
- * `RANDOM_QUESTIONS_SUBJECT` for all kinds in turn.
- */
-export const quizPreferencesStore = createStore<{ readonly about: string; readonly level: DifficultyLevel }>()(() => ({
-  about: '',
-  level: 1,
-}));
+interface QuizSession {
+  /** Empty for any subject, a chapter title, a kind of random question, or `RANDOM_QUESTIONS_SUBJECT` for all in turn. */
+  readonly about: string;
+  readonly level: DifficultyLevel;
+  /** Whether each question was answered correctly. */
+  readonly results: ReadonlyMap<string, boolean>;
+}
+
+export const quizStore = createStore<QuizSession>()(() => ({ about: '', level: 1, results: new Map() }));
 export const RANDOM_QUESTIONS_SUBJECT = 'random';
 
 /** The chapters, with those about Raft first. */
@@ -69,7 +70,7 @@ export async function openSceneAtQuestion(scene: ListedScene): Promise<void> {
 }
 
 export async function openNextQuizQuestion(): Promise<void> {
-  const { about, level } = quizPreferencesStore.getState();
+  const { about, level } = quizStore.getState();
   const scenes =
     about === '' ? LIBRARY.filter(({ isLesson }) => !isLesson) : CHAPTERS.find(({ title }) => title === about)?.scenes;
   const scene = scenes?.find((one) => findUnansweredStop(one) !== undefined);
@@ -118,17 +119,14 @@ export async function loadRandomQuestionScenario(order: RandomQuestionParams): P
   return buildRandomQuestionScenario(question, getPractiseTexts('en').randomQuestions[order.kind].title, texts);
 }
 
-/** Whether each question was answered correctly. It is not persisted across page loads. */
-const resultsStore = createStore<ReadonlyMap<string, boolean>>()(() => new Map());
-
 /** Records an answer. Only the first answer to each question counts. */
 export function recordQuizAnswer(source: ScenarioOrigin, isRight: boolean): void {
   const name = `${JSON.stringify(source)} ${asked.size}`;
-  const before = resultsStore.getState();
-  if (!before.has(name)) resultsStore.setState(new Map(before).set(name, isRight), true);
+  const before = quizStore.getState().results;
+  if (!before.has(name)) quizStore.setState({ results: new Map(before).set(name, isRight) });
 }
 
 export function useQuizScore(): { readonly right: number; readonly all: number } {
-  const given = useStore(resultsStore);
+  const given = useStore(quizStore).results;
   return { right: [...given.values()].filter((isRight) => isRight).length, all: given.size };
 }

@@ -19,7 +19,7 @@ import {
   nextRandomQuestionSource,
   openNextQuizQuestion,
   QUIZ_CHAPTERS,
-  quizPreferencesStore,
+  quizStore,
   RANDOM_QUESTIONS_SUBJECT,
   type RandomQuestionSource,
   useQuizScore,
@@ -33,7 +33,7 @@ const QUESTIONS_PER_SHEET = 10;
 export function QuizSetupForm() {
   const words = useTextContext();
   const { randomQuestions, practise } = useToolTexts(getPractiseTexts);
-  const { about, level } = useStore(quizPreferencesStore);
+  const { about, level } = useStore(quizStore);
   const [items, setItems] = useState<readonly SheetItem[]>([]);
   const subjects = [
     { value: '', label: practise.anything },
@@ -51,15 +51,13 @@ export function QuizSetupForm() {
         label={practise.subject}
         value={about}
         options={subjects}
-        onChange={(value) => quizPreferencesStore.setState({ about: value })}
+        onChange={(value) => quizStore.setState({ about: value })}
       />
       <SelectField
         label={randomQuestions.level}
         value={String(level)}
         options={DIFFICULTY_LEVELS.map((value) => ({ value: String(value), label: randomQuestions.levels[value] }))}
-        onChange={(value) =>
-          quizPreferencesStore.setState({ level: DIFFICULTY_LEVELS.find((one) => String(one) === value) ?? 1 })
-        }
+        onChange={(value) => quizStore.setState({ level: DIFFICULTY_LEVELS.find((one) => String(one) === value) ?? 1 })}
       />
       <div className="place-row">
         <Button className="button primary" onClick={() => void openNextQuizQuestion()}>

@@ -36,17 +36,22 @@ export interface SearchPageRequest {
   readonly breaking?: BrokenRuleName | undefined;
 }
 
-/** The current request. It refers to the current position, so it is cleared when the user navigates away. */
-export const searchRequestStore = createStore<SearchPageRequest | null>()(() => null);
+declare module '../../../page/store/view.ts' {
+  interface ViewState {
+    /** It refers to the current position, so it is cleared when the user navigates away. */
+    readonly searchRequest?: SearchPageRequest | undefined;
+  }
+}
+
 appStore.subscribe(({ route }, before) => {
-  if (route !== before.route) searchRequestStore.setState(null, true);
+  if (route !== before.route) appStore.setState({ searchRequest: undefined });
 });
 
 /** Opens the search page and starts a search. */
 export function openSearchPage(request: SearchPageRequest): void {
   closeDialog();
   openRoute('experiment', 'search');
-  searchRequestStore.setState(request, true);
+  appStore.setState({ searchRequest: request });
 }
 
 /** The state of the search that runs in the page. */

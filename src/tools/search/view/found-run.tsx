@@ -17,7 +17,6 @@ import { buildNarrationStops, describeNarratedStep, narrateSteps } from '../narr
 import { type FoundScenario, isMinimizationObjective, type SearchTask } from '../state/task.ts';
 import { englishTexts } from '../texts/english.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
-import { setUpcomingFoundEvent } from './search-slots.tsx';
 
 /** Lists the events of a found run. The last one is the event that the search was looking for. */
 export function FoundRunEventList({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
@@ -127,7 +126,7 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
   const timeline = currentTimeline(appStore.getState());
   timeline.extendTo({ steps: found.step });
   seekStep(found.step - 1);
-  setUpcomingFoundEvent({ harm, timeline, step: found.step });
+  appStore.setState({ foundEvent: { harm, timeline, step: found.step } });
 }
 
 function getForkStep({ aim, step }: SearchTask): number {

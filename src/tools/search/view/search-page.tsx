@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from 'react';
-import { useStore } from 'zustand';
 import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
 import { Button } from '../../../page/controls/button.tsx';
@@ -29,7 +28,6 @@ import {
   type SearchPageRequest,
   type SearchSession,
   type SearchTimeLimitSeconds,
-  searchRequestStore,
   setSearchPaused,
   setSearchTimeLimit,
   stopSearch,
@@ -42,8 +40,8 @@ import { FoundRunEventList, openFoundRun } from './found-run.tsx';
 /** Shows the search next to the experiments, or on its own page when opened for a specific search. */
 export default function SearchPage({ part }: ToolSlotProps['experiment']) {
   const { findRun: messages } = useToolTexts(getSearchTexts);
-  const request = useStore(searchRequestStore);
-  const search = request !== null && <SearchPanel key={JSON.stringify(request)} {...request} />;
+  const request = useAppState((state) => state.searchRequest);
+  const search = request !== undefined && <SearchPanel key={JSON.stringify(request)} {...request} />;
   return part === '' ? (
     <section className="place-box">
       <ObjectiveList />
@@ -68,7 +66,7 @@ export default function SearchPage({ part }: ToolSlotProps['experiment']) {
  */
 function ObjectiveList() {
   const { findRun: messages, brokenRules } = useToolTexts(getSearchTexts);
-  const request = useStore(searchRequestStore);
+  const request = useAppState((state) => state.searchRequest);
   const isRaft = useAppState(({ scenario }) => scenario.lesson === undefined);
   const hasBegun = useAppState(({ cursor }) => cursor.step > 0);
   const aims: readonly (readonly [string, SearchObjective])[] = [
@@ -80,10 +78,9 @@ function ObjectiveList() {
   ];
   const rules = Object.entries({ '': messages.chooseRule, ...brokenRules }).map(([value, label]) => ({ value, label }));
   const breakRule = (name: string): void =>
-    searchRequestStore.setState(
-      name === '' ? null : { aim: { kind: 'anyRule' }, breaking: name as BrokenRuleName },
-      true,
-    );
+    appStore.setState({
+      searchRequest: name === '' ? undefined : { aim: { kind: 'anyRule' }, breaking: name as BrokenRuleName },
+    });
   return (
     <div>
       <h2>{messages.heading}</h2>
@@ -92,7 +89,7 @@ function ObjectiveList() {
           <li key={label} hidden={isMinimizationObjective(aim) && !hasBegun}>
             <Button
               aria-current={JSON.stringify(request) === JSON.stringify({ aim })}
-              onClick={() => searchRequestStore.setState({ aim }, true)}
+              onClick={() => appStore.setState({ searchRequest: { aim } })}
             >
               {label}
             </Button>

@@ -1,8 +1,6 @@
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
 import { Button } from '../../../page/controls/button.tsx';
-import { useCurrentTimeline } from '../../../page/store/hooks.ts';
+import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
 import { appStore } from '../../../page/store/store.ts';
 import { useToolTexts } from '../../../page/store/text.ts';
 import type { ToolSlotProps } from '../../../page/store/tool.ts';
@@ -38,10 +36,10 @@ interface UpcomingFoundEvent {
   readonly step: number;
 }
 
-const upcomingEventStore = createStore<{ readonly last: UpcomingFoundEvent | null }>()(() => ({ last: null }));
-
-export function setUpcomingFoundEvent(last: UpcomingFoundEvent): void {
-  upcomingEventStore.setState({ last });
+declare module '../../../page/store/view.ts' {
+  interface ViewState {
+    readonly foundEvent?: UpcomingFoundEvent;
+  }
 }
 
 /**
@@ -49,7 +47,7 @@ export function setUpcomingFoundEvent(last: UpcomingFoundEvent): void {
  */
 export function ShowFoundEventButton({ timeline, step }: ToolSlotProps['event']) {
   const { findRun: messages } = useToolTexts(getSearchTexts);
-  const { last } = useStore(upcomingEventStore);
+  const last = useAppState((state) => state.foundEvent);
   if (last?.timeline !== timeline || last.step !== step + 1) return null;
   const kind = last.harm?.kind;
   const isPermanent = kind === 'standstill' || kind === 'leftOut';

@@ -1,0 +1,26 @@
+import { appStore } from '../../page/store/store.ts';
+
+interface SceneEditorState {
+  /** The index of the stop whose fields are shown. */
+  readonly openStop: number | null;
+  /** Counts the requests to move the focus into that stop's first field. */
+  readonly focusRequests: number;
+  readonly problems: readonly string[];
+}
+
+declare module '../../page/store/view.ts' {
+  interface ViewState {
+    /** The open scene editor. It has a file of its own, because the tool reads it before the editor has loaded. */
+    readonly sceneEditor?: SceneEditorState | undefined;
+  }
+}
+
+/** Opens the editor if it is closed, and changes its state. */
+export function updateSceneEditor(change: Partial<SceneEditorState> = {}): void {
+  const { sceneEditor } = appStore.getState();
+  appStore.setState({ sceneEditor: { openStop: null, focusRequests: 0, problems: [], ...sceneEditor, ...change } });
+}
+
+export function closeSceneEditor(): void {
+  appStore.setState({ sceneEditor: undefined });
+}
