@@ -20,6 +20,9 @@ interface Graph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null;
 }
 
+/** The page's entry modules for tools. They only re-export, so a tool loads just the modules whose names it imports. */
+const PAGE_API = /\/src\/page\/api\//;
+
 /** Following the index of these libraries would put every part that any view uses into the first chunk. */
 const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
 
@@ -30,7 +33,7 @@ const LIBRARY_WITH_INDEX = /\/node_modules\/(d3|framer-motion)\//;
 function chunkGroup(name: string, priority: number, ...entries: string[]) {
   const all = new Set<string>();
   const collect = (id: string, graph: Graph): void => {
-    if (all.has(id) || LIBRARY_WITH_INDEX.test(id)) return;
+    if (all.has(id) || LIBRARY_WITH_INDEX.test(id) || PAGE_API.test(id)) return;
     all.add(id);
     for (const imported of graph.getModuleInfo(id)?.importedIds ?? []) collect(imported, graph);
   };
@@ -76,6 +79,7 @@ const served = {
         'page/headline/next-button.tsx',
         'page/headline/repair-suggestions.tsx',
         'tools/list.ts',
+        'page/controls/lazy-module.ts', // only the tools import it, through the page's entry modules
       ),
       chunkGroup(
         'panels',
@@ -115,6 +119,7 @@ export default defineConfig(({ mode }) => ({
     manifest: true, // read by scripts/more/page-size.mjs
     rolldownOptions: {
       output: mode === 'single' ? { codeSplitting: false } : served,
+      treeshake: { moduleSideEffects: [{ test: PAGE_API, sideEffects: false }] },
       checks: { bundlerTimings: false }, // rendering the first frame is expected to take a few seconds
       // The import of a language's texts by its name also matches English, which is imported statically.
       onLog: (level, log, report) => {

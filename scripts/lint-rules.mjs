@@ -2,8 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
-/** The top-level folders of src, from the lowest layer to the highest. The manual's table comes from the same file. */
-const LAYERS = Object.keys(JSON.parse(readFileSync(new URL('layers.json', import.meta.url), 'utf8')));
+const readNames = (file) => Object.keys(JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8')));
+
+/** The folders of src and of src/page, from the lowest to the highest. The manual's tables come from the same files. */
+const LAYERS = readNames('layers.json');
+const PAGE_FOLDERS = readNames('page-folders.json');
 
 /** The entry points wire the tools into the page and the command line, so they may import any layer. */
 const ENTRY_POINTS = ['src/page/main.tsx', 'src/package/cli/main.ts'];
@@ -32,6 +35,21 @@ const mayUseNode = (file) => /^src\/(package\/cli|tools\/[^/]+\/command)/.test(f
 
 const layerOf = (path) => LAYERS.find((layer) => path.startsWith(`src/${layer}/`));
 const toolOf = (path) => /^src\/tools\/([^/]+)\//.exec(path)?.[1];
+const pageFolderOf = (path) => /^src\/page\/([^/]+)\//.exec(path)?.[1];
+
+/** Returns why a file of the page or of a tool may not import this file of the page, or undefined if it may. */
+function pageViolation(file, target) {
+  const to = pageFolderOf(target);
+  if (layerOf(file) === 'tools') {
+    const isOffered = to === 'api' || (to === 'controls' && target.endsWith('.css'));
+    return isOffered ? undefined : 'A tool imports the page through src/page/api. Export the name there.';
+  }
+  const from = pageFolderOf(file);
+  if (!PAGE_FOLDERS.includes(from) || !PAGE_FOLDERS.includes(to))
+    return 'Both files must be in a folder that scripts/page-folders.json lists.';
+  const isUpward = PAGE_FOLDERS.indexOf(to) > PAGE_FOLDERS.indexOf(from);
+  return isUpward ? `page/${from} may not import the higher folder page/${to}.` : undefined;
+}
 
 /** Returns why one file may not import another, or undefined if it may. Both paths are relative to the project root. */
 function layerViolation(file, target) {
@@ -45,7 +63,7 @@ function layerViolation(file, target) {
   if (to === 'page' && (from === 'package' || mayUseNode(file))) return 'The package and commands may not import page.';
   if (to === 'tools' && toolOf(file) !== undefined && toolOf(file) !== toolOf(target))
     return 'A tool may not import another tool or the lists of tools.';
-  return undefined;
+  return to === 'page' ? pageViolation(file, target) : undefined;
 }
 
 /** Returns why the file may not have this import, or undefined if it may. `file` is relative to the project root. */

@@ -6,6 +6,17 @@ import { registerTools } from '../src/page/store/tool.ts';
 import { createViewState } from '../src/page/store/view.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
+// Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.
+vi.hoisted(() => {
+  Object.assign(window, {
+    matchMedia: (query: string) => ({
+      matches: !/coarse|prefers/.test(query),
+      addEventListener: () => undefined,
+      removeEventListener: () => undefined,
+    }),
+  });
+});
+
 registerTools(TOOLS);
 
 // A generous timeout, because a panel loads when it is first shown and the machine may be busy.
@@ -25,15 +36,6 @@ afterEach(async () => {
   const { language, languageOfLink, speed } = appStore.getInitialState();
   appStore.setState({ ...createViewState(), playing: false, language, languageOfLink, speed });
   await vi.dynamicImportSettled();
-});
-
-// Simulates a large screen with a mouse. Modules query this when they load, so it is the same in all tests.
-Object.assign(window, {
-  matchMedia: (query: string) => ({
-    matches: !/coarse|prefers/.test(query),
-    addEventListener: () => undefined,
-    removeEventListener: () => undefined,
-  }),
 });
 
 // jsdom lacks these methods of dialogs, scrolling and SVG elements.

@@ -1,4 +1,4 @@
-import type { ToolPlugin } from '../page/store/tool.ts';
+import type { ToolPlugin } from '../page/api/state.ts';
 import { articleTool } from './article/tool.tsx';
 import { classTool } from './class/tool.tsx';
 import { diagnoseTool } from './diagnose/tool.tsx';

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import LAYERS from '../../scripts/layers.json' with { type: 'json' };
+import PAGE_FOLDERS from '../../scripts/page-folders.json' with { type: 'json' };
 import { type BrokenRuleName, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { INVARIANTS } from '../../src/engine/safety/invariants.ts';
 import { buildHelpText } from '../../src/package/cli/command.ts';
@@ -19,13 +20,17 @@ const TABLES: { readonly [name: string]: () => string } = {
   broken: brokenTable,
   switches: switchesTable,
   events: eventsTable,
-  layers: () =>
-    table(
-      ['Layer', 'Contents'],
-      Object.entries(LAYERS).map(([name, contents]) => [`\`${name}\``, contents]),
-    ),
+  layers: () => foldersTable('Layer', LAYERS),
+  page: () => foldersTable('Folder', PAGE_FOLDERS),
   usage: () => `\`\`\`\n${buildHelpText(TOOL_CLI_COMMANDS)}\n\`\`\``,
 };
+
+function foldersTable(heading: string, folders: Readonly<Record<string, string>>): string {
+  return table(
+    [heading, 'Contents'],
+    Object.entries(folders).map(([name, contents]) => [`\`${name}\``, contents]),
+  );
+}
 
 /** The pages of the manual that contain generated tables. */
 export const PAGES_WITH_TABLES = [

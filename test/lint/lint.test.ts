@@ -18,7 +18,11 @@ const forbiddenImports: readonly (readonly [file: string, imported: string])[] =
   ['src/run/timeline/to-tool.ts', '../../tools/search/a.ts'],
   ['src/tools/search/to-other.ts', '../learn/a.ts'],
   ['src/tools/search/to-list.ts', '../list.ts'],
-  ['src/tools/search/command.ts', '../../page/store/a.ts'],
+  ['src/tools/search/command.ts', '../../page/api/a.ts'],
+  ['src/tools/search/into-page.ts', '../../page/store/a.ts'],
+  ['src/page/store/up.ts', '../debugger/a.ts'],
+  ['src/page/shell/to-api.ts', '../api/a.ts'],
+  ['src/page/unlisted/down.ts', '../store/a.ts'],
   ['src/raft/to-test.ts', '../../test/a.ts'],
   ['src/elsewhere/a.ts', '../base/a.ts'],
   ['src/run/react.ts', 'react'],
@@ -32,7 +36,8 @@ const forbiddenImports: readonly (readonly [file: string, imported: string])[] =
 
 const allowedImports: typeof forbiddenImports = [
   ['src/page/view.ts', '../picture/layout/a.ts'],
-  ['src/tools/search/of-page.ts', '../../page/store/a.ts'],
+  ['src/tools/search/of-page.ts', '../../page/api/a.ts'],
+  ['src/page/debugger/down.ts', '../store/a.ts'],
   ['src/tools/a-list.ts', './search/a.ts'],
   ['src/page/main.tsx', '../tools/a.ts'],
   ['src/page/component.ts', 'react'],
@@ -106,7 +111,12 @@ beforeAll(() => {
   for (const layer of [...pureLayers, 'page']) write(`src/${layer}/chance.ts`, 'export const x = Date.now();');
   for (const [file, code] of Object.entries(tooLong)) write(file, code);
 
-  for (const file of ['oxlint.config.mjs', 'scripts/lint-rules.mjs', 'scripts/layers.json'])
+  for (const file of [
+    'oxlint.config.mjs',
+    'scripts/lint-rules.mjs',
+    'scripts/layers.json',
+    'scripts/page-folders.json',
+  ])
     cpSync(file, join(root, file));
   const args = [resolveOxlint(), '-c', 'oxlint.config.mjs', '-f', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });

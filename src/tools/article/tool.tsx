@@ -1,8 +1,5 @@
 import './links.css';
-import { createCommand } from '../../page/store/command.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import { useToolTexts } from '../../page/store/text.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
+import { createCommand, type ToolPlugin, useAppState, useToolTexts } from '../../page/api/state.ts';
 import { getSiteUrl, toScenePageUrl } from './address.ts';
 import { getArticleLabels } from './texts/labels.ts';
 

@@ -1,16 +1,18 @@
 import { useEffect } from 'react';
-import { Button } from '../../page/controls/button.tsx';
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { createCommand } from '../../page/store/command.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import { openDialog } from '../../page/store/open-dialog.ts';
-import { isAudienceWindow } from '../../page/store/store.ts';
-import { useToolTexts } from '../../page/store/text.ts';
-import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
+import {
+  createCommand,
+  isAudienceWindow,
+  openDialog,
+  type ToolPlugin,
+  type ToolSlotProps,
+  useAppState,
+  useToolTexts,
+} from '../../page/api/state.ts';
+import { Button, lazyComponent } from '../../page/api/ui.ts';
 import { beginClass, classToolHooks, syncClassWithOtherWindow, useClassroomStore } from './state/class-store.ts';
 import { getClassLabels } from './texts/labels.ts';
 
-declare module '../../page/store/view-types.ts' {
+declare module '../../page/api/state.ts' {
   interface DialogParams {
     class: object;
     cards: object;

@@ -1,13 +1,14 @@
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { lazyModule } from '../../page/controls/lazy-module.ts';
-import { createRouteCommand } from '../../page/store/command.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import { closeDialog } from '../../page/store/open-dialog.ts';
-import { openRoute } from '../../page/store/route.ts';
-import { appStore } from '../../page/store/store.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
+import {
+  appStore,
+  closeDialog,
+  createRouteCommand,
+  openRoute,
+  type ToolPlugin,
+  useAppState,
+} from '../../page/api/state.ts';
+import { lazyComponent, lazyModule } from '../../page/api/ui.ts';
 
-declare module '../../page/store/types.ts' {
+declare module '../../page/api/state.ts' {
   interface ScenarioOriginParams {
     trace: { readonly openedMs: number };
   }

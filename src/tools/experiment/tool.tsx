@@ -1,7 +1,5 @@
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { createRouteCommand } from '../../page/store/command.ts';
-import { openRoute } from '../../page/store/route.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
+import { createRouteCommand, openRoute, type ToolPlugin } from '../../page/api/state.ts';
+import { lazyComponent } from '../../page/api/ui.ts';
 
 const ExperimentPage = lazyComponent(() => import('./view/experiment-page.tsx'));
 

@@ -1,18 +1,17 @@
 import { CHAPTERS, LIBRARY, type ListedScene, MYTHS } from 'virtual:library';
 import { useState, useSyncExternalStore } from 'react';
-import { Button } from '../../page/controls/button.tsx';
-import { getPageBaseUrl } from '../../page/controls/page-url.ts';
-import { ToolSlot } from '../../page/controls/tool-slot.tsx';
-import { persistedAnswers } from '../../page/scene/answers.ts';
-import { openPlaylist, openSceneByRef } from '../../page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '../../page/scene/playlist-schedule.ts';
-import { searchItems, toSearchableScene } from '../../page/scene/search.ts';
-import { titleToFileName } from '../../page/sharing/share.ts';
-import { LazySceneThumbnail, RoutePageHeader } from '../../page/shell/route-page.tsx';
-import { RouteLink } from '../../page/shell/top-bar.tsx';
-import { openDialog } from '../../page/store/open-dialog.ts';
-import { useSceneTextLocalizer, useToolTexts } from '../../page/store/text.ts';
-import type { ToolSlotProps } from '../../page/store/tool.ts';
+import {
+  buildPlaylistSchedule,
+  openPlaylist,
+  openSceneByRef,
+  persistedAnswers,
+  searchItems,
+  toSearchableScene,
+  useSceneTitle,
+} from '../../page/api/scene.ts';
+import { getPageBaseUrl, titleToFileName } from '../../page/api/sharing.ts';
+import { openDialog, type ToolSlotProps, useSceneTextLocalizer, useToolTexts } from '../../page/api/state.ts';
+import { Button, LazySceneThumbnail, RouteLink, RoutePageHeader, ToolSlot } from '../../page/api/ui.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { RECAP_PART } from './path.ts';
 import { PlaylistsSection } from './playlist-cards.tsx';

@@ -1,9 +1,5 @@
-import { getPlaylistPosition, openSceneByRef } from '../../page/scene/playlist.ts';
-import { isAtSceneEnd, seekToStop } from '../../page/scene/presenting.ts';
-import { openRoute } from '../../page/store/route.ts';
-import { getStopAtCursor } from '../../page/store/scene-stops.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
-import type { AppState } from '../../page/store/types.ts';
+import { getPlaylistPosition, isAtSceneEnd, openSceneByRef, seekToStop } from '../../page/api/scene.ts';
+import { type AppState, getStopAtCursor, openRoute, type ToolPlugin } from '../../page/api/state.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { getLearnLabels } from './texts/labels.ts';
 

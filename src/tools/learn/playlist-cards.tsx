@@ -1,24 +1,17 @@
 import './playlists.css';
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { Button } from '../../page/controls/button.tsx';
-import { getPageBaseUrl } from '../../page/controls/page-url.ts';
-import { ToolSlot } from '../../page/controls/tool-slot.tsx';
 import {
+  buildPlaylistSchedule,
   getActivePlaylist,
   leavePlaylist,
   openPlaylist,
   persistedUserPlaylist,
   updateUserPlaylist,
-} from '../../page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '../../page/scene/playlist-schedule.ts';
-import { OpenFileButton } from '../../page/sharing/open-file-button.tsx';
-import { downloadFile } from '../../page/sharing/save-file.ts';
-import { buildPlaylistHash } from '../../page/sharing/share.ts';
-import { copyLinkToClipboard } from '../../page/shell/route-page.tsx';
-import { useAppState } from '../../page/store/hooks.ts';
-import { openDialog } from '../../page/store/open-dialog.ts';
-import { appStore } from '../../page/store/store.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+  useSceneTitle,
+} from '../../page/api/scene.ts';
+import { buildPlaylistHash, downloadFile, getPageBaseUrl, OpenFileButton } from '../../page/api/sharing.ts';
+import { appStore, openDialog, useAppState, useToolTexts } from '../../page/api/state.ts';
+import { Button, copyLinkToClipboard, ToolSlot } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { isLinkTooLong } from '../../run/scenario/link.ts';
 import {

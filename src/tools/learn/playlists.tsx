@@ -1,15 +1,13 @@
 import { useSyncExternalStore } from 'react';
-import { Button } from '../../page/controls/button.tsx';
 import {
   getPlaylistPosition,
   openSceneByRef,
   persistedUserPlaylist,
   updateUserPlaylist,
-} from '../../page/scene/playlist.ts';
-import { useSceneTitle } from '../../page/scene/playlist-schedule.ts';
-import { RouteLink } from '../../page/shell/top-bar.tsx';
-import { useAppState } from '../../page/store/hooks.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+  useSceneTitle,
+} from '../../page/api/scene.ts';
+import { useAppState, useToolTexts } from '../../page/api/state.ts';
+import { Button, RouteLink } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { getLearnTexts } from './texts/index.ts';

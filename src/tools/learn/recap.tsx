@@ -1,12 +1,8 @@
 import './recap.css';
 import { CLAUSES } from '../../engine/cluster/clauses.ts';
-import { Button } from '../../page/controls/button.tsx';
-import { openSceneByRef } from '../../page/scene/playlist.ts';
-import { useSceneTitle } from '../../page/scene/playlist-schedule.ts';
-import { seekToStop } from '../../page/scene/presenting.ts';
-import { RoutePageHeader } from '../../page/shell/route-page.tsx';
-import { openRoute } from '../../page/store/route.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+import { openSceneByRef, seekToStop, useSceneTitle } from '../../page/api/scene.ts';
+import { openRoute, useToolTexts } from '../../page/api/state.ts';
+import { Button, RoutePageHeader } from '../../page/api/ui.ts';
 import { RECAP_MOMENTS } from './recap-moments.ts';
 import { getLearnTexts } from './texts/index.ts';
 

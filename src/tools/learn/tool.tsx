@@ -1,7 +1,5 @@
-import { lazyComponent, preload } from '../../page/controls/lazy-component.ts';
-import { createRouteCommand } from '../../page/store/command.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
+import { createRouteCommand, type ToolPlugin, useAppState } from '../../page/api/state.ts';
+import { lazyComponent, preload } from '../../page/api/ui.ts';
 import { getLearningPathFollowUp, getLearningPathHeadline } from './path.ts';
 
 const PlaylistNavigation = lazyComponent(() => import('./playlists.tsx'), 'rest');

@@ -1,9 +1,7 @@
 import { type KeyboardEvent, useId, useState } from 'react';
 import { omit } from '../../base/omit.ts';
-import { Button } from '../../page/controls/button.tsx';
-import { SelectField } from '../../page/controls/fields.tsx';
-import { useCurrentTimeline } from '../../page/store/hooks.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+import { useCurrentTimeline, useToolTexts } from '../../page/api/state.ts';
+import { Button, SelectField } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { parseQuestionQuery } from '../../run/questions/question.ts';
 import {

@@ -2,19 +2,25 @@ import { hash64 } from '../../base/hash.ts';
 import { omit } from '../../base/omit.ts';
 import {
   activatePlaylist,
+  buildPlaylistSchedule,
+  exitPresentationMode,
   getActivePlaylist,
   getSourceSceneRef,
   openPlaylist,
   persistedUserPlaylist,
   toSceneOrigin,
-} from '../../page/scene/playlist.ts';
-import { buildPlaylistSchedule } from '../../page/scene/playlist-schedule.ts';
-import { exitPresentationMode } from '../../page/scene/presenting.ts';
-import { closeRoute, openRoute } from '../../page/store/route.ts';
-import { toScenarioWithActions } from '../../page/store/scenario-actions.ts';
-import { getStopFinder } from '../../page/store/scene-stops.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../../page/store/store.ts';
-import type { AppState, ScenarioOrigin } from '../../page/store/types.ts';
+} from '../../page/api/scene.ts';
+import {
+  type AppState,
+  appStore,
+  closeRoute,
+  currentTimeline,
+  getStopFinder,
+  isPresentationMode,
+  openRoute,
+  type ScenarioOrigin,
+  toScenarioWithActions,
+} from '../../page/api/state.ts';
 import { validateScene } from '../../run/questions/check.ts';
 import { triggerFromJson } from '../../run/scenario/action-json.ts';
 import { defaultScenario } from '../../run/scenario/defaults.ts';

@@ -1,26 +1,36 @@
 import './speaker.css';
 import { type ChangeEvent, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
-import { listServerAddresses } from '../../page/commands/topology.ts';
-import { Button } from '../../page/controls/button.tsx';
-import { ToolSlot } from '../../page/controls/tool-slot.tsx';
-import { openAudienceWindow, syncPresentationWindows } from '../../page/scene/audience.ts';
-import { getAdjacentScene, getPresentationPosition, openSceneByRef } from '../../page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '../../page/scene/playlist-schedule.ts';
 import {
+  buildPlaylistSchedule,
+  computeCorrectAnswer,
   exitPresentationMode,
   findStopAtOrBeforeCursor,
+  getAdjacentScene,
+  getPresentationPosition,
   navigateByArrowKey,
+  openAudienceWindow,
+  openSceneByRef,
   returnToOriginalScene,
   seekToStop,
-} from '../../page/scene/presenting.ts';
-import { computeCorrectAnswer } from '../../page/scene/quiz.ts';
-import { PresentationPicture } from '../../page/shell/presentation-view.tsx';
-import { findOriginalSceneBranch } from '../../page/store/branching.ts';
-import { useAppState, useWorldAtCursor } from '../../page/store/hooks.ts';
-import { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '../../page/store/presentation-overlay.ts';
-import { appStore } from '../../page/store/store.ts';
-import { useScenarioTitle, useSceneTextLocalizer, useTextContext, useToolTexts } from '../../page/store/text.ts';
+  syncPresentationWindows,
+  useSceneTitle,
+} from '../../page/api/scene.ts';
+import {
+  appStore,
+  clearPenStrokes,
+  findOriginalSceneBranch,
+  listServerAddresses,
+  toggleAnnotationTool,
+  updateOverlay,
+  useAppState,
+  useScenarioTitle,
+  useSceneTextLocalizer,
+  useTextContext,
+  useToolTexts,
+  useWorldAtCursor,
+} from '../../page/api/state.ts';
+import { Button, PresentationPicture, ToolSlot } from '../../page/api/ui.ts';
 import { formatSceneRef } from '../../run/scenario/playlist.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';

@@ -1,12 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { omit } from '../../base/omit.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
-import { Button } from '../../page/controls/button.tsx';
-import { compareCursors } from '../../page/scene/quiz.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import { findStopByIndex, getStopFinder } from '../../page/store/scene-stops.ts';
-import { appStore } from '../../page/store/store.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+import { compareCursors } from '../../page/api/scene.ts';
+import { appStore, findStopByIndex, getStopFinder, useAppState, useToolTexts } from '../../page/api/state.ts';
+import { Button } from '../../page/api/ui.ts';
 import type { StopJson, TriggerJson } from '../../run/scenario/types.ts';
 import { QuestionAnswerEditor } from './answer-fields.tsx';
 import { BLANK_QUESTION, getCursorPosition } from './editing.ts';

@@ -1,6 +1,5 @@
 import { type ComponentProps, type KeyboardEvent, useId } from 'react';
-import { useAppState } from '../../page/store/hooks.ts';
-import { useSceneTextLocalizer } from '../../page/store/text.ts';
+import { useAppState, useSceneTextLocalizer } from '../../page/api/state.ts';
 import type { TranslatedTextJson } from '../../run/scenario/types.ts';
 
 interface Props extends Pick<ComponentProps<'textarea'>, 'ref' | 'autoFocus'> {

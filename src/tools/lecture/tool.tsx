@@ -1,16 +1,19 @@
-import { Button } from '../../page/controls/button.tsx';
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { getPlaylistPosition } from '../../page/scene/playlist.ts';
-import { useSceneTitle } from '../../page/scene/playlist-schedule.ts';
-import { startPresenting } from '../../page/scene/presenting.ts';
-import { getDisplayedQuestion } from '../../page/scene/quiz.ts';
-import { replayBlockedReason } from '../../page/store/command.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import { loadWithRetry } from '../../page/store/resource-loading.ts';
-import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../../page/store/store.ts';
-import { useText, useToolTexts } from '../../page/store/text.ts';
-import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
-import type { AppState } from '../../page/store/types.ts';
+import { getDisplayedQuestion, getPlaylistPosition, startPresenting, useSceneTitle } from '../../page/api/scene.ts';
+import {
+  type AppState,
+  appStore,
+  currentTimeline,
+  isEmbedded,
+  isPresentationMode,
+  loadWithRetry,
+  replayBlockedReason,
+  type ToolPlugin,
+  type ToolSlotProps,
+  useAppState,
+  useText,
+  useToolTexts,
+} from '../../page/api/state.ts';
+import { Button, lazyComponent } from '../../page/api/ui.ts';
 import type * as Editing from './editing.ts';
 import { updateSceneEditor } from './editor-state.ts';
 import { getLectureLabels } from './texts/labels.ts';

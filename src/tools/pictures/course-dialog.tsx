@@ -2,19 +2,26 @@ import './pictures.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { escapeHtml } from '../../base/escape-html.ts';
 import type { AsyncWork } from '../../base/work.ts';
-import { Button } from '../../page/controls/button.tsx';
-import { ModalDialog, SandboxWarning } from '../../page/controls/modal-dialog.tsx';
-import { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../../page/controls/page-url.ts';
-import { toSceneOrigin } from '../../page/scene/playlist.ts';
-import { buildPlaylistSchedule, useSceneTitle } from '../../page/scene/playlist-schedule.ts';
-import { withReplacedScenario } from '../../page/scene/quiz.ts';
-import { downloadFile, getCsvSeparator } from '../../page/sharing/save-file.ts';
-import { buildPlaylistHash, titleToFileName } from '../../page/sharing/share.ts';
-import { loadWithRetry } from '../../page/store/resource-loading.ts';
-import { appStore } from '../../page/store/store.ts';
-import type { TextContext } from '../../page/store/text.ts';
-import { getHostNamer, useTextContext, useToolTexts } from '../../page/store/text.ts';
-import type { DialogRequest } from '../../page/store/view-types.ts';
+import { buildPlaylistSchedule, toSceneOrigin, useSceneTitle, withReplacedScenario } from '../../page/api/scene.ts';
+import {
+  buildIframeHtml,
+  buildPlaylistHash,
+  downloadFile,
+  getCsvSeparator,
+  getPageBaseUrl,
+  isLocalUrl,
+  titleToFileName,
+} from '../../page/api/sharing.ts';
+import {
+  appStore,
+  type DialogRequest,
+  getHostNamer,
+  loadWithRetry,
+  type TextContext,
+  useTextContext,
+  useToolTexts,
+} from '../../page/api/state.ts';
+import { Button, ModalDialog, SandboxWarning } from '../../page/api/ui.ts';
 import { quizToCsv, quizToGift } from '../../run/questions/quiz-files.ts';
 import { formatSceneRef, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
 import { loadPlaylistScene } from '../../run/scenario/scene.ts';

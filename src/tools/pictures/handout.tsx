@@ -1,14 +1,15 @@
 import './pictures.css';
 import { useEffect, useState } from 'react';
-import { Button } from '../../page/controls/button.tsx';
-import { SelectField } from '../../page/controls/fields.tsx';
-import { getPageBaseUrl, isLocalUrl } from '../../page/controls/page-url.ts';
-import { openPrintDialog, PrintOnlyContent } from '../../page/controls/print-layout.tsx';
-import { fitsInQrCode, QrCode } from '../../page/sharing/qr-code.tsx';
-import { useAppState } from '../../page/store/hooks.ts';
-import { sceneHasQuestions } from '../../page/store/scene-stops.ts';
-import { appStore } from '../../page/store/store.ts';
-import { useScenarioTitle, useTextContext, useToolTexts } from '../../page/store/text.ts';
+import { fitsInQrCode, getPageBaseUrl, isLocalUrl, QrCode } from '../../page/api/sharing.ts';
+import {
+  appStore,
+  sceneHasQuestions,
+  useAppState,
+  useScenarioTitle,
+  useTextContext,
+  useToolTexts,
+} from '../../page/api/state.ts';
+import { Button, openPrintDialog, PrintOnlyContent, SelectField } from '../../page/api/ui.ts';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import { getFigureDisplayNames } from './picture-settings.tsx';

@@ -1,11 +1,8 @@
 import './pictures.css';
 import { useState } from 'react';
-import { Button } from '../../page/controls/button.tsx';
-import { SelectField } from '../../page/controls/fields.tsx';
-import { ModalDialog, SandboxWarning, ValidationErrorList } from '../../page/controls/modal-dialog.tsx';
-import { downloadFile } from '../../page/sharing/save-file.ts';
-import { appStore } from '../../page/store/store.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+import { downloadFile } from '../../page/api/sharing.ts';
+import { appStore, useToolTexts } from '../../page/api/state.ts';
+import { Button, ModalDialog, SandboxWarning, SelectField, ValidationErrorList } from '../../page/api/ui.ts';
 import { type ExportFormatName, FIGURE_EXPORTERS } from '../../picture/figure/picture.ts';
 import { svgTextToPng } from '../../picture/marks/svg-file.ts';
 import { HandoutSection, type PrintJob, PrintJobView } from './handout.tsx';

@@ -1,8 +1,7 @@
 import { useState } from 'react';
-import { SelectField } from '../../page/controls/fields.tsx';
-import { getSceneDiagram, getTimestampMode } from '../../page/scene/diagram-options.ts';
-import { appStore, currentTimeline } from '../../page/store/store.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+import { getSceneDiagram, getTimestampMode } from '../../page/api/scene.ts';
+import { appStore, currentTimeline, useToolTexts } from '../../page/api/state.ts';
+import { SelectField } from '../../page/api/ui.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,

@@ -1,10 +1,7 @@
 import { formatMs } from '../../base/time.ts';
-import { getTimestampMode } from '../../page/scene/diagram-options.ts';
-import { findAllSceneStops, withUnmodifiedScene } from '../../page/scene/quiz.ts';
-import { buildQuizItems } from '../../page/sharing/quiz-items.ts';
-import { currentTimeline } from '../../page/store/store.ts';
-import type { TextContext } from '../../page/store/text.ts';
-import type { AppState } from '../../page/store/types.ts';
+import { findAllSceneStops, getTimestampMode, withUnmodifiedScene } from '../../page/api/scene.ts';
+import { buildQuizItems } from '../../page/api/sharing.ts';
+import { type AppState, currentTimeline, type TextContext } from '../../page/api/state.ts';
 import { listKnownPeers } from '../../picture/figure/connections.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from '../../picture/figure/picture.ts';

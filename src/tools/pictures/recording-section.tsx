@@ -1,8 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import { Button } from '../../page/controls/button.tsx';
-import { SelectField } from '../../page/controls/fields.tsx';
-import { downloadFile } from '../../page/sharing/save-file.ts';
-import { useToolTexts } from '../../page/store/text.ts';
+import { downloadFile } from '../../page/api/sharing.ts';
+import { useToolTexts } from '../../page/api/state.ts';
+import { Button, SelectField } from '../../page/api/ui.ts';
 import type { FigureName } from '../../picture/figure/picture.ts';
 import { getCurrentFigureSubject, getPictureFileName, type PictureExportSettings } from './picture-settings.tsx';
 import { getAnimationSeconds, recordAnimation } from './recorder.ts';

@@ -1,12 +1,16 @@
-import { Button } from '../../page/controls/button.tsx';
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import { openDialog } from '../../page/store/open-dialog.ts';
-import { useScenarioTitle, useText, useToolTexts } from '../../page/store/text.ts';
-import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
+import {
+  openDialog,
+  type ToolPlugin,
+  type ToolSlotProps,
+  useAppState,
+  useScenarioTitle,
+  useText,
+  useToolTexts,
+} from '../../page/api/state.ts';
+import { Button, lazyComponent } from '../../page/api/ui.ts';
 import { getPicturesLabels } from './texts/labels.ts';
 
-declare module '../../page/store/view-types.ts' {
+declare module '../../page/api/state.ts' {
   interface DialogParams {
     picture: object;
     course: ToolSlotProps['scenes'];

@@ -1,19 +1,23 @@
-import { lazyComponent, preload } from '../../page/controls/lazy-component.ts';
-import { lazyModule } from '../../page/controls/lazy-module.ts';
-import { type CommandContext, createCommand, createRouteCommand, type UiCommand } from '../../page/store/command.ts';
-import { useAppState } from '../../page/store/hooks.ts';
-import { openRoute } from '../../page/store/route.ts';
-import { sceneHasQuestions } from '../../page/store/scene-stops.ts';
-import { appStore } from '../../page/store/store.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
-import type { ScenarioOrigin } from '../../page/store/types.ts';
-import type { MenuTarget } from '../../page/store/view-types.ts';
+import {
+  appStore,
+  type CommandContext,
+  createCommand,
+  createRouteCommand,
+  type MenuTarget,
+  openRoute,
+  type ScenarioOrigin,
+  sceneHasQuestions,
+  type ToolPlugin,
+  type UiCommand,
+  useAppState,
+} from '../../page/api/state.ts';
+import { lazyComponent, lazyModule, preload } from '../../page/api/ui.ts';
 import type { LabOutcome } from './model/lab.ts';
 import { PATH_TASKS } from './model/path-tasks.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';
 import { getPractiseLabels } from './texts/labels.ts';
 
-declare module '../../page/store/types.ts' {
+declare module '../../page/api/state.ts' {
   interface ScenarioOriginParams {
     /** A random question. If `inTurn` is true, the next one is of another kind. */
     random: { readonly order: RandomQuestionParams; readonly inTurn: boolean };

@@ -1,6 +1,6 @@
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { CustomRuleName, RuleInputs } from '../../engine/custom-rules/definitions.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
+import type { ToolPlugin } from '../../page/api/state.ts';
 import { MAX_COMPARED_NUMBER, MAX_COMPARED_SERVERS } from '../../run/search/rule-difference.ts';
 import type { RuleDeviation, RuleVerdict } from '../../run/search/rule-verdict.ts';
 import { ruleEditorStore } from './state/editor-store.ts';

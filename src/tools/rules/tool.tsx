@@ -1,17 +1,12 @@
 import { useStore } from 'zustand';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
-import { Button } from '../../page/controls/button.tsx';
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { lazyModule } from '../../page/controls/lazy-module.ts';
-import { buildScenarioLinkHash } from '../../page/sharing/share.ts';
-import { createCommand } from '../../page/store/command.ts';
-import { appStore } from '../../page/store/store.ts';
-import { useToolTexts } from '../../page/store/text.ts';
-import type { ToolPlugin, ToolSlotProps } from '../../page/store/tool.ts';
+import { buildScenarioLinkHash } from '../../page/api/sharing.ts';
+import { appStore, createCommand, type ToolPlugin, type ToolSlotProps, useToolTexts } from '../../page/api/state.ts';
+import { Button, lazyComponent, lazyModule } from '../../page/api/ui.ts';
 import { ruleEditorStore } from './state/editor-store.ts';
 import { getRuleLabels } from './texts/labels.ts';
 
-declare module '../../page/store/types.ts' {
+declare module '../../page/api/state.ts' {
   interface ScenarioOriginParams {
     /** A counterexample to a custom rule, or a plain cluster that uses the rule. */
     rule: object;

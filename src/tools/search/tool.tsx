@@ -1,8 +1,13 @@
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { lazyComponent } from '../../page/controls/lazy-component.ts';
-import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../../page/store/command.ts';
-import type { ToolPlugin } from '../../page/store/tool.ts';
-import type { MenuTarget } from '../../page/store/view-types.ts';
+import {
+  type CommandContext,
+  createCommand,
+  type MenuTarget,
+  replayBlockedReason,
+  type ToolPlugin,
+  type UiCommand,
+} from '../../page/api/state.ts';
+import { lazyComponent } from '../../page/api/ui.ts';
 import type { SearchPageRequest } from './state/search-store.ts';
 import { getSearchLabels } from './texts/labels.ts';
 

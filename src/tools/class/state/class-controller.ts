@@ -1,9 +1,12 @@
-import { takeWindowSyncLead } from '../../../page/scene/audience.ts';
-import { hasJustAutoPaused } from '../../../page/scene/presenting.ts';
-import { compareCursors } from '../../../page/scene/quiz.ts';
-import { appStore, currentTimeline, isAudienceWindow, isPresentationMode } from '../../../page/store/store.ts';
-import { notifyToolsChanged } from '../../../page/store/tool.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { compareCursors, hasJustAutoPaused, takeWindowSyncLead } from '../../../page/api/scene.ts';
+import {
+  type AppState,
+  appStore,
+  currentTimeline,
+  isAudienceWindow,
+  isPresentationMode,
+  notifyToolsChanged,
+} from '../../../page/api/state.ts';
 import { getRoundPosition } from '../model/decisions.ts';
 import { getClassTexts } from '../texts/index.ts';
 import { type ClassroomState, classroomStore, classToolHooks, updateClassroomState } from './class-store.ts';

@@ -1,9 +1,6 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { getStorageKey } from '../../../page/store/persisted.ts';
-import { appStore } from '../../../page/store/store.ts';
-import type { ToolPlugin } from '../../../page/store/tool.ts';
-import type { RunCursor } from '../../../page/store/types.ts';
+import { appStore, getStorageKey, type RunCursor, type ToolPlugin } from '../../../page/api/state.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import type { Mistake } from '../model/mistakes.ts';
 import type { AnswerCounts, LecturerResponse } from '../model/protocol.ts';

@@ -3,16 +3,18 @@ import { weakMemoize } from '../../../base/memoize.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import { formatMessageRef } from '../../../engine/cluster/names.ts';
 import type { Violation } from '../../../engine/safety/invariants.ts';
-import { findLatestViolation, hasSceneMovedOn } from '../../../page/headline/headline-content.ts';
-import { takeWindowSyncLead } from '../../../page/scene/audience.ts';
-import { compareCursors } from '../../../page/scene/quiz.ts';
-import { withNewBranch } from '../../../page/store/branching.ts';
-import { getWorldAtCursor } from '../../../page/store/hooks.ts';
-import { getStopAtCursor } from '../../../page/store/scene-stops.ts';
-import { appStore, currentBranch, currentTimeline } from '../../../page/store/store.ts';
-import { getHostNamer } from '../../../page/store/text.ts';
-import type { ToolPlugin } from '../../../page/store/tool.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { compareCursors, findLatestViolation, hasSceneMovedOn, takeWindowSyncLead } from '../../../page/api/scene.ts';
+import {
+  type AppState,
+  appStore,
+  currentBranch,
+  currentTimeline,
+  getHostNamer,
+  getStopAtCursor,
+  getWorldAtCursor,
+  type ToolPlugin,
+  withNewBranch,
+} from '../../../page/api/state.ts';
 import { entriesOf } from '../../../raft/log.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
 import { formatListWithAnd } from '../../../texts/describe/event-context.ts';

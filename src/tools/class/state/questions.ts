@@ -1,11 +1,15 @@
 import { hash64 } from '../../../base/hash.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { World } from '../../../engine/cluster/types.ts';
-import { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../../../page/scene/quiz.ts';
-import { findStopByIndex, getStopFinder } from '../../../page/store/scene-stops.ts';
-import { currentTimeline } from '../../../page/store/store.ts';
-import { createSceneTextLocalizer, getHostNamer } from '../../../page/store/text.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { computeCorrectAnswer, type DisplayedQuestion, getDisplayedQuestion } from '../../../page/api/scene.ts';
+import {
+  type AppState,
+  createSceneTextLocalizer,
+  currentTimeline,
+  findStopByIndex,
+  getHostNamer,
+  getStopFinder,
+} from '../../../page/api/state.ts';
 import type { Server } from '../../../raft/server.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
 import { toCorrectGuess } from '../../../texts/describe/guess.ts';

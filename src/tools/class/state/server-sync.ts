@@ -1,10 +1,13 @@
 import { stateHash } from '../../../engine/cluster/encode.ts';
-import { compareCursors } from '../../../page/scene/quiz.ts';
-import { toScenarioWithActions } from '../../../page/store/scenario-actions.ts';
-import { getStopFinder } from '../../../page/store/scene-stops.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import { createSceneTextLocalizer } from '../../../page/store/text.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { compareCursors } from '../../../page/api/scene.ts';
+import {
+  type AppState,
+  appStore,
+  createSceneTextLocalizer,
+  currentTimeline,
+  getStopFinder,
+  toScenarioWithActions,
+} from '../../../page/api/state.ts';
 import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
 import { deflateCompression } from '../../../runner/compression.ts';

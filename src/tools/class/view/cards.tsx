@@ -1,9 +1,7 @@
 import './class.css';
 import { useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { ModalDialog } from '../../../page/controls/modal-dialog.tsx';
-import { PrintOnlyContent } from '../../../page/controls/print-layout.tsx';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { Button, ModalDialog, PrintOnlyContent } from '../../../page/api/ui.ts';
 import { getClassTexts } from '../texts/index.ts';
 
 /**

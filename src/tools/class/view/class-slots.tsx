@@ -1,13 +1,18 @@
 import './class.css';
 import { useEffect, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { QrCode } from '../../../page/sharing/qr-code.tsx';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { openDialog } from '../../../page/store/open-dialog.ts';
-import { currentTimeline, isAudienceWindow, isPresentationMode } from '../../../page/store/store.ts';
-import { useHostNamer, useToolTexts } from '../../../page/store/text.ts';
-import type { ToolSlotProps } from '../../../page/store/tool.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { QrCode } from '../../../page/api/sharing.ts';
+import {
+  type AppState,
+  currentTimeline,
+  isAudienceWindow,
+  isPresentationMode,
+  openDialog,
+  type ToolSlotProps,
+  useAppState,
+  useHostNamer,
+  useToolTexts,
+} from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import type { ServerDecision } from '../model/decisions.ts';
 import { sumCounts } from '../model/poll.ts';
 import { startClassController } from '../state/class-controller.ts';

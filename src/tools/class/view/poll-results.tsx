@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { navigateByArrowKey } from '../../../page/scene/presenting.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { navigateByArrowKey } from '../../../page/api/scene.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import { answerIncludesOption, countVotesPerOption, hasAnswers } from '../model/poll.ts';
 import { classroomStore, updateClassroomState } from '../state/class-store.ts';
 import type { ClassPoll } from '../state/questions.ts';

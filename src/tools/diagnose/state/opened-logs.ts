@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { runToCompletionAsync } from '../../../base/work.ts';
-import { appStore } from '../../../page/store/store.ts';
+import { appStore } from '../../../page/api/state.ts';
 import { parseLenientJsonFile } from '../../../run/scenario/json-text.ts';
 import { formatScenarioProblem } from '../../../run/scenario/problem.ts';
 import { startBackgroundJob } from '../../../runner/background-job.ts';

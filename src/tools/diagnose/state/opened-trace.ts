@@ -1,7 +1,5 @@
 import { type AsyncWork, mapProgress, type Work } from '../../../base/work.ts';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { type AppState, appStore, closeRoute, currentTimeline } from '../../../page/api/state.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { delay } from '../../../runner/run-work.ts';
 import { loadMessages } from '../../../texts/index.ts';

@@ -1,6 +1,5 @@
-import { ariaRoleProps } from '../../../page/controls/pointing.ts';
-import { useElementSize } from '../../../page/controls/use-size.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { ariaRoleProps, useElementSize } from '../../../page/api/ui.ts';
 import { drawServerDisc } from '../../../picture/figure/hosts.ts';
 import { SERVER_RADIUS } from '../../../picture/layout/ring.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { Button } from '../../../page/controls/button.tsx';
-import { downloadFile } from '../../../page/sharing/save-file.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { downloadFile } from '../../../page/api/sharing.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import { SvgCanvas } from '../../../picture/marks/drawing.tsx';
 import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
 import { inlineComputedStyles, svgElementToPng } from '../../../picture/marks/svg-file.ts';

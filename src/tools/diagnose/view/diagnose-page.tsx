@@ -1,8 +1,7 @@
 import './diagnose.css';
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { Button, RoutePageHeader } from '../../../page/api/ui.ts';
 import type { LogAnalysisResult } from '../state/analyze-logs.ts';
 import { closeLogs, type OpenedLogsState, openLogFiles, useOpenedLogs } from '../state/opened-logs.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';

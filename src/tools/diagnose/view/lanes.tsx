@@ -9,11 +9,8 @@ import {
   useMemo,
   useRef,
 } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { ariaRoleProps } from '../../../page/controls/pointing.ts';
-import { type TimeZoomController, watchTimeZoom } from '../../../page/controls/time-window.ts';
-import { useElementSize } from '../../../page/controls/use-size.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { ariaRoleProps, Button, type TimeZoomController, useElementSize, watchTimeZoom } from '../../../page/api/ui.ts';
 import { drawLanes } from '../../../picture/figure/lanes.ts';
 import type { Size } from '../../../picture/layout/point.ts';
 import {

@@ -1,8 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { SelectField, TextField } from '../../../page/controls/fields.tsx';
-import { downloadFile } from '../../../page/sharing/save-file.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { downloadFile } from '../../../page/api/sharing.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { Button, SelectField, TextField } from '../../../page/api/ui.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { describeLineRuleError } from '../describe/custom-format.ts';
 import {

@@ -1,9 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { CheckboxField } from '../../../page/controls/fields.tsx';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { appStore, closeRoute, useToolTexts } from '../../../page/api/state.ts';
+import { Button, CheckboxField } from '../../../page/api/ui.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import {

@@ -1,11 +1,15 @@
 import './own-raft.css';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { showRuleInSummary } from '../../../page/layout/panes.ts';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import { useHostNamer, useToolTexts } from '../../../page/store/text.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import {
+  type AppState,
+  appStore,
+  currentTimeline,
+  showRuleInSummary,
+  useAppState,
+  useHostNamer,
+  useToolTexts,
+} from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import { drawEntryCell } from '../../../picture/figure/entry-cell.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { fillTemplate } from '../../../texts/text.ts';

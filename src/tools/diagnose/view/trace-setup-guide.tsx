@@ -1,8 +1,7 @@
 import './own-raft.css';
 import { type ReactNode, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { useRoute } from '../../../page/store/route.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { useRoute, useToolTexts } from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import { getDiagnoseTexts } from '../texts/index.ts';
 
 /** The source code of the trace loggers, which lives in the manual. */

@@ -1,11 +1,6 @@
 import { useEffect, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { SelectField, TextField } from '../../../page/controls/fields.tsx';
-import { ValidationErrorList } from '../../../page/controls/modal-dialog.tsx';
-import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { appStore, useAppState, useToolTexts } from '../../../page/api/state.ts';
+import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '../../../page/api/ui.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { type Scenario, serverCount } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';

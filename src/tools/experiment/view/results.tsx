@@ -1,12 +1,7 @@
 import { type MouseEvent, useMemo, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { SelectField } from '../../../page/controls/fields.tsx';
-import { useElementSize } from '../../../page/controls/use-size.ts';
-import { downloadFile, getCsvSeparator } from '../../../page/sharing/save-file.ts';
-import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { downloadFile, getCsvSeparator } from '../../../page/api/sharing.ts';
+import { appStore, closeRoute, useToolTexts } from '../../../page/api/state.ts';
+import { Button, copyLinkToClipboard, SelectField, useElementSize } from '../../../page/api/ui.ts';
 import { figureToSvg } from '../../../picture/figure/svg.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { svgTextToPng } from '../../../picture/marks/svg-file.ts';

@@ -1,13 +1,8 @@
 import { CHAPTERS, LIBRARY, type ListedScene } from 'virtual:library';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { persistedAnswers } from '../../../page/scene/answers.ts';
-import { seekToStop } from '../../../page/scene/presenting.ts';
-import { beginNavigation } from '../../../page/store/navigation.ts';
-import { withLoadError } from '../../../page/store/resource-loading.ts';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore } from '../../../page/store/store.ts';
-import type { ScenarioOrigin } from '../../../page/store/types.ts';
+import { persistedAnswers, seekToStop } from '../../../page/api/scene.ts';
+import { appStore, beginNavigation, closeRoute, type ScenarioOrigin, withLoadError } from '../../../page/api/state.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { listLanguages, loadMessages } from '../../../texts/index.ts';

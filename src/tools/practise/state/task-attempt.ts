@@ -1,11 +1,15 @@
 import { usToMs } from '../../../base/time.ts';
 import type { ClusterAction } from '../../../engine/cluster/types.ts';
-import { buildScenarioLinkHash, seekToLinkPosition } from '../../../page/sharing/share.ts';
-import { persistedValue } from '../../../page/store/persisted.ts';
-import { closeRoute, openRoute } from '../../../page/store/route.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import type { ToolPlugin } from '../../../page/store/tool.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { buildScenarioLinkHash, seekToLinkPosition } from '../../../page/api/sharing.ts';
+import {
+  type AppState,
+  appStore,
+  closeRoute,
+  currentTimeline,
+  openRoute,
+  persistedValue,
+  type ToolPlugin,
+} from '../../../page/api/state.ts';
 import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
 import { formatActionsShorthand } from '../../../run/scenario/action-shorthand.ts';
 import type { LinkParamWarning, LinkToolRequest } from '../../../run/scenario/handwritten-link.ts';

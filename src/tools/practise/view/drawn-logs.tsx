@@ -1,13 +1,7 @@
 import { type SubmitEvent, useState } from 'react';
 import type { World } from '../../../engine/cluster/types.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { SelectField, TextField } from '../../../page/controls/fields.tsx';
-import { ValidationErrorList } from '../../../page/controls/modal-dialog.tsx';
-import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { useWorldAtCursor } from '../../../page/store/hooks.ts';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { appStore, closeRoute, currentTimeline, useToolTexts, useWorldAtCursor } from '../../../page/api/state.ts';
+import { Button, RoutePageHeader, SelectField, TextField, ValidationErrorList } from '../../../page/api/ui.ts';
 import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
 import { defaultScenario } from '../../../run/scenario/defaults.ts';
 import { mergeSpecIntoScenario, scenarioToSpec } from '../../../run/scenario/spec.ts';

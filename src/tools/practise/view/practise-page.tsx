@@ -1,16 +1,16 @@
 import './practise.css';
 import { LIBRARY, type ListedScene } from 'virtual:library';
 import { useMemo, useSyncExternalStore } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { ToolSlot } from '../../../page/controls/tool-slot.tsx';
-import { persistedAnswers } from '../../../page/scene/answers.ts';
-import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { RouteLink } from '../../../page/shell/top-bar.tsx';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { openRoute } from '../../../page/store/route.ts';
-import { sceneHasQuestions } from '../../../page/store/scene-stops.ts';
-import { useSceneTextLocalizer, useToolTexts } from '../../../page/store/text.ts';
-import type { ToolSlotProps } from '../../../page/store/tool.ts';
+import { persistedAnswers } from '../../../page/api/scene.ts';
+import {
+  openRoute,
+  sceneHasQuestions,
+  type ToolSlotProps,
+  useAppState,
+  useSceneTextLocalizer,
+  useToolTexts,
+} from '../../../page/api/state.ts';
+import { Button, RouteLink, RoutePageHeader, ToolSlot } from '../../../page/api/ui.ts';
 import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
 import { createFigureInput } from '../../../picture/figure/subject.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';

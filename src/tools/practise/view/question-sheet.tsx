@@ -1,9 +1,6 @@
-import { Button } from '../../../page/controls/button.tsx';
-import { SandboxWarning } from '../../../page/controls/modal-dialog.tsx';
-import { openPrintDialog, PrintOnlyContent } from '../../../page/controls/print-layout.tsx';
-import { downloadFile, getCsvSeparator } from '../../../page/sharing/save-file.ts';
-import { titleToFileName } from '../../../page/sharing/share.ts';
-import { useText } from '../../../page/store/text.ts';
+import { downloadFile, getCsvSeparator, titleToFileName } from '../../../page/api/sharing.ts';
+import { useText } from '../../../page/api/state.ts';
+import { Button, openPrintDialog, PrintOnlyContent, SandboxWarning } from '../../../page/api/ui.ts';
 import type { QuizItem } from '../../../run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
 export interface SheetItem extends QuizItem {

@@ -1,11 +1,15 @@
 import { useEffect, useState } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { getSceneAnswerKey, persistedAnswers } from '../../../page/scene/answers.ts';
-import { seekToStop } from '../../../page/scene/presenting.ts';
-import { buildQuizItems } from '../../../page/sharing/quiz-items.ts';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useHostNamer, useScenarioTitle, useSceneTextLocalizer, useText } from '../../../page/store/text.ts';
+import { getSceneAnswerKey, persistedAnswers, seekToStop } from '../../../page/api/scene.ts';
+import { buildQuizItems } from '../../../page/api/sharing.ts';
+import {
+  appStore,
+  closeRoute,
+  useHostNamer,
+  useScenarioTitle,
+  useSceneTextLocalizer,
+  useText,
+} from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import type { QuizItem } from '../../../run/questions/answer.ts';
 
 interface QuizItemWithResult extends QuizItem {

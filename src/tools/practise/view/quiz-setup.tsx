@@ -1,15 +1,17 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../../../page/controls/button.tsx';
-import { SelectField } from '../../../page/controls/fields.tsx';
-import { withReplacedScenario } from '../../../page/scene/quiz.ts';
-import { buildQuizItems } from '../../../page/sharing/quiz-items.ts';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { withLoadError } from '../../../page/store/resource-loading.ts';
-import { appStore } from '../../../page/store/store.ts';
-import type { TextContext } from '../../../page/store/text.ts';
-import { useTextContext, useToolTexts } from '../../../page/store/text.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import { withReplacedScenario } from '../../../page/api/scene.ts';
+import { buildQuizItems } from '../../../page/api/sharing.ts';
+import {
+  type AppState,
+  appStore,
+  type TextContext,
+  useAppState,
+  useTextContext,
+  useToolTexts,
+  withLoadError,
+} from '../../../page/api/state.ts';
+import { Button, SelectField } from '../../../page/api/ui.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { fillTemplate } from '../../../texts/text.ts';
 import { DIFFICULTY_LEVELS, formatLogTerms, RANDOM_QUESTION_KINDS } from '../model/random/question.ts';

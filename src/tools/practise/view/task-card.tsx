@@ -1,16 +1,17 @@
 import './practise.css';
 import { useEffect, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { TextField } from '../../../page/controls/fields.tsx';
-import { getPageBaseUrl } from '../../../page/controls/page-url.ts';
-import { openSceneByRef } from '../../../page/scene/playlist.ts';
-import { useSceneTitle } from '../../../page/scene/playlist-schedule.ts';
-import { copyLinkToClipboard } from '../../../page/shell/route-page.tsx';
-import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
-import { openRoute } from '../../../page/store/route.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useHostNamer, useToolTexts } from '../../../page/store/text.ts';
+import { openSceneByRef, useSceneTitle } from '../../../page/api/scene.ts';
+import { getPageBaseUrl } from '../../../page/api/sharing.ts';
+import {
+  appStore,
+  openRoute,
+  useAppState,
+  useCurrentTimeline,
+  useHostNamer,
+  useToolTexts,
+} from '../../../page/api/state.ts';
+import { Button, copyLinkToClipboard, TextField } from '../../../page/api/ui.ts';
 import {
   countMovesInBestSolution,
   createTaskScenarioWithMoves,

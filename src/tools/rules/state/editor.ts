@@ -1,9 +1,14 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import { persistedValue } from '../../../page/store/persisted.ts';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore, isPresentationMode } from '../../../page/store/store.ts';
-import { notifyToolsChanged } from '../../../page/store/tool.ts';
-import { openBesideVariant, openVariant, withRaftRules } from '../../../page/store/variants.ts';
+import {
+  appStore,
+  closeRoute,
+  isPresentationMode,
+  notifyToolsChanged,
+  openBesideVariant,
+  openVariant,
+  persistedValue,
+  withRaftRules,
+} from '../../../page/api/state.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
 import { findFirstDeviation, type RuleVerdict } from '../../../run/search/rule-verdict.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';

@@ -1,7 +1,7 @@
 import './rules.css';
 import { useSyncExternalStore } from 'react';
-import { Button } from '../../../page/controls/button.tsx';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { useToolTexts } from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import { EXERCISES } from '../model/exercises.ts';
 import { openExercise, solvedRules } from '../state/editor.ts';
 import { getRuleTexts } from '../texts/index.ts';

@@ -1,10 +1,7 @@
 import { useMemo } from 'react';
 import { formatAddress } from '../../../engine/cluster/names.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { openDialog } from '../../../page/store/open-dialog.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+import { appStore, openDialog, useAppState, useToolTexts } from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { RULE_SEARCH_EVENTS, type RuleCounterexample } from '../../../run/search/rule-verdict.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';

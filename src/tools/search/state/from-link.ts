@@ -1,4 +1,4 @@
-import { appStore } from '../../../page/store/store.ts';
+import { appStore } from '../../../page/api/state.ts';
 import { serverCount } from '../../../run/scenario/types.ts';
 import { getMessages } from '../../../texts/index.ts';
 import { getLoneBrokenRule, parseLinkGoal } from './link-goal.ts';

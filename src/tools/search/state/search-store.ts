@@ -1,11 +1,14 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { BrokenRuleName } from '../../../engine/broken-rules/broken-rules.ts';
-import { closeDialog } from '../../../page/store/open-dialog.ts';
-import { openRoute } from '../../../page/store/route.ts';
-import { toScenarioWithActions } from '../../../page/store/scenario-actions.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import type { AppState } from '../../../page/store/types.ts';
+import {
+  type AppState,
+  appStore,
+  closeDialog,
+  currentTimeline,
+  openRoute,
+  toScenarioWithActions,
+} from '../../../page/api/state.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';
 import {
   createBrokenRuleSearchTask,
@@ -36,7 +39,7 @@ export interface SearchPageRequest {
   readonly breaking?: BrokenRuleName | undefined;
 }
 
-declare module '../../../page/store/view.ts' {
+declare module '../../../page/api/state.ts' {
   interface ViewState {
     /** It refers to the current position, so it is cleared when the user navigates away. */
     readonly searchRequest?: SearchPageRequest | undefined;

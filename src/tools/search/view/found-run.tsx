@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
-import { CLUSTER_SETTINGS_FIELDS, getScenarioSettings } from '../../../page/commands/settings-form.ts';
+import { appStore, currentTimeline, useToolTexts } from '../../../page/api/state.ts';
 import {
+  CLUSTER_SETTINGS_FIELDS,
   type FormFieldSpec,
   type FormSchema,
+  getScenarioSettings,
   type RawFieldInput,
   toRawFormInput,
-} from '../../../page/controls/form.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
+} from '../../../page/api/ui.ts';
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario, serverCount } from '../../../run/scenario/types.ts';

@@ -1,15 +1,16 @@
 import { useEffect, useRef, useState } from 'react';
 import { type BrokenRuleName, getBrokenRule, preservesLiveness } from '../../../engine/broken-rules/broken-rules.ts';
 import type { InvariantName } from '../../../engine/safety/invariants.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { SelectField } from '../../../page/controls/fields.tsx';
-import { openQueryList } from '../../../page/layout/panes.ts';
-import { RoutePageHeader } from '../../../page/shell/route-page.tsx';
-import { useAppState } from '../../../page/store/hooks.ts';
-import { closeRoute } from '../../../page/store/route.ts';
-import { appStore, currentTimeline } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
-import type { ToolSlotProps } from '../../../page/store/tool.ts';
+import {
+  appStore,
+  closeRoute,
+  currentTimeline,
+  openQueryList,
+  type ToolSlotProps,
+  useAppState,
+  useToolTexts,
+} from '../../../page/api/state.ts';
+import { Button, RoutePageHeader, SelectField } from '../../../page/api/ui.ts';
 import { createGoalChecker } from '../../../run/query/goal.ts';
 import { getHostLabel } from '../../../run/scenario/types.ts';
 import { affectsLivenessOnly } from '../../../run/search/methods.ts';

@@ -1,9 +1,12 @@
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../engine/safety/healing.ts';
-import { Button } from '../../../page/controls/button.tsx';
-import { useAppState, useCurrentTimeline } from '../../../page/store/hooks.ts';
-import { appStore } from '../../../page/store/store.ts';
-import { useToolTexts } from '../../../page/store/text.ts';
-import type { ToolSlotProps } from '../../../page/store/tool.ts';
+import {
+  appStore,
+  type ToolSlotProps,
+  useAppState,
+  useCurrentTimeline,
+  useToolTexts,
+} from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
 import type { SearchGoal } from '../../../run/query/goal.ts';
 import type { ClientVisibleHarm } from '../../../run/search/moves.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
@@ -36,7 +39,7 @@ interface UpcomingFoundEvent {
   readonly step: number;
 }
 
-declare module '../../../page/store/view.ts' {
+declare module '../../../page/api/state.ts' {
   interface ViewState {
     readonly foundEvent?: UpcomingFoundEvent;
   }

@@ -1,0 +1,41 @@
+/** What tools may import from the page. Scenes, their stops and questions, playlists and presenting. */
+
+export { findLatestViolation, hasSceneMovedOn } from '../headline/headline-content.ts';
+export { getSceneAnswerKey, persistedAnswers } from '../scene/answers.ts';
+export { openAudienceWindow, syncPresentationWindows, takeWindowSyncLead } from '../scene/audience.ts';
+export { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
+export {
+  activatePlaylist,
+  getActivePlaylist,
+  getAdjacentScene,
+  getPlaylistPosition,
+  getPresentationPosition,
+  getSourceSceneRef,
+  leavePlaylist,
+  openPlaylist,
+  openSceneByRef,
+  persistedUserPlaylist,
+  toSceneOrigin,
+  updateUserPlaylist,
+} from '../scene/playlist.ts';
+export { buildPlaylistSchedule, useSceneTitle } from '../scene/playlist-schedule.ts';
+export {
+  exitPresentationMode,
+  findStopAtOrBeforeCursor,
+  hasJustAutoPaused,
+  isAtSceneEnd,
+  navigateByArrowKey,
+  returnToOriginalScene,
+  seekToStop,
+  startPresenting,
+} from '../scene/presenting.ts';
+export {
+  compareCursors,
+  computeCorrectAnswer,
+  type DisplayedQuestion,
+  findAllSceneStops,
+  getDisplayedQuestion,
+  withReplacedScenario,
+  withUnmodifiedScene,
+} from '../scene/quiz.ts';
+export { searchItems, toSearchableScene } from '../scene/search.ts';

@@ -1,0 +1,8 @@
+/** What tools may import from the page. Links, files and QR codes. */
+
+export { buildIframeHtml, getPageBaseUrl, isLocalUrl } from '../controls/page-url.ts';
+export { OpenFileButton } from '../sharing/open-file-button.tsx';
+export { fitsInQrCode, QrCode } from '../sharing/qr-code.tsx';
+export { buildQuizItems } from '../sharing/quiz-items.ts';
+export { downloadFile, downloadScenario, getCsvSeparator } from '../sharing/save-file.ts';
+export { buildPlaylistHash, buildScenarioLinkHash, seekToLinkPosition, titleToFileName } from '../sharing/share.ts';

@@ -1,0 +1,50 @@
+/** What tools may import from the page. The store, the layout, commands and the plugin interface. */
+
+export { listServerAddresses } from '../commands/topology.ts';
+export { openQueryList, showRuleInSummary, toggleDebugger } from '../layout/panes.ts';
+export { useLayout } from '../layout/use-layout.ts';
+export { findOriginalSceneBranch, withNewBranch } from '../store/branching.ts';
+export {
+  type CommandContext,
+  createCommand,
+  createRouteCommand,
+  replayBlockedReason,
+  type UiCommand,
+} from '../store/command.ts';
+export { getWorldAtCursor, useAppState, useCurrentTimeline, useWorldAtCursor } from '../store/hooks.ts';
+export { beginNavigation } from '../store/navigation.ts';
+export { closeDialog, openDialog } from '../store/open-dialog.ts';
+export { getStorageKey, persistedValue } from '../store/persisted.ts';
+export { clearPenStrokes, toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
+export { loadWithRetry, withLoadError } from '../store/resource-loading.ts';
+export { closeRoute, openRoute, useRoute } from '../store/route.ts';
+export { toScenarioWithActions } from '../store/scenario-actions.ts';
+export { findStopByIndex, getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
+export { restoreSession, serializeSession } from '../store/session.ts';
+export {
+  appStore,
+  currentBranch,
+  currentTimeline,
+  isAudienceWindow,
+  isEmbedded,
+  isPresentationMode,
+} from '../store/store.ts';
+export {
+  createSceneTextLocalizer,
+  getHostNamer,
+  type TextContext,
+  useHostNamer,
+  useScenarioTitle,
+  useSceneTextLocalizer,
+  useText,
+  useTextContext,
+  useToolTexts,
+} from '../store/text.ts';
+export { notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/tool.ts';
+/** @public Tools augment these three with their own kinds of run, view fields and dialogs. */
+export type { AppState, RunCursor, ScenarioOrigin, ScenarioOriginParams } from '../store/types.ts';
+export { openBesideVariant, openVariant, withRaftRules } from '../store/variants.ts';
+/** @public */
+export type { ViewState } from '../store/view.ts';
+/** @public */
+export type { DialogParams, DialogRequest, MenuTarget } from '../store/view-types.ts';
