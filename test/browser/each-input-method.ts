@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { isEveryWay } from '../every-way.ts';
 import { test } from './fixture.ts';
 import { createInputMethod, type InputMethod, type InputMethodName } from './input-methods.ts';
 
@@ -18,7 +19,7 @@ export function testWithInputMethod(
   title: string,
   body: (input: InputMethod, page: Page) => Promise<void>,
 ): void {
-  const names = process.env['EVERY_WAY'] === undefined ? [method] : (Object.keys(SCREENS) as InputMethodName[]);
+  const names = isEveryWay ? (Object.keys(SCREENS) as InputMethodName[]) : [method];
   for (const name of names) {
     test.describe(name, () => {
       test.use(SCREENS[name]);

@@ -3,6 +3,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { author } from '../../src/tools/lecture/texts/en/author.ts';
 import { speaker } from '../../src/tools/lecture/texts/en/speaker.ts';
+import { isEveryWay } from '../every-way.ts';
 import { expect, test } from './fixture.ts';
 
 // The browser logs every failed request.
@@ -286,7 +287,7 @@ async function expectFirst(frame: Frame): Promise<void> {
 
 for (const isKept of [false, true]) {
   // With EVERY_WAY set, also tests embedded without the service worker, and standalone with it.
-  for (const isFramed of process.env['EVERY_WAY'] === undefined ? [isKept] : [false, true]) {
+  for (const isFramed of isEveryWay ? [false, true] : [isKept]) {
     const where = `${isFramed ? 'in a frame' : 'served'}, ${isKept ? 'with' : 'without'} the offline worker`;
     test(`the page survives losing the network at any point: ${where}`, async ({ page, context, baseURL }) => {
       if (!isKept) await blockWorker(context);

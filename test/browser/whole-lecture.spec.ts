@@ -1,6 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '../../src/run/scenario/playlist.ts';
+import { isEveryWay } from '../every-way.ts';
 import { expect, test } from './fixture.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
@@ -94,7 +95,7 @@ const MAX_PRESSES = 1_500;
 const SEED = 90;
 
 /** The file-URL build is the same page, so test only the last third of the lecture there unless EVERY_WAY is set. */
-const FROM_DISK = process.env['EVERY_WAY'] === undefined ? LECTURE_PLAYLIST.slice(15) : LECTURE_PLAYLIST;
+const FROM_DISK = isEveryWay ? LECTURE_PLAYLIST : LECTURE_PLAYLIST.slice(15);
 
 class Lecture {
   readonly page: Page;

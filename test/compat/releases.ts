@@ -2,9 +2,13 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { isEveryWay } from '../every-way.ts';
 
 /** The commits that count as released, oldest first. Add each new release here. */
-export const RELEASES = ['5a562a50', '939acb1f'];
+const ALL_RELEASES = ['5a562a50', '939acb1f', 'dfa322c2'];
+
+/** The releases to compare with. Each has to be built, so CI takes only the last. */
+export const RELEASES = isEveryWay ? ALL_RELEASES : ALL_RELEASES.slice(-1);
 
 /** The folder of the current build: it has `lib` and `dist`, like that of a release. */
 export const CURRENT = resolve('.');

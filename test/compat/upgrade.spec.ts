@@ -5,7 +5,7 @@ import { CURRENT, RELEASES, releaseFolder, startServer } from './releases.ts';
 
 test.use({ serviceWorkers: 'allow', viewport: { width: 1366, height: 768 } });
 
-/** As both releases wrote them. */
+/** As all releases wrote them. */
 const STORED = {
   'raftlight.answers': '{"first-election":{"1":true}}',
   'raftlight.playlist': 'split-vote,lease',
