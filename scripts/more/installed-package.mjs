@@ -1,7 +1,8 @@
 // npm run more -- installed-package: packs the project, installs it in an empty folder, and uses it there as somebody
 // who has nothing else, with npm, pnpm and Yarn 1: the command line, the engine, and the element in a plain page and in an app of React.
 //
-//   --apps all, --apps vue,next   builds these apps instead of that one
+//   --apps all, --apps vue,next   builds these apps instead of that one; --apps none builds no app
+//   --managers npm,pnpm           installs with only these of npm, pnpm and yarn
 //   --git                         installs from git as well, which builds the last commit once for each package manager
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
@@ -17,13 +18,24 @@ import { readDocExample, SAMPLE_APPS } from '../lib/apps.mjs';
 import { startChromium } from '../lib/chromium.mjs';
 
 const { values: asked } = parseArgs({
-  options: { git: { type: 'boolean' }, apps: { type: 'string', default: 'react' } },
+  options: {
+    git: { type: 'boolean' },
+    apps: { type: 'string', default: 'react' },
+    managers: { type: 'string', default: 'all' },
+  },
 });
-const apps = asked.apps === 'all' ? Object.keys(SAMPLE_APPS) : asked.apps.split(',');
-if (!apps.every((name) => name in SAMPLE_APPS)) {
-  console.error(`--apps: expected all, or some of ${Object.keys(SAMPLE_APPS).join(', ')}; found ${asked.apps}`);
+
+/** Returns the names that an option selects, and exits if one of them is unknown. */
+function selectNames(option, known) {
+  if (asked[option] === 'all') return known;
+  const names = asked[option] === 'none' ? [] : asked[option].split(',');
+  if (names.every((name) => known.includes(name))) return names;
+  console.error(`--${option}: expected all, none, or some of ${known.join(', ')}; found ${asked[option]}`);
   process.exit(2);
 }
+
+const apps = selectNames('apps', Object.keys(SAMPLE_APPS));
+const managers = selectNames('managers', ['npm', 'pnpm', 'yarn']);
 
 /** A generous timeout, because a development server compiles its app on the first request. */
 const expect = quickly.configure({ timeout: 180_000 });
@@ -112,7 +124,10 @@ const npx = (folder, ...args) => run(folder, 'npx', '--yes', ...args);
 
 /** How each package manager installs the package from a tarball or a git URL, as docs/package.md describes it. */
 const INSTALLERS = {
-  npm: (folder, source) => install(folder, '--allow-git=root', source),
+  npm: (folder, source) => {
+    const printed = install(folder, '--allow-git=root', source);
+    if (source.endsWith('.tgz')) assert.doesNotMatch(printed, /^npm warn.*(raftlight|script)/m);
+  },
   pnpm: (folder, source) => {
     const args = ['--yes', 'pnpm@10.34.10', 'add', source];
     const { status, stdout, stderr } = spawnSync('npx', args, { cwd: folder, env, encoding: 'utf8' });
@@ -123,8 +138,7 @@ const INSTALLERS = {
     run(folder, 'npx', ...args);
   },
   // Yarn caches a tarball by its path and version, so each run gets a cache of its own.
-  'Yarn 1': (folder, source) =>
-    npx(folder, 'yarn@1.22.22', 'add', source, '--cache-folder', join(scratch, 'yarn-cache')),
+  yarn: (folder, source) => npx(folder, 'yarn@1.22.22', 'add', source, '--cache-folder', join(scratch, 'yarn-cache')),
 };
 
 async function checkInstallFrom(name, installInto) {
@@ -269,15 +283,13 @@ try {
   execFileSync(process.execPath, [
     existsSync('dist/raftlight.html') ? 'scripts/lib/build-package.mjs' : 'scripts/prepare.mjs',
   ]);
-  const [packed] = /\S+\.tgz$/m.exec(
-    run('.', 'npm', 'pack', '--ignore-scripts', '--silent', '--pack-destination', scratch),
-  );
-  const sources = { 'a file': join(scratch, packed), ...(asked.git && { git: `git+${pathToFileURL(resolve('.'))}` }) };
-  for (const [manager, installer] of Object.entries(INSTALLERS)) {
+  const tarball = run('.', process.execPath, 'scripts/more/tarball.mjs', scratch).trim();
+  const sources = { 'a file': tarball, ...(asked.git && { git: `git+${pathToFileURL(resolve('.'))}` }) };
+  for (const manager of managers) {
     for (const [kind, source] of Object.entries(sources))
-      await checkInstallFrom(`${manager} from ${kind}`, (folder) => installer(folder, source));
+      await checkInstallFrom(`${manager} from ${kind}`, (folder) => INSTALLERS[manager](folder, source));
   }
-  for (const name of apps) await checkApp(name, join(scratch, packed));
+  for (const name of apps) await checkApp(name, tarball);
 } finally {
   await browser.close();
   rmSync(scratch, { recursive: true, force: true });
