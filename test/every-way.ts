@@ -1,5 +1,5 @@
 /**
  * True if EVERY_WAY is set, as before a release.
- * Browser tests then try every input method and release, not a selection.
+ * Tests then take whole random samples, every input method and every release, where CI takes a selection.
  */
 export const isEveryWay = process.env['EVERY_WAY'] !== undefined;

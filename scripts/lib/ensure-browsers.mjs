@@ -63,18 +63,22 @@ function run(command, args, minutes) {
   });
 }
 
-function aptInstall(packages) {
+/** Installs each group separately, so that a package that this system lacks does not block the others. */
+function aptInstall(groups) {
   const aptOptions = ['-qq', '-o', 'DPkg::Lock::Timeout=300', '-o', 'Acquire::Retries=3'];
   run('apt-get', [...aptOptions, 'update'], 3);
-  run('apt-get', [...aptOptions, 'install', '-y', '--no-install-recommends', ...packages], 9);
+  for (const packages of groups)
+    run('apt-get', [...aptOptions, 'install', '-y', '--no-install-recommends', ...packages], 9);
 }
 
 const canApt = process.platform === 'linux' && existsSync('/usr/bin/apt-get') && process.getuid?.() === 0;
 const enginesMissing = !findFirefox() || !existsSync('/usr/bin/gjs') || !existsSync('/usr/bin/jsc');
-if (canApt && !findChromium()) aptInstall(aptChromium);
-if (canApt && process.argv.includes('--headless-shell') && !existsSync(headlessShell))
-  aptInstall(['chromium-headless-shell']);
-if (canApt && process.env.EXTRA_ENGINES && enginesMissing) aptInstall(aptEngines);
+const missing = [
+  findChromium() ? [] : aptChromium,
+  process.argv.includes('--headless-shell') && !existsSync(headlessShell) ? ['chromium-headless-shell'] : [],
+  process.env.EXTRA_ENGINES && enginesMissing ? aptEngines : [],
+].filter((packages) => packages.length > 0);
+if (canApt && missing.length > 0) aptInstall(missing);
 if (!findChromium()) run(process.execPath, ['node_modules/@playwright/test/cli.js', 'install', 'chromium'], 10);
 
 const browsers = { chromium: findChromium(), headless: findHeadless(), firefox: findFirefox() };

@@ -1,4 +1,4 @@
-// npm run more -- installed-package: packs the project, installs it in an empty folder, and uses it there as somebody
+// npm run more -- installed-package: packs the built package, installs it in an empty folder, and uses it there as somebody
 // who has nothing else, with npm, pnpm and Yarn 1: the command line, the engine, and the element in a plain page and in an app of React.
 //
 //   --apps all, --apps vue,next   builds these apps instead of that one; --apps none builds no app
@@ -279,10 +279,6 @@ async function checkApp(name, packed) {
 }
 
 try {
-  // In a full test run the page is already built, and must not be rebuilt while other tests use it.
-  execFileSync(process.execPath, [
-    existsSync('dist/raftlight.html') ? 'scripts/lib/build-package.mjs' : 'scripts/prepare.mjs',
-  ]);
   const tarball = run('.', process.execPath, 'scripts/more/tarball.mjs', scratch).trim();
   const sources = { 'a file': tarball, ...(asked.git && { git: `git+${pathToFileURL(resolve('.'))}` }) };
   for (const manager of managers) {

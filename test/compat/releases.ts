@@ -10,7 +10,7 @@ const ALL_RELEASES = ['5a562a50', '939acb1f', 'dfa322c2'];
 /** The releases to compare with. Each has to be built, so CI takes only the last. */
 export const RELEASES = isEveryWay ? ALL_RELEASES : ALL_RELEASES.slice(-1);
 
-/** The folder of the current build: it has `lib` and `dist`, like that of a release. */
+/** The folder of the current build: after `npm run test:build` it has `lib` and `dist`, like a release. */
 export const CURRENT = resolve('.');
 
 export const releaseFolder = (release: string): string => resolve('.cache/releases', release);

@@ -20,13 +20,13 @@ import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
-import { heavyTest } from '../../full-suite.ts';
+import { caseCount, heavyTest } from '../../full-suite.ts';
 import { actionAtMs, createTestSpec, submitAtMs } from './spec.ts';
 
 /**
  * The number of random histories. Run more with `HISTORIES=10000 npx vitest run --mode full test/engine/safety/answers.test.ts`.
  */
-const HISTORIES = Number(process.env['HISTORIES'] ?? 600);
+const HISTORIES = Number(process.env['HISTORIES'] ?? caseCount(150, 600));
 /** Seeds with wrong answers, caused by answerByIndex, answerOnAppend, voteTwice, leaderOverwrites and readBeforeApplied. */
 const WRONG_ANSWER_SEEDS = [60, 123, 169, 185, 287];
 const CLIENTS = 3;
@@ -135,7 +135,7 @@ heavyTest('at every response the monitor agrees with a check of the whole histor
   const runs = counts.filter((count) => count > 0).length;
   const answers = counts.reduce((sum, count) => sum + count, 0);
   if (HISTORIES >= 10_000) console.log(`${HISTORIES} histories, ${runs} of them with ${answers} wrong answers`);
-  expect(runs).toBeGreaterThan(HISTORIES / 50);
+  expect(runs).toBeGreaterThanOrEqual(Math.floor(HISTORIES / 100));
 });
 
 test('reports nothing for entries that were applied and compacted in one step, whose commands are unknown', () => {

@@ -13,7 +13,7 @@ import { appStore } from '../../../src/page/store/store.ts';
 import type { TextContext } from '../../../src/page/store/text.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { getMessages } from '../../../src/texts/index.ts';
-import { caseCount } from '../../full-suite.ts';
+import { sampleCases } from '../../full-suite.ts';
 import { app, applyActions, goToNextStop, openSceneAt, playUntilPaused, timeline } from '../page.tsx';
 
 const headline = () => screen.getByRole('region', { name: en.narration.region });
@@ -154,24 +154,21 @@ it('persists answers across a reload', async () => {
   expect(restored?.guesses).toEqual({ 0: 5 });
 });
 
-it.each(SCENES.filter((_, nth) => nth % caseCount(8, 1) === 0))(
-  'shows every text of $id to a reader who only advances',
-  async ({ id }) => {
-    const { beats = [] } = await openSceneAt(id);
-    const words: TextContext = {
-      text: getMessages('en'),
-      name: formatAddress,
-      localize: (text) => (typeof text === 'string' ? text : text.en),
-    };
-    const said = (): unknown[] => Object.values(buildHeadline(app(), words, { timeline: timeline(), step: 0 }));
-    const seen = said();
-    for (let press = 0; press < 60 && !isAtSceneEnd(app()); press++) {
-      await advanceScene();
-      seen.push(...said());
-    }
-    const texts = beats.flatMap(({ text, question, because }) =>
-      [text, question, because].flatMap((one) => one?.en ?? []),
-    );
-    expect(texts.filter((text) => !seen.includes(text))).toEqual([]);
-  },
-);
+it.each(sampleCases(SCENES, 8))('shows every text of $id to a reader who only advances', async ({ id }) => {
+  const { beats = [] } = await openSceneAt(id);
+  const words: TextContext = {
+    text: getMessages('en'),
+    name: formatAddress,
+    localize: (text) => (typeof text === 'string' ? text : text.en),
+  };
+  const said = (): unknown[] => Object.values(buildHeadline(app(), words, { timeline: timeline(), step: 0 }));
+  const seen = said();
+  for (let press = 0; press < 60 && !isAtSceneEnd(app()); press++) {
+    await advanceScene();
+    seen.push(...said());
+  }
+  const texts = beats.flatMap(({ text, question, because }) =>
+    [text, question, because].flatMap((one) => one?.en ?? []),
+  );
+  expect(texts.filter((text) => !seen.includes(text))).toEqual([]);
+});

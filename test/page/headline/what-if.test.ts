@@ -11,7 +11,7 @@ import { findAllSceneStops } from '../../../src/page/scene/quiz.ts';
 import { seekToCursor } from '../../../src/page/store/store.ts';
 import type { TextContext } from '../../../src/page/store/text.ts';
 import { getMessages } from '../../../src/texts/index.ts';
-import { caseCount } from '../../full-suite.ts';
+import { sampleCases } from '../../full-suite.ts';
 import { app, getRaftState, openSceneAt, timeline, world } from '../page.tsx';
 
 /** Returns a random action that a speaker might apply during a presentation. */
@@ -142,7 +142,12 @@ function momentsAfter(step: number, atUs: number): number[] {
 
 const SEED = Number(process.env['SEED'] ?? 29);
 
-it.each(SCENES.map(({ id }, nth) => ({ id, nth })).filter(({ nth }) => nth % caseCount(11, 1) === 0))(
+it.each(
+  sampleCases(
+    SCENES.map(({ id }, nth) => ({ id, nth })),
+    11,
+  ),
+)(
   'after a what-if at each stop of $id the script is suspended, the headline is true for ten seconds, and R returns',
   async ({ id, nth }) => {
     const dice = new RandomStream(SEED * 1000 + nth);

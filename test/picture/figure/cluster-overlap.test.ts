@@ -9,7 +9,7 @@ import { getVoteTally } from '../../../src/picture/figure/votes.ts';
 import { isAreaFree, layOutCluster } from '../../../src/picture/layout/cluster-layout.ts';
 import { boxAround, type Size } from '../../../src/picture/layout/point.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { caseCount } from '../../full-suite.ts';
 import { createFigureInputAt } from './moments.ts';
 
 /** Checks the layout's own geometry at many more moments than test/browser/covered.spec.ts can visit. */
@@ -20,7 +20,8 @@ const SIZES = [
   { screen: 'the room', width: 380, height: 290 },
   { screen: 'a desk', width: 640, height: 490 },
 ];
-const STRIDE_US = isFullSuite ? 3000 : 23_000;
+const MOMENTS = caseCount(19, 150);
+const STRIDE_US = Math.floor(450_000 / MOMENTS);
 
 function findProblems({ timeline, name, text }: FigureInput, atUs: number, size: Size): string[] {
   const world = timeline.worldAt(timeline.index.stepAt(atUs));
@@ -55,7 +56,7 @@ describe.each([3, 4, 5, 6, 7, 8, 9])('%i servers, with a contested election, com
 
   it.each(SIZES)('omit and cover nothing on $screen', (size) => {
     const run = createFigureInputAt({ ...defaultScenario, servers, seed: servers, raft, actions }, 600);
-    const times = Array.from({ length: Math.floor(450_000 / STRIDE_US) }, (_, nth) => 150_000 + nth * STRIDE_US);
+    const times = Array.from({ length: MOMENTS }, (_, nth) => 150_000 + nth * STRIDE_US);
     expect(times.flatMap((atUs) => findProblems(run, atUs, size))).toEqual([]);
   });
 });

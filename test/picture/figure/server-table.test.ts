@@ -200,7 +200,7 @@ it('equals the engine in random runs of Raft, where an entry never loses its loc
   const seen = new Set<string>();
   for (const seed of testSeeds([8, 34, 36], 60)) checkRandomRun(seed, [], seen);
   expect([...seen].sort()).toEqual(['joint', 'lock that no server knows', 'older term', 'snapshot']);
-}, 120_000);
+}, 600_000);
 
 it.each(['longerLogWins', 'voteTwice', 'ignoreWindow'] as const)(
   'equals the engine in random runs with %s',

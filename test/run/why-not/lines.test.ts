@@ -7,7 +7,8 @@ import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { getConditionId, type WhyNotCondition } from '../../../src/run/why-not/condition.ts';
 import { ConditionLastChangeFinder } from '../../../src/run/why-not/condition-history.ts';
 import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
-import { caseCount, isFullSuite } from '../../full-suite.ts';
+import { isEveryWay } from '../../every-way.ts';
+import { caseCount } from '../../full-suite.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { sampleReachableState } from './brute-force.ts';
@@ -49,7 +50,7 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
 it('every line of every answer matches the state, at the stops of scenes', async () => {
   let compared = 0;
   for (const [place, { id, variant, name }] of ALL_SCENES.entries()) {
-    if (!isFullSuite && place % 12 !== 0) continue;
+    if (!isEveryWay && place % 12 !== 0) continue;
     const scenario = await loadScene(id, variant);
     // A broken rule can change what counts as an up-to-date log.
     if (scenario.lesson !== undefined || scenario.broken !== undefined) continue;

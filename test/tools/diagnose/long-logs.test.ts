@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { listOutagesBySeverity } from '../../../src/tools/diagnose/model/conclusions/report.ts';
 import { DEFAULT_LOG_FACT_LIMITS } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
-import { isFullSuite } from '../../full-suite.ts';
+import { isEveryWay } from '../../every-way.ts';
 import { encodeUtf8, parseSampleLogs, toEnglishReportText } from './samples.ts';
 
 const IDS = ['aa01', 'bb02', 'cc03'];
-/** The quick run divides the limits and the length of the logs by this factor. */
-const SCALE = isFullSuite ? 1 : 10;
+/** Divides the limits and the length of the logs, except before a release. */
+const SCALE = isEveryWay ? 1 : 10;
 const LIMITS = {
   maxUnsampled: DEFAULT_LOG_FACT_LIMITS.maxUnsampled / SCALE,
   maxRetained: DEFAULT_LOG_FACT_LIMITS.maxRetained / SCALE,

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { bitsToRange, RandomPurpose, randomBits } from '../../../src/base/random.ts';
 import { checkLogsForViolations } from '../../../src/tools/diagnose/model/safety/check-safety.ts';
-import { heavyTest } from '../../full-suite.ts';
+import { caseCount, heavyTest } from '../../full-suite.ts';
 import { loadEtcdRaftTrace, parseSampleLogs } from './samples.ts';
 
 const { name, lines } = loadEtcdRaftTrace('trace.ndjson');
@@ -82,7 +82,7 @@ function isPossible(what: string, line: number, event: TracedEvent): boolean {
 }
 
 heavyTest('detects a single changed value in a legal trace, unless the change is undetectable', () => {
-  const seeds = Array.from({ length: 2000 }, (_, seed) => seed);
+  const seeds = Array.from({ length: caseCount(300, 2000) }, (_, seed) => seed);
   const found = { asViolation: 0, asGap: 0, possible: 0 };
   const missed: string[] = [];
   for (const seed of seeds) {

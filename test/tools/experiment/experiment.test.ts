@@ -24,7 +24,7 @@ import {
   type ElectionTimeoutAdvice,
   recommendElectionTimeout,
 } from '../../../src/tools/experiment/model/timeout-advice.ts';
-import { heavyTest } from '../../full-suite.ts';
+import { heavyTest, releaseTest } from '../../full-suite.ts';
 import { createSpecWithTimeouts, simulateLeaderCrashes } from './long-run.ts';
 
 const base: Experiment = { scenario: defaultScenario, measure: 'newLeader', vary: [], runs: 20 };
@@ -75,7 +75,7 @@ heavyTest.each([0, 1, 2])(
   },
 );
 
-heavyTest.each(['9.8a', '9.8b'] as const)('elects leaders as fast as the servers of figure %s did', (name) => {
+releaseTest.each(['9.8a', '9.8b'] as const)('elects leaders as fast as the servers of figure %s did', (name) => {
   const { experiment, published } = DISSERTATION_FIGURES[name];
   for (const [place, combination] of ready(experiment).entries()) {
     // With equal timeouts, the result depends on small delays inside a server.
@@ -122,7 +122,7 @@ heavyTest('recommends a timeout one step above the failure threshold, for data c
   expect(away).toBeLessThan(40);
 });
 
-heavyTest('recommends a timeout with which a cluster keeps its leader', () => {
+releaseTest('recommends a timeout with which a cluster keeps its leader', () => {
   const scenario = NETWORK_PRESETS.threeRegions;
   const advice = adviceFor(scenario).recommended;
   const { crashes, needless, outages } = simulateLeaderCrashes(createSpecWithTimeouts(scenario, advice), 5, 1800, 120);
@@ -151,7 +151,7 @@ it.each([
   expect(only({ ...base, vary }).cluster.spec.links[1]).toMatchObject({ lowUs: 20_000, highUs: 25_000 });
 });
 
-heavyTest.each(['9.6', '9.6b'] as const)(
+releaseTest.each(['9.6', '9.6b'] as const)(
   'splits votes as often as figure %s shows, for each latency and jitter',
   (name) => {
     const { experiment, published } = DISSERTATION_FIGURES[name];

@@ -19,11 +19,11 @@ import {
   type RandomQuestion,
   type RandomQuestionKind,
 } from '../../../src/tools/practise/model/random/question.ts';
-import { heavyTest, isFullSuite } from '../../full-suite.ts';
+import { caseCount, heavyTest } from '../../full-suite.ts';
 import { computeAnswer } from '../../scenes/answer-keys.ts';
 import { en, zhHans } from './texts.ts';
 
-const SEEDS = Array.from({ length: isFullSuite ? 40 : 2 }, (_, place) => place + 1);
+const SEEDS = Array.from({ length: caseCount(2, 40) }, (_, place) => place + 1);
 const EACH = RANDOM_QUESTION_KINDS.flatMap((kind) => DIFFICULTY_LEVELS.map((level) => [kind, level] as const));
 
 type Of<K extends RandomQuestionKind> = RandomQuestion & { readonly kind: K };

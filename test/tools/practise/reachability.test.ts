@@ -10,7 +10,8 @@ import {
 } from '../../../src/tools/practise/model/possible/reachability.ts';
 import { buildLogPrefixTree } from '../../../src/tools/practise/model/possible/tree.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
-import { caseCount, heavyTest, isFullSuite } from '../../full-suite.ts';
+import { isEveryWay } from '../../every-way.ts';
+import { heavyTest } from '../../full-suite.ts';
 
 /** Each digit is the term of an entry. */
 const termsOf = (text: string): number[] => text.split('').map(Number);
@@ -89,7 +90,7 @@ describe('reachability', () => {
   });
 
   heavyTest('agrees with an exhaustive search of the runs of three servers', () => {
-    const commands = isFullSuite ? 2 : 1;
+    const commands = isEveryWay ? 2 : 1;
     const reached = new Set<string>();
     const search = new ExhaustiveSearch(
       { spec: createTestSpec({ servers: 3 }), step: 0 },
@@ -100,7 +101,7 @@ describe('reachability', () => {
       {
         elections: 2,
         commands,
-        restarts: caseCount(0, 1),
+        restarts: isEveryWay ? 1 : 0,
         heartbeats: 0,
         changes: [],
         changesInARun: 0,

@@ -6,6 +6,7 @@ import { createInvariantMonitor } from '../../../src/engine/safety/monitor.ts';
 import { ExhaustiveSearch, type ExhaustiveSearchBounds } from '../../../src/run/search/exhaustive/exhaustive.ts';
 import type { SearchGoalPredicate } from '../../../src/run/search/moves.ts';
 import { createTestSpec } from '../../engine/safety/spec.ts';
+import { isEveryWay } from '../../every-way.ts';
 import { isFullSuite, sampleCases } from '../../full-suite.ts';
 import { SINGLE_ELECTION_BOUNDS } from './bounds.ts';
 import { countReachableStatesNaively } from './naive-states.ts';
@@ -16,7 +17,7 @@ function breaks(name: InvariantName): SearchGoalPredicate {
 
 test.each([
   [3, 1, 0],
-  ...(isFullSuite
+  ...(isEveryWay
     ? [
         [2, 2, 2],
         [3, 1, 1],

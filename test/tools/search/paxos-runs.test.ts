@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { simulateRandomPaxos } from '../../engine/protocols/paxos-runs.ts';
-import { caseCount, heavyTest } from '../../full-suite.ts';
+import { caseCount, releaseTest } from '../../full-suite.ts';
 import { searchForTwoChosenValues } from './two-values.ts';
 
 it('Paxos chooses one value at most, whatever happens', () => {
@@ -20,7 +20,7 @@ it('two values are found where a server forgets what it has promised and accepte
   expect([373, 925].map((seed) => simulateRandomPaxos(seed, 2).chosen.size)).toEqual([2, 2]);
 });
 
-heavyTest('the search finds the shortest run in which a forgetful server lets two values be chosen', () => {
+releaseTest('the search finds the shortest run in which a forgetful server lets two values be chosen', () => {
   const search = searchForTwoChosenValues({ forgetful: 2 }, 2);
   while (!search.progress.isComplete) search.advance(1000);
   expect(search.progress.foundRun?.moves).toHaveLength(9);

@@ -6,7 +6,7 @@ import { mergeSpecIntoScenario, scenarioToSpec } from '../../../src/run/scenario
 import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { detectPermanentStall, THOROUGH_STALL_CHECK } from '../../../src/run/search/lasting-harm.ts';
 import { describeDecisiveEvent } from '../../../src/tools/search/describe.ts';
-import { caseCount, heavyTest } from '../../full-suite.ts';
+import { caseCount, heavyTest, releaseTest } from '../../full-suite.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
 import { en } from './texts.ts';
 
@@ -31,7 +31,7 @@ function harmAtEnd(scenario: Scenario) {
   return detectPermanentStall(spec, run.world(), THOROUGH_STALL_CHECK);
 }
 
-heavyTest('an ignored server in a newer term is left out, and the others do not stall', () => {
+releaseTest('an ignored server in a newer term is left out, and the others do not stall', () => {
   const harm = harmAtEnd({
     ...emptyClusterScenario(5),
     raft: { stickiness: true },
