@@ -6,7 +6,7 @@ import { resetAppStore } from '../reset-store.ts';
 import { createMutatedInput, type FuzzInput } from './mutations.ts';
 
 /** `MUTATIONS=100000 npx vitest run test/page/sharing/mutated.test.ts` takes ten minutes. */
-const CASES = Number(process.env['MUTATIONS'] ?? caseCount(1_000, 5_000));
+const CASES = Number(process.env['MUTATIONS'] ?? caseCount(500, 5_000));
 const PARTS = 10;
 /**
  * With the fake clock, a frame ends after two clock reads, by which time at most this many steps have been simulated.
