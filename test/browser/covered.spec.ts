@@ -123,6 +123,13 @@ async function waitUntilSettled(): Promise<void> {
   }
 }
 
+test('nothing is covered by a fifth client, or by a crowd of messages under a long headline', async ({ page }) => {
+  await page.setViewportSize({ width: 844, height: 390 });
+  expect(await findProblemsAt(page, (await stopsOf('same-index', null, {})).slice(1, 2))).toEqual([]);
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await findProblemsAt(page, [await randomMoment(19, {})])).toEqual([]);
+});
+
 for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
   test.describe(`${screen}: nothing in the cluster is covered`, () => {
     test.use({ viewport: { width, height } });

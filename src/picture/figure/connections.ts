@@ -22,7 +22,7 @@ import {
 } from '../layout/message-path.ts';
 import { buildPartitionLines, buildPartitionRegionPath, PARTITION_REGION_RADIUS } from '../layout/partition-shapes.ts';
 import { type Box, boxAround, ORIGIN, polarToPoint } from '../layout/point.ts';
-import { getOutwardAngle, LARGE_CLUSTER_SIZE, SERVER_RADIUS } from '../layout/ring.ts';
+import { CUT_SIGN_RADIUS, getOutwardAngle, LARGE_CLUSTER_SIZE, SERVER_RADIUS } from '../layout/ring.ts';
 import { type AnnotationLayout, buildTextAnnotationVariants } from './annotations.ts';
 import type { ClusterDrawContext } from './hosts.ts';
 import { type ColourToken, circleMark, type FigureMark, groupAt, roundToTenth, strokedPathMark } from './mark.ts';
@@ -121,9 +121,9 @@ export function drawCutSign(isBothWays: boolean): FigureMark {
 }
 
 function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAreas): FigureMark {
-  const fraction = reservePositionOnPath(route, 0.5, 10, taken) ?? 0.5;
+  const fraction = reservePositionOnPath(route, 0.5, CUT_SIGN_RADIUS, taken) ?? 0.5;
   const turned = groupAt(ORIGIN, [drawCutSign(isBothWays)], { turn: getDirectionOnPath(route, fraction) });
-  return groupAt(getPointOnPath(route, fraction), [circleMark(10, { fill: 'paper' }), turned], {
+  return groupAt(getPointOnPath(route, fraction), [circleMark(CUT_SIGN_RADIUS, { fill: 'paper' }), turned], {
     className: 'cut-mark',
   });
 }

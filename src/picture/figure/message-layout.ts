@@ -273,7 +273,6 @@ function shiftToFreeSpot(
   stride: number,
   taken: OccupiedAreas,
   others: readonly Box[],
-  keepsDirection = true,
 ): PlacedMessage | null {
   const angle = angleTo(mark.at, mark.target);
   for (const { ahead, right } of SHIFTS) {
@@ -282,11 +281,31 @@ function shiftToFreeSpot(
       at: polarToPoint(polarToPoint(mark.at, stride * ahead, angle), stride * right, angle + Math.PI / 2),
     };
     // Skip positions beside or behind the receiver, where it would seem to come from elsewhere.
-    if (keepsDirection && Math.cos(angleTo(moved.at, mark.target) - angleTo(mark.source, mark.target)) < 0.2) continue;
+    if (Math.cos(angleTo(moved.at, mark.target) - angleTo(mark.source, mark.target)) < 0.2) continue;
     const boxes = getCoveredBoxes(moved);
     if (!touches(boxes, others) && boxes.every((box) => isAreaFree(box, taken))) return moved;
   }
   return null;
+}
+
+/** The distance in px between the positions that `moveToNearestFreeSpot` tries. */
+const GRID_SPACING = 5;
+
+/** Searches the whole picture for the nearest free position, and returns null if there is none. */
+function moveToNearestFreeSpot(mark: PlacedMessage, taken: OccupiedAreas): PlacedMessage | null {
+  let nearest: PlacedMessage | null = null;
+  for (let x = 0; x < taken.paper.width; x += GRID_SPACING) {
+    for (let y = 0; y < taken.paper.height; y += GRID_SPACING) {
+      if (nearest !== null && distance({ x, y }, mark.at) >= distance(nearest.at, mark.at)) continue;
+      // Without a pointer, the target only decides whether the count is above the glyph or beside it.
+      const forms = [
+        { x: x + 1, y: y + 0.5 },
+        { x, y: y + 1 },
+      ].map((target) => ({ ...mark, at: { x, y }, target }));
+      nearest = forms.find((form) => getCoveredBoxes(form).every((box) => isAreaFree(box, taken))) ?? nearest;
+    }
+  }
+  return nearest;
 }
 
 /** A glyph with no free position merges with another one within this many px. */
@@ -323,11 +342,8 @@ export function layOutMessages(
       found ??= shiftToFreeSpot(mark, 1.6, taken, others) ?? shiftToFreeSpot(unlabelled, 1, taken, others);
     if (neighbour === undefined || distance(neighbour.at, at) > MAX_MERGE_DISTANCE)
       found ??= shiftToFreeSpot(unlabelled, 3, taken, others);
-    // With no neighbour to merge into, search further and drop the pointer, which makes the glyph smaller and lets it
-    // go in any direction.
-    for (const stride of neighbour === undefined ? [2, 3, 4, 5, 6, 7, 9] : []) {
-      found ??= shiftToFreeSpot({ ...unlabelled, pointer: null }, stride, taken, others, false);
-    }
+    // With no neighbour to merge into, drop the pointer, which makes the glyph smaller and lets it go anywhere.
+    if (neighbour === undefined) found ??= moveToNearestFreeSpot({ ...unlabelled, pointer: null }, taken);
     if (found === null && neighbour !== undefined) {
       placed.delete(neighbour);
       waiting.unshift(mergeMessages(neighbour, [mark], scene));

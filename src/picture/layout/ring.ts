@@ -6,6 +6,7 @@ import {
   distance,
   distanceToBox,
   expandBox,
+  interpolatePoint,
   minBy,
   ORIGIN,
   type Point,
@@ -16,6 +17,8 @@ import {
 /** Radius of a server's disc at scale 1; its timer and lease arcs reach to `OUTER_RADIUS`. */
 export const SERVER_RADIUS = 40;
 export const OUTER_RADIUS = 47;
+/** Radius of the sign on a cut link, at every scale. */
+export const CUT_SIGN_RADIUS = 10;
 
 /**
  * The server positions for a given size and server count. `scale` applies to servers and clients, but not to text and
@@ -121,6 +124,8 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
     };
     return clampInsideBounds(position, half, ring);
   });
+  // A cut link between two neighbours is too short for its sign to move away from the middle.
+  const linkMiddles = ring.places.map((from, slot) => interpolatePoint(from, ring.places.at(slot - 1) ?? from, 0.5));
   const places: Point[] = [];
   for (let nth = 0; nth < clients; nth++) {
     const { x, y } = polarToPoint(ORIGIN, 1, CLIENT_ANGLES[nth] ?? nth);
@@ -131,7 +136,8 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
       const isNear = (within: number) =>
         places.some((other) => boxesOverlap(expandBox(box, within), clientBox(other, ring)));
       const isInRing = Math.hypot((position.x - center.x) / radius.x, (position.y - center.y) / radius.y) < 0.9;
-      const penalty = (gap < 0 || isNear(3) ? 10 : 0) + Number(isNear(36)) + Number(isInRing);
+      const isOnLink = linkMiddles.some((middle) => distanceToBox(middle, box) < CUT_SIGN_RADIUS);
+      const penalty = (gap < 0 || isNear(3) ? 10 : 0) + Number(isNear(36)) + Number(isInRing) + 2 * Number(isOnLink);
       return distance(position, preferred) + 4 * Math.max(0, 56 * scale - gap) + 300 * penalty;
     };
     places.push(minBy(grid, getCost) ?? preferred);
