@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { findBrokenRulesAffectingStep, getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
+import { findBrokenRulesAffectingStep } from '../../run/why-not/broken-rule-effects.ts';
+import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
 import type { Messages } from '../../texts/index.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { DecisionExplanation, HostNamer } from '../../texts/types.ts';

@@ -4,7 +4,7 @@ import { pickFlags } from '../../raft/switches.ts';
 import { editsFromJson } from './action-json.ts';
 import { checkInitialMessage, checkInitialServers } from './check-initial-state.ts';
 import { checkCustomRules } from './check-rules.ts';
-import { checkPredicate } from './predicate-json.ts';
+import { checkPredicate } from './predicate-check.ts';
 import type { JsonPath, ProblemCollector } from './problem.ts';
 import { scenarioSchema } from './schema.ts';
 import { visitHostReferences } from './schema-walk.ts';

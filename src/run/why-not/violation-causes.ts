@@ -3,7 +3,7 @@ import { isEditOrder } from '../../engine/cluster/types.ts';
 import { isAgainstRaft, listDecisionsAt } from '../timeline/decisions.ts';
 import { listOverruledSteps } from '../timeline/edit.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { findBrokenRulesAffectingStep } from './deviations.ts';
+import { findBrokenRulesAffectingStep } from './broken-rule-effects.ts';
 
 /** Each step has to be replayed, so only this many before the violation are searched. */
 const MAX_SEARCHED_STEPS = 2000;
