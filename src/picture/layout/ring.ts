@@ -140,7 +140,10 @@ export function positionClients(ring: RingLayout, clients: number): Point[] {
       const penalty = (gap < 0 || isNear(3) ? 10 : 0) + Number(isNear(36)) + Number(isInRing) + 2 * Number(isOnLink);
       return distance(position, preferred) + 4 * Math.max(0, 56 * scale - gap) + 300 * penalty;
     };
-    places.push(minBy(grid, getCost) ?? preferred);
+    // A position costs at least its distance, so only those near the preferred one can win.
+    const maxCost = getCost(minBy(grid, (position) => distance(position, preferred)) ?? preferred);
+    const candidates = grid.filter((position) => distance(position, preferred) <= maxCost);
+    places.push(minBy(candidates, getCost) ?? preferred);
   }
   return places;
 }
