@@ -30,6 +30,8 @@ const chromium = (browser: Browsers['chromium'] | undefined) => ({
   },
 });
 
+const headless = chromium(browsers?.headless ?? browsers?.chromium);
+
 /**
  * A stock Firefox is driven over WebDriver BiDi, which `channel` selects. Playwright 1.64 is the last version that can
  * drive Debian's Firefox.
@@ -82,10 +84,10 @@ export default defineConfig({
     {
       name: 'rest',
       testIgnore: [MAIN_FLOWS, ...NEEDS_FULL_BROWSER, COMPAT],
-      use: { ...chromium(browsers?.headless ?? browsers?.chromium), contextOptions: { reducedMotion: 'reduce' } },
+      use: { ...headless, contextOptions: { reducedMotion: 'reduce' } },
     },
     { name: 'releases', testMatch: 'compat/build.setup.ts' },
-    { name: 'compat', testMatch: COMPAT, dependencies: ['releases'], use: chromium(browsers?.chromium) },
+    { name: 'compat', testMatch: COMPAT, dependencies: ['releases'], use: headless },
     // Without Firefox the project exists but has no tests, so that it can always be selected by name.
     { name: 'firefox', testMatch: firefox ? [MAIN_FLOWS, 'picture-texts.spec.ts'] : [], use: firefox ?? {} },
   ],

@@ -91,9 +91,11 @@ for (const release of RELEASES) {
       expect(commands.length).toBeGreaterThan(6);
       for (const args of commands) {
         const line = args.join(' ');
-        const released = raftlight(before, ...args, '--json');
+        const hasJson = args[0] !== 'picture';
+        const released = raftlight(before, ...args, ...(hasJson ? ['--json'] : []));
         expect(released.stderr, line).toBe('');
         expect(raftlight(after, ...args), line).toMatchObject({ status: released.status, stderr: '' });
+        if (!hasJson) continue;
         const { stdout } = raftlight(after, ...args, '--json');
         expect(memberPaths(JSON.parse(stdout)), line).toEqual(
           expect.arrayContaining(memberPaths(JSON.parse(released.stdout))),

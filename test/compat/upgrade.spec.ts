@@ -27,7 +27,8 @@ for (const release of RELEASES) {
   for (const [name, args] of Object.entries(COMMANDS)) {
     test(`after a visit to ${release}, ${name} opens the installed page`, async ({ context, page: lecture }) => {
       const old = await startServer(releaseFolder(release), ['--port', '0']);
-      await lecture.goto(`${old.url}#/scene/first-election`);
+      const home = new URL('/', old.url).href;
+      await lecture.goto(`${home}#/scene/first-election`);
       await expectControlled(lecture);
       await lecture.evaluate((stored) => {
         for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
@@ -43,7 +44,7 @@ for (const release of RELEASES) {
       if (name === 'raftlight class') await expect(page.locator('.class-invitation')).toBeVisible();
 
       await test.step('progress, playlist and preferences are intact', async () => {
-        await page.goto(`${old.url}#/learn`);
+        await page.goto(`${home}#/learn`);
         await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
         const lists = page.getByRole('region', { name: playlistCards.heading });
         await expect(lists.locator('details[open] li')).toHaveCount(2);
