@@ -1,6 +1,6 @@
 // npm run more -- javascript-engines: does every JavaScript engine at hand compute the same runs as Node?
 //
-// test/engines/main.ts exports `report(): string`, a text that must be the same everywhere, one line a scenario.
+// test/engines/main.ts exports `report(count): string`, a text that must be the same everywhere, one line a scenario.
 // It is bundled into one file and run in V8 (Node, Chromium), SpiderMonkey (Firefox, gjs) and JavaScriptCore (jsc).
 // Node and Chromium must be there; the others are skipped where they are not installed.
 import { spawnSync } from 'node:child_process';
@@ -9,6 +9,9 @@ import { dirname, join, relative } from 'node:path';
 import { chromium, firefox } from '@playwright/test';
 import { bundleForAnyEngine } from '../lib/bundle.mjs';
 
+/** The number of random clusters. Every small protocol runs as well. */
+const COUNT = process.env.EVERY_WAY === undefined ? 8 : 50;
+
 const bundle = await bundleForAnyEngine('test/engines/main.ts');
 const browsers = JSON.parse(readFileSync('.cache/browsers.json', 'utf8'));
 
@@ -16,7 +19,10 @@ const browsers = JSON.parse(readFileSync('.cache/browsers.json', 'utf8'));
 function inShell(command, flags, print) {
   const caller = join('.cache/engines', `in-${command.split('/').pop()}.mjs`);
   mkdirSync(dirname(caller), { recursive: true });
-  writeFileSync(caller, `import { report } from './${relative(dirname(caller), bundle)}';\n${print}(report());\n`);
+  writeFileSync(
+    caller,
+    `import { report } from './${relative(dirname(caller), bundle)}';\n${print}(report(${COUNT}));\n`,
+  );
   const { status, stdout, stderr } = spawnSync(command, [...flags, caller], { encoding: 'utf8', maxBuffer: 1e9 });
   if (status !== 0) throw new Error(stderr || `it ended with exit code ${status}`);
   return stdout.trimEnd();
@@ -27,11 +33,11 @@ async function inBrowser(type, options) {
   try {
     const page = await browser.newPage();
     const text = await page.evaluate(
-      async (code) => {
+      async ([code, count]) => {
         const module = await import(URL.createObjectURL(new Blob([code], { type: 'text/javascript' })));
-        return module.report();
+        return module.report(count);
       },
-      readFileSync(bundle, 'utf8'),
+      [readFileSync(bundle, 'utf8'), COUNT],
     );
     return text.trimEnd();
   } finally {

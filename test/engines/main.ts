@@ -22,7 +22,6 @@ import { runSwarm } from '../../src/engine/safety/swarm/swarm.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import { hashInternalState } from '../engine/cluster/internal-hash.ts';
 
-export const SCENARIO_COUNT = 50;
 const STEPS = 400;
 
 /** Returns a spec that reproduces the settings and faults of a swarm seed. */
@@ -85,9 +84,9 @@ function createLessonSpec(protocol: Protocol, acts: readonly string[]): ClusterS
 }
 
 /** Returns the report to compare between JavaScript engines, with one line per scenario. */
-export function report(): string {
+export function report(scenarioCount: number): string {
   const lines: string[] = [];
-  for (let seed = 1; seed <= SCENARIO_COUNT; seed++) {
+  for (let seed = 1; seed <= scenarioCount; seed++) {
     lines.push(`seed ${seed}: ${chainStateHashes(swarmSpecForSeed(seed), STEPS)}`);
   }
   for (const [name, protocol, ...acts] of LESSONS) {
