@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { defineConfig, devices } from '@playwright/test';
+import { isEveryWay, RELEASE_ONLY } from './test/every-way.ts';
 
 /** Written by scripts/lib/ensure-browsers.mjs. Without it, Playwright looks for a browser of its own. */
 const found = '.cache/browsers.json';
@@ -51,6 +52,7 @@ export default defineConfig({
   testDir: 'test',
   testMatch: '**/*.spec.ts',
   outputDir: '.cache/browser-tests',
+  ...(!isEveryWay && { grepInvert: new RegExp(RELEASE_ONLY.tag) }),
   fullyParallel: true,
   workers: 2,
   // A test that passes only on retry has a bug. CI shares its machine, so it lists such a test as flaky and goes on.

@@ -8,6 +8,7 @@ import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { ScheduledActionJson } from '../../src/run/scenario/types.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { en } from '../../src/texts/en/index.ts';
+import { RELEASE_ONLY } from '../every-way.ts';
 import { findClusterDrawingProblems } from './covered.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
@@ -144,7 +145,7 @@ for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
       });
     }
 
-    test('at the stops of variants', async ({ page }) => {
+    test('at the stops of variants', RELEASE_ONLY, async ({ page }) => {
       const all = SCENES.flatMap(({ id, variants = [] }) => variants.map((variant) => ({ id, variant })));
       const some = isAll ? all : all.slice(-1 - nth).slice(0, 1);
       const stops = await Promise.all(some.map(({ id, variant }) => stopsOf(id, variant, view)));

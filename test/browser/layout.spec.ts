@@ -1,6 +1,7 @@
 import { SCENES } from 'virtual:scenes';
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
+import { selectCases } from '../every-way.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
@@ -145,7 +146,7 @@ function getServerCentres(page: Page): Promise<string[]> {
   );
 }
 
-for (const { width, height, touch } of SIZES) {
+for (const { width, height, touch } of selectCases(SIZES, 3)) {
   test.describe(`${width}x${height}, slowly loaded`, () => {
     test.use({ viewport: { width, height }, hasTouch: touch, isMobile: width < 700 });
 

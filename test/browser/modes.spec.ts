@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { author } from '../../src/tools/lecture/texts/en/author.ts';
 import { author as chineseAuthor } from '../../src/tools/lecture/texts/zh-Hans/author.ts';
+import { selectCases } from '../every-way.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { openScenePage } from './raftlight.ts';
@@ -74,7 +75,7 @@ async function openAuthor(page: Page, { title }: { readonly title: string }): Pr
   await expect(page.getByRole('complementary', { name: title })).toBeVisible();
 }
 
-for (const language of ['en', 'zh-Hans'] as const) {
+for (const language of selectCases(['en', 'zh-Hans'] as const, 2)) {
   test(`axe finds nothing serious in any mode, ${language}`, async ({ page }) => {
     for (const state of STATES[language]) {
       await goTo(page, state, language);

@@ -3,7 +3,7 @@ import { en } from '../../src/texts/en/index.ts';
 import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
 import { author } from '../../src/tools/lecture/texts/en/author.ts';
 import { speaker } from '../../src/tools/lecture/texts/en/speaker.ts';
-import { isEveryWay } from '../every-way.ts';
+import { selectCases } from '../every-way.ts';
 import { expect, test } from './fixture.ts';
 
 // The browser logs every failed request.
@@ -285,9 +285,9 @@ async function expectFirst(frame: Frame): Promise<void> {
   await expectFullyLoaded(frame);
 }
 
-for (const isKept of [false, true]) {
-  // With EVERY_WAY set, also tests embedded without the service worker, and standalone with it.
-  for (const isFramed of isEveryWay ? [false, true] : [isKept]) {
+// CI takes only the served page without the service worker, because offline.spec.ts tests the cached page.
+for (const isKept of selectCases([false, true], 2)) {
+  for (const isFramed of selectCases([false, true], 2)) {
     const where = `${isFramed ? 'in a frame' : 'served'}, ${isKept ? 'with' : 'without'} the offline worker`;
     test(`the page survives losing the network at any point: ${where}`, async ({ page, context, baseURL }) => {
       if (!isKept) await blockWorker(context);

@@ -8,6 +8,7 @@ import { formatSceneLink } from '../../src/run/scenario/scene-link.ts';
 import { getHostLabel, type Scenario, type StopJson } from '../../src/run/scenario/types.ts';
 import type { SceneStop } from '../../src/run/timeline/stop-finder.ts';
 import type { Timeline } from '../../src/run/timeline/timeline.ts';
+import { selectCases } from '../every-way.ts';
 import { expect, test } from './fixture.ts';
 import { listVisibleText, type VisibleText } from './low-contrast.ts';
 import { getStateHash, openScenePage } from './raftlight.ts';
@@ -159,8 +160,10 @@ async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
 /** Small enough to keep both cores busy until the end. */
 const SCENES_PER_TEST = 13;
 
-for (let first = 0; first < SCENES.length; first += SCENES_PER_TEST) {
-  const scenes = SCENES.slice(first, first + SCENES_PER_TEST).map(({ id }) => id);
+const SAMPLED_SCENES = selectCases(SCENES, 6);
+
+for (let first = 0; first < SAMPLED_SCENES.length; first += SCENES_PER_TEST) {
+  const scenes = SAMPLED_SCENES.slice(first, first + SCENES_PER_TEST).map(({ id }) => id);
   test(`presentation mode shows what the narration mentions: ${scenes.join(', ')}`, async ({ page }) => {
     const troubles: string[] = [];
     await openScenePage(page, `#/scene/${scenes[0]}?m=stage`);

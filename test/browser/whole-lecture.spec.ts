@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from '@playwright/test';
 import { formatPlaylist, LECTURE_PLAYLIST, type Playlist } from '../../src/run/scenario/playlist.ts';
-import { isEveryWay } from '../every-way.ts';
+import { isEveryWay, RELEASE_ONLY } from '../every-way.ts';
 import { expect, test } from './fixture.ts';
 import { simulateSceneToLastStop } from './stops.ts';
 
@@ -94,8 +94,8 @@ const DISTURBANCE_INTERVAL = 14;
 const MAX_PRESSES = 1_500;
 const SEED = 90;
 
-/** The file-URL build is the same page, so test only the last third of the lecture there unless EVERY_WAY is set. */
-const FROM_DISK = isEveryWay ? LECTURE_PLAYLIST : LECTURE_PLAYLIST.slice(15);
+/** CI gives only the last third of the lecture. */
+const LECTURE = isEveryWay ? LECTURE_PLAYLIST : LECTURE_PLAYLIST.slice(15);
 
 class Lecture {
   readonly page: Page;
@@ -209,12 +209,12 @@ async function giveLecture(browser: Browser, url: string, list: Playlist): Promi
   return lecture;
 }
 
-for (const [name, list, urlOf] of [
-  ['served', LECTURE_PLAYLIST, (baseURL: string) => baseURL],
-  ['from a disk, in one file', FROM_DISK, () => pathToFileURL('dist/raftlight.html').href],
+for (const [name, details, urlOf] of [
+  ['served', {}, (baseURL: string) => baseURL],
+  ['from a disk, in one file', RELEASE_ONLY, () => pathToFileURL('dist/raftlight.html').href],
 ] as const) {
-  test(`ninety minutes, ${name}: no stop is lost`, async ({ browser, baseURL }, testInfo) => {
-    const { arrivalsMs, seen } = await giveLecture(browser, urlOf(baseURL ?? ''), list);
+  test(`ninety minutes, ${name}: no stop is lost`, details, async ({ browser, baseURL }, testInfo) => {
+    const { arrivalsMs, seen } = await giveLecture(browser, urlOf(baseURL ?? ''), LECTURE);
     expect(arrivalsMs.length, 'reloads').toBeGreaterThan(0);
     const slowest = Math.max(...arrivalsMs);
     testInfo.annotations.push({ type: 'resumed', description: `${arrivalsMs.length} times, within ${slowest} ms` });

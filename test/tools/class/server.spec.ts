@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { LecturerResponse, PhoneResponse } from '../../../src/tools/class/model/protocol.ts';
+import { isEveryWay } from '../../every-way.ts';
 import { sendRandomRequests } from '../../package/cli/random-requests.ts';
 import { ClassServerProcess, createInvalidRequestBodies, postJson } from './class-harness.ts';
 import { createPollScreen, LECTURER_KEY } from './support.ts';
@@ -22,7 +23,9 @@ async function lead(poll: string): Promise<LecturerResponse> {
 const askAsPhone = async (body: object) => (await postJson(`${server.phones}phone`, body)).body as PhoneResponse;
 const takeHomePath = ({ screen }: PhoneResponse) => screen?.home?.split('#')[0] ?? '';
 
-test('the server survives 100,000 random requests, and a class loses no answer meanwhile', async () => {
+const ROUNDS = isEveryWay ? 50 : 3;
+
+test('the server survives thousands of random requests, and a class loses no answer meanwhile', async () => {
   test.setTimeout(600_000);
   const { code, life } = await lead('');
   const phones = await Promise.all(Array.from({ length: 30 }, () => askAsPhone({ class: code })));
@@ -32,7 +35,7 @@ test('the server survives 100,000 random requests, and a class loses no answer m
   const paths = ['/', '/open', '/class', '/phone', `/${code}`, `/${code}/`, '/%23', `/${asset}`, home, home + asset];
   const ports = [server.page, server.phones].map((url) => Number(new URL(url).port));
   const greeting = server.printed;
-  for (let seed = 1; seed <= 50; seed++) {
+  for (let seed = 1; seed <= ROUNDS; seed++) {
     const poll = `question ${seed}`;
     await lead(poll);
     const requests = sendRandomRequests({

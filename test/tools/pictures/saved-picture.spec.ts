@@ -5,6 +5,7 @@ import { playlistCards } from '../../../src/tools/learn/texts/en/playlist-cards.
 import { findAxeViolations } from '../../browser/axe.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { runPaletteCommand } from '../../browser/palette.ts';
+import { RELEASE_ONLY } from '../../every-way.ts';
 import { createFigureInputAt, loadTestScene } from '../../picture/figure/moments.ts';
 import { en } from './texts.ts';
 
@@ -62,37 +63,39 @@ test('a picture is printed on one slide', async ({ page }) => {
   expect(pdf).toMatch(/\/MediaBox \[0 0 90\d\S* 51\d/);
 });
 
-test('a lecture is exported for a course: its questions, a handout without answers, and the answer key', async ({
-  page,
-}) => {
-  const { figures, quiz } = en;
-  await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
-  await page.goto('/#/learn');
-  await page.getByRole('button', { name: `${figures.course.title}: ${playlistCards.shortLecture}` }).click();
-  const gift = String((await save(page, quiz.saveGift)).bytes);
-  const questions = gift.match(/^::/gm)?.length ?? 0;
-  expect(questions).toBeGreaterThanOrEqual(await page.locator('.course-plan tbody tr').count());
-  expect(await findAxeViolations(page)).toEqual([]);
-  await page.getByRole('button', { name: figures.handout.print.key }).click();
-  await expect(page.locator('.printed-key')).toHaveCount(questions);
-  const reasons = await page.locator('.printed-key > :last-child').allTextContents();
-  await page.getByRole('button', { name: figures.handout.print.handout }).click();
-  await expect(page.locator('.printed-stops > li')).toHaveCount(questions);
-  const handout = (await page.locator('.paper').textContent()) ?? '';
-  expect(reasons.filter((reason) => reason !== '' && handout.includes(reason))).toEqual([]);
-  expect(handout, 'a link that others cannot open').not.toContain('127.0.0.1');
-  await page.emulateMedia({ media: 'print' });
-  // The page's styles must not override the colours of the text in the cells.
-  const fills = await page.locator('.printed-logs text[fill]').evaluateAll((all) =>
-    all.map((one) => {
-      const { style } = document.createElement('span');
-      style.color = one.getAttribute('fill') ?? '';
-      return { own: style.color, shown: getComputedStyle(one).fill };
-    }),
-  );
-  expect(fills.length).toBeGreaterThan(0);
-  expect(fills.filter(({ own, shown }) => own !== shown)).toEqual([]);
-  const heights = await page.locator('.printed-stops > li').evaluateAll((all) => all.map((one) => one.clientHeight));
-  // A US Letter page is 940 px high inside its margins, so nothing is clipped.
-  expect(Math.max(...heights)).toBeLessThan(940);
-});
+test(
+  'a lecture is exported for a course: its questions, a handout without answers, and the answer key',
+  RELEASE_ONLY,
+  async ({ page }) => {
+    const { figures, quiz } = en;
+    await page.addInitScript(() => Object.assign(window, { print: () => undefined }));
+    await page.goto('/#/learn');
+    await page.getByRole('button', { name: `${figures.course.title}: ${playlistCards.shortLecture}` }).click();
+    const gift = String((await save(page, quiz.saveGift)).bytes);
+    const questions = gift.match(/^::/gm)?.length ?? 0;
+    expect(questions).toBeGreaterThanOrEqual(await page.locator('.course-plan tbody tr').count());
+    expect(await findAxeViolations(page)).toEqual([]);
+    await page.getByRole('button', { name: figures.handout.print.key }).click();
+    await expect(page.locator('.printed-key')).toHaveCount(questions);
+    const reasons = await page.locator('.printed-key > :last-child').allTextContents();
+    await page.getByRole('button', { name: figures.handout.print.handout }).click();
+    await expect(page.locator('.printed-stops > li')).toHaveCount(questions);
+    const handout = (await page.locator('.paper').textContent()) ?? '';
+    expect(reasons.filter((reason) => reason !== '' && handout.includes(reason))).toEqual([]);
+    expect(handout, 'a link that others cannot open').not.toContain('127.0.0.1');
+    await page.emulateMedia({ media: 'print' });
+    // The page's styles must not override the colours of the text in the cells.
+    const fills = await page.locator('.printed-logs text[fill]').evaluateAll((all) =>
+      all.map((one) => {
+        const { style } = document.createElement('span');
+        style.color = one.getAttribute('fill') ?? '';
+        return { own: style.color, shown: getComputedStyle(one).fill };
+      }),
+    );
+    expect(fills.length).toBeGreaterThan(0);
+    expect(fills.filter(({ own, shown }) => own !== shown)).toEqual([]);
+    const heights = await page.locator('.printed-stops > li').evaluateAll((all) => all.map((one) => one.clientHeight));
+    // A US Letter page is 940 px high inside its margins, so nothing is clipped.
+    expect(Math.max(...heights)).toBeLessThan(940);
+  },
+);
