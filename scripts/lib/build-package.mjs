@@ -102,7 +102,7 @@ function inlineImportedTypes(text, source) {
     return open.replace(/import\("([^"]+)"\)\.(\w+)/g, (_, file, name) => {
       const module = program.getSourceFile(resolve('src/package', file));
       const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(module));
-      return `(${expand(exported.find((one) => one.name === name))})`;
+      return `(${expand(exported.find((candidate) => candidate.name === name))})`;
     });
   };
   return text

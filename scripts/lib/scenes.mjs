@@ -83,7 +83,7 @@ function readScenes() {
 /** Groups the scenes into chapters in the order of their `place`, so a chapter's scenes must have adjacent values. */
 function chapters() {
   const chapters = [];
-  for (const { id, title, library, lesson, beats = [], variants = {} } of readScenes()) {
+  for (const { id, title, library, lesson, beats: stops = [], variants = {} } of readScenes()) {
     const { chapter, place: _, myths: __, former: ___, then: ____, ...about } = library;
     // A variant without a title changes nothing and exists only for old links.
     const named = Object.entries(variants)
@@ -100,7 +100,7 @@ function chapters() {
       }
       chapters.push({ title: chapter, scenes: [] });
     }
-    const questions = beats.flatMap(({ question }, beat) => (question === undefined ? [] : beat));
+    const questions = stops.flatMap(({ question }, stopIndex) => (question === undefined ? [] : stopIndex));
     chapters.at(-1).scenes.push({ id, title, ...about, isLesson: lesson !== undefined, questions, variants: named });
   }
   return chapters;

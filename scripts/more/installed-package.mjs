@@ -209,31 +209,32 @@ async function checkInstallFrom(name, installInto) {
 
 async function checkElement(page, address) {
   await page.goto(`${address}module.html`);
-  const told = (type) => page.evaluate((of) => globalThis.told.filter((one) => one.type === of), type);
+  const listEvents = (type) => page.evaluate((of) => globalThis.recorded.filter((event) => event.type === of), type);
   const show = (attributes) =>
     page.evaluate((html) => {
       const all = [];
-      globalThis.told = all;
+      globalThis.recorded = all;
       document.body.innerHTML = `<raft-light ${html}></raft-light>`;
       for (const type of ['moment', 'problem'])
         document.body.firstChild.addEventListener(type, ({ detail }) => all.push({ type, ...detail }));
     }, attributes);
-  const call = (method, what) => page.evaluate(([name, one]) => document.body.firstChild[name](one), [method, what]);
+  const call = (method, what) =>
+    page.evaluate(([name, argument]) => document.body.firstChild[name](argument), [method, what]);
   const expectProblem = async (sentence) => {
     await expect(page.getByRole('alert')).toHaveText(sentence);
-    assert.deepEqual(await told('problem'), [
+    assert.deepEqual(await listEvents('problem'), [
       { type: 'problem', message: await page.getByRole('alert').textContent() },
     ]);
   };
 
   await show('scenario="mine.json" at="500 ms"');
-  await expect.poll(async () => (await told('moment')).at(-1)?.ms).toBe(500);
+  await expect.poll(async () => (await listEvents('moment')).at(-1)?.ms).toBe(500);
   await expect(page.frameLocator('raft-light iframe').locator('.server-node')).toHaveCount(3);
   await call('act', { do: 'crash', server: 'S1' });
   await call('act', { do: 'crash', server: 'S1' });
   await expectProblem(/crash.*S1/);
   await call('seek', { ms: 100 });
-  await expect.poll(async () => (await told('moment')).at(-1)?.ms).toBe(100);
+  await expect.poll(async () => (await listEvents('moment')).at(-1)?.ms).toBe(100);
 
   await show('scene="first-election" at="soon"');
   await expectProblem(/^at="soon" cannot be read/);

@@ -224,7 +224,7 @@ async function listInteractions(page, run) {
   const sample = 'test/tools/diagnose/logs/etcd-restarts';
   const logs = readdirSync(sample).map((name) => [name, readFileSync(`${sample}/${name}`, 'utf8').repeat(100)]);
   const single = times(20_000, (nth) => ({ ...LOAD, every: undefined, until: undefined, at: 500 + nth }));
-  const beats = [0, 4000, 8000].map((at) => ({ at, text: { en: `This is at ${at} ms.` } }));
+  const stops = [0, 4000, 8000].map((at) => ({ at, text: { en: `This is at ${at} ms.` } }));
   const done = (words) => runPaletteCommand(page, words).then(() => whenDone(page, 800));
   const dropLogs = await prepareDrop(page, logs);
   return {
@@ -253,7 +253,7 @@ async function listInteractions(page, run) {
     'another language and back': () => done('中文').then(() => done('English')),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
     'opening a file with 20,000 actions': await prepareOpen(page, createScenario('Single', single)),
-    'opening a scene with far stops': await prepareOpen(page, { ...createScenario('Far', [LOAD]), beats }),
+    'opening a scene with far stops': await prepareOpen(page, { ...createScenario('Far', [LOAD]), beats: stops }),
     'skipping to its stops': () => pressKey(page, 'ArrowRight', 2).then(() => pressKey(page, 'ArrowRight', 2)),
     'loading the page again': () => page.reload().then(() => whenDone(page, 1500)),
   };

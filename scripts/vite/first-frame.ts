@@ -179,8 +179,8 @@ async function renderFrames(plugins: PluginOption[]): Promise<string> {
     for (screen of SCREENS) {
       Object.assign(window, { innerWidth: screen.viewport[0], innerHeight: screen.viewport[1] });
       const page = await renderer.renderFirstVisit();
-      const trouble = page.querySelector('.trouble');
-      if (trouble !== null) throw new Error(`The first frame could not be rendered: ${trouble.textContent}`);
+      const error = page.querySelector('.notice-box');
+      if (error !== null) throw new Error(`The first frame could not be rendered: ${error.textContent}`);
       html += toStaticHtml(page, screen);
     }
     return html;

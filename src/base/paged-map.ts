@@ -149,9 +149,9 @@ function isEmpty<T>(page: Page<T> | undefined): boolean {
 
 function pagesEqual<T>(a: Page<T>, b: Page<T>, same: (a: T, b: T) => boolean): boolean {
   for (let slot = 0; slot < WIDTH; slot++) {
-    const one = a[slot];
-    const other = b[slot];
-    if (one === undefined || other === undefined ? one !== other : !same(one, other)) return false;
+    const left = a[slot];
+    const right = b[slot];
+    if (left === undefined || right === undefined ? left !== right : !same(left, right)) return false;
   }
   return true;
 }

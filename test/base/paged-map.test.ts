@@ -19,17 +19,17 @@ const mapOperations = array(
 function play(sequence: readonly MapOperation[]): { pages: PagedMap<string>; map: Map<number, string> }[] {
   let pages = PagedMap.empty<string>();
   let map = new Map<number, string>();
-  return sequence.map((deed, nth) => {
+  return sequence.map((operation, nth) => {
     map = new Map(map);
-    if (deed.do === 'with') {
-      pages = pages.with(deed.number, `${deed.number}.${nth % 3}`);
-      map.set(deed.number, `${deed.number}.${nth % 3}`);
-    } else if (deed.do === 'without') {
-      pages = pages.without(deed.number);
-      map.delete(deed.number);
+    if (operation.do === 'with') {
+      pages = pages.with(operation.number, `${operation.number}.${nth % 3}`);
+      map.set(operation.number, `${operation.number}.${nth % 3}`);
+    } else if (operation.do === 'without') {
+      pages = pages.without(operation.number);
+      map.delete(operation.number);
     } else {
-      pages = pages.from(deed.number);
-      for (const number of [...map.keys()]) if (number < deed.number) map.delete(number);
+      pages = pages.from(operation.number);
+      for (const number of [...map.keys()]) if (number < operation.number) map.delete(number);
     }
     return { pages, map };
   });
@@ -53,9 +53,9 @@ describe('PagedMap', () => {
   test('equals another map with the same entries, regardless of the order of operations', () => {
     const same = (a: string, b: string): boolean => a === b;
     assert(
-      property(mapOperations, mapOperations, (one, two) => {
-        const a = play(one).at(-1);
-        const b = play(two).at(-1);
+      property(mapOperations, mapOperations, (first, second) => {
+        const a = play(first).at(-1);
+        const b = play(second).at(-1);
         if (a === undefined || b === undefined) return;
         const expected = JSON.stringify([...a.map].sort()) === JSON.stringify([...b.map].sort());
         expect(a.pages.equals(b.pages, same, null)).toBe(expected);
@@ -71,15 +71,15 @@ describe('PagedMap', () => {
     const both = Array.from({ length: 100 }, (_, number) => number);
     const built = (): PagedMap<number> =>
       both.reduce((pages, number) => pages.with(number, number), PagedMap.empty<number>());
-    const one = built();
-    const other = built();
+    const first = built();
+    const second = built();
     let compared = 0;
     const same = (a: number, b: number): boolean => {
       compared++;
       return a === b;
     };
-    expect(one.with(100, 1).equals(other.with(100, 1), same, { one, other })).toBe(true);
+    expect(first.with(100, 1).equals(second.with(100, 1), same, { one: first, other: second })).toBe(true);
     expect(compared).toBeLessThan(33);
-    expect(one.with(100, 1).equals(other.with(100, 2), same, { one, other })).toBe(false);
+    expect(first.with(100, 1).equals(second.with(100, 2), same, { one: first, other: second })).toBe(false);
   });
 });

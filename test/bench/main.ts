@@ -186,11 +186,11 @@ function measureMonitorCpu(spec: ClusterSpec, lists: readonly (typeof INVARIANTS
   });
   collectGarbage();
   for (let atUs = 0; atUs <= 10 * SECOND; atUs += SECOND / 20) {
-    for (const one of runs) {
+    for (const run of runs) {
       const before = process.cpuUsage();
-      while (one.run.advance(atUs)) one.monitor.observe(one.run);
+      while (run.run.advance(atUs)) run.monitor.observe(run.run);
       const { user, system } = process.cpuUsage(before);
-      one.us += user + system;
+      run.us += user + system;
     }
   }
   return runs.map(({ us }) => us);

@@ -30,7 +30,7 @@ async function verifyAction(action: UserActionCase, input: InputMethod, page: Pa
 for (const story of USER_ACTION_SEQUENCES) {
   testWithInputMethod(story.inputMethod, `what can be done to ${story.about}`, async (input, page) => {
     await openMoment(page, await createMomentLink(story.scenario, story.atMs));
-    for (const action of story.deeds) await test.step(action.name, () => verifyAction(action, input, page));
+    for (const action of story.actions) await test.step(action.name, () => verifyAction(action, input, page));
   });
 }
 
@@ -58,14 +58,18 @@ for (const [where, view, leastPx] of [
     await input.select(messageTarget(1, 3));
     const card = page.locator('.message-card');
     await expect(card).toBeInViewport({ ratio: 1 });
-    expect(await card.evaluate((one) => parseFloat(getComputedStyle(one).fontSize))).toBeGreaterThanOrEqual(leastPx);
+    expect(await card.evaluate((element) => parseFloat(getComputedStyle(element).fontSize))).toBeGreaterThanOrEqual(
+      leastPx,
+    );
     await page.keyboard.press('Escape');
     for (const thing of [1, 2, 3, 4, 5].map(serverTarget)) {
       await input.select(thing);
       await expect(menu.getByRole('menuitem')).toHaveCount(5);
       expect(await menu.evaluate(findCoveredElements), JSON.stringify(thing)).toEqual([]);
     }
-    expect(await menu.evaluate((one) => parseFloat(getComputedStyle(one).fontSize))).toBeGreaterThanOrEqual(leastPx);
+    expect(await menu.evaluate((element) => parseFloat(getComputedStyle(element).fontSize))).toBeGreaterThanOrEqual(
+      leastPx,
+    );
     await page.keyboard.press('ArrowLeft');
     await page.keyboard.press('ArrowLeft');
     await expect.poll(() => getCursorStep(page)).toBe(moment.step - 2);

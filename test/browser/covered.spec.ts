@@ -92,7 +92,7 @@ async function stopsOf(scene: string, variant: string | null, view: View): Promi
 async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, moments[0]?.hash ?? '');
-  const troubles: string[] = [];
+  const problems: string[] = [];
   let looked = 0;
   for (const { said, hash, world } of moments) {
     await page.evaluate((to) => location.assign(to), hash);
@@ -106,11 +106,11 @@ async function findProblemsAt(page: Page, moments: readonly Moment[]): Promise<s
       await page.evaluate(waitUntilSettled);
     }
     looked++;
-    troubles.push(...(await findClusterDrawingProblems(page, world)).map((trouble) => `${said}: ${trouble}`));
+    problems.push(...(await findClusterDrawingProblems(page, world)).map((problem) => `${said}: ${problem}`));
   }
   expect(looked, 'moments with a cluster on show').toBeGreaterThan(0);
   if (isAll) process.stdout.write(`${looked} of ${moments.length} moments show a cluster\n`);
-  return troubles;
+  return problems;
 }
 
 /** Runs in the page. Waits until everything has loaded and the cluster has been sized to its container. */
@@ -153,7 +153,9 @@ for (const [nth, [screen, width, height, view]] of SCREENS.entries()) {
     });
 
     test('at random moments', async ({ page }) => {
-      const moments = Array.from({ length: RANDOM }, (_, one) => randomMoment(FIRST_SEED + nth * RANDOM + one, view));
+      const moments = Array.from({ length: RANDOM }, (_, index) =>
+        randomMoment(FIRST_SEED + nth * RANDOM + index, view),
+      );
       expect(await findProblemsAt(page, await Promise.all(moments))).toEqual([]);
     });
   });

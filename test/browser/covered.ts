@@ -96,10 +96,10 @@ function findHiddenElements(): string[] {
 /** Strokes and letters are slightly smaller than their bounding boxes. */
 const TOLERANCE_PX = 1.5;
 
-function overlap(one: Box, other: Box): boolean {
+function overlap(a: Box, b: Box): boolean {
   return (
-    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2 * TOLERANCE_PX &&
-    Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 2 * TOLERANCE_PX
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 * TOLERANCE_PX &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2 * TOLERANCE_PX
   );
 }
 
@@ -151,7 +151,8 @@ function findClipped({ room, parts, texts }: DrawnCluster): string[] {
 function findMisdirectedArrows({ arrows, hosts }: DrawnCluster): string[] {
   return arrows
     .filter(({ from, to, x, y, dx, dy }) => {
-      const middle = (axis: 'x' | 'y') => to.reduce((sum, one) => sum + (hosts[one]?.[axis] ?? 0), 0) / to.length;
+      const middle = (axis: 'x' | 'y') =>
+        to.reduce((sum, address) => sum + (hosts[address]?.[axis] ?? 0), 0) / to.length;
       const cosine = (start = { x, y }): number =>
         Math.cos(Math.atan2(middle('y') - start.y, middle('x') - start.x) - Math.atan2(dy, dx));
       // Within 20 degrees of the receiver, and never back towards the sender.

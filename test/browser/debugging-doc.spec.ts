@@ -59,7 +59,7 @@ const wrongCommit = (page: Page) => panel(page).getByRole('button', { name: /^#9
 async function cause(page: Page): Promise<void> {
   await wrongCommit(page).click();
   await expect.poll(() => getCursorStep(page)).toBe(91);
-  await page.getByRole('button', { name: quotedInDoc(en.beat.skip) }).click();
+  await page.getByRole('button', { name: quotedInDoc(en.scenePlayback.skip) }).click();
   await expect(page.locator('.handler-wrong')).toContainText(quotedInDoc('entryTerm 2 < currentTerm 4'));
   await picture(page, '2-cause');
 }

@@ -25,8 +25,8 @@ const headline = (page: Page) => page.locator('.headline-main');
 /** Returns the disc of each server, in whole px. */
 function servers(page: Page) {
   return page.locator('.cluster-drawing [data-server]').evaluateAll((all) =>
-    all.map((one) => {
-      const outer = one.querySelector('.server-disc')?.getBoundingClientRect();
+    all.map((element) => {
+      const outer = element.querySelector('.server-disc')?.getBoundingClientRect();
       return { x: Math.round(outer?.x ?? 0), y: Math.round(outer?.y ?? 0), width: Math.round(outer?.width ?? 0) };
     }),
   );
@@ -72,15 +72,15 @@ test('"what if S3 crashes?" takes two clicks in presentation mode, and suspends 
 }) => {
   await openScenePage(page, `${SCENE}?m=stage`);
   await advanceToQuestion(page);
-  const { beats = [] } = await getPageScenario(page);
+  const { beats: stops = [] } = await getPageScenario(page);
   const question = await headline(page).innerText();
   await locateTarget(page, serverTarget(3)).click();
   await locateMenuItem(page, en.menus.crash).click();
-  await expect(page.locator('.headline')).toContainText(en.beat.changes(['crash S3']));
+  await expect(page.locator('.headline')).toContainText(en.scenePlayback.changes(['crash S3']));
   for (const key of [']', ']', ']', 'Space']) await page.keyboard.press(key);
   const seen: string[] = [];
   while ((await getCursorPosition(page)).atUs < 1_000_000) seen.push(await page.locator('.live').innerText());
-  expect(beats.filter(({ text }) => seen.join().includes(text.en.slice(0, 40)))).toEqual([]);
+  expect(stops.filter(({ text }) => seen.join().includes(text.en.slice(0, 40)))).toEqual([]);
   await expect(page.getByRole('button', { name: en.menus.healAll })).toBeVisible();
   await page.keyboard.press('r');
   await expect(headline(page)).toHaveText(question);
@@ -103,7 +103,7 @@ test('a what-if offers its link and updates the URL', async ({ page }) => {
   await advanceToQuestion(page);
   await createInputMethod('pointer', page).choose(serverTarget(4), en.menus.crash);
   await expect(page).toHaveURL(/#\/run\//);
-  await page.getByRole('button', { name: en.beat.send }).click();
+  await page.getByRole('button', { name: en.scenePlayback.send }).click();
   await expect(page.getByRole('textbox', { name: en.dialogs.share.link })).toHaveValue(page.url());
 });
 

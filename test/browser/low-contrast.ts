@@ -51,13 +51,13 @@ function composite([red, green, blue, alpha]: VisibleText['ink'], background: Co
   ];
 }
 
-function contrastRatio(one: Colour, other: Colour): number {
+function contrastRatio(first: Colour, second: Colour): number {
   const linear = (part: number): number =>
     part <= 0.04045 * 255 ? part / 255 / 12.92 : ((part / 255 + 0.055) / 1.055) ** 2.4;
   const light = (colour: Colour): number =>
     0.2126 * linear(colour[0]) + 0.7152 * linear(colour[1]) + 0.0722 * linear(colour[2]);
-  const a = light(one);
-  const b = light(other);
+  const a = light(first);
+  const b = light(second);
   return (Math.max(a, b) + 0.05) / (Math.min(a, b) + 0.05);
 }
 
@@ -115,7 +115,7 @@ function collectVisibleText(): VisibleText[] {
       said: node.textContent?.trim() ?? '',
       size: Number.parseFloat(fontSize) * (matrix === null ? 1 : Math.hypot(matrix.a, matrix.b)),
       where: [element, element.parentElement]
-        .map((one) => `${one?.localName}.${one?.getAttribute('class')}`)
+        .map((ancestor) => `${ancestor?.localName}.${ancestor?.getAttribute('class')}`)
         .join(' in '),
       ink: [red, green, blue, alpha * opacityOf(element)],
       box,

@@ -50,7 +50,7 @@ class User {
 
 interface Moment {
   readonly name: string;
-  readonly deed: (user: User) => Promise<unknown>;
+  readonly action: (user: User) => Promise<unknown>;
   /** The selector of what appears once the action has succeeded. */
   readonly shows: string;
   /** True if the page does not retry this action by itself, so that the user has to repeat it. */
@@ -72,13 +72,18 @@ const leaveStage = (user: User) => user.press('q');
 
 /** Creates a case for a dialog that a command opens. */
 function dialogCase(words: string): Moment {
-  return { name: `the window of “${words}”`, deed: (user) => user.command(words), shows: DIALOG_SELECTOR, end: close };
+  return {
+    name: `the window of “${words}”`,
+    action: (user) => user.command(words),
+    shows: DIALOG_SELECTOR,
+    end: close,
+  };
 }
 
 /** Creates a case for a tab of the workbench that a command opens. */
 function paneCase(words: string): Moment {
   const shows = '.lists-pane:not(.region-events) > .region-content :is(form, ul, ol)';
-  return { name: `the pane of “${words}”`, deed: (user) => user.command(words), shows, end: leaveWorkbench };
+  return { name: `the pane of “${words}”`, action: (user) => user.command(words), shows, end: leaveWorkbench };
 }
 
 async function leaveWorkbench(user: User): Promise<void> {
@@ -93,42 +98,42 @@ function titled(title: string): string {
 const pictureMoments = (['elections', 'vote', 'clocks'] as const).map((picture): Moment => {
   const words = pictures.show(pictures.names[picture]);
   const shows = { elections: '.elections', vote: '.vote-code', clocks: '.two-clocks' }[picture];
-  return { name: `the picture “${words}”`, deed: (user) => user.command(words), shows };
+  return { name: `the picture “${words}”`, action: (user) => user.command(words), shows };
 });
 
 /**
  * Ordered so that each case's preconditions hold. An embedded page leaves embed mode once presentation mode is used.
  */
 const MOMENTS: readonly Moment[] = [
-  { name: 'the list of commands', deed: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
+  { name: 'the list of commands', action: (user) => user.press('Control+K'), shows: '.palette-input', end: close },
   ...[menus.share, menus.settings].map(dialogCase),
   ...[menus.branches, menus.breakpoints, menus.watches, menus.properties].map(paneCase),
   ...[menus.help, menus.partition, menus.sendCommand, menus.present].map(dialogCase),
   {
     name: 'the scene editor',
-    deed: (user) => user.command(author.title),
+    action: (user) => user.command(author.title),
     shows: '.side-pane.author',
     end: (user) => user.frame.locator('.side-pane > header button').click(),
   },
   ...[`${menus.link('S1', 'S2')}: ${menus.editLink}`, `S1: ${menus.edit}`].map(dialogCase),
-  { name: 'Practise', deed: (user) => user.command(en.quiz.window), shows: '.place-list' },
-  { name: 'Learn', deed: (user) => user.follow('#/learn/elections'), shows: '.learn-scenes' },
+  { name: 'Practise', action: (user) => user.command(en.quiz.window), shows: '.place-list' },
+  { name: 'Learn', action: (user) => user.follow('#/learn/elections'), shows: '.learn-scenes' },
   {
     name: 'the code of a scene',
     // Use the keyboard, because late-loading styles can move the button away from the pointer.
-    deed: (user) => user.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter'),
+    action: (user) => user.frame.getByRole('button', { name: en.embed.qrOf('Split vote') }).press('Enter'),
     shows: '.code-large',
     end: (user) => close(user).then(() => user.frame.getByText(en.topbar.toPicture).click()),
   },
   {
     name: 'a step',
-    deed: (user) => user.press('Shift+ArrowRight'),
+    action: (user) => user.press('Shift+ArrowRight'),
     shows: '.transport :text("event 1,")',
     moves: true,
   },
   {
     name: 'the past is changed',
-    deed: async (user) => {
+    action: async (user) => {
       await user.press('Home');
       await user.command(`S3: ${menus.crash}`);
     },
@@ -137,21 +142,21 @@ const MOMENTS: readonly Moment[] = [
   },
   {
     name: 'that is undone',
-    deed: (user) => user.press('Control+Z'),
+    action: (user) => user.press('Control+Z'),
     shows: '[data-server="3"]:not([aria-label*="crashed"])',
     moves: true,
   },
   {
     name: 'and done again',
-    deed: (user) => user.press('Control+Y'),
+    action: (user) => user.press('Control+Y'),
     shows: '[data-server="3"][aria-label*="crashed"]',
     moves: true,
   },
-  { name: 'play', deed: (user) => user.press('k'), shows: `[aria-label="${en.transport.pause}"]`, moves: true },
-  { name: 'pause', deed: (user) => user.press('k'), shows: `[aria-label="${en.transport.play}"]`, moves: true },
+  { name: 'play', action: (user) => user.press('k'), shows: `[aria-label="${en.transport.pause}"]`, moves: true },
+  { name: 'pause', action: (user) => user.press('k'), shows: `[aria-label="${en.transport.play}"]`, moves: true },
   {
     name: 'two branches side by side',
-    deed: async (user) => {
+    action: async (user) => {
       await user.command(menus.branches);
       await user.frame.getByRole('button', { name: en.branches.compareName(en.shell.mainBranch) }).click();
     },
@@ -163,14 +168,14 @@ const MOMENTS: readonly Moment[] = [
   },
   {
     name: 'a scene by its name',
-    deed: (user) => user.command('Figure 6.3: a lease'),
+    action: (user) => user.command('Figure 6.3: a lease'),
     shows: titled('Figure 6.3: a lease'),
     isDoneAgain: true,
     moves: true,
   },
   {
     name: 'a scene from the library',
-    deed: async (user) => {
+    action: async (user) => {
       await user.follow('#/learn/elections');
       await user.frame.getByRole('button', { name: 'Split vote', exact: true }).click();
     },
@@ -180,13 +185,13 @@ const MOMENTS: readonly Moment[] = [
   },
   {
     name: 'a link to a small protocol',
-    deed: (user) => user.follow('#/scene/bully'),
+    action: (user) => user.follow('#/scene/bully'),
     shows: titled('The bully algorithm'),
     moves: true,
   },
   {
     name: 'another language',
-    deed: (user) => user.command(menus.language('中文')),
+    action: (user) => user.command(menus.language('中文')),
     shows: `html[lang="zh-Hans"] :text-is("${zhHans.topbar.more}")`,
     isDoneAgain: true,
     end: async (user) => {
@@ -194,41 +199,41 @@ const MOMENTS: readonly Moment[] = [
       await expect(user.frame.locator(`:text-is("${en.topbar.more}")`).first()).toBeVisible();
     },
   },
-  { name: 'another theme', deed: (user) => user.command(menus.theme), shows: 'html[data-theme="dark"]' },
-  { name: 'the stage', deed: (user) => user.press('f'), shows: '.stage-enlarged .headline', end: leaveStage },
+  { name: 'another theme', action: (user) => user.command(menus.theme), shows: 'html[data-theme="dark"]' },
+  { name: 'the stage', action: (user) => user.press('f'), shows: '.stage-enlarged .headline', end: leaveStage },
   {
     name: 'the speaker’s window',
-    deed: (user) => user.command(speaker.title),
+    action: (user) => user.command(speaker.title),
     shows: '.shell-speaker .headline',
     end: leaveStage,
   },
   {
     name: 'a link to a moment',
-    deed: (user) => user.follow('#/scene/old-term-trap?s=75'),
+    action: (user) => user.follow('#/scene/old-term-trap?s=75'),
     shows: titled('The old-term trap'),
     moves: true,
   },
   {
     name: 'the list of events',
-    deed: (user) => user.press('e'),
+    action: (user) => user.press('e'),
     shows: '.events',
     end: (user) => user.frame.locator(':focus').blur(),
   },
   {
     name: 'the rules',
-    deed: (user) => user.command(menus.summary),
+    action: (user) => user.command(menus.summary),
     shows: '.summary',
   },
   ...pictureMoments,
   {
     name: 'what can happen next',
-    deed: (user) => user.press('n'),
+    action: (user) => user.press('n'),
     shows: '.choices',
     end: (user) => user.press('n'),
   },
   {
     name: 'a question why not',
-    deed: async (user) => {
+    action: async (user) => {
       await user.frame.locator('.cluster-drawing [data-server="2"]').click();
       await user.press('w');
     },
@@ -240,7 +245,7 @@ const MOMENTS: readonly Moment[] = [
 /** Performs an action in a page that the service worker has cached. */
 async function runCase(user: User, moment: Moment): Promise<void> {
   const before = await user.kept();
-  await moment.deed(user);
+  await moment.action(user);
   await expect(user.frame.locator(moment.shows).first()).toBeVisible();
   await moment.end?.(user);
   if (moment.moves !== true) expect(await user.kept()).toEqual(before);
@@ -250,16 +255,16 @@ async function runCase(user: User, moment: Moment): Promise<void> {
 async function runCaseOffline(user: User, context: BrowserContext, moment: Moment): Promise<void> {
   const { frame } = user;
   const shown = frame.locator(moment.shows);
-  const told = frame.locator('.trouble, [role="alert"]');
-  const deed = async (): Promise<void> => {
+  const notice = frame.locator('.notice-box, [role="alert"]');
+  const act = async (): Promise<void> => {
     await context.setOffline(true);
-    await moment.deed(user);
-    await expect(shown.or(told).first()).toBeVisible();
-    await expect(frame.locator('[data-server], .trouble, .place').first()).toBeVisible();
+    await moment.action(user);
+    await expect(shown.or(notice).first()).toBeVisible();
+    await expect(frame.locator('[data-server], .notice-box, .place').first()).toBeVisible();
     await context.setOffline(false);
-    if (moment.isDoneAgain === true) await moment.deed(user);
+    if (moment.isDoneAgain === true) await moment.action(user);
   };
-  await runCase(user, { ...moment, deed });
+  await runCase(user, { ...moment, action: act });
 }
 
 /** Blocks the worker, which is a separate file that the page must be able to do without. */
@@ -360,11 +365,11 @@ test('a first visit can be acted on while the rest of the page fails to load', a
 test('a user action supersedes a link that fails to load, which stays one history entry back', async ({ page }) => {
   const release = await blockFiles(page, '**/lease-*.js');
   await page.goto('./#/scene/lease');
-  const told = page.getByText(en.missing.things.link);
-  await expect(told).toBeVisible();
+  const notice = page.getByText(en.missing.things.link);
+  await expect(notice).toBeVisible();
   await page.getByRole('button', { name: en.actionBar.waitsForLeader }).click();
   await expect.poll(() => page.url()).toContain('#/run/');
-  await expect(told).toBeHidden();
+  await expect(notice).toBeHidden();
   await release();
   await page.goBack();
   await expect(page.locator(titled('Figure 6.3: a lease'))).toBeVisible();

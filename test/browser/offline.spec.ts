@@ -189,20 +189,20 @@ test('the single-file build is self-contained and runs from disk', async ({ brow
   const first = await text.innerText();
   await page.keyboard.press('ArrowRight');
   await expect(text).not.toHaveText(first);
-  const beat = { step: await getCursorStep(page), hash: await getStateHash(page), text: await text.innerText() };
-  expect(beat.step).toBeGreaterThan(0);
-  await expect.poll(() => page.url()).toContain(`s=${beat.step}`);
+  const stop = { step: await getCursorStep(page), hash: await getStateHash(page), text: await text.innerText() };
+  expect(stop.step).toBeGreaterThan(0);
+  await expect.poll(() => page.url()).toContain(`s=${stop.step}`);
   await test.step('it reloads to the same stop', async () => {
     await page.reload();
-    await expect(text).toHaveText(beat.text);
+    await expect(text).toHaveText(stop.text);
     expect({ step: await getCursorStep(page), hash: await getStateHash(page) }).toEqual({
-      step: beat.step,
-      hash: beat.hash,
+      step: stop.step,
+      hash: stop.hash,
     });
   });
   await test.step('it plays', async () => {
     await page.keyboard.press('Space');
-    await expect.poll(async () => (await getCursorPosition(page)).step).toBeGreaterThan(beat.step);
+    await expect.poll(async () => (await getCursorPosition(page)).step).toBeGreaterThan(stop.step);
   });
   await test.step('it loads its embedded fonts', async () => {
     const loaded = await page.evaluate(async () => {

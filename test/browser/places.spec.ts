@@ -109,7 +109,9 @@ test('on a phone no route is wider than the screen, and axe finds nothing seriou
       await page.locator('.experiment-plot').waitFor();
       await page.getByRole('button', { name: experiments.stop }).click();
     }
-    const widths = await page.locator('html, main, .topbar').evaluateAll((all) => all.map((one) => one.scrollWidth));
+    const widths = await page
+      .locator('html, main, .topbar')
+      .evaluateAll((all) => all.map((element) => element.scrollWidth));
     expect(Math.max(...widths), route + part).toBe(390);
     expect(await findAxeViolationsInBothThemes(page, '.shell-place')).toEqual([]);
   }

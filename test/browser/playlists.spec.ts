@@ -49,7 +49,7 @@ test('nothing in the speaker’s window moves during a scene', async ({ page }) 
   const measure = () =>
     page
       .locator('.speaker-frame, .speaker-controls > *, .speaker-overview, .speaker-side > *')
-      .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+      .evaluateAll((all) => all.map((element) => JSON.stringify(element.getBoundingClientRect())));
   const atStart = await measure();
   expect(atStart).toHaveLength(14);
   for (const name of ['Blank (B)', 'Show again (B)', 'Freeze the room’s picture', 'Show the room this']) {

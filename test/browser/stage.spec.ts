@@ -29,12 +29,17 @@ interface StopContext {
   readonly scenario: Scenario;
   readonly timeline: Timeline;
   readonly stop: SceneStop;
-  readonly beat: StopJson;
+  readonly stopJson: StopJson;
 }
 
 /** Returns what the stop's text mentions: servers, log indexes, and commands that are in the logs. */
-function namedIn({ scenario, timeline, stop, beat }: StopContext): { readonly said: string; readonly in: RegExp }[] {
-  const text = (beat.question ?? beat.text).en;
+function namedIn({
+  scenario,
+  timeline,
+  stop,
+  stopJson,
+}: StopContext): { readonly said: string; readonly in: RegExp }[] {
+  const text = (stopJson.question ?? stopJson.text).en;
   const world = timeline.worldAt(stop.step);
   const words = new Set(text.match(/[\p{L}\p{N}_]+/gu));
   const servers = world.hosts
@@ -65,16 +70,16 @@ function logsIn(world: World) {
 }
 
 /** Lists what the text mentions but the picture lacks, and what the picture shows incorrectly. */
-async function findProblemsAtStop(page: Page, told: StopContext): Promise<string[]> {
+async function findProblemsAtStop(page: Page, context: StopContext): Promise<string[]> {
   const picture = (await listVisibleText(page)).filter(({ ink }) => ink[3] > 0);
   const isThere = (said: string, place: RegExp): boolean =>
     picture.some((piece: VisibleText) => place.test(piece.where) && piece.said.includes(said));
-  const missing = namedIn(told).filter((named) => !isThere(named.said, named.in));
+  const missing = namedIn(context).filter((named) => !isThere(named.said, named.in));
   const small = picture.filter(({ said, size, where }) => where.startsWith('text') && size < getMinFontSize(said));
   return [
     ...missing.map(({ said, in: place }) => `${said} is not in sight (${place.source})`),
     ...small.map(({ said, size }) => `"${said}" is only ${size.toFixed(1)} px high`),
-    ...(await findMisdrawnElements(page, told)),
+    ...(await findMisdrawnElements(page, context)),
     ...(await page.locator('.fitted, .logs-view').evaluateAll(cutTables)),
   ];
 }
@@ -138,23 +143,23 @@ async function findMisdrawnElements(page: Page, { timeline, stop }: StopContext)
 
 /** Opens each stop by its link, and checks again if something renders late. */
 async function findProblemsInScene(page: Page, id: string): Promise<string[]> {
-  const troubles: string[] = [];
+  const problems: string[] = [];
   const { scenario, timeline, stops } = await simulateSceneToLastStop(id);
   for (const [nth, stop] of stops.entries()) {
-    const beat = scenario.beats?.[stop.beat];
-    if (beat === undefined) continue;
+    const stopJson = scenario.beats?.[stop.stopIndex];
+    if (stopJson === undefined) continue;
     const position = { step: stop.step, offsetUs: stop.atUs - timeline.index.atUs(stop.step) };
     const fingerprint = stateHash(timeline.worldAt(stop.step));
     const link = formatSceneLink({ scene: id, variant: null, position, fingerprint, view: { mode: 'stage' } });
     const said = `${id}, stop ${nth + 1}`;
     await page.evaluate((to) => location.assign(to), link);
     await expect.poll(() => getStateHash(page), said).toBe(fingerprint);
-    const told = { scenario, timeline, stop, beat };
-    let found = await findProblemsAtStop(page, told);
-    for (let look = 0; look < 3 && found.length > 0; look++) found = await findProblemsAtStop(page, told);
-    troubles.push(...found.map((trouble) => `${said}: ${trouble}`));
+    const context = { scenario, timeline, stop, stopJson };
+    let found = await findProblemsAtStop(page, context);
+    for (let look = 0; look < 3 && found.length > 0; look++) found = await findProblemsAtStop(page, context);
+    problems.push(...found.map((problem) => `${said}: ${problem}`));
   }
-  return troubles;
+  return problems;
 }
 
 /** Small enough to keep both cores busy until the end. */
@@ -165,9 +170,9 @@ const SAMPLED_SCENES = selectCases(SCENES, 6);
 for (let first = 0; first < SAMPLED_SCENES.length; first += SCENES_PER_TEST) {
   const scenes = SAMPLED_SCENES.slice(first, first + SCENES_PER_TEST).map(({ id }) => id);
   test(`presentation mode shows what the narration mentions: ${scenes.join(', ')}`, async ({ page }) => {
-    const troubles: string[] = [];
+    const problems: string[] = [];
     await openScenePage(page, `#/scene/${scenes[0]}?m=stage`);
-    for (const id of scenes) troubles.push(...(await findProblemsInScene(page, id)));
-    expect(troubles).toEqual([]);
+    for (const id of scenes) problems.push(...(await findProblemsInScene(page, id)));
+    expect(problems).toEqual([]);
   });
 }

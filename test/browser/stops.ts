@@ -15,9 +15,9 @@ export async function simulateSceneToLastStop(
 ): Promise<{ readonly scenario: Scenario; readonly timeline: Timeline; readonly stops: readonly SceneStop[] }> {
   const found = await loadSceneScenario(id, variant);
   if (!found.ok) throw new Error(id);
-  const { beats = [] } = found.value;
+  const { beats: stops = [] } = found.value;
   const timeline = Timeline.of(scenarioToSpec(found.value));
-  const finder = new StopFinder(timeline, beats.map(triggerFromJson), () => true);
-  while (finder.all().length < beats.length && timeline.extendTo(LIMIT) > 0);
+  const finder = new StopFinder(timeline, stops.map(triggerFromJson), () => true);
+  while (finder.all().length < stops.length && timeline.extendTo(LIMIT) > 0);
   return { scenario: found.value, timeline, stops: finder.all() };
 }

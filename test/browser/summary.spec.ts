@@ -37,12 +37,12 @@ test.describe('on a screen of 1366 by 768', () => {
     const view = summaryPanel(page).locator('.summary-page');
     await expect(clause(page, commits)).toBeInViewport({ ratio: 1 });
     const sizes = await view.evaluate((element) =>
-      [...element.querySelectorAll('button, button *')].map((one) => parseFloat(getComputedStyle(one).fontSize)),
+      [...element.querySelectorAll('button, button *')].map((label) => parseFloat(getComputedStyle(label).fontSize)),
     );
     expect(Math.min(...sizes)).toBeGreaterThanOrEqual(12);
     const low = await view.evaluate(
       (element) =>
-        [...element.querySelectorAll('button')].filter((one) => one.getBoundingClientRect().height < 28).length,
+        [...element.querySelectorAll('button')].filter((button) => button.getBoundingClientRect().height < 28).length,
     );
     expect(low).toBe(0);
     await expect(summaryPanel(page).locator('.first')).toContainText(commits);

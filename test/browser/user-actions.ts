@@ -31,7 +31,7 @@ export interface UserActionSequence {
   readonly inputMethod: InputMethodName;
   readonly scenario: Scenario;
   readonly atMs: number;
-  readonly deeds: readonly UserActionCase[];
+  readonly actions: readonly UserActionCase[];
 }
 
 const { menus, dialogs } = en;
@@ -65,7 +65,7 @@ const onServers: UserActionSequence = {
   inputMethod: 'pointer',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
-  deeds: [
+  actions: [
     actionCase('crash', s3, menus.crash, { type: 'Crashed', server: 'S3' }),
     actionCase('restart', s3, menus.restart, { type: 'Restarted', server: 'S3' }),
     actionCase('pause', s3, menus.pause, { type: 'Paused', server: 'S3' }),
@@ -117,10 +117,10 @@ const onServers: UserActionSequence = {
   ],
 };
 
-function bothWays(type: FactType, one: string, other: string): ExpectedEvent[] {
+function bothWays(type: FactType, a: string, b: string): ExpectedEvent[] {
   return [
-    { type, from: one, to: other },
-    { type, from: other, to: one },
+    { type, from: a, to: b },
+    { type, from: b, to: a },
   ];
 }
 
@@ -133,7 +133,7 @@ const onLinks: UserActionSequence = {
   inputMethod: 'touch',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
-  deeds: [
+  actions: [
     actionCase('cut one direction', linkTarget(3, 4), menus.cutOneWay('S3', 'S4'), { type: 'LinkCut', ...s3ToS4 }),
     actionCase('cut the other direction', linkTarget(3, 4), menus.cutOneWay('S4', 'S3'), {
       type: 'LinkCut',
@@ -167,7 +167,7 @@ const onMessages: UserActionSequence = {
   inputMethod: 'touch',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
-  deeds: [
+  actions: [
     actionCase('drop', messageTarget(1, 2), menus.drop, { type: 'MessageLost', reason: 'dropped' }),
     actionCase('hold', messageTarget(1, 3), menus.hold, { type: 'MessageHeld' }),
     actionCase('release', messageTarget(1, 3), menus.release, { type: 'MessageReleased' }),
@@ -217,7 +217,7 @@ const onCluster: UserActionSequence = {
   inputMethod: 'keys',
   scenario: defaultScenarioWith(),
   atMs: LEADER_ELECTED_MS,
-  deeds: [
+  actions: [
     {
       ...actionCase('partition by dragging a server', 'cluster', menus.partition, { type: 'Partitioned' }),
       by: { pointer: dragAway, touch: dragAway, keys: toPalette('S5: cut off') },

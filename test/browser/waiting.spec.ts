@@ -48,9 +48,9 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   const key = (name: string) => () => page.keyboard.press(name);
   const click = (what: string) => () => page.locator(what).first().click();
   const times: string[] = [];
-  const measure = async (what: string, deed: Action, selector: string | null, end?: Action): Promise<void> => {
+  const measure = async (what: string, action: Action, selector: string | null, end?: Action): Promise<void> => {
     const seen = await page.evaluateHandle(untilShown, selector);
-    await deed();
+    await action();
     times.push(`${what}: ${Math.round(await seen.evaluate(({ ms }) => ms))} ms`);
     await end?.();
   };

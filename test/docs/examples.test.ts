@@ -45,7 +45,9 @@ function outputPattern(printed: string): RegExp {
 }
 
 const splitArguments = (line: string): string[] =>
-  [...line.matchAll(/'([^']*)'|"([^"]*)"|\S+/g)].map(([all, one, other]) => one ?? other ?? all);
+  [...line.matchAll(/'([^']*)'|"([^"]*)"|\S+/g)].map(
+    ([all, singleQuoted, doubleQuoted]) => singleQuoted ?? doubleQuoted ?? all,
+  );
 
 const examples = PAGES.flatMap((page) => {
   const blocks = listCodeBlocks(page);

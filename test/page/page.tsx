@@ -75,7 +75,7 @@ export function seekToFirstEvent(type: FactType): void {
 }
 
 export function goToNextStop(count = 1): void {
-  for (let nth = 0; nth < count; nth++) act(() => app().jumpBeat(1));
+  for (let nth = 0; nth < count; nth++) act(() => app().jumpToStop(1));
 }
 
 export function applyActions(...actions: readonly ClusterAction[]): void {

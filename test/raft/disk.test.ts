@@ -244,8 +244,8 @@ describe('a write that was overtaken', () => {
     expect(stepWith(replaced, completes(1, 2, 1)).server.durableIndex).toBe(0);
     // Nor does a write that began in the term in which the entry was replaced, but before the replacement.
     expect(stepWith(replaced, completes(2, 2, 1)).server.durableIndex).toBe(0);
-    const [told] = stepWith(replaced, completes(2, 2, 1), { ...baseSettings, explain: true }).effects;
-    expect(told).not.toHaveProperty('note.decision.brokenBy');
+    const [effect] = stepWith(replaced, completes(2, 2, 1), { ...baseSettings, explain: true }).effects;
+    expect(effect).not.toHaveProperty('note.decision.brokenBy');
     expect(stepWith(replaced, completes(2, 2, 2)).server.durableIndex).toBe(2);
     // A write that ends before the first replaced index remains valid.
     const tail = receive(
@@ -273,8 +273,8 @@ describe('a write that was overtaken', () => {
   test('completedWriteRule: the broken rule takes it for durable', () => {
     const broken: ServerSettings = { ...baseSettings, broken: ['trustSupersededWrite'] };
     expect(stepWith(aba(), completes(1, 1, 1), broken).server.durableIndex).toBe(1);
-    const told = stepWith(aba(), completes(1, 1, 1), { ...broken, explain: true }).effects;
-    expect(told).toMatchObject([{ note: { decision: { outcome: true, brokenBy: 'trustSupersededWrite' } } }]);
+    const explained = stepWith(aba(), completes(1, 1, 1), { ...broken, explain: true }).effects;
+    expect(explained).toMatchObject([{ note: { decision: { outcome: true, brokenBy: 'trustSupersededWrite' } } }]);
   });
 });
 

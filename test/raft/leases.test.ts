@@ -20,8 +20,8 @@ describe('leases', () => {
   const config = leaseSettings;
   /** A leader of term 2 that began its first round at 100 ms; S2 answers at `ms`. */
   function leased(ms: number, settings = config): Leader {
-    const beats = heartbeat(leader({ term: 2, log: [1, 2], commit: 2, match: [2, 2, 0] }), settings, 100).server;
-    return receive(beats, 2, { ...appendSuccess(2, 2), round: 1 }, settings, ms).server as Leader;
+    const stops = heartbeat(leader({ term: 2, log: [1, 2], commit: 2, match: [2, 2, 0] }), settings, 100).server;
+    return receive(stops, 2, { ...appendSuccess(2, 2), round: 1 }, settings, ms).server as Leader;
   }
 
   test('leaseRule: runs from the beginning of the last round that a majority has answered', () => {

@@ -69,9 +69,9 @@ describe('pipelineRollbackRule: a pipeline', () => {
 
   test('pipelineRollbackRule: a lost request is noticed with the next heartbeat', () => {
     const server = busy(2);
-    const beat = heartbeat(server, piped);
-    expect(appendTo(beat, 2)).toMatchObject({ prevLogIndex: 3, entries: { count: 0 } });
-    const back = receive(beat.server, 2, appendFailure(1, 3), piped);
+    const stop = heartbeat(server, piped);
+    expect(appendTo(stop, 2)).toMatchObject({ prevLogIndex: 3, entries: { count: 0 } });
+    const back = receive(stop.server, 2, appendFailure(1, 3), piped);
     expect(appendTo(back, 2)).toMatchObject({ prevLogIndex: 1, entries: { first: 2, count: 1 } });
   });
 
@@ -104,9 +104,9 @@ describe('pipelineWindowRule: flow control', () => {
   });
 
   test('pipelineWindowRule: a full window still hears heartbeats, and their answer frees all of it', () => {
-    const beat = heartbeat(busy(5), piped);
-    expect(appendTo(beat, 2)).toMatchObject({ prevLogIndex: 4, entries: { count: 0 } });
-    const free = receive(beat.server, 2, appendSuccess(1, 4, 4), piped);
+    const stop = heartbeat(busy(5), piped);
+    expect(appendTo(stop, 2)).toMatchObject({ prevLogIndex: 4, entries: { count: 0 } });
+    const free = receive(stop.server, 2, appendSuccess(1, 4, 4), piped);
     expect((free.server as Leader).inFlight[2]).toEqual([5, 6]);
   });
 

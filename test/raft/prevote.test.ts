@@ -149,8 +149,8 @@ describe('answering', () => {
     expect(responseOf(at(heard, asks, 1150))).toMatchObject({ voteGranted: true });
     expect(responseOf(at(heard, { ...asks, term: 9 }, 1149))).toMatchObject({ voteGranted: false });
     expect(responseOf(at(heard, asks, 1149, broken('preVoteIgnoresLeader')))).toMatchObject({ voteGranted: true });
-    const [told] = at(heard, asks, 1149, { ...asking, explain: true }).effects;
-    expect(told).toMatchObject({
+    const [effect] = at(heard, asks, 1149, { ...asking, explain: true }).effects;
+    expect(effect).toMatchObject({
       note: {
         type: 'PreVoteDecided',
         candidate: 2,

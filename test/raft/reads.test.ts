@@ -212,8 +212,8 @@ describe('reads at a follower', () => {
 
   test('followerReadRule: nobody vouches for an older term, or for a leader of another', () => {
     const asks = { type: 'ReadIndexRequest', term: 1, read: { client: CLIENT, request: 7 }, lease: false } as const;
-    const told = receive(leader({ term: 2, log: [2], commit: 1 }), 3, asks);
-    expect(told.sent).toMatchObject([{ to: 3, message: { type: 'ReadIndexResponse', term: 2, readIndex: null } }]);
+    const answered = receive(leader({ term: 2, log: [2], commit: 1 }), 3, asks);
+    expect(answered.sent).toMatchObject([{ to: 3, message: { type: 'ReadIndexResponse', term: 2, readIndex: null } }]);
     const waits = receiveRead(follower({ knows: 2, log: [1], commit: 1 }), 0, 'readIndex').server;
     const reply = { type: 'ReadIndexResponse', term: 1, read: { client: CLIENT, request: 7 }, readIndex: 1 } as const;
     const other = receive(waits, 3, reply);
@@ -255,10 +255,10 @@ describe('other reads', () => {
   test('monotonicReadRule: a read counts as seen, too, and holds for a readIndex', () => {
     const server = receiveRead(follower({ knows: 2, log: [1, 1], commit: 1 }), 0, 'readIndex', leaseSettings, 2).server;
     const reply = { type: 'ReadIndexResponse', term: 1, read: { client: CLIENT, request: 7 }, readIndex: 1 } as const;
-    const told = receive(server, 2, reply);
-    expect(servesRead(told.effects)).toBe(false);
+    const informed = receive(server, 2, reply);
+    expect(servesRead(informed.effects)).toBe(false);
     const caughtUp = append({ term: 1, prev: [2, 1], commit: 2 });
-    expect(servesRead(receive(told.server, 2, caughtUp).effects)).toBe(true);
+    expect(servesRead(receive(informed.server, 2, caughtUp).effects)).toBe(true);
     const stage = manualWithX({ raft: { monotonicReads: true } })
       .read(1, 'local')
       .deliver(CLIENT, 1)

@@ -292,11 +292,11 @@ describe('replication', () => {
       stage.until(20_000);
       expect(stage.of('RoleChanged')).toHaveLength(changes);
       const [lead = 1] = stage.leaders;
-      const beats = stage
+      const stops = stage
         .of('MessageSent')
         .filter(({ server, fact, atUs }) => server === lead && fact.envelope.to === (lead % 5) + 1 && atUs > 1_000_000);
-      expect(beats.length).toBe(380);
-      const gaps = beats.slice(1).map(({ atUs }, place) => atUs - (beats[place]?.atUs ?? 0));
+      expect(stops.length).toBe(380);
+      const gaps = stops.slice(1).map(({ atUs }, place) => atUs - (stops[place]?.atUs ?? 0));
       expect(new Set(gaps)).toEqual(new Set([50_000]));
     }
     expect(heartbeat(leader()).effects.map((effect) => effect.type)).toEqual(['ResetHeartbeatTimer', 'Send', 'Send']);

@@ -168,10 +168,10 @@ describe('sending snapshots', () => {
 
   test('snapshotNeededRule: only a follower whose next entry is gone gets the snapshot', () => {
     const lead = leader({ ...six, next: [0, 5, 4], match: [0, 0, 0] });
-    const beat = heartbeat(lead);
-    expect(appendTo(beat, 2)).toMatchObject({ prevLogIndex: 4, prevLogTerm: 2, entries: { first: 5, count: 2 } });
-    expect(chunkTo(beat, 3)).toMatchObject({ lastIndex: 4, lastTerm: 2, done: true });
-    expect(beat.sent).toHaveLength(2);
+    const stop = heartbeat(lead);
+    expect(appendTo(stop, 2)).toMatchObject({ prevLogIndex: 4, prevLogTerm: 2, entries: { first: 5, count: 2 } });
+    expect(chunkTo(stop, 3)).toMatchObject({ lastIndex: 4, lastTerm: 2, done: true });
+    expect(stop.sent).toHaveLength(2);
     // A rejection lowers nextIndex into the snapshot, so the snapshot is sent.
     const back = receive(leader({ ...six, next: [0, 7, 5] }), 3, appendFailure(3, 4));
     expect(chunkTo(back, 3)).toMatchObject({ lastIndex: 4 });

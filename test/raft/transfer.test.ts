@@ -85,8 +85,8 @@ describe('a transfer of leadership', () => {
     expect(timeoutNowTargets(other)).toEqual([]);
     const caughtUp = receive(other.server, 3, appendSuccess(2, 2), transferSettings);
     expect(timeoutNowTargets(caughtUp)).toEqual([3]);
-    const [told] = caughtUp.sent.filter(({ message }) => message.type === 'TimeoutNowRequest');
-    expect(told?.message).toEqual({ type: 'TimeoutNowRequest', term: 2, leaderId: 1, lastLogIndex: 2 });
+    const [timeoutNowSent] = caughtUp.sent.filter(({ message }) => message.type === 'TimeoutNowRequest');
+    expect(timeoutNowSent?.message).toEqual({ type: 'TimeoutNowRequest', term: 2, leaderId: 1, lastLogIndex: 2 });
     // Acknowledging only part of the missing entries is not enough.
     const long = leader({ term: 2, log: [1, 1, 2], match: [0, 3, 1], next: [4, 4, 2] });
     expect(timeoutNowTargets(receive(order(long, 3).server, 3, appendSuccess(2, 2), transferSettings))).toEqual([]);
@@ -245,10 +245,10 @@ describe('while a leader hands over', () => {
   });
 
   test('transferPauseRule: commands wait for the outcome also after TimeoutNow, so that the target cannot miss an entry', () => {
-    const told = order(uneven, 2);
-    expect(timeoutNowTargets(told)).toEqual([2]);
-    expect(command(told.server, set('x', 3), transferSettings).server).toBe(told.server);
-    const later = heartbeatAt(told.server, 100).server;
+    const ordered = order(uneven, 2);
+    expect(timeoutNowTargets(ordered)).toEqual([2]);
+    expect(command(ordered.server, set('x', 3), transferSettings).server).toBe(ordered.server);
+    const later = heartbeatAt(ordered.server, 100).server;
     expect(command(later, set('x', 3), transferSettings).server).toBe(later);
     // With a command just before the TimeoutNow arrives the target would ignore it.
     const stage = manualWithLeader().transfer(1, 3).command(1);
@@ -298,11 +298,11 @@ describe('the target of a transfer', () => {
     expect(again.server).toMatchObject({ byTransfer: false });
     for (const { message } of plain.sent) expect(canonicalJson(encodeMessage(message))).not.toContain('byTransfer');
     expect(canonicalJson(encodeVolatileState(plain.server))).not.toContain('byTransfer');
-    const told = receive(follower({ id: 3 }), 2, timeoutNow());
-    for (const { message } of told.sent) expect(canonicalJson(encodeMessage(message))).toContain('byTransfer');
-    expect(canonicalJson(encodeVolatileState(told.server))).toContain('byTransfer');
+    const standing = receive(follower({ id: 3 }), 2, timeoutNow());
+    for (const { message } of standing.sent) expect(canonicalJson(encodeMessage(message))).toContain('byTransfer');
+    expect(canonicalJson(encodeVolatileState(standing.server))).toContain('byTransfer');
     // A target that is not elected in time starts its next election like any other candidate.
-    const late = stepWith(told.server, { type: 'ElectionTimerFired', localUs: 0 }, transferSettings);
+    const late = stepWith(standing.server, { type: 'ElectionTimerFired', localUs: 0 }, transferSettings);
     expect(late.server).toMatchObject({ role: 'candidate', currentTerm: 3, byTransfer: false });
   });
 
@@ -329,12 +329,12 @@ describe('the target of a transfer', () => {
   test('staleTimeoutNowRule: ignores a TimeoutNow of an older term, or for another log', () => {
     const target = follower({ id: 3, term: 3, log: [1, 3], knows: 2 });
     for (const fields of [{ term: 2 }, { lastLogIndex: 1 }, { lastLogIndex: 3 }]) {
-      const told = receive(target, 2, timeoutNow({ term: 3, lastLogIndex: 2, ...fields }), {
+      const received = receive(target, 2, timeoutNow({ term: 3, lastLogIndex: 2, ...fields }), {
         ...transferSettings,
         explain: true,
       });
-      expect(told.server).toBe(target);
-      expect(told.effects).toMatchObject([
+      expect(received.server).toBe(target);
+      expect(received.effects).toMatchObject([
         { note: { type: 'TimeoutNowIgnored', from: 2, decision: { rule: 'staleTimeoutNowRule', outcome: true } } },
       ]);
     }

@@ -137,9 +137,9 @@ describe('a server in contact with a leader', () => {
     expect(at(heard, { ...asks, term: 1 }, 120).sent).toMatchObject([
       { to: 3, message: { term: 2, voteGranted: false } },
     ]);
-    const told = at(heard, asks, 249, { ...sticky, explain: true }).effects;
+    const explained = at(heard, asks, 249, { ...sticky, explain: true }).effects;
     const values = { requestTerm: 3, currentTerm: 2, sinceContactUs: 149 * MS, electionTimeoutUs: 150 * MS };
-    expect(told).toMatchObject([
+    expect(explained).toMatchObject([
       { note: { type: 'CandidateIgnored', candidate: 3, decision: { rule: 'stickinessRule', values } } },
     ]);
   });

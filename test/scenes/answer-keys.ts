@@ -9,7 +9,7 @@ import { Timeline } from '../../src/run/timeline/timeline.ts';
 
 /** A question of a scene: where it is asked, where it is decided, and the answer that the engine computes. */
 export interface AnswerKey {
-  readonly beat: number;
+  readonly stopIndex: number;
   readonly asked: SceneStop;
   readonly decided: SceneStop;
   readonly answer: CorrectAnswer | null;
@@ -25,8 +25,8 @@ export const ALL_SCENES = SCENES.flatMap(({ id, variants = [] }) => [
  * Returns the correct answer to one question, or null if it is not decided by `untilUs`. Simulates only as far as
  * needed.
  */
-export function computeAnswer(scenario: Scenario, beat: number, untilUs: number): CorrectAnswer | null {
-  const json = scenario.beats?.[beat];
+export function computeAnswer(scenario: Scenario, stopIndex: number, untilUs: number): CorrectAnswer | null {
+  const json = scenario.beats?.[stopIndex];
   const timeline = Timeline.of(scenarioToSpec(scenario));
   const question = json === undefined ? null : parseQuestionOfStop(json, timeline.spec.servers);
   if (json === undefined || question === null) return null;
@@ -43,11 +43,11 @@ export function computeAnswer(scenario: Scenario, beat: number, untilUs: number)
 const STEPS_PER_BATCH = 64;
 
 /** Formats the answer in the scene's own wording. */
-export function formatAnswerKey({ beats = [] }: Scenario, { beat, answer }: AnswerKey): string {
+export function formatAnswerKey({ beats: stops = [] }: Scenario, { stopIndex, answer }: AnswerKey): string {
   if (answer === null) return 'open';
   if (answer.kind === 'index') return `index ${answer.index}`;
   if (answer.kind === 'servers') return answer.servers.map((server) => `S${server}`).join(' ');
-  const choice = answer.right === null ? undefined : beats[beat]?.choices?.[answer.right];
+  const choice = answer.right === null ? undefined : stops[stopIndex]?.choices?.[answer.right];
   return choice === undefined ? 'undecided' : getChoiceText(choice).en;
 }
 
@@ -63,20 +63,20 @@ export function getAnswerKeys(scenario: Scenario, atUs = 10_000_000): readonly A
 }
 
 function findKeys(scenario: Scenario, atUs: number): AnswerKey[] {
-  const beats = scenario.beats ?? [];
+  const stops = scenario.beats ?? [];
   const timeline = Timeline.of(scenarioToSpec(scenario));
-  const asked = new StopFinder(timeline, beats.map(triggerFromJson));
+  const asked = new StopFinder(timeline, stops.map(triggerFromJson));
   const decided = new StopFinder(
     timeline,
-    beats.map((beat) => triggerFromJson(beat.reveal ?? beat)),
+    stops.map((stop) => triggerFromJson(stop.reveal ?? stop)),
   );
-  const isFound = (finder: StopFinder): boolean => finder.all().length === beats.length;
+  const isFound = (finder: StopFinder): boolean => finder.all().length === stops.length;
   while (timeline.extendTo({ atUs, maxSteps: STEPS_PER_BATCH }) > 0 && !(isFound(asked) && isFound(decided)));
-  return beats.flatMap((json, beat) => {
+  return stops.flatMap((json, stopIndex) => {
     const question = parseQuestionOfStop(json, timeline.spec.servers);
-    const from = asked.all().find((stop) => stop.beat === beat);
-    const to = decided.all().find((stop) => stop.beat === beat);
+    const from = asked.all().find((stop) => stop.stopIndex === stopIndex);
+    const to = decided.all().find((stop) => stop.stopIndex === stopIndex);
     if (question === null || from === undefined || to === undefined) return [];
-    return [{ beat, asked: from, decided: to, answer: evaluateQuestion(timeline, question, from.step, to.step) }];
+    return [{ stopIndex, asked: from, decided: to, answer: evaluateQuestion(timeline, question, from.step, to.step) }];
   });
 }

@@ -81,8 +81,8 @@ export function findContradictedClaims(world: World, name: (address: Address) =>
   const servers = new Map<string, DisplayedServer>();
   for (const { address, state, up, paused } of world.hosts)
     if (state.kind === 'server') servers.set(name(address), { member: state, isUp: up, isFrozen: paused });
-  const one = [...servers.keys()].join('|');
-  const who = `\\b((?:${one})(?:(?:, | and |, and )(?:${one}))*)(?: (?:already|still|now|again|also|both|each|itself))*`;
+  const anyServer = [...servers.keys()].join('|');
+  const who = `\\b((?:${anyServer})(?:(?:, | and |, and )(?:${anyServer}))*)(?: (?:already|still|now|again|also|both|each|itself))*`;
   const clauses = text.split(/[.;:]\s|, (?:and|but|so|because|although) |, which | and (?=now )/);
   const wrong = clauses.flatMap((clause) =>
     (NOT_PRESENT_TENSE.test(clause) ? [UPCOMING_ELECTION] : CLAIMS).flatMap(({ says, holds }) => {

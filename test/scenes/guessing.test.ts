@@ -8,9 +8,11 @@ const scenes = await Promise.all(
   ALL_SCENES.map(async (scene) => ({ ...scene, scenario: await loadScene(scene.id, scene.variant) })),
 );
 const QUESTIONS = scenes.flatMap(({ name, scenario }) =>
-  getAnswerKeys(scenario).flatMap(({ beat, answer }) => {
-    const { choices = [] } = scenario.beats?.[beat] ?? {};
-    return answer?.kind === 'choice' && answer.right !== null ? [{ name, beat, choices, right: answer.right }] : [];
+  getAnswerKeys(scenario).flatMap(({ stopIndex, answer }) => {
+    const { choices = [] } = scenario.beats?.[stopIndex] ?? {};
+    return answer?.kind === 'choice' && answer.right !== null
+      ? [{ name, stopIndex, choices, right: answer.right }]
+      : [];
   }),
 );
 
@@ -74,10 +76,10 @@ describe('guessing in the library', () => {
 
 it('every wrong answer on the learning path has a reply of its own', () => {
   const onPath = QUESTIONS.filter(({ name }) => NAMED_PLAYLISTS.path.some(({ id }) => id === name));
-  const replies = onPath.flatMap(({ name, beat, choices, right }) =>
+  const replies = onPath.flatMap(({ name, stopIndex, choices, right }) =>
     choices
       .filter((_, position) => position !== right)
-      .map((choice) => ({ name, beat, reply: isClaimChoice(choice) ? choice.reply?.en : undefined })),
+      .map((choice) => ({ name, stopIndex, reply: isClaimChoice(choice) ? choice.reply?.en : undefined })),
   );
   expect(replies.length).toBeGreaterThan(30);
   expect(replies.filter(({ reply }) => reply === undefined)).toEqual([]);

@@ -20,7 +20,7 @@ import { loadScene, type SimulatedScene, simulateScene } from './support.ts';
  */
 const FILE = new URL('./stories.txt', import.meta.url);
 const STORIES = readStories(readFileSync(FILE, 'utf8'));
-const told = new Map<string, readonly (readonly string[])[]>();
+const generated = new Map<string, readonly (readonly string[])[]>();
 
 /** In these scenes, sessions or a log scan guarantee more than they can deliver, or values are edited manually. */
 const VIOLATE_WITHOUT_BROKEN_RULE: readonly string[] = [
@@ -71,7 +71,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
     expect(played.facts('ActionIgnored').map(({ atUs, fact }) => `${atUs} ${fact.action}: ${fact.reason}`)).toEqual([]);
     const stops = new StopFinder(played.timeline, (scenario.beats ?? []).map(triggerFromJson)).all();
     // The stops occur in their listed order, each at a different position.
-    expect(stops.map(({ beat }) => beat)).toEqual((scenario.beats ?? []).map((_, beat) => beat));
+    expect(stops.map(({ stopIndex }) => stopIndex)).toEqual((scenario.beats ?? []).map((_, stopIndex) => stopIndex));
     const places = new Set(stops.map(({ step, atUs }) => `${step} ${atUs}`));
     expect(places.size).toBe(stops.length);
   });
@@ -79,15 +79,15 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   heavyTest('matches at each stop what its narration states about servers', async () => {
     const scenario = await loadScene(id, variant);
     const { timeline } = await simulateWholeScene(scenario, id, variant);
-    const beats = scenario.beats ?? [];
-    const stops = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
-    const wrong = stops.flatMap(({ beat, step }) => {
-      const { text, question } = beats[beat] ?? {};
+    const stopsJson = scenario.beats ?? [];
+    const stops = new StopFinder(timeline, stopsJson.map(triggerFromJson), () => true).all();
+    const wrong = stops.flatMap(({ stopIndex, step }) => {
+      const { text, question } = stopsJson[stopIndex] ?? {};
       const said = [text, question].flatMap((words) => (words === undefined ? [] : [words.en]));
       const found = said.flatMap((words) =>
         findContradictedClaims(timeline.worldAt(step), (address) => getHostLabel(scenario, address), words),
       );
-      return found.map((claim) => `stop ${beat + 1}: ${claim}`);
+      return found.map((claim) => `stop ${stopIndex + 1}: ${claim}`);
     });
     expect(wrong).toEqual([]);
   });
@@ -105,16 +105,16 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
 
   it('has questions that its run answers, each before the next is asked', async () => {
     const scenario = await loadScene(id, variant);
-    const { beats = [] } = scenario;
+    const { beats: stops = [] } = scenario;
     expect(
       listQuestionParseErrors(scenario, (await simulateWholeScene(scenario, id, variant)).timeline.spec.servers),
     ).toEqual([]);
     const keys = getAnswerKeys(scenario);
-    const asked = beats.flatMap(({ question }, beat) => (question === undefined ? [] : [beat]));
-    expect(keys.map(({ beat }) => beat)).toEqual(asked);
+    const asked = stops.flatMap(({ question }, stopIndex) => (question === undefined ? [] : [stopIndex]));
+    expect(keys.map(({ stopIndex }) => stopIndex)).toEqual(asked);
     expect(keys.map((key) => formatAnswerKey(scenario, key))).not.toContain('undecided');
     // The run determines every answer; none is hard-coded.
-    expect(beats.filter(({ answer }) => answer !== undefined)).toEqual([]);
+    expect(stops.filter(({ answer }) => answer !== undefined)).toEqual([]);
     for (const [place, { asked, decided }] of keys.entries()) {
       const next = keys[place + 1];
       expect(isBefore(decided, asked)).toBe(false);
@@ -127,7 +127,7 @@ describe.each(ALL_SCENES)('$name', ({ name, id, variant }) => {
   it(`runs as its story describes: ${story.says}`, async () => {
     const played = await simulateWholeScene(await loadScene(id, variant), id, variant);
     const lines = story.lines.map(([line]) => [line, evaluateStoryLine(played, line)] as const);
-    told.set(name, lines);
+    generated.set(name, lines);
     if (process.env['RAFTLIGHT_UPDATE'] === undefined) expect(lines).toEqual(story.lines);
   });
 });
@@ -178,7 +178,9 @@ describe('the library', () => {
 afterAll(() => {
   if (process.env['RAFTLIGHT_UPDATE'] === undefined) return;
   const blocks = STORIES.map(({ name, says, lines }) => {
-    return [`${name}: ${says}`, ...(told.get(name) ?? lines).map(([line, found]) => `  ${line}: ${found}`)].join('\n');
+    return [`${name}: ${says}`, ...(generated.get(name) ?? lines).map(([line, found]) => `  ${line}: ${found}`)].join(
+      '\n',
+    );
   });
   writeFileSync(FILE, `${blocks.join('\n\n')}\n`);
 });

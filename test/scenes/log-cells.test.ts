@@ -59,19 +59,19 @@ const QUESTIONS: readonly Asked[] = scenes
   .flatMap(({ scene, scenario }) =>
     getAnswerKeys(scenario)
       .filter(({ answer }) => answer !== null)
-      .map((key) => ({ name: `${scene} ${key.beat}`, scenario, key })),
+      .map((key) => ({ name: `${scene} ${key.stopIndex}`, scenario, key })),
   );
 const NAMES = QUESTIONS.map(({ name }) => name);
 const EXCUSED = Object.values(INDEPENDENT).flat();
 
 /** Returns the steps at which to try edits: right before and after the question's event, and at the earlier stops. */
 function candidateSteps({ scenario, key }: Asked): number[] {
-  const { beats = [] } = scenario;
+  const { beats: stopsJson = [] } = scenario;
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: key.asked.step });
-  const stops = new StopFinder(timeline, beats.map(triggerFromJson)).all();
+  const stops = new StopFinder(timeline, stopsJson.map(triggerFromJson)).all();
   const earlier = stops.map(({ step }) => step).filter((step) => step < key.asked.step);
-  const before = beats[key.beat]?.at === undefined ? [Math.max(0, key.asked.step - 1)] : [];
+  const before = stopsJson[key.stopIndex]?.at === undefined ? [Math.max(0, key.asked.step - 1)] : [];
   return [...new Set([...before, key.asked.step, ...earlier.reverse(), 0])];
 }
 
@@ -93,10 +93,10 @@ const FOUND = JSON.parse(readFileSync(FILE, 'utf8')) as { [question: string]: nu
  * Returns the index of a change after which a different choice, or none, is correct. Null if there is no such change.
  */
 function decidingChange(asked: Asked): number | null {
-  const { beat, answer, decided } = asked.key;
+  const { stopIndex, answer, decided } = asked.key;
   const here = JSON.stringify(answer);
   const isOther = (other: Scenario): boolean => {
-    const found = computeAnswer(other, beat, decided.atUs + AFTERWARDS_US);
+    const found = computeAnswer(other, stopIndex, decided.atUs + AFTERWARDS_US);
     return found !== null && JSON.stringify(found) !== here;
   };
   const known = FOUND[asked.name];

@@ -11,7 +11,7 @@ interface WrongChoice {
   readonly name: string;
   readonly rule: BrokenRuleName;
   readonly scenario: Scenario;
-  readonly beat: number;
+  readonly stopIndex: number;
   readonly wrong: ClaimChoiceJson;
   readonly right: ClaimChoiceJson;
   readonly decidedUs: number;
@@ -20,13 +20,13 @@ interface WrongChoice {
 /** Returns a scene's wrong choices that name a broken rule under which they would be correct. */
 async function listWrongChoices({ name: scene, id, variant }: (typeof ALL_SCENES)[number]): Promise<WrongChoice[]> {
   const scenario = await loadScene(id, variant);
-  return getAnswerKeys(scenario).flatMap(({ beat, answer, decided }) => {
-    const claims = (scenario.beats?.[beat]?.choices ?? []).filter(isClaimChoice);
+  return getAnswerKeys(scenario).flatMap(({ stopIndex, answer, decided }) => {
+    const claims = (scenario.beats?.[stopIndex]?.choices ?? []).filter(isClaimChoice);
     const right = answer?.kind === 'choice' && answer.right !== null ? claims[answer.right] : undefined;
     if (right === undefined) return [];
     return claims.flatMap((wrong) => {
       const { mistake: rule } = wrong;
-      const place = { name: `${scene} ${beat}: “${wrong.says.en}”`, scenario, beat, decidedUs: decided.atUs };
+      const place = { name: `${scene} ${stopIndex}: “${wrong.says.en}”`, scenario, stopIndex, decidedUs: decided.atUs };
       return rule === undefined ? [] : [{ ...place, rule, wrong, right }];
     });
   });
@@ -35,18 +35,21 @@ async function listWrongChoices({ name: scene, id, variant }: (typeof ALL_SCENES
 const MISTAKES = (await Promise.all(ALL_SCENES.map(listWrongChoices))).flat();
 
 /** Returns the same scenario with the rule broken, and the question reduced to the wrong choice and the correct one. */
-function withRuleBroken({ scenario, rule, beat, wrong, right }: WrongChoice): Scenario {
-  const beats = (scenario.beats ?? []).map((json, place) =>
-    place === beat ? { ...json, choices: [wrong, right] } : json,
+function withRuleBroken({ scenario, rule, stopIndex, wrong, right }: WrongChoice): Scenario {
+  const stops = (scenario.beats ?? []).map((json, place) =>
+    place === stopIndex ? { ...json, choices: [wrong, right] } : json,
   );
-  return { ...scenario, broken: [...(scenario.broken ?? []), rule], beats };
+  return { ...scenario, broken: [...(scenario.broken ?? []), rule], beats: stops };
 }
 
 /** The page says that such a wrong choice would be correct with the rule broken. This checks that it would. */
 describe('a wrong choice that names a broken rule', () => {
   it.each(MISTAKES)('$name holds with $rule, and the right one does not', (mistaken) => {
     const keys = getAnswerKeys(withRuleBroken(mistaken), mistaken.decidedUs + AFTERWARDS_US);
-    expect(keys.find(({ beat }) => beat === mistaken.beat)?.answer).toMatchObject({ right: 0, holding: 1 });
+    expect(keys.find(({ stopIndex }) => stopIndex === mistaken.stopIndex)?.answer).toMatchObject({
+      right: 0,
+      holding: 1,
+    });
   });
 
   it('is never the correct choice, and its rule is not broken already', () => {

@@ -11,7 +11,7 @@ describe('the learning path', async () => {
   const texts = scenes
     .flat()
     .map(({ text, question, choices = [], because }) =>
-      [text, question, ...choices.map(getChoiceText), because].map((one) => one?.en ?? '').join(' '),
+      [text, question, ...choices.map(getChoiceText), because].map((wording) => wording?.en ?? '').join(' '),
     );
 
   it.each([
@@ -47,8 +47,8 @@ it.each(['lecture-45', 'lecture'] as const)('every stop of %s has a note for the
 it('outlines only majorities', async () => {
   const shares: number[] = [];
   for (const { id, variant } of ALL_SCENES) {
-    const { beats = [] } = await loadScene(id, variant);
-    for (const { servers } of beats.flatMap(({ focus }) => focus?.majorities ?? []))
+    const { beats: stops = [] } = await loadScene(id, variant);
+    for (const { servers } of stops.flatMap(({ focus }) => focus?.majorities ?? []))
       shares.push(new Set(servers).size / (await simulateScene(id, variant, 0)).timeline.spec.servers);
   }
   expect(shares.length).toBeGreaterThan(0);

@@ -20,10 +20,10 @@ const scenes = await Promise.all(
 );
 const QUESTIONS = scenes.flatMap(({ name, scenario }) =>
   getAnswerKeys(scenario).flatMap((key) => {
-    const json = scenario.beats?.[key.beat];
+    const json = scenario.beats?.[key.stopIndex];
     if (json === undefined) return [];
     const said = `${json.text.en} ${json.question?.en}`;
-    return [{ name: `${name} ${key.beat}`, scenario, key, json, said, right: formatAnswerKey(scenario, key) }];
+    return [{ name: `${name} ${key.stopIndex}`, scenario, key, json, said, right: formatAnswerKey(scenario, key) }];
   }),
 );
 type Question = (typeof QUESTIONS)[number];
@@ -61,33 +61,33 @@ function decidingSwitches({ scenario, key }: Question): SwitchName[] {
   return SWITCH_NAMES.filter((name) => {
     const { [name]: value, ...raft } = scenario.raft ?? {};
     if (value === undefined || VISIBLE_SWITCHES.includes(name)) return false;
-    const other = computeAnswer({ ...scenario, raft }, key.beat, key.decided.atUs + AFTERWARDS_US);
+    const other = computeAnswer({ ...scenario, raft }, key.stopIndex, key.decided.atUs + AFTERWARDS_US);
     return other?.kind === 'choice' && other.right !== null && JSON.stringify(other) !== JSON.stringify(key.answer);
   });
 }
 
-function textsOf({ title, about, beats = [] }: Scenario): string {
-  return JSON.stringify([title, about, beats]);
+function textsOf({ title, about, beats: stops = [] }: Scenario): string {
+  return JSON.stringify([title, about, stops]);
 }
 
 describe('a question in presentation mode', () => {
   heavyTest('names every switch that decides it', () => {
-    const untold = QUESTIONS.flatMap((question) =>
+    const unnamed = QUESTIONS.flatMap((question) =>
       decidingSwitches(question)
         .filter((name) => SWITCH_MENTIONS[name]?.test(question.said) !== true)
         .map((name) => `${question.name}: ${name}`),
     );
-    expect(untold).toEqual([]);
+    expect(unnamed).toEqual([]);
   });
 
   it('states what the servers do if a rule is broken on purpose', () => {
-    const isTold = (said: string): boolean => /\bhere\b|breaks the safety rule/i.test(said);
-    expect(namesOf(({ scenario, said }) => scenario.broken !== undefined && !isTold(said))).toEqual([]);
+    const mentionsBrokenRule = (said: string): boolean => /\bhere\b|breaks the safety rule/i.test(said);
+    expect(namesOf(({ scenario, said }) => scenario.broken !== undefined && !mentionsBrokenRule(said))).toEqual([]);
   });
 
   it('has the same answer wherever it is asked in the same words', () => {
-    const isOtherwise = (one: Question): boolean =>
-      QUESTIONS.some(({ said, right }) => said === one.said && right !== one.right);
+    const isOtherwise = (question: Question): boolean =>
+      QUESTIONS.some(({ said, right }) => said === question.said && right !== question.right);
     expect(namesOf(isOtherwise)).toEqual([]);
   });
 

@@ -43,8 +43,8 @@ const QUERIES: { readonly [word: string]: (scene: SimulatedScene, about: string)
   },
   outcomes: (scene) => scene.outcomes(),
   /** The correct answer to a stop's question, as computed from the run. */
-  answer: ({ scenario }, beat) => {
-    const key = getAnswerKeys(scenario).find((key) => key.beat === Number(beat));
+  answer: ({ scenario }, stop) => {
+    const key = getAnswerKeys(scenario).find((key) => key.stopIndex === Number(stop));
     return key === undefined ? [] : [formatAnswerKey(scenario, key)];
   },
   /** The values that clients read, with the read mode. */

@@ -7,12 +7,12 @@ import { Timeline } from '../../src/run/timeline/timeline.ts';
 import { parseOrThrow } from '../run-timeline.ts';
 
 describe('the trap with three servers', () => {
-  const told = JSON.parse(readFileSync('docs/debugging/three-servers.json', 'utf8')) as object;
+  const json = JSON.parse(readFileSync('docs/debugging/three-servers.json', 'utf8')) as object;
 
   it('is rejected as a script: the impossible step is the first unreached stop', () => {
-    const value = parseOrThrow(told);
+    const value = parseOrThrow(json);
     expect(validateScene(Timeline.of(scenarioToSpec(value)), value)).toEqual(
-      [2, 3, 4].map((beat) => ({ kind: 'unreached', beat })),
+      [2, 3, 4].map((stopIndex) => ({ kind: 'unreached', stopIndex })),
     );
     expect(value.beats?.[2]?.text.en).toBe('n3 times out and becomes leader of term 2.');
   });

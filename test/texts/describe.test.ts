@@ -106,9 +106,9 @@ describe('the vote rule', () => {
     for (const votedFor of [null, 1, 3]) {
       for (const lastLogTerm of [4, 5, 6]) {
         for (const lastLogIndex of [6, 7, 8]) {
-          const one = vote({ votedFor, lastLogTerm, lastLogIndex }, false);
-          const { decision } = one.fact as Extract<Fact, { type: 'VoteDecided' }>;
-          const deciding = text(one).ruling?.rows.find((row) => row.weight === 'decides')?.name ?? '';
+          const decided = vote({ votedFor, lastLogTerm, lastLogIndex }, false);
+          const { decision } = decided.fact as Extract<Fact, { type: 'VoteDecided' }>;
+          const deciding = text(decided).ruling?.rows.find((row) => row.weight === 'decides')?.name ?? '';
           // Rows after the deciding one cannot change the decision.
           const behind: Record<string, object> = {
             votedFor: { lastLogTerm: 0, lastLogIndex: 0 },

@@ -145,24 +145,26 @@ describe.each(TRANSLATIONS)('the texts in %s', (language) => {
 
 describe.each(TRANSLATIONS)('every event of a run, in %s', (language) => {
   it('has no missing value', () => {
-    const told = COVERAGE_STEP_EVENTS.flat().map((event) => getMessages(language).describe(event, formatAddress));
-    const all = told.flatMap(({ title, sentence, ruling }) => [title, sentence, ruling?.why ?? '']);
+    const descriptions = COVERAGE_STEP_EVENTS.flat().map((event) =>
+      getMessages(language).describe(event, formatAddress),
+    );
+    const all = descriptions.flatMap(({ title, sentence, ruling }) => [title, sentence, ruling?.why ?? '']);
     expect(all.filter((text) => /undefined|NaN|\[object|S0\b|\{\w+[@:}]/.test(text))).toEqual([]);
   });
 });
 
 describe('every event of a run, in Chinese', () => {
-  const told = COVERAGE_STEP_EVENTS.flat().map((event) => zhHans.describe(event, formatAddress));
+  const descriptions = COVERAGE_STEP_EVENTS.flat().map((event) => zhHans.describe(event, formatAddress));
   const all = new Set(
-    told.flatMap(({ title, sentence, ruling }) => [title, sentence, ...(ruling ? [ruling.why] : [])]),
+    descriptions.flatMap(({ title, sentence, ruling }) => [title, sentence, ...(ruling ? [ruling.why] : [])]),
   );
 
   it('is described in complete sentences without missing values', () => {
     expect([...all].filter((text) => /undefined|null|NaN|\[object|S0\b/.test(text) || !HAN.test(text))).toEqual([]);
-    expect(told.filter(({ title }) => title.endsWith('。'))).toEqual([]);
-    expect(told.filter(({ sentence, ruling }) => !/。$/.test(sentence) || !/。$|^$/.test(ruling?.why ?? ''))).toEqual(
-      [],
-    );
+    expect(descriptions.filter(({ title }) => title.endsWith('。'))).toEqual([]);
+    expect(
+      descriptions.filter(({ sentence, ruling }) => !/。$/.test(sentence) || !/。$|^$/.test(ruling?.why ?? '')),
+    ).toEqual([]);
   });
 
   it('follows Chinese typography', () => {
@@ -171,7 +173,7 @@ describe('every event of a run, in Chinese', () => {
   });
 
   it('has tables of compared values without English words', () => {
-    const words = told.flatMap(
+    const words = descriptions.flatMap(
       ({ ruling }) => ruling?.rows.flatMap((row) => [row.verdict, String(row.theirs), String(row.own)]) ?? [],
     );
     expect([...new Set(words)].filter((text) => /[a-z]{3}/.test(text))).toEqual([]);

@@ -44,7 +44,7 @@ it('names the servers and the position involved', () => {
 });
 
 it('describes the response to a client, and what contradicts it', () => {
-  const told = (operation: string, answer: object, otherOperation?: string) => {
+  const describeViolation = (operation: string, answer: object, otherOperation?: string) => {
     const other = {
       otherClient: 101,
       otherOperation: otherOperation ?? '',
@@ -54,12 +54,14 @@ it('describes the response to a client, and what contradicts it', () => {
     const values = { client: 102, operation, ...answer, answeredAtUs: 1_423_000, ...(otherOperation && other) };
     return en.findingOf(violation('linearizability', { servers: [1], values }), formatAddress);
   };
-  expect(told('get x', { answer: null }, 'set x 2')).toBe(
+  expect(describeViolation('get x', { answer: null }, 'set x 2')).toBe(
     'S1 answers C2’s “get x” with nothing at 1423.000 ms, but C1’s “set x 2” had been acknowledged at 1005.000 ms.',
   );
-  expect(told('get x', { answer: 1 }, 'get x')).toContain('but C1 had already read 2 at 1005.000 ms.');
-  expect(told('add x 1', { answer: 1 }, 'add x 1')).toContain('That does not fit the answer to C1’s “add x 1”');
-  expect(told('cas x 1 2', { failure: 'compareFailed' })).toContain(
+  expect(describeViolation('get x', { answer: 1 }, 'get x')).toContain('but C1 had already read 2 at 1005.000 ms.');
+  expect(describeViolation('add x 1', { answer: 1 }, 'add x 1')).toContain(
+    'That does not fit the answer to C1’s “add x 1”',
+  );
+  expect(describeViolation('cas x 1 2', { failure: 'compareFailed' })).toContain(
     'with “the value differs” at 1423.000 ms, but no order',
   );
 });

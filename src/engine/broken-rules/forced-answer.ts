@@ -37,13 +37,13 @@ export interface DecideOrder {
 
 /** Returns the hooks that force one rule's outcome throughout a step. `onFlip` is called if that changes a decision. */
 export function forceDecision({ rule, answer }: DecideOrder, onFlip?: () => void): Omit<BrokenRule, 'breaks'> {
-  const decideAsTold = (values: Decision['values'], _: Turn, outcome: boolean): boolean => {
+  const decideAsForced = (values: Decision['values'], _: Turn, outcome: boolean): boolean => {
     if (outcome === answer || !canBeFlipped({ rule, values, outcome })) return outcome;
     onFlip?.();
     return answer;
   };
   return {
-    decides: { [rule]: decideAsTold },
+    decides: { [rule]: decideAsForced },
     replaces: (raft) => ({
       asksEveryRule: true,
       ...(answer && getHooksForYes(rule, raft)),

@@ -20,7 +20,7 @@ const BOXES = {
   followers: always,
   candidates: always,
   leaders: always,
-  trouble: ({ preVote, checkQuorum, stickiness, catchUpBeforeVote }) =>
+  disruption: ({ preVote, checkQuorum, stickiness, catchUpBeforeVote }) =>
     preVote || checkQuorum || stickiness || catchUpBeforeVote,
   snapshots: ({ snapshotEntries }) => snapshotEntries > 0,
   membership: ({ membership }) => membership !== 'off',
@@ -181,21 +181,21 @@ export const CLAUSES = {
   ),
 
   preVoteAsk: clause(
-    'trouble',
+    'disruption',
     ['preVoteMajorityRule', 'repeatPreVoteRequests'],
     ['RoleChanged'],
     becomes('pre-candidate'),
   ),
-  preVoteGrant: clause('trouble', ['preVoteRule', 'preVoteLogCheck', 'preVoteChangesNothing'], ['PreVoteDecided']),
-  preVoteWin: clause('trouble', ['preVoteMajorityRule', 'preVoteIsNoVote'], ['PreVoteCounted']),
+  preVoteGrant: clause('disruption', ['preVoteRule', 'preVoteLogCheck', 'preVoteChangesNothing'], ['PreVoteDecided']),
+  preVoteWin: clause('disruption', ['preVoteMajorityRule', 'preVoteIsNoVote'], ['PreVoteCounted']),
   quorumLost: clause(
-    'trouble',
+    'disruption',
     ['checkQuorumRule', 'deposedLeaderForgets'],
     ['RoleChanged'],
     decidedBy('checkQuorumRule'),
   ),
-  emptied: clause('trouble', ['emptiedServerRule'], ['VoteWithheld', 'LogRegained', 'FollowerLostLog']),
-  sticky: clause('trouble', ['stickinessRule', 'voteWithoutLeader'], ['CandidateIgnored']),
+  emptied: clause('disruption', ['emptiedServerRule'], ['VoteWithheld', 'LogRegained', 'FollowerLostLog']),
+  sticky: clause('disruption', ['stickinessRule', 'voteWithoutLeader'], ['CandidateIgnored']),
 
   snapshotTake: clause('snapshots', ['snapshotRule', 'snapshotSizeRule'], ['SnapshotDecided']),
   snapshotSave: clause(

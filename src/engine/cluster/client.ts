@@ -69,7 +69,7 @@ export function stepClient(
 ): ClientOutcome {
   const { localUs: nowUs, step } = input;
   const turn: ClientTurn = { client, draft: null, nowUs, step, spec, explain, effects: [], calls: [] };
-  if (input.type === 'Told') {
+  if (input.type === 'OrderReceived') {
     if (isClientOrder(input.order)) startOperation(turn, input.order);
   } else if (input.type === 'TimerFired') {
     if (input.timer === KEEP_ALIVE_TIMER) handleKeepAliveTimer(turn);

@@ -23,20 +23,20 @@ export interface WorldDifference {
 const IGNORED_TIME_FIELDS = ['timers', 'heardUs', 'heardLeaderUs', 'clock'];
 
 /** Lists every difference between two worlds except times: first the hosts, then in-flight messages and cut links. */
-export function diffWorlds(one: World, other: World): WorldDifference[] {
-  const a = encodeWorldLazily(one);
-  const b = encodeWorldLazily(other);
+export function diffWorlds(first: World, second: World): WorldDifference[] {
+  const a = encodeWorldLazily(first);
+  const b = encodeWorldLazily(second);
   const found: WorldDifference[] = [];
   const hostsOfA = a['hosts'] as LazyRecord;
   const hostsOfB = b['hosts'] as LazyRecord;
-  for (const address of new Set([...one.hosts, ...other.hosts].map((host) => host.address))) {
+  for (const address of new Set([...first.hosts, ...second.hosts].map((host) => host.address))) {
     const where = formatAddress(address);
     const differing: WorldDifference[] = [];
     const encoded = [hostsOfA[where], hostsOfB[where]] as (LazyRecord | undefined)[];
     const hasMemory = encoded.some((host) => host?.['memory'] !== undefined);
     const [ofOne, ofOther] = encoded.map((host) => host && toComparableHost(host, hasMemory));
     compare(where, '', ofOne, ofOther, differing);
-    const [own, theirs] = [one, other].map(({ hosts }) => hosts.find((host) => host.address === address));
+    const [own, theirs] = [first, second].map(({ hosts }) => hosts.find((host) => host.address === address));
     if (own !== undefined && theirs !== undefined) differing.push(...diffHostLists(own, theirs));
     found.push(...differing.filter((difference) => !duplicatesDiskDifference(difference, differing)));
   }
@@ -72,22 +72,22 @@ interface IndexedList<T> {
 }
 
 /** Logs are compared by index, and finished operations by request. */
-function diffHostLists(one: ClusterHost, other: ClusterHost): WorldDifference[] {
-  const where = formatAddress(one.address);
+function diffHostLists(first: ClusterHost, second: ClusterHost): WorldDifference[] {
+  const where = formatAddress(first.address);
   const logs = (path: string, a: Log, b: Log) => compareLists(where, path, logAsList(a), logAsList(b), formatEntry);
-  if (one.state.kind === 'client')
+  if (first.state.kind === 'client')
     return compareLists(
       where,
       'finished',
-      finishedOperationsAsList(one),
-      finishedOperationsAsList(other),
+      finishedOperationsAsList(first),
+      finishedOperationsAsList(second),
       formatOperation,
     );
-  if (one.state.kind !== 'server' || other.state.kind !== 'server' || !one.disk || !other.disk) return [];
-  const own = one.state.raft.log;
-  const theirs = other.state.raft.log;
-  const isSaved = own === one.disk.log && theirs === other.disk.log;
-  return [...logs('disk.log', one.disk.log, other.disk.log), ...(isSaved ? [] : logs('memory.log', own, theirs))];
+  if (first.state.kind !== 'server' || second.state.kind !== 'server' || !first.disk || !second.disk) return [];
+  const own = first.state.raft.log;
+  const theirs = second.state.raft.log;
+  const isSaved = own === first.disk.log && theirs === second.disk.log;
+  return [...logs('disk.log', first.disk.log, second.disk.log), ...(isSaved ? [] : logs('memory.log', own, theirs))];
 }
 
 function logAsList(log: Log): IndexedList<Entry> {
@@ -114,8 +114,8 @@ const MAX_LISTED_PER_END = 20;
 function compareLists<T>(
   where: string,
   path: string,
-  one: IndexedList<T>,
-  other: IndexedList<T>,
+  left: IndexedList<T>,
+  right: IndexedList<T>,
   format: (item: T) => string,
 ) {
   const textAt = ({ at }: IndexedList<T>, number: number): string | null => {
@@ -123,9 +123,9 @@ function compareLists<T>(
     return item === undefined ? null : format(item);
   };
   const differs = (number: number): boolean =>
-    one.at(number) !== other.at(number) && textAt(one, number) !== textAt(other, number);
+    left.at(number) !== right.at(number) && textAt(left, number) !== textAt(right, number);
   const rangeDifference = (first: number, last = first): WorldDifference => {
-    const [a = null, b = null] = [one, other]
+    const [a = null, b = null] = [left, right]
       .map((list) => {
         const ends = [...new Set([Math.max(first, list.first), Math.min(last, list.last)])];
         return first > list.last || last < list.first ? [] : ends.flatMap((number) => textAt(list, number) ?? []);
@@ -133,8 +133,8 @@ function compareLists<T>(
       .map((texts) => texts.join(' … ') || null);
     return { where, path: `${path}[${first === last ? first : `${first}..${last}`}]`, one: a, other: b };
   };
-  let low = Math.min(one.first, other.first);
-  let high = Math.max(one.last, other.last);
+  let low = Math.min(left.first, right.first);
+  let high = Math.max(left.last, right.last);
   const head: WorldDifference[] = [];
   const tail: WorldDifference[] = [];
   for (; low <= high && head.length < MAX_LISTED_PER_END; low++) if (differs(low)) head.push(rangeDifference(low));
@@ -163,20 +163,20 @@ function asSet(links: LazyJson | undefined): LazyRecord {
 function compare(
   where: string,
   path: string,
-  one: LazyJson | undefined,
-  other: LazyJson | undefined,
+  a: LazyJson | undefined,
+  b: LazyJson | undefined,
   found: WorldDifference[],
 ): void {
-  if (one === other) return;
-  if (!isRecord(one) || !isRecord(other)) {
-    const difference = { where, path, one: formatValue(one), other: formatValue(other) };
+  if (a === b) return;
+  if (!isRecord(a) || !isRecord(b)) {
+    const difference = { where, path, one: formatValue(a), other: formatValue(b) };
     if (difference.one !== difference.other) found.push(difference);
     return;
   }
-  for (const key of new Set([...Object.keys(one), ...Object.keys(other)])) {
+  for (const key of new Set([...Object.keys(a), ...Object.keys(b)])) {
     const isNumber = Number.isInteger(Number(key));
     const name = isNumber || path === 'messages' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`;
-    compare(where, name, one[key], other[key], found);
+    compare(where, name, a[key], b[key], found);
   }
 }
 

@@ -76,7 +76,7 @@ export function encodeWorldLazily(world: World, other: World | null = null): Laz
     hosts: Object.fromEntries(hosts),
     messages: omitIfEmpty(
       messagesInFlight(world)
-        .filter((one) => !shared.has(one))
+        .filter((envelope) => !shared.has(envelope))
         .map(encodeEnvelope),
     ),
     cut: omitIfEmpty(cutLinks(world)),

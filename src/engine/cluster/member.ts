@@ -56,12 +56,12 @@ export function stepServer(member: ServerMember, input: ClusterInput, context: S
     const timer = raft.role === 'leader' ? context.resetHeartbeat : context.resetElection;
     return checkGivenMajority({ state, effects: [timer] }, input, context);
   }
-  if (input.type === 'Told' && isEditOrder(input.order)) {
+  if (input.type === 'OrderReceived' && isEditOrder(input.order)) {
     const { edit } = input.order;
     const done = applyManualEdit(member, edit, input.localUs, context);
     return done.state !== member && editAffectsMajority(edit) ? checkGivenMajority(done, input, context) : done;
   }
-  if (input.type === 'Told' && isDecideOrder(input.order))
+  if (input.type === 'OrderReceived' && isDecideOrder(input.order))
     return { state: { ...member, forced: [input.order] }, effects: NO_EFFECTS };
   const cached = context.repeated.find(member, input);
   if (cached !== null) return cached;
@@ -176,7 +176,7 @@ function toRaftInput(input: ClusterInput, { config }: ServerContext): Input | nu
       const snapshotIndex = disk.snapshot?.lastIndex ?? 0;
       return { type: 'WriteCompleted', term: currentTerm, votedFor, lastIndex, lastTerm, snapshotIndex, localUs };
     }
-    case 'Told':
+    case 'OrderReceived':
       return isClientOrder(input.order) ||
         input.order.type === 'Act' ||
         isEditOrder(input.order) ||

@@ -53,14 +53,14 @@ function dropAcknowledgedResponses(session: ClientSession, { firstUnanswered }: 
  * that unchanged parts are not compared again.
  */
 export function sessionStatesEqual(
-  one: SessionState,
-  other: SessionState,
+  a: SessionState,
+  b: SessionState,
   baseline: readonly [SessionState, SessionState] | null,
 ): boolean {
-  if (one.sessions.size === 0 && other.sessions.size === 0) return true;
-  if (one.leaderUs !== other.leaderUs || one.sessions.size !== other.sessions.size) return false;
-  for (const [id, session] of one.sessions) {
-    const otherSession = other.sessions.get(id);
+  if (a.sessions.size === 0 && b.sessions.size === 0) return true;
+  if (a.leaderUs !== b.leaderUs || a.sessions.size !== b.sessions.size) return false;
+  for (const [id, session] of a.sessions) {
+    const otherSession = b.sessions.get(id);
     if (otherSession === undefined) return false;
     const was = baseline?.[0].sessions.get(id);
     const otherWas = baseline?.[1].sessions.get(id);

@@ -58,7 +58,7 @@ export function accountsProtocol(setting: LessonSetting): LessonProtocol {
   };
   return defineLessonProtocol<Account>({
     fresh: (address) => ({ balance: setting.start(address), recorded: null, onTheWay: 0, awaits: [] }),
-    Told: (turn, { order }) => act(turn, order.what, order.to),
+    OrderReceived: (turn, { order }) => act(turn, order.what, order.to),
     Received: (turn, { from, message: { name, values } }) => {
       receive(turn, from, name, (values['amount'] as number | undefined) ?? 0);
     },

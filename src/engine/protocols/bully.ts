@@ -76,7 +76,7 @@ export function bullyElectionProtocol(setting: LessonSetting): LessonProtocol {
     leads: ({ coordinator }, address) => coordinator === address,
     Received: (turn, { from, message }) => receive(turn, from, message.name),
     TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? coordinate(turn) : holdElection(turn)),
-    Told: holdElection,
+    OrderReceived: holdElection,
     // Hold an election only on a restart after a crash, not when all processes start at step 0.
     Started: (turn, { step }) => (step === 0 ? undefined : holdElection(turn)),
   });

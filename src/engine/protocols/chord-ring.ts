@@ -146,7 +146,7 @@ export function handleNeighbours(turn: ChordTurn, from: Address, values: Process
 /** Replaces the node's successor list. */
 function adoptSuccessors(turn: ChordTurn, list: readonly Address[]): void {
   const { me, values: node, ring, successor: was } = turn;
-  const others = [...new Set(list)].filter((one) => one !== me).slice(0, ring.successors);
+  const others = [...new Set(list)].filter((peer) => peer !== me).slice(0, ring.successors);
   if (others.length === 0 || others.join() === node.successors.join()) return;
   turn.update({ successors: others });
   if (turn.successor !== was) turn.note('findsSuccessor', { successor: turn.successor, was });
@@ -191,7 +191,7 @@ export function handleKeyTransfer(turn: ChordTurn, from: Address, keys: readonly
 /** Runs on the node that precedes the newcomer's position, and sends the newcomer this node's successor list. */
 export function admitNewNode(turn: ChordTurn, newcomer: Address): void {
   const { me, values: node, successor } = turn;
-  const successors = node.successors.filter((one) => one !== newcomer);
+  const successors = node.successors.filter((peer) => peer !== newcomer);
   turn.note('letsIn', { newcomer, successor });
   turn.send(newcomer, 'WELCOME', { successors: successors.length === 0 ? [me] : successors });
 }
@@ -210,7 +210,7 @@ export function handleWelcome(turn: ChordTurn, from: Address, successors: readon
 export function removeFailedNode(turn: ChordTurn, gone: Address): void {
   const { me, values: node } = turn;
   const { predecessor, fingers } = node;
-  const successors = node.successors.filter((one) => one !== gone);
+  const successors = node.successors.filter((successor) => successor !== gone);
   turn.update({
     successors: node.successors.length > 0 && successors.length === 0 ? [me] : successors,
     predecessor: predecessor === gone ? null : predecessor,

@@ -46,7 +46,7 @@ export function chordProtocol(setting: LessonSetting): LessonProtocol {
     fresh: (address) => ring.initialNode(address),
     offers: (self, running) => listOffers(ring.size, self, running),
     Started: (turn, { step }) => start(turn, step === 0),
-    Told: (turn, { order }) => act(turn, order.what, order.to),
+    OrderReceived: (turn, { order }) => act(turn, order.what, order.to),
     TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? runMaintenance(turn) : handleTimeouts(turn)),
     Received: (turn, { from, message }) => receive(turn, from, message),
   });
@@ -127,8 +127,8 @@ function route(turn: ChordTurn, lookup: ChordLookup): void {
 function closestPrecedingNode({ me, values: node, ring, successor }: ChordTurn, key: number): Address {
   if (node.fingers.length === 0) return successor;
   const known = [...node.successors, ...node.fingers.flatMap(([, finger]) => finger ?? [])];
-  const before = known.filter((one) => ring.distance(me, one) < ring.distance(me, key + 1));
-  return before.reduce((best, one) => (ring.distance(me, one) > ring.distance(me, best) ? one : best), successor);
+  const before = known.filter((peer) => ring.distance(me, peer) < ring.distance(me, key + 1));
+  return before.reduce((best, peer) => (ring.distance(me, peer) > ring.distance(me, best) ? peer : best), successor);
 }
 
 /** Completes a lookup whose responsible node has been found, and replies to the requester. */

@@ -30,7 +30,7 @@ export function driftingClocksProtocol(setting: LessonSetting): LessonProtocol {
       turn.sendToAll(otherProcesses(SERVER, setting), 'TIME', { us: turn.nowUs });
       turn.setTimer(FIRST_TIMER, everyUs);
     },
-    Told: (turn, { order: { what, to } }) => {
+    OrderReceived: (turn, { order: { what, to } }) => {
       const event = setting.events.find(({ name }) => name === what);
       const receiver = event?.to ?? to;
       readClock(turn, what);
@@ -93,7 +93,7 @@ export function averagingClocksProtocol(setting: LessonSetting): LessonProtocol 
   return defineLessonProtocol<PollingState>({
     fresh: (address) => ({ offsetUs: setting.start(address) * 1000, askedUs: 0, asked: [], ahead: [] }),
     Received: (turn, { from, message }) => receive(turn, from, message),
-    Told: (turn, { order }) => {
+    OrderReceived: (turn, { order }) => {
       if (order.what === 'lie') return correct(turn, (setting.numbers['lieMs'] ?? 60_000) * 1000);
       const asked = otherProcesses(turn.me, setting);
       turn.update({ askedUs: correctedTime(turn), asked, ahead: [] });

@@ -11,7 +11,7 @@ export function namedEventsProtocol(setting: LessonSetting): LessonProtocol {
   return defineLessonProtocol<EventsValues>({
     fresh: () => ({ events: [] }),
     Received: (turn, { message }) => recordEvent(turn, String(message.values['arrival'])),
-    Told: (turn, { order: { what, to: asked } }) => {
+    OrderReceived: (turn, { order: { what, to: asked } }) => {
       const known = setting.events.find(({ name }) => name === what);
       const name = known?.name ?? what;
       const to = known?.to ?? asked;

@@ -46,7 +46,7 @@ export function bitTorrentProtocol(setting: LessonSetting): LessonProtocol {
     offers: ({ address, values }) =>
       address === rules.tracker || values.parts.length === PARTS.length ? [] : [{ what: 'search' }],
     Started: (turn, { step }) => rules.start(turn, step === 0),
-    Told: (turn) => rules.search(turn),
+    OrderReceived: (turn) => rules.search(turn),
     TimerFired: (turn, { timer }) =>
       timer === FIRST_TIMER ? rules.choosePeersToServe(turn) : rules.handleTimeouts(turn),
     Received: (turn, { from, message }) => rules.handleMessage(turn, from, message),

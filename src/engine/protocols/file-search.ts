@@ -46,7 +46,7 @@ export function fileSearchProtocol(setting: LessonSetting): LessonProtocol {
     fresh: (address) => rules.initialValues(address),
     offers: ({ values }) => (values.hasFile ? [] : [{ what: 'search' }]),
     Started: (turn, { step }) => rules.start(turn, step === 0),
-    Told: (turn) => rules.search(turn),
+    OrderReceived: (turn) => rules.search(turn),
     TimerFired: (turn, { timer }) => (timer === FIRST_TIMER ? rules.publish(turn) : rules.handleTimeouts(turn)),
     Received: (turn, { from, message }) => rules.handleMessage(turn, from, message),
   });

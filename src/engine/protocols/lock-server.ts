@@ -21,7 +21,7 @@ export function lockServerProtocol(): LessonProtocol {
     fresh: (address) => ({ standing: address === COORDINATOR ? null : 'outside', holder: null, queue: [] }),
     leads: (_, address) => address === COORDINATOR,
     Received: (turn, { from, message }) => receive(turn, from, message.name),
-    Told: (turn, { order }) => (order.what === 'leave' ? releaseLock(turn) : requestLock(turn)),
+    OrderReceived: (turn, { order }) => (order.what === 'leave' ? releaseLock(turn) : requestLock(turn)),
   });
 }
 

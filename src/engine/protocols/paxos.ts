@@ -60,7 +60,7 @@ export function paxosProtocol(setting: LessonSetting): LessonProtocol {
       address === forgetful ? { highest } : { promised, accepted, highest },
     Received: (turn, { from, message: { name, values } }) => turn.handleMessage(from, name, values),
     TimerFired: (turn) => turn.retry(),
-    Told: (turn, { order: { what } }) => {
+    OrderReceived: (turn, { order: { what } }) => {
       if (what === 'lead') return turn.lead();
       // Deliberately violates Paxos: an acceptor must never forget.
       if (what === 'forget') return turn.forget();

@@ -120,8 +120,8 @@ export class ProcessTurn<Values extends ProcessValues> {
     this.values = { ...this.values, ...values };
   }
 
-  note(deed: ProcessEventKind, values: ProcessValues = {}, event = ''): void {
-    this.effects.push({ type: 'Note', note: { type: 'Did', deed, event, values }, causes: [] });
+  note(kind: ProcessEventKind, values: ProcessValues = {}, event = ''): void {
+    this.effects.push({ type: 'Note', note: { type: 'Did', deed: kind, event, values }, causes: [] });
   }
 
   send(to: Address, name: string, values: ProcessValues = {}, isQuiet = false): void {
@@ -221,8 +221,8 @@ export class RequestReplyTurn<Values extends ValuesWithPending> extends ProcessT
 
   resolvePending(from: Address, message: string): PendingMessage | undefined {
     const { pending } = this.values;
-    const found = pending.find((one) => one[2] === from && one[0] === message);
-    if (found !== undefined) this.setPending(pending.filter((one) => one !== found));
+    const found = pending.find((request) => request[2] === from && request[0] === message);
+    if (found !== undefined) this.setPending(pending.filter((request) => request !== found));
     return found;
   }
 
@@ -230,7 +230,7 @@ export class RequestReplyTurn<Values extends ValuesWithPending> extends ProcessT
   takeTimedOut(): readonly PendingMessage[] {
     const { pending } = this.values;
     const isLate = ([, , , sinceUs]: PendingMessage): boolean => this.nowUs - sinceUs >= this.patienceUs;
-    this.setPending(pending.filter((one) => !isLate(one)));
+    this.setPending(pending.filter((request) => !isLate(request)));
     return pending.filter(isLate);
   }
 }

@@ -22,7 +22,7 @@ export function primaryBackupProtocol(setting: LessonSetting): LessonProtocol {
   };
   return defineLessonProtocol<Replica>({
     fresh: (address) => ({ x: setting.start(address), commands: [] }),
-    Told: (turn, { order: { what: command } }) => {
+    OrderReceived: (turn, { order: { what: command } }) => {
       execute(turn, command);
       const { x } = turn.values;
       const others = otherProcesses(turn.me, setting);

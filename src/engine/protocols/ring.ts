@@ -33,7 +33,7 @@ export function ringElectionProtocol(setting: LessonSetting): LessonProtocol {
     leads: ({ coordinator }, address) => coordinator === address,
     Received: (turn, { from, message }) => turn.handleMessage(from, message),
     TimerFired: (turn) => turn.handleTimeouts(),
-    Told: (turn) => turn.startList(),
+    OrderReceived: (turn) => turn.startList(),
     Started: (turn, { step }) => {
       // Start an election only on a restart, when the process knows no coordinator, and not when all start at step 0.
       if (step === 0) return;
@@ -104,7 +104,7 @@ class RingTurn extends ProcessTurn<RingValues> {
   private handleAck(from: Address, values: ProcessValues): void {
     const same = ([kind, list, to]: PendingList): boolean =>
       to === from && kind === values['kind'] && String(list) === String(values['list']);
-    const pending = this.values.pending.filter((one) => !same(one));
+    const pending = this.values.pending.filter((request) => !same(request));
     this.update({ pending });
     if (pending.length === 0) this.stopTimer(FIRST_TIMER);
   }
@@ -113,7 +113,7 @@ class RingTurn extends ProcessTurn<RingValues> {
   handleTimeouts(): void {
     const { pending } = this.values;
     const isLate = ([, , , sinceUs]: PendingList): boolean => this.nowUs - sinceUs >= this.patienceUs;
-    const waiting = pending.filter((one) => !isLate(one));
+    const waiting = pending.filter((request) => !isLate(request));
     this.update({ pending: waiting });
     const [earliest] = waiting;
     if (earliest !== undefined) this.setTimer(FIRST_TIMER, earliest[3] + this.patienceUs - this.nowUs);

@@ -88,7 +88,7 @@ function hasFile(run: ClusterRun, address: Address): boolean {
 /** Sums each message's `share` per machine and returns the largest total. */
 function maxPerMachine(
   sent: readonly SentMessage[],
-  share: (one: SentMessage) => readonly [machine: Address, count: number],
+  share: (message: SentMessage) => readonly [machine: Address, count: number],
 ): number {
   const counts = new Map<Address, number>();
   for (const [machine, count] of sent.map(share)) counts.set(machine, (counts.get(machine) ?? 0) + count);

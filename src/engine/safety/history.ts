@@ -47,7 +47,10 @@ export function initialStateHistory({ hosts }: Pick<World, 'hosts'>): HistoryCal
   const servers = hosts.flatMap(({ state }) => (state.kind === 'server' ? [state] : []));
   const [first, ...others] = servers;
   if (first === undefined) return [];
-  const ahead = others.reduce((most, one) => (one.raft.lastApplied > most.raft.lastApplied ? one : most), first);
+  const ahead = others.reduce(
+    (most, server) => (server.raft.lastApplied > most.raft.lastApplied ? server : most),
+    first,
+  );
   const applied = [...ahead.machine.contents].map(([key, value], request): HistoryCall => {
     const operation = { kind: 'set', key, value } as const;
     return { client: 0, request, operation, ...BEFORE_RUN, result: { ok: true, value } };

@@ -163,7 +163,7 @@ function giveOrder<State, Disk, Message, Note, Order>(
   const refusal = sim.protocol.refuseOrder?.(order) ?? null;
   if (refusal !== null) return ignore(sim, address, 'tell', refusal);
   sim.emit(address, { type: 'OrderGiven', order }, []);
-  sim.stepHost(address, { type: 'Told', order, localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });
+  sim.stepHost(address, { type: 'OrderReceived', order, localUs: readClockAt(host.clock, sim.nowUs), step: sim.step });
 }
 
 /** Crashes a host: it loses its memory, its pending writes and its unsent messages. Messages in flight survive. */

@@ -25,7 +25,7 @@ interface SimInputs<Disk, Message, Order> {
   /** The host starts or restarts. */
   Started: object;
   /** The user gives the host an order. */
-  Told: { order: Order };
+  OrderReceived: { order: Order };
 }
 
 /**

@@ -201,14 +201,14 @@ function locateMoment(link: OpenableLink, scenario: Scenario, warnings: string[]
   if ('atMs' in moment) return { atUs: Math.round(moment.atMs * US_PER_MS), steps: Infinity };
   const timeline = Timeline.of(scenarioToSpec(scenario));
   if ('stop' in moment) {
-    const { beats = [] } = scenario;
+    const { beats: stops = [] } = scenario;
     extendWithProgress(timeline, { atUs: STOP_SEARCH_US }, io);
-    const stop = new StopFinder(timeline, beats.map(triggerFromJson))
+    const stop = new StopFinder(timeline, stops.map(triggerFromJson))
       .all()
-      .find(({ beat }) => beat === moment.stop - 1);
+      .find(({ stopIndex }) => stopIndex === moment.stop - 1);
     if (stop !== undefined) return { atUs: stop.atUs, steps: stop.step };
     warnings.push(
-      `The run does not come to stop ${moment.stop}; the scene has ${beats.length}. That part of the link is left out.`,
+      `The run does not come to stop ${moment.stop}; the scene has ${stops.length}. That part of the link is left out.`,
     );
     return null;
   }

@@ -298,10 +298,10 @@ function findUnreachedStops(
   until: { readonly atUs: number; readonly steps: number },
   io: CliIo,
 ): number[] {
-  const { beats = [] } = scenario;
-  if (beats.length === 0) return [];
+  const { beats: stops = [] } = scenario;
+  if (stops.length === 0) return [];
   const timeline = Timeline.of(scenarioToSpec(scenario));
   extendWithProgress(timeline, until, io);
-  const reached = new Set(new StopFinder(timeline, beats.map(triggerFromJson)).all().map(({ beat }) => beat));
-  return beats.flatMap((_, beat) => (reached.has(beat) ? [] : [beat + 1]));
+  const reached = new Set(new StopFinder(timeline, stops.map(triggerFromJson)).all().map(({ stopIndex }) => stopIndex));
+  return stops.flatMap((_, stopIndex) => (reached.has(stopIndex) ? [] : [stopIndex + 1]));
 }

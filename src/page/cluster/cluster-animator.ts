@@ -26,7 +26,7 @@ function messageId({ from, to, ordinal, copy }: MessageRef): string {
 /** A stop is about the messages that it names or, if it names only servers, about those from and to them. */
 function isMessageInFocus(message: MessageRef, focus: StopFocus | null): boolean {
   if (focus === null) return true;
-  if (focus.messages.length > 0) return focus.messages.some((one) => messageId(one) === messageId(message));
+  if (focus.messages.length > 0) return focus.messages.some((focused) => messageId(focused) === messageId(message));
   return focus.servers.length === 0 || focus.servers.includes(message.from) || focus.servers.includes(message.to);
 }
 
@@ -61,7 +61,8 @@ class MessageNode {
       setting.text.cluster.ring,
     ].join();
     const isSame =
-      envelopes.length === this.envelopes.length && envelopes.every((one, nth) => one === this.envelopes[nth]);
+      envelopes.length === this.envelopes.length &&
+      envelopes.every((envelope, nth) => envelope === this.envelopes[nth]);
     if (appearanceKey !== this.appearanceKey || !isSame) this.redraw(mark, setting);
     this.appearanceKey = appearanceKey;
     this.envelopes = envelopes;
@@ -212,9 +213,9 @@ export class ClusterAnimator {
     const { selection, hover } = appStore.getState();
     for (const { root, trail, envelopes } of this.nodes.values()) {
       const isTargeted = (item: Selection | null): boolean =>
-        item?.kind === 'message' && envelopes.some((one) => messageId(one) === messageId(item.ref));
+        item?.kind === 'message' && envelopes.some((envelope) => messageId(envelope) === messageId(item.ref));
       for (const element of [root, trail]) element.classList.toggle('selected', isTargeted(selection));
-      const isDimmed = !envelopes.some((one) => isMessageInFocus(one, this.focus));
+      const isDimmed = !envelopes.some((envelope) => isMessageInFocus(envelope, this.focus));
       for (const element of [root, trail]) element.classList.toggle('dimmed', isDimmed);
       root.classList.toggle('hovered', isTargeted(hover));
     }

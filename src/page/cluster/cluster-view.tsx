@@ -196,6 +196,8 @@ function getNextFocusTarget(
   const direction = ARROW_DIRECTIONS[key];
   if (direction === undefined) return null;
   const around =
-    item.kind === 'message' ? messages : [...scene.order, ...scene.clients].map((one) => parts.hostElement(one));
+    item.kind === 'message'
+      ? messages
+      : [...scene.order, ...scene.clients].map((address) => parts.hostElement(address));
   return around.at((around.indexOf(target as SVGElement) + direction) % around.length);
 }

@@ -61,10 +61,12 @@ export default function LinkSettingsDialog({
       ...parseFormInput(FIELDS, direction.form, labels, text),
     }));
     const errors = read.flatMap(({ direction, ...outcome }) =>
-      'problems' in outcome ? outcome.problems.map((one) => getTitle(direction) + text.common.signs.part + one) : [],
+      'problems' in outcome
+        ? outcome.problems.map((problem) => getTitle(direction) + text.common.signs.part + problem)
+        : [],
     );
-    const actions = read.flatMap((one) =>
-      'values' in one ? buildChangeActions(world, one.direction, one.values) : [],
+    const actions = read.flatMap((outcome) =>
+      'values' in outcome ? buildChangeActions(world, outcome.direction, outcome.values) : [],
     );
     if (errors.length > 0) return setProblems(errors);
     if (actions.length === 0) return setProblems([texts.nothing]);

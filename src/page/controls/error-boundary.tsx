@@ -5,7 +5,7 @@ import { useText } from '../store/text.ts';
 import { Button } from './button.tsx';
 
 /** Id of the element that shows messages which cannot be displayed inline. */
-export const NOTICE_AREA_ID = 'troubles';
+export const NOTICE_AREA_ID = 'notice-area';
 
 interface Props {
   /** Whether to show an error in place. False for transient components and for those inside an SVG. */
@@ -34,7 +34,7 @@ export class ErrorBoundary extends Component<Props, { readonly isBroken: boolean
 function RenderError({ onRetry }: { readonly onRetry: () => void }) {
   const text = useText().missing;
   return (
-    <p className="trouble" role="alert">
+    <p className="notice-box" role="alert">
       {text.broken} <Button onClick={onRetry}>{text.redraw}</Button>
     </p>
   );
@@ -51,7 +51,7 @@ export function LoadErrorNotice({
   const text = useText().missing;
   const needsReload = useLoadFailures((state) => state.needsReload);
   return (
-    <p className="trouble" role="status" data-coming="">
+    <p className="notice-box" role="status" data-coming="">
       {text.things[resource]} {text.again} <Button onClick={retryFailedLoads}>{text.tryNow}</Button>
       {needsReload && text.kept}
       {needsReload && <Button onClick={reloadPage}>{text.reload}</Button>}

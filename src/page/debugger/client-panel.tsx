@@ -115,8 +115,10 @@ function HistorySection() {
   const { inspector } = useText();
   const clients = listClients(world.hosts);
   if (clients.every(({ finished, pending }) => finished.length + pending.size === 0)) return null;
-  const broken = violations.findLast((one) => one.step <= world.step && one.invariant === 'linearizability');
-  const stale = staleReads.findLast((one) => one.step <= world.step);
+  const broken = violations.findLast(
+    (violation) => violation.step <= world.step && violation.invariant === 'linearizability',
+  );
+  const stale = staleReads.findLast((read) => read.step <= world.step);
   return (
     <InspectorSection title={inspector.history}>
       <History clients={clients} nowUs={world.nowUs} />

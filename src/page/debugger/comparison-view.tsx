@@ -124,7 +124,7 @@ function Side({ branch, drawn, twin, differences, isCurrent }: SideProps) {
     (state) => listNotRaftReasons(getBranchScenario(state, branch), timeline, step, text).length === 0,
   );
   const playing = useAppState((state) => state.playing);
-  const violation = timeline.violations.findLast((one) => one.step <= step);
+  const violation = timeline.violations.findLast((candidate) => candidate.step <= step);
   const show = (): void => switchSides(getBesideStep(timeline));
   return (
     <section className="side" aria-label={branch.name} aria-current={isCurrent || undefined}>

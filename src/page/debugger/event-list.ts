@@ -92,8 +92,8 @@ export class EventList {
   appendHits(found: readonly EventSearchHit[], ahead: readonly EventSearchHit[] = []): void {
     for (const list of [this.from, this.to, this.events]) list.length = this.foundLines;
     for (; this.seen < found.length; this.seen++) {
-      const one = found[this.seen];
-      if (one !== undefined && this.matchesFilter(one.step)) this.add(one.step, one.i);
+      const match = found[this.seen];
+      if (match !== undefined && this.matchesFilter(match.step)) this.add(match.step, match.i);
     }
     this.foundLines = this.count;
     for (const { step, i } of ahead) if (this.matchesFilter(step)) this.add(step, i);

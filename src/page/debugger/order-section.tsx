@@ -161,9 +161,9 @@ function Comparison({ timeline, ...pair }: Pair & { readonly timeline: Timeline 
 function Concurrent({ step, stamp, otherStep, other }: Pair) {
   const { order, common } = useText();
   const name = useHostNamer();
-  const listHostsAhead = (one: LogicalTimestamp, two: LogicalTimestamp): string =>
-    [...one.vector]
-      .filter(([host, known]) => known > (two.vector.get(host) ?? 0))
+  const listHostsAhead = (a: LogicalTimestamp, b: LogicalTimestamp): string =>
+    [...a.vector]
+      .filter(([host, known]) => known > (b.vector.get(host) ?? 0))
       .map(([host]) => name(host))
       .join(common.signs.name);
   return order.concurrent(step, otherStep, listHostsAhead(stamp, other), listHostsAhead(other, stamp));

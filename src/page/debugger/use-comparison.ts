@@ -38,7 +38,7 @@ function followBeside(timeline: Timeline) {
       if (step !== before) drawn = read(step);
       onChange();
       const { playing, seekTime } = appStore.getState();
-      const broken = timeline.violations.find((one) => before < one.step && one.step <= step);
+      const broken = timeline.violations.find((violation) => before < violation.step && violation.step <= step);
       if (playing && wasPlaying && broken !== undefined) seekTime(broken.atUs);
       else if (timeline.nextAtUs <= appStore.playhead.displayUs && !timeline.isFull) timer ??= setTimeout(update);
     };
@@ -60,18 +60,18 @@ function followBeside(timeline: Timeline) {
 
 /** Simulates both runs equally far and looks for their first difference, which it also puts on the timeline bar. */
 export function useFirstDifference([first, second]: readonly [Branch, Branch]): FirstDifference | null {
-  const one = first.timeline;
-  const other = second.timeline;
+  const a = first.timeline;
+  const b = second.timeline;
   const sharedStep = second.parent === first.id ? second.forkStep : 0;
-  const finder = useMemo(() => new DifferenceFinder(one, other, sharedStep), [one, other, sharedStep]);
+  const finder = useMemo(() => new DifferenceFinder(a, b, sharedStep), [a, b, sharedStep]);
   const [, setFound] = useState<FirstDifference | null>(null);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const work = (): void => {
       const current = currentTimeline(appStore.getState());
       const { steps } = current;
-      const limit = { atUs: Math.max(one.endUs, other.endUs), maxSteps: SIMULATED_STEPS_PER_TASK };
-      const hasGrown = one.extendTo(limit) + other.extendTo(limit) > 0;
+      const limit = { atUs: Math.max(a.endUs, b.endUs), maxSteps: SIMULATED_STEPS_PER_TASK };
+      const hasGrown = a.extendTo(limit) + b.extendTo(limit) > 0;
       const hasMore = finder.advance(COMPARED_STEPS_PER_TASK);
       timer = hasGrown || hasMore ? setTimeout(work) : undefined;
       setFound(finder.found);
@@ -87,6 +87,6 @@ export function useFirstDifference([first, second]: readonly [Branch, Branch]): 
       clearTimeout(timer);
       appStore.setState({ firstDifferenceUs: null });
     };
-  }, [finder, one, other]);
+  }, [finder, a, b]);
   return finder.found;
 }

@@ -112,7 +112,7 @@ function ActionList({ branch, onEdited }: ActionListProps) {
   const name = useHostNamer();
   const { timeline } = branch;
   const planned = listActionsInRunOrder(timeline);
-  const lapses = new Map(useLapsedActions(branch).map((one) => [one.action, text.lapsedText(one, name)]));
+  const lapses = new Map(useLapsedActions(branch).map((lapse) => [lapse.action, text.lapsedText(lapse, name)]));
   const section = useRef<HTMLElement>(null);
   const wasEdited = useRef(false);
   // Restores the focus if the activated control was removed together with its row.
@@ -126,9 +126,9 @@ function ActionList({ branch, onEdited }: ActionListProps) {
     onEdited(labels.opened(title, currentBranch(appStore.getState()).forkStep, branch.name));
   };
   return (
-    <section ref={section} tabIndex={-1} aria-label={labels.deeds(branch.name)}>
-      <h3>{labels.deeds(branch.name)}</h3>
-      {planned.length === 0 && <p className="window-note">{labels.noDeeds}</p>}
+    <section ref={section} tabIndex={-1} aria-label={labels.actionsIn(branch.name)}>
+      <h3>{labels.actionsIn(branch.name)}</h3>
+      {planned.length === 0 && <p className="window-note">{labels.noActions}</p>}
       <ol className="window-list">
         {planned.slice(-MAX_LISTED_ACTIONS).map((item, index) => (
           <ActionRow
@@ -175,7 +175,7 @@ function ActionRow({ item, description, lapse, branch, onRun }: RowProps) {
   const isOff = placed.off === true;
   const { off: _, ...on } = placed;
   return (
-    <li className={isOff ? 'deed off' : 'deed'}>
+    <li className={isOff ? 'planned-action off' : 'planned-action'}>
       <label>
         <input
           type="checkbox"
@@ -188,7 +188,7 @@ function ActionRow({ item, description, lapse, branch, onRun }: RowProps) {
           }
         />
         <ActionTime item={item} branch={branch} />
-        <span className="deed-name">{description}</span>
+        <span className="planned-action-name">{description}</span>
       </label>
       <span className="text-buttons">
         {step !== null && <Button onClick={() => appStore.getState().seekStep(step)}>{labels.goTo(step)}</Button>}
@@ -198,7 +198,7 @@ function ActionRow({ item, description, lapse, branch, onRun }: RowProps) {
           </Button>
         )}
       </span>
-      {lapse !== undefined && <p className="window-note deed-lapse">{lapse}</p>}
+      {lapse !== undefined && <p className="window-note planned-action-lapse">{lapse}</p>}
     </li>
   );
 }

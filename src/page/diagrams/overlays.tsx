@@ -143,17 +143,17 @@ export function CausalOrderVerdict({ timeline, step, comparedStep }: TimelineSte
   const nameOf = (other: number): string => nameOfStep(timeline, other);
   const { spacetime } = useText();
   const clocks = getLogicalClocks(timeline);
-  const one = clocks.getTimestamp(comparedStep);
-  const other = clocks.getTimestamp(step);
+  const a = clocks.getTimestamp(comparedStep);
+  const b = clocks.getTimestamp(step);
   const verdict = clocks.compare(comparedStep, step);
-  if (one === null || other === null || verdict === null || verdict === 'same') return null;
+  if (a === null || b === null || verdict === null || verdict === 'same') return null;
   const servers = timeline
     .worldAt(step)
     .hosts.map(({ address }) => address)
     .filter((address) => !isClient(address));
   const toVector = ({ vector }: LogicalTimestamp): number[] => servers.map((address) => vector.get(address) ?? 0);
-  const others = toVector(other);
-  const pairs = toVector(one).map((number, position) => {
+  const others = toVector(b);
+  const pairs = toVector(a).map((number, position) => {
     const facing = others[position] ?? 0;
     return `${number} ${number < facing ? '<' : number > facing ? '>' : '='} ${facing}`;
   });

@@ -315,7 +315,7 @@ function onClick(
   store.pause();
   store.select(null);
   const named = target.closest<SVGElement>('[data-step]')?.dataset['step'];
-  const dotStep = named ?? stations.find((one) => distance(one, point) <= HIT_RADIUS)?.step;
+  const dotStep = named ?? stations.find((station) => distance(station, point) <= HIT_RADIUS)?.step;
   if (dotStep !== undefined) return store.seekStep(Number(dotStep));
   const hit = findNearestMessageLine(slants, point, HIT_RADIUS);
   if (hit === null) return hidesFuture(store) ? undefined : store.seekTime(xToTime(frame, point.x));

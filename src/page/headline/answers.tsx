@@ -26,12 +26,12 @@ export function QuestionAnswers() {
   const question = useAppStateShallow(getDisplayedQuestion);
   const { quiz } = useTextContext().text;
   if (question === null) return null;
-  const { beat, json, stage } = question;
-  if ((json.choices ?? json.tap) !== undefined) return <AnswerForm key={beat} {...question} />;
+  const { stopIndex, json, stage } = question;
+  if ((json.choices ?? json.tap) !== undefined) return <AnswerForm key={stopIndex} {...question} />;
   // An open-ended question has no options to choose from.
   return (
     stage === 'asked' && (
-      <Button className="way primary" onClick={() => revealAnswerWithoutGuess(beat)}>
+      <Button className="way primary" onClick={() => revealAnswerWithoutGuess(stopIndex)}>
         {quiz.show}
       </Button>
     )
@@ -39,18 +39,18 @@ export function QuestionAnswers() {
 }
 
 function AnswerForm(question: DisplayedQuestion) {
-  const { beat, json, stage } = question;
+  const { stopIndex, json, stage } = question;
   const texts = useTextContext();
   const { quiz } = texts.text;
-  const guessed = useAppState((state) => state.guesses[beat] ?? REVEALED_WITHOUT_GUESS);
-  const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), beat) : null;
+  const guessed = useAppState((state) => state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS);
+  const answer = stage === 'resolved' ? computeCorrectAnswer(appStore.getState(), stopIndex) : null;
   const right = toCorrectGuess(answer);
   const isWrong = answer !== null && guessed !== REVEALED_WITHOUT_GUESS && !isGuessCorrect(answer, guessed);
   const { tap } = json;
   return (
     <fieldset tabIndex={-1} onClickCapture={keepFocus} className="answers" aria-label={texts.text.stage.answers}>
       <Choices {...question} guessed={guessed} right={right} />
-      {tap !== undefined && stage === 'asked' && <TargetPicker beat={beat} isIndex={'index' in tap} />}
+      {tap !== undefined && stage === 'asked' && <TargetPicker stopIndex={stopIndex} isIndex={'index' in tap} />}
       {tap !== undefined && guessed !== REVEALED_WITHOUT_GUESS && (
         <p className={isWrong ? 'answer wrong' : undefined}>{quiz.running(formatGuess(texts, json, guessed))}</p>
       )}
@@ -62,7 +62,7 @@ function AnswerForm(question: DisplayedQuestion) {
       {stage === 'resolved' && (
         <p className="answers-reply">
           {isWrong && listWrongGuessFeedback(texts, json, guessed).join(' ')}{' '}
-          <Button className="quiet" onClick={() => resetQuestion(beat)}>
+          <Button className="quiet" onClick={() => resetQuestion(stopIndex)}>
             {quiz.again}
           </Button>
         </p>
@@ -73,12 +73,12 @@ function AnswerForm(question: DisplayedQuestion) {
 
 /** A presenter skips with the clicker, so the room has no button for it. */
 function SkipButton() {
-  const { beat } = useTextContext().text;
+  const { scenePlayback } = useTextContext().text;
   const { hasPaneControls } = useLayout();
   return (
     hasPaneControls && (
       <Button className="quiet answers-skip" onClick={() => void advanceScene()}>
-        {beat.skip}
+        {scenePlayback.skip}
       </Button>
     )
   );
@@ -93,7 +93,7 @@ const VERDICT_SIGNS = { right: '✓', wrong: '✗' };
 
 /** Multiple-choice buttons. They stay mounted after an answer, so the focus is not lost. */
 function Choices({
-  beat,
+  stopIndex,
   json,
   stage,
   guessed,
@@ -114,7 +114,7 @@ function Choices({
         aria-pressed={guessed === index}
         aria-disabled={stage !== 'asked'}
         aria-keyshortcuts={`${text.stage.letter(index)} ${index + 1}`}
-        onClick={() => stage === 'asked' && submitGuess(beat, index)}
+        onClick={() => stage === 'asked' && submitGuess(stopIndex, index)}
       >
         <b aria-hidden="true">{verdict === null ? text.stage.letter(index) : VERDICT_SIGNS[verdict]}</b>
         {log === undefined ? <span>{says}</span> : <LogChoice terms={log} label={says} />}
@@ -138,15 +138,15 @@ function LogChoice({ terms, label }: { readonly terms: readonly number[]; readon
 }
 
 /** Lets the user answer with one log index or a set of servers, by clicking in the picture or on these buttons. */
-function TargetPicker({ beat, isIndex }: { readonly beat: number; readonly isIndex: boolean }) {
+function TargetPicker({ stopIndex, isIndex }: { readonly stopIndex: number; readonly isIndex: boolean }) {
   const { text, name } = useTextContext();
   const { quiz } = text;
   const servers = useWorldAtCursor().world.hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
   const last = Math.max(0, ...servers.map(({ log }) => log.lastIndex));
   const all = isIndex ? Array.from({ length: last + 1 }, (_, index) => index) : servers.map(({ id }) => id);
   const [chosen, setChosen] = useState<readonly number[]>([]);
-  const choose = (one: number): true => {
-    setChosen(isIndex ? [one] : all.filter((other) => chosen.includes(other) !== (other === one)));
+  const choose = (target: number): true => {
+    setChosen(isIndex ? [target] : all.filter((other) => chosen.includes(other) !== (other === target)));
     return true;
   };
   useEffect(() =>
@@ -172,21 +172,21 @@ function TargetPicker({ beat, isIndex }: { readonly beat: number; readonly isInd
     <>
       <p>{isIndex ? quiz.tapIndex : quiz.tapServers}</p>
       <div className="ways answers-taps">
-        {all.map((one) => (
+        {all.map((target) => (
           <Button
-            key={one}
+            key={target}
             className="way"
-            aria-label={isIndex ? quiz.index(one) : undefined}
-            aria-pressed={chosen.includes(one)}
-            onClick={() => choose(one)}
+            aria-label={isIndex ? quiz.index(target) : undefined}
+            aria-pressed={chosen.includes(target)}
+            onClick={() => choose(target)}
           >
-            {isIndex ? one || '–' : name(one)}
+            {isIndex ? target || '–' : name(target)}
           </Button>
         ))}
         <Button
           className="way primary"
           disabled={guessed === undefined}
-          onClick={() => guessed !== undefined && submitGuess(beat, guessed)}
+          onClick={() => guessed !== undefined && submitGuess(stopIndex, guessed)}
         >
           {quiz.commit}
         </Button>

@@ -21,7 +21,7 @@ const NextButton = preload(lazyComponent(() => import('./next-button.tsx')));
 
 /** Buttons for continuing from the headline. After a branch, an answer or a violation, also offers a share link. */
 export function HeadlineActions() {
-  const { beat, narration } = useText();
+  const { scenePlayback, narration } = useText();
   const { timeline, step } = useDisplayedStep();
   const broken = useAppState(findLatestViolation);
   const hasStops = useAppState((state) => state.scenario.beats !== undefined);
@@ -54,7 +54,7 @@ export function HeadlineActions() {
       )}
       {(isSurprise || broken !== null) && (
         <Button className="quiet" onClick={() => openDialog({ kind: 'share' })}>
-          {beat.send}
+          {scenePlayback.send}
         </Button>
       )}
     </div>
@@ -71,7 +71,7 @@ function getStallCauseKey(state: AppStore): string | null {
 
 /** Shown once the user has modified a scene: suggested repairs, and a button to return to the original scene. */
 export function SceneBranchActions() {
-  const { beat, quiz } = useText();
+  const { scenePlayback, quiz } = useText();
   const isWhatIf = useAppState((state) => findOriginalSceneBranch(state) !== null);
   const playing = useAppState((state) => state.playing);
   const stallKey = useAppState(getStallCauseKey);
@@ -83,13 +83,13 @@ export function SceneBranchActions() {
       {stallKey !== null && <RepairSuggestions key={stallKey} />}
       <div className="ways what-if">
         <Button className="way primary" aria-keyshortcuts="R" onClick={() => returnToOriginalScene()}>
-          {recorded === undefined ? beat.toScene : beat.toRecord}{' '}
+          {recorded === undefined ? scenePlayback.toScene : scenePlayback.toRecord}{' '}
           <span aria-hidden="true">
             <kbd>R</kbd>
           </span>
         </Button>
         <Button className="way" onClick={playing ? pause : play}>
-          {playing ? beat.stopWatching : quiz.watch}
+          {playing ? scenePlayback.stopWatching : quiz.watch}
         </Button>
       </div>
     </>

@@ -103,9 +103,9 @@ function describeScene(state: AppStore, texts: TextContext): HeadlineContent | n
   const { localize, text } = texts;
   const { scenario, cursor, playing } = state;
   const question = getDisplayedQuestion(state);
-  const beat = getStopAtCursor(state);
+  const stopJson = getStopAtCursor(state);
   if (question !== null) return describeQuestion(state, texts, question);
-  if (beat !== null) return { kind: 'stop', main: localize(beat.text) };
+  if (stopJson !== null) return { kind: 'stop', main: localize(stopJson.text) };
   if (scenario.beats === undefined || playing || cursor.step > 0 || cursor.atUs > 0) return null;
   const { title = text.topbar.untitled, about } = scenario;
   // Presentation mode has no title bar, and the scene's summary could give away the speaker's questions.
@@ -114,14 +114,14 @@ function describeScene(state: AppStore, texts: TextContext): HeadlineContent | n
   if (about === undefined) return { kind: 'opening', main };
   // Only the summary's first sentence describes the setup. The rest would give away the answers.
   const [situation = ''] = localize(about).split(/(?<=\. |。)/);
-  const asks = scenario.beats.some((one) => one.question !== undefined);
-  return { kind: 'opening', main, tag: text.beat.ahead, above: asks ? situation : localize(about) };
+  const asks = scenario.beats.some((stop) => stop.question !== undefined);
+  return { kind: 'opening', main, tag: text.scenePlayback.ahead, above: asks ? situation : localize(about) };
 }
 
 function describeQuestion(
   state: AppState,
   { localize, text }: TextContext,
-  { beat, json, stage }: DisplayedQuestion,
+  { stopIndex, json, stage }: DisplayedQuestion,
 ): HeadlineContent {
   const question = localize(json.question ?? '');
   if (stage === 'asked') return { kind: 'question', above: localize(json.text), main: question };
@@ -131,8 +131,8 @@ function describeQuestion(
       ? { kind: 'question', main: question }
       : { kind: 'stop', above: question, main: localize(onTheWay.text) };
   }
-  const guessed = state.guesses[beat] ?? REVEALED_WITHOUT_GUESS;
-  const answer = guessed === REVEALED_WITHOUT_GUESS ? null : computeCorrectAnswer(state, beat);
+  const guessed = state.guesses[stopIndex] ?? REVEALED_WITHOUT_GUESS;
+  const answer = guessed === REVEALED_WITHOUT_GUESS ? null : computeCorrectAnswer(state, stopIndex);
   const verdict = answer !== null && isGuessCorrect(answer, guessed) ? 'right' : 'wrong';
   const judged = answer === null ? {} : ({ verdict, tag: text.quiz[verdict] } as const);
   if (json.because === undefined) return { kind: 'answer', ...judged, main: question };
@@ -188,8 +188,8 @@ function describeFreePlay(
   if (playing || (state.firstVisit && isBetweenEvents))
     return { kind: 'state', above: waiting, ...describeState(state, leadership, texts) };
   const ahead = timeline.spec.actions.length - timeline.actionsUntil(step).length;
-  const isInTrouble = leadership.cause !== null || leadership.leaders.some(({ state }) => state !== 'followed');
-  const above = `${waiting} ${isInTrouble && step > 0 ? truth : ''}`.trim();
+  const isUnstable = leadership.cause !== null || leadership.leaders.some(({ state }) => state !== 'followed');
+  const above = `${waiting} ${isUnstable && step > 0 ? truth : ''}`.trim();
   return { kind: 'event', above, main: event(), below: ahead > 0 ? text.narration.ahead(ahead) : '' };
 }
 
@@ -228,8 +228,8 @@ function describeUserChanges(state: AppState, { text, name }: TextContext): Omit
   });
   return {
     kind: 'whatIf',
-    tag: text.beat.whatIf,
-    above: own.length === 0 ? '' : text.beat.changes([...new Set(named)]),
+    tag: text.scenePlayback.whatIf,
+    above: own.length === 0 ? '' : text.scenePlayback.changes([...new Set(named)]),
   };
 }
 

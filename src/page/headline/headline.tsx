@@ -27,7 +27,8 @@ const MAX_MAIN_TEXT_LENGTH = 118;
 /** Splits a text into the sentences that fit on two large lines (at least one sentence) and the rest. */
 function splitMainText(text: string): readonly [large: string, small: string] {
   const ends = [...text.matchAll(/[.?!](?= \p{Lu})|[。？！]|.$/gu)].map(({ index }) => index + 1);
-  const end = ends.filter((one) => countDisplayColumns(text.slice(0, one)) <= MAX_MAIN_TEXT_LENGTH).pop() ?? ends[0];
+  const end =
+    ends.filter((offset) => countDisplayColumns(text.slice(0, offset)) <= MAX_MAIN_TEXT_LENGTH).pop() ?? ends[0];
   return [text.slice(0, end), text.slice(end)];
 }
 
@@ -123,12 +124,12 @@ function describeAnswers(state: AppStore, texts: TextContext): string {
   const { quiz, stage } = texts.text;
   const question = getDisplayedQuestion(state);
   if (question === null || question.stage === 'running') return '';
-  const { json, beat } = question;
+  const { json, stopIndex } = question;
   if (question.stage === 'asked') {
     return (json.choices ?? [])
-      .map((one, index) => `${stage.letter(index)}: ${texts.localize(getChoiceText(one))}`)
+      .map((choice, index) => `${stage.letter(index)}: ${texts.localize(getChoiceText(choice))}`)
       .join('\n');
   }
-  const right = toCorrectGuess(computeCorrectAnswer(state, beat));
+  const right = toCorrectGuess(computeCorrectAnswer(state, stopIndex));
   return right === null ? '' : `${quiz.rightIs(formatGuess(texts, json, right))}\n`;
 }

@@ -13,7 +13,7 @@ import { type SceneFollowUp, useTools } from '../store/tool.ts';
  * that one press too many cannot skip the question.
  */
 export default function NextButton() {
-  const { beat } = useText();
+  const { scenePlayback } = useText();
   const getSceneTitle = useSceneTitle();
   const tools = useTools();
   const { isStart, isEnd, isAsked, here, source, view, language } = useAppStateShallow((state) => ({
@@ -28,12 +28,12 @@ export default function NextButton() {
   }));
   if (isAsked) return null;
   const steps: SceneFollowUp[] = [];
-  if (!isEnd) steps.push({ label: isStart ? beat.start : beat.goOn, open: advanceScene });
+  if (!isEnd) steps.push({ label: isStart ? scenePlayback.start : scenePlayback.goOn, open: advanceScene });
   else if (source !== null) {
     steps.push(...tools.flatMap(({ followUp }) => followUp?.({ source, view, language }) ?? []));
     const scene = getNextSceneForReader({ source, view });
     if (scene !== null)
-      steps.push({ label: beat.nextScene(getSceneTitle(scene, here)), open: () => openSceneByRef(scene) });
+      steps.push({ label: scenePlayback.nextScene(getSceneTitle(scene, here)), open: () => openSceneByRef(scene) });
   }
   return steps.map(({ label, open }, nth) => (
     <Button

@@ -3,7 +3,7 @@ import { persistedValue } from '../store/persisted.ts';
 
 /** Whether each question was answered correctly, by scene and stop. */
 interface AnswerResults {
-  readonly [scene: string]: { readonly [beat: number]: boolean };
+  readonly [scene: string]: { readonly [stopIndex: number]: boolean };
 }
 
 export const persistedAnswers = persistedValue<AnswerResults>('answers', read, JSON.stringify);
@@ -20,7 +20,7 @@ export function getSceneAnswerKey(id: string, variant: string | null): string {
   return variant === null ? id : `${id}/${variant}`;
 }
 
-export function saveAnswerResult(id: string, variant: string | null, beat: number, isRight: boolean): void {
+export function saveAnswerResult(id: string, variant: string | null, stopIndex: number, isRight: boolean): void {
   const name = getSceneAnswerKey(id, variant);
-  persistedAnswers.update((all) => ({ ...all, [name]: { ...all[name], [beat]: isRight } }));
+  persistedAnswers.update((all) => ({ ...all, [name]: { ...all[name], [stopIndex]: isRight } }));
 }

@@ -94,7 +94,7 @@ function getRunKey({ scenario, branches, branchId, besideId }: SerializedSession
 }
 
 function show({ session, playing, speed, playUntil, display: shown }: ShowMessage): void {
-  const { cursor, guesses = {}, told = null } = session;
+  const { cursor, guesses = {}, told: dismissedStop = null } = session;
   const own = appStore.getState();
   if (getRunKey(session) !== getRunKey(serializeSession(own, cursor))) {
     const restored = restoreSession(session);
@@ -104,5 +104,5 @@ function show({ session, playing, speed, playUntil, display: shown }: ShowMessag
   }
   currentTimeline(appStore.getState()).extendTo({ steps: cursor.step });
   seekToCursor(cursor);
-  appStore.setState({ guesses, told, speed, playing, playUntil, overlay: shown });
+  appStore.setState({ guesses, dismissedStop, speed, playing, playUntil, overlay: shown });
 }

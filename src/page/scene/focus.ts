@@ -36,7 +36,7 @@ export function getStopFocus(state: AppState): StopFocus {
 export function getHiddenByQuestion(state: AppState): NonNullable<FocusJson['hides']> {
   const question = getActiveQuestion(state);
   if (question?.stage !== 'asked') return 'nothing';
-  return state.scenario.beats?.[question.beat]?.focus?.hides ?? 'commitment';
+  return state.scenario.beats?.[question.stopIndex]?.focus?.hides ?? 'commitment';
 }
 
 /** Returns whether a question is open that commit indexes, locks, state machines or replies would give away. */

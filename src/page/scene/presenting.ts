@@ -114,9 +114,9 @@ export async function advanceScene(): Promise<void> {
   if (!state.playing && isAtSceneEnd(state)) return openNextScene();
   const question = getActiveQuestion(state);
   if (state.playing) skipToNextStop();
-  else if (question?.stage === 'asked' || question?.stage === 'running') revealAnswerWithoutGuess(question.beat);
+  else if (question?.stage === 'asked' || question?.stage === 'running') revealAnswerWithoutGuess(question.stopIndex);
   else if (question?.stage === 'resolved' && hasUnreadStopText(state, question))
-    appStore.setState({ told: question.beat });
+    appStore.setState({ dismissedStop: question.stopIndex });
   else state.play();
   if (appStore.getState().playing && appStore.playhead.reducedMotion()) skipToNextStop();
 }
@@ -124,7 +124,7 @@ export async function advanceScene(): Promise<void> {
 /** Returns whether the question is resolved at a different stop whose own text has not been shown yet. */
 function hasUnreadStopText(state: AppState, question: ActiveQuestion): boolean {
   const here = getStopFinder(state).at(state.cursor);
-  return here !== null && here !== question.beat && state.told !== question.beat;
+  return here !== null && here !== question.stopIndex && state.dismissedStop !== question.stopIndex;
 }
 
 /** Returns whether the scene has no further stops or answers to show. */
@@ -149,11 +149,11 @@ async function openNextScene(): Promise<void> {
 
 /** Jumps to where playback would pause: the question's answer or the next stop, whichever comes first. */
 function skipToNextStop(): void {
-  const { playUntil, jumpBeat, pause } = appStore.getState();
+  const { playUntil, jumpToStop, pause } = appStore.getState();
   pause();
   const stop = playUntil === null ? null : getStopFinder(appStore.getState()).nearest(appStore.playhead.position(), 1);
   const to = stop !== null && playUntil !== null && compareCursors(stop, playUntil) < 0 ? stop : playUntil;
-  if (to === null) jumpBeat(1);
+  if (to === null) jumpToStop(1);
   else seekToCursor(to);
 }
 
@@ -162,20 +162,20 @@ function skipToNextStop(): void {
  */
 export async function rewindToPreviousStop(): Promise<void> {
   if (isLoadingScene) return;
-  const { told, playing, pause } = appStore.getState();
+  const { dismissedStop, playing, pause } = appStore.getState();
   // If playback is still at the stop that it started from, pause there instead of going back further.
   if (playing && getStopFinder(appStore.getState()).at(appStore.playhead.position()) !== null) {
     pause();
     return;
   }
   const question = getActiveQuestion(appStore.getState());
-  if (question?.stage === 'resolved' && told === question.beat) {
-    appStore.setState({ told: null });
+  if (question?.stage === 'resolved' && dismissedStop === question.stopIndex) {
+    appStore.setState({ dismissedStop: null });
     return;
   }
   const before = isAtFirstStop() ? getAdjacentScene(appStore.getState(), -1) : null;
   if (before !== null) await openPreviousScene(before);
-  else appStore.getState().jumpBeat(-1);
+  else appStore.getState().jumpToStop(-1);
   reopenQuestion();
 }
 
@@ -188,8 +188,8 @@ function isAtFirstStop(): boolean {
 
 async function openPreviousScene(before: SceneRef): Promise<void> {
   await openOnce(before);
-  const beats = appStore.getState().scenario.beats ?? [];
-  if (beats.length > 0) seekToStop(beats.length - 1);
+  const stops = appStore.getState().scenario.beats ?? [];
+  if (stops.length > 0) seekToStop(stops.length - 1);
 }
 
 function reopenQuestion(): void {
@@ -198,11 +198,11 @@ function reopenQuestion(): void {
   // Do not discard a guess that the user made, except in presentation mode, which has no "ask again" button.
   if (
     question === null ||
-    (guesses[question.beat] !== REVEALED_WITHOUT_GUESS && !isPresentationMode(appStore.getState()))
+    (guesses[question.stopIndex] !== REVEALED_WITHOUT_GUESS && !isPresentationMode(appStore.getState()))
   )
     return;
-  const { [question.beat]: _, ...others } = guesses;
-  appStore.setState({ guesses: others, told: null });
+  const { [question.stopIndex]: _, ...others } = guesses;
+  appStore.setState({ guesses: others, dismissedStop: null });
 }
 
 /** Returns the stop at or before the cursor, or null. */
@@ -224,16 +224,17 @@ export function returnToOriginalScene(): void {
 }
 
 /** Seeks to the stop with the given index. */
-export function seekToStop(beat: number): void {
-  const beats = getStopFinder(appStore.getState());
-  const known = beats.all().length;
+export function seekToStop(stopIndex: number): void {
+  const stops = getStopFinder(appStore.getState());
+  const known = stops.all().length;
   // A stop at a given time is final only once all steps at that time have been simulated.
   const isSettled = (stop: SceneStop): boolean => stop.atUs < currentTimeline(appStore.getState()).nextAtUs;
-  const find = (): SceneStop | null => beats.all().find((stop) => stop.beat === beat && isSettled(stop)) ?? null;
+  const find = (): SceneStop | null =>
+    stops.all().find((stop) => stop.stopIndex === stopIndex && isSettled(stop)) ?? null;
   const arrive = (found: SceneStop | null): void => {
-    const stop = found ?? beats.all().at(-1);
+    const stop = found ?? stops.all().at(-1);
     // One search covers a virtual minute and a scene can be longer, so retry as long as new stops are found.
-    if (found === null && beats.all().length > known) seekToStop(beat);
+    if (found === null && stops.all().length > known) seekToStop(stopIndex);
     else if (stop !== undefined) seekToCursor(stop);
   };
   searchRunAhead(find, arrive, STOP_SEARCH_LIMIT);

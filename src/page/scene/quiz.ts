@@ -27,39 +27,40 @@ type QuestionStage = 'asked' | 'running' | 'resolved';
 
 /** The active question: the index of the stop that asks it, and its stage. */
 export interface ActiveQuestion {
-  readonly beat: number;
+  readonly stopIndex: number;
   readonly stage: QuestionStage;
 }
 
 /** Returns where a question is answered, extending the run as needed. Null if the run never gets there. */
-function findRevealStop(state: AppState, beat: number): SceneStop | null {
+function findRevealStop(state: AppState, stopIndex: number): SceneStop | null {
   return runToCompletion(
-    simulateUntilFound(currentTimeline(state), () => findStopByIndex(getRevealFinder(state), beat)),
+    simulateUntilFound(currentTimeline(state), () => findStopByIndex(getRevealFinder(state), stopIndex)),
   );
 }
 
 /** Time-sliced version of `findRevealStop`: a long search shows progress and can be cancelled. */
-function withRevealStop(beat: number, callback: (stop: SceneStop | null) => void): void {
-  searchRunAhead(() => findStopByIndex(getRevealFinder(appStore.getState()), beat), callback, STOP_SEARCH_LIMIT);
+function withRevealStop(stopIndex: number, callback: (stop: SceneStop | null) => void): void {
+  searchRunAhead(() => findStopByIndex(getRevealFinder(appStore.getState()), stopIndex), callback, STOP_SEARCH_LIMIT);
 }
 
 /** Returns the question at the cursor, or the one whose reveal the run is heading for. Null if there is none. */
 export function getActiveQuestion(state: AppState): ActiveQuestion | null {
-  const { beats = [] } = state.scenario;
-  if (!beats.some(({ question }) => question !== undefined)) return null;
+  const { beats: stops = [] } = state.scenario;
+  if (!stops.some(({ question }) => question !== undefined)) return null;
   const { cursor, guesses } = state;
   if (!state.playing) {
     const here = getStopFinder(state).at(cursor);
-    if (here !== null && beats[here]?.question !== undefined) return { beat: here, stage: getStageAtStop(state, here) };
+    if (here !== null && stops[here]?.question !== undefined)
+      return { stopIndex: here, stage: getStageAtStop(state, here) };
   }
-  for (const beat of Object.keys(guesses)
+  for (const stopIndex of Object.keys(guesses)
     .map(Number)
     .sort((a, b) => b - a)) {
-    const stop = findStopByIndex(getRevealFinder(state), beat);
-    const asked = findStopByIndex(getStopFinder(state), beat);
+    const stop = findStopByIndex(getRevealFinder(state), stopIndex);
+    const asked = findStopByIndex(getStopFinder(state), stopIndex);
     if (asked === null || compareCursors(asked, cursor) > 0) continue;
-    if (stop === null || compareCursors(cursor, stop) < 0) return { beat, stage: 'running' };
-    return compareCursors(cursor, stop) === 0 ? { beat, stage: 'resolved' } : null;
+    if (stop === null || compareCursors(cursor, stop) < 0) return { stopIndex, stage: 'running' };
+    return compareCursors(cursor, stop) === 0 ? { stopIndex, stage: 'resolved' } : null;
   }
   return null;
 }
@@ -73,9 +74,11 @@ export interface DisplayedQuestion extends ActiveQuestion {
  */
 export function getDisplayedQuestion(state: AppState): DisplayedQuestion | null {
   const active = getActiveQuestion(state);
-  const json = active === null ? undefined : state.scenario.beats?.[active.beat];
+  const json = active === null ? undefined : state.scenario.beats?.[active.stopIndex];
   if (active === null || json === undefined) return null;
-  return active.stage === 'resolved' && (state.told === active.beat || state.playing) ? null : { ...active, json };
+  return active.stage === 'resolved' && (state.dismissedStop === active.stopIndex || state.playing)
+    ? null
+    : { ...active, json };
 }
 
 /** Returns whether a question awaits an answer. The picture then hides the marks that would give it away. */
@@ -83,9 +86,9 @@ export function isAwaitingAnswer(state: AppState): boolean {
   return getActiveQuestion(state)?.stage === 'asked';
 }
 
-function getStageAtStop(state: AppState, beat: number): QuestionStage {
-  if (state.guesses[beat] === undefined) return 'asked';
-  return state.scenario.beats?.[beat]?.reveal === undefined ? 'resolved' : 'running';
+function getStageAtStop(state: AppState, stopIndex: number): QuestionStage {
+  if (state.guesses[stopIndex] === undefined) return 'asked';
+  return state.scenario.beats?.[stopIndex]?.reveal === undefined ? 'resolved' : 'running';
 }
 
 /** Returns a negative number if `a` comes before `b` in the run. */
@@ -102,16 +105,16 @@ export function findAllSceneStops(scene: AppState): readonly SceneStop[] {
 }
 
 /** Parses a stop's question, which was validated before the scenario was opened. */
-function parseStopQuestion(state: AppState, beat: StopJson): ParsedQuestion | null {
-  return parseQuestionOfStop(beat, currentTimeline(state).spec.servers);
+function parseStopQuestion(state: AppState, stop: StopJson): ParsedQuestion | null {
+  return parseQuestionOfStop(stop, currentTimeline(state).spec.servers);
 }
 
 /** Returns the correct answer to a stop's question in the current run, or null if this run does not determine it. */
-export function computeCorrectAnswer(state: AppState, beat: number): CorrectAnswer | null {
-  const json = state.scenario.beats?.[beat];
-  const resolved = findRevealStop(state, beat);
+export function computeCorrectAnswer(state: AppState, stopIndex: number): CorrectAnswer | null {
+  const json = state.scenario.beats?.[stopIndex];
+  const resolved = findRevealStop(state, stopIndex);
   // Must come after the reveal search, which extends the run far enough for this stop to be found.
-  const asked = findStopByIndex(getStopFinder(state), beat);
+  const asked = findStopByIndex(getStopFinder(state), stopIndex);
   const question = json === undefined ? null : parseStopQuestion(state, json);
   if (question === null || asked === null || resolved === null) return null;
   return evaluateQuestion(currentTimeline(state), question, asked.step, resolved.step);
@@ -124,8 +127,8 @@ export function computeCorrectAnswer(state: AppState, beat: number): CorrectAnsw
 export function withUnmodifiedScene(state: AppState): AppState {
   const isReady = ['scene', 'own'].includes(state.source.kind) || findNextSceneGenerator(state.source) !== null;
   // After branching, the stops are stored on the original branch.
-  const { beats = state.scenario.beats } = findOriginalSceneBranch(state) ?? {};
-  const scenario = { ...state.scenario, ...(beats !== undefined && { beats }) };
+  const { beats: stops = state.scenario.beats } = findOriginalSceneBranch(state) ?? {};
+  const scenario = { ...state.scenario, ...(stops !== undefined && { beats: stops }) };
   return withReplacedScenario(state, isReady ? scenario : toScenarioWithActions(scenario, currentTimeline(state)));
 }
 
@@ -139,31 +142,32 @@ export function withReplacedScenario(state: AppState, scenario: Scenario): AppSt
 }
 
 /** Records the user's guess and plays the run to the reveal. */
-export function submitGuess(beat: number, guessed: GuessesByStop[number]): void {
-  withRevealStop(beat, (stop) => {
-    recordGuess(beat, guessed, stop && computeCorrectAnswer(appStore.getState(), beat));
+export function submitGuess(stopIndex: number, guessed: GuessesByStop[number]): void {
+  withRevealStop(stopIndex, (stop) => {
+    recordGuess(stopIndex, guessed, stop && computeCorrectAnswer(appStore.getState(), stopIndex));
     playToReveal(stop);
   });
 }
 
-function recordGuess(beat: number, guessed: GuessesByStop[number], answer: CorrectAnswer | null): void {
+function recordGuess(stopIndex: number, guessed: GuessesByStop[number], answer: CorrectAnswer | null): void {
   const state = appStore.getState();
   const { source } = state;
   if (source.kind === 'scene' && answer !== null && !isEmbedded(state)) {
-    saveAnswerResult(source.id, source.variant, beat, isGuessCorrect(answer, guessed));
+    saveAnswerResult(source.id, source.variant, stopIndex, isGuessCorrect(answer, guessed));
   }
   if (answer !== null) for (const { onAnswered } of getTools()) onAnswered?.(source, isGuessCorrect(answer, guessed));
-  appStore.setState({ guesses: { ...state.guesses, [beat]: guessed } });
+  appStore.setState({ guesses: { ...state.guesses, [stopIndex]: guessed } });
 }
 
 /** Stored in place of a guess when the answer was revealed without one, for example to an audience. */
 export const REVEALED_WITHOUT_GUESS = -1;
 
 /** Plays the run to the reveal without requiring a guess. */
-export function revealAnswerWithoutGuess(beat: number): void {
-  withRevealStop(beat, (stop) => {
+export function revealAnswerWithoutGuess(stopIndex: number): void {
+  withRevealStop(stopIndex, (stop) => {
     const { guesses } = appStore.getState();
-    if (guesses[beat] === undefined) appStore.setState({ guesses: { ...guesses, [beat]: REVEALED_WITHOUT_GUESS } });
+    if (guesses[stopIndex] === undefined)
+      appStore.setState({ guesses: { ...guesses, [stopIndex]: REVEALED_WITHOUT_GUESS } });
     playToReveal(stop);
   });
 }
@@ -177,11 +181,11 @@ function playToReveal(stop: SceneStop | null): void {
 }
 
 /** Clears the guess and returns to the stop that asks the question. */
-export function resetQuestion(beat: number): void {
+export function resetQuestion(stopIndex: number): void {
   const state = appStore.getState();
-  const { [beat]: _, ...guesses } = state.guesses;
-  const asked = findStopByIndex(getStopFinder(state), beat);
-  appStore.setState({ guesses, told: null });
+  const { [stopIndex]: _, ...guesses } = state.guesses;
+  const asked = findStopByIndex(getStopFinder(state), stopIndex);
+  appStore.setState({ guesses, dismissedStop: null });
   if (asked !== null) seekToCursor(asked);
 }
 
@@ -192,6 +196,6 @@ export function getAnswerKeyHandler(number: number): (() => void) | null {
   const state = appStore.getState();
   const active = getActiveQuestion(state);
   if (active?.stage !== 'asked') return null;
-  const choice = state.scenario.beats?.[active.beat]?.choices?.[number - 1];
-  return choice === undefined ? null : () => submitGuess(active.beat, number - 1);
+  const choice = state.scenario.beats?.[active.stopIndex]?.choices?.[number - 1];
+  return choice === undefined ? null : () => submitGuess(active.stopIndex, number - 1);
 }

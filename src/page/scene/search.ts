@@ -76,7 +76,8 @@ export function searchItems<T extends SearchableItem>(
     const label = spaced(item.label);
     const aliasText = spaced(item.also);
     const fits = [label === `${phrase} `, label.includes(phrase) || aliasText.includes(`${phrase} `)];
-    const isTopic = item.topics !== undefined && [item.label, ...item.topics].some((one) => toTopicKey(one) === topic);
+    const isTopic =
+      item.topics !== undefined && [item.label, ...item.topics].some((name) => toTopicKey(name) === topic);
     return {
       item,
       names: label + aliasText,

@@ -23,8 +23,8 @@ const FILE_PROTOCOLS: readonly unknown[] = ['file-search', 'file-parts'];
  * Returns whether to show the comparison of file lookup systems: only from the last stop of a scene about one of them.
  */
 export function shouldShowFileSystemComparison(state: AppState): boolean {
-  const { beats = [], lesson } = state.scenario;
+  const { beats: stops = [], lesson } = state.scenario;
   if (!FILE_PROTOCOLS.includes(lesson?.protocol)) return false;
-  const stop = beats.length === 0 ? state.cursor : findStopByIndex(getStopFinder(state), beats.length - 1);
+  const stop = stops.length === 0 ? state.cursor : findStopByIndex(getStopFinder(state), stops.length - 1);
   return stop !== null && compareCursors(state.cursor, stop) >= 0;
 }

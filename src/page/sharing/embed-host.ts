@@ -97,7 +97,7 @@ async function runHostCommand({ raftlight, text, step, ms, action, shown }: Host
       const placed = { ...(action as object), at: 0 } as ScheduledActionJson;
       const checked = parseScenario({ ...state.scenario, actions: [placed] });
       if (!checked.ok) return checked.error.map(formatScenarioProblem).join('\n');
-      state.act(...scheduledActionsFromJson(placed).map((one) => one.action));
+      state.act(...scheduledActionsFromJson(placed).map((scheduled) => scheduled.action));
       return describeRefusal();
     }
   }

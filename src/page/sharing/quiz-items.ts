@@ -13,28 +13,28 @@ import type { TextContext } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
 
 interface SceneQuestion extends QuizItem {
-  readonly beat: number;
+  readonly stopIndex: number;
 }
 
 /** Returns all questions of the current scene with their answers, simulating the unmodified scene up to each reveal. */
 export function buildQuizItems(state: AppState, texts: TextContext): Promise<readonly SceneQuestion[]> {
   const scene = withUnmodifiedScene(state);
-  const questions = (scene.scenario.beats ?? []).flatMap((json, beat) =>
-    json.question === undefined ? [] : [{ json, beat, question: texts.localize(json.question) }],
+  const questions = (scene.scenario.beats ?? []).flatMap((json, stopIndex) =>
+    json.question === undefined ? [] : [{ json, stopIndex, question: texts.localize(json.question) }],
   );
   return Promise.all(
-    questions.map(async ({ json, beat, question }): Promise<SceneQuestion> => {
-      const answer = computeCorrectAnswer(scene, beat);
+    questions.map(async ({ json, stopIndex, question }): Promise<SceneQuestion> => {
+      const answer = computeCorrectAnswer(scene, stopIndex);
       const right = toCorrectGuess(answer);
       return {
-        beat,
+        stopIndex,
         text: texts.localize(json.text),
         question,
         choices: (json.choices ?? []).map((choice) => texts.localize(getChoiceText(choice))),
-        key: buildAnswerKey(answer, scene, beat, texts),
+        key: buildAnswerKey(answer, scene, stopIndex, texts),
         right: right === null ? null : formatGuess(texts, json, right),
         because: json.because === undefined ? '' : texts.localize(json.because),
-        link: await buildQuestionLink(scene, beat),
+        link: await buildQuestionLink(scene, stopIndex),
       };
     }),
   );
@@ -43,22 +43,22 @@ export function buildQuizItems(state: AppState, texts: TextContext): Promise<rea
 function buildAnswerKey(
   answer: CorrectAnswer | null,
   scene: AppState,
-  beat: number,
+  stopIndex: number,
   { name, text }: TextContext,
 ): QuizAnswerKey | null {
   if (answer === null) return null;
   if (answer.kind === 'choice') return answer.right === null ? null : { kind: 'choice', right: answer.right };
   if (answer.kind === 'index') return answer;
-  const { hosts } = currentTimeline(scene).worldAt(findStopByIndex(getRevealFinder(scene), beat)?.step ?? 0);
+  const { hosts } = currentTimeline(scene).worldAt(findStopByIndex(getRevealFinder(scene), stopIndex)?.step ?? 0);
   const servers = hosts.filter(({ state }) => state.kind === 'server');
   const options = servers.map(({ address }) => ({ name: name(address), isRight: answer.servers.includes(address) }));
   return { kind: 'servers', options: [...options, { name: text.quiz.noServer, isRight: answer.servers.length === 0 }] };
 }
 
 /** Returns a link to the moment of a question. Empty for a page opened from a file, which others cannot reach. */
-async function buildQuestionLink(scene: AppState, beat: number): Promise<string> {
+async function buildQuestionLink(scene: AppState, stopIndex: number): Promise<string> {
   const { scenario, source } = scene;
-  const stop = findStopByIndex(getStopFinder(scene), beat);
+  const stop = findStopByIndex(getStopFinder(scene), stopIndex);
   const { url, isPublic } = getPageBaseUrl();
   if (!isPublic || stop === null) return '';
   const timeline = currentTimeline(scene);

@@ -311,8 +311,8 @@ export function titleToFileName(title: string): string {
 /** Returns an error message that locates the scenario's first invalid question, or null if all are valid. */
 async function* validateQuestions(scenario: Scenario): AsyncWork<string | null> {
   const servers = finalServerCount(scenario);
-  for (const [index, beat] of (scenario.beats ?? []).entries()) {
-    const [found] = listQuestionParseErrors({ ...scenario, beats: [beat] }, servers);
+  for (const [index, stop] of (scenario.beats ?? []).entries()) {
+    const [found] = listQuestionParseErrors({ ...scenario, beats: [stop] }, servers);
     if (found !== undefined) {
       await loadMessages(appStore.getState().language);
       const { queryProblem } = getMessages(appStore.getState().language);

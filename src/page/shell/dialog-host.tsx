@@ -53,7 +53,7 @@ export function DialogHost() {
   const request = useAppState((state) => state.dialog);
   usePauseWhileOpen(request?.kind);
   if (request === null) return null;
-  const owner = [{ windows }, ...getTools()].find((one) => one.windows?.[request.kind] !== undefined);
+  const owner = [{ windows }, ...getTools()].find((provider) => provider.windows?.[request.kind] !== undefined);
   // The table pairs each kind with its dialog, but TypeScript cannot correlate the two through the union.
   const Dialog = owner?.windows?.[request.kind] as ComponentType<{ readonly request: DialogRequest }> | undefined;
   return Dialog && <Dialog request={request} />;

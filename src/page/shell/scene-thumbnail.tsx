@@ -47,10 +47,10 @@ const MAX_SEARCH_US = 60 * US_PER_SECOND;
 async function buildThumbnailMarks(scene: string, text: Messages): Promise<FigureMark[] | null> {
   const opened = await loadSceneScenario(scene);
   if (!opened.ok) return null;
-  const { beats = [] } = opened.value;
-  const beat = beats.find(({ question }) => question !== undefined) ?? { at: 0 };
+  const { beats: stops = [] } = opened.value;
+  const stopJson = stops.find(({ question }) => question !== undefined) ?? { at: 0 };
   const timeline = Timeline.of(scenarioToSpec(opened.value));
-  const finder = new StopFinder(timeline, [triggerFromJson(beat)], () => true);
+  const finder = new StopFinder(timeline, [triggerFromJson(stopJson)], () => true);
   for (let atUs = US_PER_SECOND / 4; atUs < MAX_SEARCH_US; atUs *= 2) {
     timeline.extendTo({ atUs });
     const [stop] = finder.all();

@@ -56,7 +56,7 @@ export function AppShell() {
       {kind !== 'speaker' && <BlankScreen />}
       <ContextMenu />
       <Dialogs />
-      <div id={NOTICE_AREA_ID} className="troubles">
+      <div id={NOTICE_AREA_ID} className="notice-area">
         <Progress />
         <GlobalLoadError />
         <Notice />
@@ -84,7 +84,7 @@ function Progress() {
   if (progress === null) return null;
   const status = text.progress(Math.floor(progress * 100));
   return (
-    <p className="trouble shell-progress" role="status">
+    <p className="notice-box shell-progress" role="status">
       <progress value={progress} aria-label={status} /> <span>{status}</span>
       <Button onClick={() => appStore.getState().stopProgress()}>{text.stop}</Button>
     </p>
@@ -96,7 +96,7 @@ function Notice() {
   const notice = useAppState((state) => state.notice);
   if (notice === null) return null;
   return (
-    <p className="trouble">
+    <p className="notice-box">
       <span className="notice" role={notice.kind === 'problem' ? 'alert' : 'status'}>
         {notice.text}
       </span>
@@ -116,7 +116,7 @@ function GlobalLoadError() {
     menu: useAppState((state) => state.menu) !== null,
   };
   const resource = (Object.keys(text.things) as LoadableResource[]).find(
-    (one) => all.includes(one) && isRequested[one] !== false,
+    (candidate) => all.includes(candidate) && isRequested[candidate] !== false,
   );
   const cancel = (): void => {
     closeDialog();

@@ -64,7 +64,7 @@ export async function describeLapses(
   if (lapsed.length === 0) return [];
   const { language, scenario } = appStore.getState();
   const text = getMessages(language);
-  const named = lapsed.slice(0, MAX_NAMED_LAPSES).map((one) => text.lapsedText(one, getHostNamer(scenario)));
+  const named = lapsed.slice(0, MAX_NAMED_LAPSES).map((lapse) => text.lapsedText(lapse, getHostNamer(scenario)));
   return [text.pins.lapsed(lapsed.length), ...named];
 }
 

@@ -23,24 +23,24 @@ export function withCurrentBranch(snapshot: UndoSnapshot, id: number): UndoSnaps
 
 /** Stores the cursor, the stops and the setup in the current branch, so that they can be restored on return. */
 function saveCurrentBranch({ branches, branchId, cursor, scenario, source }: UndoSnapshot): readonly Branch[] {
-  const { beats = [] } = scenario;
+  const { beats: stops = [] } = scenario;
   return branches.map((branch) =>
     branch.id === branchId
-      ? { ...branch, cursor, beats, ...(branch.setup && { setup: { scenario, source } }) }
+      ? { ...branch, cursor, beats: stops, ...(branch.setup && { setup: { scenario, source } }) }
       : branch,
   );
 }
 
 /** Returns the scenario of any branch. Its actions are not up to date; the branch's timeline has those. */
-export function getBranchScenario(snapshot: UndoSnapshot, { id, setup, beats }: Branch): Scenario {
-  return id === snapshot.branchId ? snapshot.scenario : withStops((setup ?? snapshot).scenario, beats);
+export function getBranchScenario(snapshot: UndoSnapshot, { id, setup, beats: stops }: Branch): Scenario {
+  return id === snapshot.branchId ? snapshot.scenario : withStops((setup ?? snapshot).scenario, stops);
 }
 
-function withStops(scenario: Scenario, beats: readonly StopJson[] | undefined): Scenario {
+function withStops(scenario: Scenario, stops: readonly StopJson[] | undefined): Scenario {
   const { beats: own = [], ...rest } = scenario;
-  if (beats === undefined || (beats.length === own.length && beats.every((beat, nth) => beat === own[nth])))
+  if (stops === undefined || (stops.length === own.length && stops.every((stop, nth) => stop === own[nth])))
     return scenario;
-  return beats.length === 0 ? rest : { ...rest, beats };
+  return stops.length === 0 ? rest : { ...rest, beats: stops };
 }
 
 /**
@@ -118,7 +118,7 @@ export function getSnapshotBranch(snapshot: UndoSnapshot): Branch {
 export function withNewBranch(
   snapshot: UndoSnapshot,
   fresh: Omit<Branch, 'id' | 'parent' | 'beats'>,
-  beats?: readonly StopJson[],
+  stops?: readonly StopJson[],
 ): UndoSnapshot {
   const id = Math.max(...snapshot.branches.map((other) => other.id)) + 1;
   const { setup } = getSnapshotBranch(snapshot);
@@ -126,7 +126,7 @@ export function withNewBranch(
     ...saveCurrentBranch(snapshot),
     { ...(setup && { setup }), ...fresh, id, parent: snapshot.branchId },
   ];
-  return { ...snapshot, scenario: withStops(snapshot.scenario, beats), branches, branchId: id, cursor: fresh.cursor };
+  return { ...snapshot, scenario: withStops(snapshot.scenario, stops), branches, branchId: id, cursor: fresh.cursor };
 }
 
 /** Adds a child of the current branch that has its own scenario, and switches to it. */

@@ -8,7 +8,7 @@ export function parseRouteHash(hash: string): RouteLocation | null {
   // Chat programs percent-encode slashes, and Markdown escapes hyphens.
   const unescaped = hash.replace(/%(25)*2F/gi, '/').replace(/\\|%5C/gi, '');
   const [, name, part = ''] = /^#\/(\w+)\/?([\w-]*)/.exec(unescaped) ?? [];
-  const place = ROUTE_NAMES.find((one) => one === name);
+  const place = ROUTE_NAMES.find((routeName) => routeName === name);
   return place === undefined ? null : { place, part };
 }
 

@@ -9,52 +9,56 @@ const NO_STOPS: readonly StopJson[] = [];
 
 /** Creates a cached getter for a finder that locates one position per stop in the current run. */
 function createFinderGetter(
-  getPosition: (beat: StopJson) => TriggerJson,
-  isStop: (beat: StopJson) => boolean,
+  getPosition: (stop: StopJson) => TriggerJson,
+  isStop: (stop: StopJson) => boolean,
 ): (state: AppState) => StopFinder {
   // Cached per run and per stop list, because the scene editor changes the list while the run stays the same.
   const finders = new WeakMap<Timeline, { readonly beats: readonly StopJson[]; readonly finder: StopFinder }>();
   return (state) => {
     const { timeline } = getSnapshotBranch(state);
-    const beats = state.scenario.beats ?? NO_STOPS;
+    const stops = state.scenario.beats ?? NO_STOPS;
     const cached = finders.get(timeline);
-    if (cached?.beats === beats) return cached.finder;
-    const positions = beats.map((beat) => triggerFromJson(getPosition(beat)));
-    const finder = new StopFinder(timeline, positions, (beat) => beats[beat] !== undefined && isStop(beats[beat]));
-    finders.set(timeline, { beats, finder });
+    if (cached?.beats === stops) return cached.finder;
+    const positions = stops.map((stop) => triggerFromJson(getPosition(stop)));
+    const finder = new StopFinder(
+      timeline,
+      positions,
+      (stopIndex) => stops[stopIndex] !== undefined && isStop(stops[stopIndex]),
+    );
+    finders.set(timeline, { beats: stops, finder });
     return finder;
   };
 }
 
 /** Returns a finder that locates the scenario's stops in the current run. */
 export const getStopFinder = createFinderGetter(
-  (beat) => beat,
+  (stop) => stop,
   () => true,
 );
 
 /** Returns a finder that locates where each question is answered: at its `reveal`, or else where it is asked. */
 export const getRevealFinder = createFinderGetter(
-  (beat) => beat.reveal ?? beat,
+  (stop) => stop.reveal ?? stop,
   ({ reveal }) => reveal === undefined,
 );
 
-export function findStopByIndex(finder: StopFinder, beat: number): SceneStop | null {
-  return finder.all().find((stop) => stop.beat === beat) ?? null;
+export function findStopByIndex(finder: StopFinder, stopIndex: number): SceneStop | null {
+  return finder.all().find((stop) => stop.stopIndex === stopIndex) ?? null;
 }
 
 /** Returns the stop at the cursor. Null between stops and during playback. */
 export function getStopAtCursor(state: AppState): StopJson | null {
-  const { beats } = state.scenario;
-  if (beats === undefined || state.playing) return null;
-  const beat = getStopFinder(state).at(state.cursor);
-  return beat === null ? null : (beats[beat] ?? null);
+  const { beats: stops } = state.scenario;
+  if (stops === undefined || state.playing) return null;
+  const stopIndex = getStopFinder(state).at(state.cursor);
+  return stopIndex === null ? null : (stops[stopIndex] ?? null);
 }
 
 /** Returns the last stop at or before the cursor, even during playback. Null before the first stop. */
 export function getLastReachedStop(state: AppState): StopJson | null {
   const finder = getStopFinder(state);
-  const beat = finder.at(state.cursor) ?? finder.nearest(state.cursor, -1)?.beat;
-  return beat === undefined ? null : (state.scenario.beats?.[beat] ?? null);
+  const stopIndex = finder.at(state.cursor) ?? finder.nearest(state.cursor, -1)?.stopIndex;
+  return stopIndex === undefined ? null : (state.scenario.beats?.[stopIndex] ?? null);
 }
 
 export function sceneHasQuestions({ scenario }: AppState): boolean {

@@ -20,6 +20,7 @@ export interface SerializedSession {
   readonly cursor: RunCursor;
   readonly firstVisit: boolean;
   readonly guesses?: GuessesByStop;
+  /** The `dismissedStop` of the app state. */
   readonly told?: number;
   /** For a recorded run: the URL hash that prompts for its recording. */
   readonly recorded?: string;
@@ -30,10 +31,9 @@ interface SessionBranch extends Omit<Branch, 'timeline'> {
   readonly actions?: readonly ScheduledActionJson[];
 }
 
-function isSameAction(one: Record<string, unknown>, other: Record<string, unknown> = {}): boolean {
-  for (const key in one)
-    if (one[key] !== other[key] && JSON.stringify(one[key]) !== JSON.stringify(other[key])) return false;
-  for (const key in other) if (!(key in one)) return false;
+function isSameAction(a: Record<string, unknown>, b: Record<string, unknown> = {}): boolean {
+  for (const key in a) if (a[key] !== b[key] && JSON.stringify(a[key]) !== JSON.stringify(b[key])) return false;
+  for (const key in b) if (!(key in a)) return false;
   return true;
 }
 
@@ -47,7 +47,7 @@ function findRecordedTimeline({ source }: SerializedSession): Timeline | undefin
 }
 
 export function serializeSession(state: AppState, cursor: RunCursor): SerializedSession {
-  const { scenario, source, view, branchId, besideId, firstVisit, guesses, told } = state;
+  const { scenario, source, view, branchId, besideId, firstVisit, guesses, dismissedStop } = state;
   const branches = state.branches.map(({ timeline, ...branch }) => {
     const actions = serializeActions(timeline.spec);
     const matchesScenario =
@@ -60,7 +60,7 @@ export function serializeSession(state: AppState, cursor: RunCursor): Serialized
   if (recorded !== undefined) lastRecorded = state;
   const optional = {
     ...(besideId !== null && { besideId }),
-    ...(told !== null && { told }),
+    ...(dismissedStop !== null && { told: dismissedStop }),
     ...(recorded !== undefined && { recorded }),
   };
   return { session: 1, scenario, source, view, branches, branchId, cursor, firstVisit, guesses, ...optional };
@@ -103,8 +103,8 @@ export function restoreSession(stored: unknown): RestoredSession | null {
     cursor,
     firstVisit,
     guesses = {},
-    told = null,
+    told: dismissedStop = null,
     besideId = null,
   } = session;
-  return { scenario, source, view, branches, branchId, besideId, cursor, firstVisit, guesses, told };
+  return { scenario, source, view, branches, branchId, besideId, cursor, firstVisit, guesses, dismissedStop };
 }

@@ -131,7 +131,7 @@ function createInitialState(): AppState {
     redoStack: [],
     progress: null,
     guesses: {},
-    told: null,
+    dismissedStop: null,
     playUntil: null,
   };
 }
@@ -202,7 +202,7 @@ function navigationActions() {
       else onDone(find(appStore.playhead.settle().step));
     },
     setBreakpoints: (breakpoints) => appStore.setState({ breakpoints }),
-    jumpBeat: (direction) => seekToAdjacentStop(direction, moveTo),
+    jumpToStop: (direction) => seekToAdjacentStop(direction, moveTo),
     seekStep,
     openAt: (step, offsetUs) => {
       if (step > timeline().steps + MAX_SYNC_SEEK_STEPS) {
@@ -250,8 +250,8 @@ export function searchRunAhead<T>(
 /** Seeks to the next or previous stop of a scene, if there is one. Extends the run when searching forward. */
 function seekToAdjacentStop(direction: 1 | -1, moveTo: (cursor: RunCursor) => void): void {
   const from = appStore.playhead.settle();
-  const beats = getStopFinder(appStore.getState());
-  const find = (): SceneStop | null => beats.nearest(from, direction);
+  const stops = getStopFinder(appStore.getState());
+  const find = (): SceneStop | null => stops.nearest(from, direction);
   const onDone = (stop: SceneStop | null): void => {
     if (stop !== null) moveTo({ step: stop.step, atUs: stop.atUs });
   };
@@ -356,12 +356,12 @@ function editActions() {
         firstVisit: source.kind === 'first',
         speed,
         guesses: {},
-        told: null,
+        dismissedStop: null,
       });
     },
     openSession: (restored) => {
-      const { firstVisit, guesses, told } = restored;
-      restore(restored, { playing: false, selection: null, firstVisit, guesses, told });
+      const { firstVisit, guesses, dismissedStop } = restored;
+      restore(restored, { playing: false, selection: null, firstVisit, guesses, dismissedStop });
     },
     changeScenario: (change) => {
       const { scenario, source } = appStore.getState();
@@ -377,8 +377,8 @@ function editActions() {
     repeat: (action, times) => {
       commit(applyActionsAtCursor(snapshot(), [action], texts().branchName, times));
     },
-    openBranch: (timeline, forkStep, name, beats) =>
-      showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, beats)),
+    openBranch: (timeline, forkStep, name, stops) =>
+      showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, stops)),
     openVariantBranch: (variant, name) =>
       showEditedRun(
         variant.timeline,
@@ -393,7 +393,9 @@ function editActions() {
       showEditedRun(timeline, restore, (now, cursor) => ({
         ...now,
         cursor,
-        branches: now.branches.map((one) => (one.id === now.branchId ? { ...one, timeline, forkStep, name } : one)),
+        branches: now.branches.map((branch) =>
+          branch.id === now.branchId ? { ...branch, timeline, forkStep, name } : branch,
+        ),
       })),
     undo,
     redo,

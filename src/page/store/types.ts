@@ -102,14 +102,14 @@ export interface AppState extends ViewState {
    * The index of the stop whose question has been answered and dismissed, or null. The headline then shows the text of
    * the stop at which the answer was revealed.
    */
-  readonly told: number | null;
+  readonly dismissedStop: number | null;
   /** The position at which playback pauses automatically to reveal a question's answer. */
   readonly playUntil: RunCursor | null;
 }
 
 /** Guesses by stop index. Each is a choice index, a log index or a list of servers. */
 export interface GuessesByStop {
-  readonly [beat: number]: number | readonly Address[];
+  readonly [stopIndex: number]: number | readonly Address[];
 }
 
 /** The state that undo restores. References suffice, because navigating never modifies a timeline. */
@@ -125,7 +125,16 @@ export interface UndoSnapshot {
 /** The app state rebuilt from a stored session. */
 export type RestoredSession = Pick<
   AppState,
-  'scenario' | 'source' | 'view' | 'branches' | 'branchId' | 'besideId' | 'cursor' | 'firstVisit' | 'guesses' | 'told'
+  | 'scenario'
+  | 'source'
+  | 'view'
+  | 'branches'
+  | 'branchId'
+  | 'besideId'
+  | 'cursor'
+  | 'firstVisit'
+  | 'guesses'
+  | 'dismissedStop'
 >;
 
 export interface AppActions {
@@ -145,7 +154,7 @@ export interface AppActions {
   readonly jump: (kinds: readonly StepMarkName[], direction: 1 | -1) => void;
   readonly setBreakpoints: (breakpoints: readonly Breakpoint[]) => void;
   /** Seeks to the next or previous stop of a scene, extending the run by at most 60 virtual seconds. */
-  readonly jumpBeat: (direction: 1 | -1) => void;
+  readonly jumpToStop: (direction: 1 | -1) => void;
   readonly seekStep: (step: number) => void;
   /** Seeks to `offsetUs` microseconds after a step, however distant. Used to open links. */
   readonly openAt: (step: number, offsetUs: number) => void;
@@ -161,7 +170,7 @@ export interface AppActions {
    * Adds and opens a branch that shares the current run up to `forkStep`. Keeps the cursor's time, and simulates as far
    * as the current run. The branch has the same stops unless `beats` is given.
    */
-  readonly openBranch: (timeline: Timeline, forkStep: number, name: string, beats?: readonly StopJson[]) => void;
+  readonly openBranch: (timeline: Timeline, forkStep: number, name: string, stops?: readonly StopJson[]) => void;
   /** Like `openBranch`, for a run with its own scenario. */
   readonly openVariantBranch: (variant: Variant, name: string) => void;
   /** Adds a run with its own scenario, and shows it beside the current one. */

@@ -48,9 +48,9 @@ export function useSceneProgress(): SceneProgress | null {
   const original = useAppState(findOriginalSceneBranch);
   const current = useAppState(currentBranch);
   const { id: branchId, timeline } = original ?? current;
-  const beats = useAppState((state) => original?.beats ?? state.scenario.beats);
+  const stops = useAppState((state) => original?.beats ?? state.scenario.beats);
   const ahead = useWork(
-    useMemo(() => (beats === undefined ? null : () => locateStops(timeline, beats)), [timeline, beats]),
+    useMemo(() => (stops === undefined ? null : () => locateStops(timeline, stops)), [timeline, stops]),
   );
   return useAppStateShallow(({ cursor, guesses }) => {
     if (ahead === null || ahead.stops.length === 0) return null;
@@ -59,7 +59,9 @@ export function useSceneProgress(): SceneProgress | null {
     const last = ahead.stops[passed - 1];
     const isAtStop = last?.atUs === atUs && last.step >= step;
     const coming = original === null ? ahead.stops.slice(isAtStop ? passed - 1 : passed) : [];
-    const open = coming.find(({ beat }) => beats?.[beat]?.question !== undefined && guesses[beat] === undefined);
+    const open = coming.find(
+      ({ stopIndex }) => stops?.[stopIndex]?.question !== undefined && guesses[stopIndex] === undefined,
+    );
     return { ...ahead, branchId, isLeft: original !== null, passed, isAtStop, shownUs: open?.atUs ?? Infinity };
   });
 }
@@ -68,12 +70,12 @@ export function useSceneProgress(): SceneProgress | null {
  * Finds all of a scene's stops by simulating a copy of the run. Extending the original would let the panels show events
  * that the user has not reached yet.
  */
-function* locateStops(timeline: Timeline, beats: readonly StopJson[]): Work<Pick<SceneProgress, 'run' | 'stops'>> {
+function* locateStops(timeline: Timeline, stops: readonly StopJson[]): Work<Pick<SceneProgress, 'run' | 'stops'>> {
   const state = appStore.getState();
   const run = timeline.branchWithActionList(timeline.steps, timeline.spec.actions);
   const branches = [{ ...currentBranch(state), timeline: run }];
-  const finder = getStopFinder({ ...state, scenario: { ...state.scenario, beats }, branches });
-  yield* simulateUntilFound(run, () => finder.all()[beats.length - 1] ?? null);
+  const finder = getStopFinder({ ...state, scenario: { ...state.scenario, beats: stops }, branches });
+  yield* simulateUntilFound(run, () => finder.all()[stops.length - 1] ?? null);
   return { run, stops: finder.all() };
 }
 
@@ -281,7 +283,7 @@ function Stops({ plan, width, xOf }: Scale & { readonly plan: SceneProgress }) {
         const className = `scrub-stop ${isHere ? 'here' : index < passed ? 'passed' : ''}`;
         return (
           <g
-            key={stop.beat}
+            key={stop.stopIndex}
             className={className}
             transform={`translate(${xs[index]} 0)`}
             onPointerDown={(event) => go(event, stop)}

@@ -101,7 +101,7 @@ export class AnnotationLayout {
     const radius = taken.circles.find(({ x, y }) => x === position.x && y === position.y)?.radius ?? 4;
     const own = isHost && isClient(owner) ? clientBox(position, scene.ring) : { width: 0, height: 0 };
     const rivals = isHost
-      ? (isClient(owner) ? scene.clients : scene.servers).map((one) => getHostPosition(scene, one))
+      ? (isClient(owner) ? scene.clients : scene.servers).map((address) => getHostPosition(scene, address))
       : [];
     const half = { width: width / 2, height: height / 2 };
     // Text looks best directly beside, above or below its owner.
@@ -141,7 +141,7 @@ export function buildTextAnnotationVariants(content: string, style: Partial<Text
   const phrases = content.split(/(?<=, |，)/);
   const wrapped = [170, 110, 70, 44]
     .map((maxWidth, nth) =>
-      nth === 0 ? wrapText(content, maxWidth) : phrases.flatMap((one) => wrapText(one, maxWidth)),
+      nth === 0 ? wrapText(content, maxWidth) : phrases.flatMap((phrase) => wrapText(phrase, maxWidth)),
     )
     .filter((lines) => lines.length <= 4);
   return [...wrapped, [truncateWithEllipsis(content, 14)], [truncateWithEllipsis(content, 7)]].map((lines) => ({
@@ -174,7 +174,7 @@ export function describeClientStatus(client: ClientMember, { text, hidesCommitme
   const command = isSet ? formatCommandLabel({ kind: 'client', operation }) : formatOperation(operation);
   const hasResult = outcome === 'ok' && result !== null && !(isSet && result.ok);
   const isEmpty = operation.kind === 'get' && result?.ok === true && result.value === null;
-  const answer = hasResult && !isEmpty ? text.resultOf(result) : text.notes.told[isEmpty ? 'empty' : outcome];
+  const answer = hasResult && !isEmpty ? text.resultOf(result) : text.notes.outcomes[isEmpty ? 'empty' : outcome];
   return command + text.common.signs.colon + answer;
 }
 
@@ -259,7 +259,7 @@ export function addDiskAnnotation(notes: AnnotationLayout, { address, writes }: 
     .map((_, nth) => strokedPathMark(`M11 ${7 - 4 * nth}h4`, { className: 'disk-queued' }));
   const disk = [strokedPathMark(DISK_ICON_PATH, { thickness: 1.5 }), ...bars];
   const forms: Annotation[] = [{ width: 32, height: 22, marks: disk }];
-  const sends = writes.flatMap((one) => one.sends);
+  const sends = writes.flatMap((pending) => pending.sends);
   if (sends[0] !== undefined) {
     const appearance = withoutLabel(getMessageAppearance(sends[0].message));
     const half = getGlyphHalfSize(appearance).width;

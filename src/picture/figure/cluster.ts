@@ -115,13 +115,15 @@ export function buildClusterAnnotations(
   const notes = new AnnotationLayout(scene, getOccupiedAreas(world, network, setting));
   const servers = world.hosts.flatMap(({ up, state }) => (state.kind === 'server' ? [{ up, raft: state.raft }] : []));
   // Add permanent annotations first, so that they keep their position while others come and go.
-  for (const server of scene.servers.filter((one) => getServerNameFontSize(name(one), scene.ring.scale) === null)) {
+  for (const server of scene.servers.filter(
+    (address) => getServerNameFontSize(name(address), scene.ring.scale) === null,
+  )) {
     notes.add(server, 'long-name', buildTextAnnotationVariants(name(server), STRONG_TEXT));
   }
   if (spec.raft.membership !== 'off') {
     for (const { raft } of servers) notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft)]);
   }
-  for (const server of scene.servers.filter((one) => highlights.atFault.includes(one)))
+  for (const server of scene.servers.filter((address) => highlights.atFault.includes(address)))
     notes.add(server, 'octagon', [VIOLATION_OCTAGON]);
   const { majorities = [] } = highlights;
   addMajorityLabels(notes, majorities);

@@ -110,7 +110,7 @@ function reservePositionOnPath(
   const boxAt = (fraction: number): Box => boxAround(getPointOnPath(route, fraction), { width: half, height: half });
   const fraction = [0, -0.1, 0.1, -0.2, 0.2, -0.35, 0.35]
     .map((shift) => Math.max(0, Math.min(1, preferred + shift)))
-    .find((one) => isAreaFree(boxAt(one), taken));
+    .find((candidate) => isAreaFree(boxAt(candidate), taken));
   taken.boxes.push(boxAt(fraction ?? preferred));
   return fraction;
 }

@@ -67,7 +67,9 @@ export function createArcGauge(
     [far, 0, round, near, round, round],
     [0, far, -near, round, -round, round],
   ];
-  const curves = [1, -1].flatMap((sign) => half.map((curve) => `c${curve.map((one) => sign * one).join(' ')}`));
+  const curves = [1, -1].flatMap((sign) =>
+    half.map((curve) => `c${curve.map((coordinate) => sign * coordinate).join(' ')}`),
+  );
   const d = `M${roundToTenth(x)} ${roundToTenth(y - round)}${curves.join('')}`;
   return { mark: { kind: 'path', d, ...style }, length: 2 * Math.PI * round, fractionAt };
 }

@@ -52,7 +52,7 @@ export function drawHiddenLog(grid: LogGrid, row: number): FigureMark[] {
 
 /** Draws a card labelled with the first title that fits. */
 function drawCard(box: Box, titles: readonly string[], isHatched: boolean): FigureMark[] {
-  const title = titles.find((one) => estimateMaxTextWidth(one, 12) <= box.width) ?? '';
+  const title = titles.find((candidate) => estimateMaxTextWidth(candidate, 12) <= box.width) ?? '';
   const x = box.x + box.width / 2;
   const y = box.y + box.height / 2;
   const width = Math.min(box.width - 2, estimateMaxTextWidth(title, 12) + 4);

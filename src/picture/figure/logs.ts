@@ -196,7 +196,7 @@ function listCells(
   const entries = table.focus?.servers.length === 0 ? table.focus.entries : [];
   const isDimmed = (index: number, term: number): boolean =>
     isRowDimmed(table, rowData) ||
-    (entries.length > 0 && !entries.some((one) => one.index === index && (one.term ?? term) === term));
+    (entries.length > 0 && !entries.some((entry) => entry.index === index && (entry.term ?? term) === term));
   const getLook = (index: number): EntryLook => {
     if (index > log.lastIndex) return 'removed';
     if (isCommitmentHidden || isNeutral) return 'neutral';

@@ -173,7 +173,7 @@ export function toSvgNodes(mark: FigureMark, paint: SvgPaintResolver): SvgNode[]
       const turned = turn === 0 ? '' : ` rotate(${roundToTenth(turn)})`;
       const scaled = scale === 1 ? '' : ` scale(${Math.round(scale * 100) / 100})`;
       const looks = { transform: `translate(${roundToTenth(x)} ${roundToTenth(y)})${turned}${scaled}` };
-      return [{ tag: 'g', looks, onPage: mark, inside: mark.marks.flatMap((one) => toSvgNodes(one, paint)) }];
+      return [{ tag: 'g', looks, onPage: mark, inside: mark.marks.flatMap((child) => toSvgNodes(child, paint)) }];
     }
     case 'rect': {
       const box = {

@@ -12,7 +12,7 @@ export function listNotRaftReasons(scenario: Scenario, timeline: Timeline, step:
     ...Object.keys(scenario.rules ?? {}).map((name) => text.edits.customRule(name)),
     ...(scenario.secret === true ? [text.secretBrokenRule] : []),
     ...(findFirstManualEditStep(timeline, step) === null ? [] : [text.edits.byHand]),
-    ...(listOverruledSteps(timeline, step).length === 0 ? [] : [text.edits.told]),
+    ...(listOverruledSteps(timeline, step).length === 0 ? [] : [text.edits.forced]),
   ];
 }
 

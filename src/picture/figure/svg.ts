@@ -148,10 +148,10 @@ export function resolveColour(theme: FigureTheme, ink: ColourToken): string {
   return ink.startsWith('tint-') ? mixColours(hue, colours.paper, TINT[theme]) : hue;
 }
 
-function mixColours(one: string, other: string, weight: number): string {
+function mixColours(a: string, b: string, weight: number): string {
   const channel = (colour: string, offset: number): number => Number.parseInt(colour.slice(offset, offset + 2), 16);
   const channels = [1, 3, 5].map((offset) =>
-    Math.round(channel(one, offset) * weight + channel(other, offset) * (1 - weight)),
+    Math.round(channel(a, offset) * weight + channel(b, offset) * (1 - weight)),
   );
   return `#${channels.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
 }

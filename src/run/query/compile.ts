@@ -299,9 +299,9 @@ export class QueryCompiler {
     const name = respell(node.name, CALLS);
     const isExtremum = name === 'min' || name === 'max';
     if (isExtremum && second !== null) {
-      const one = this.compileAs(argument, 'number', inside);
-      const other = this.compileAs(second, 'number', inside);
-      return { kind: 'number', read: (scope, self) => pickExtremum(name, one(scope, self), other(scope, self)) };
+      const a = this.compileAs(argument, 'number', inside);
+      const b = this.compileAs(second, 'number', inside);
+      return { kind: 'number', read: (scope, self) => pickExtremum(name, a(scope, self), b(scope, self)) };
     }
     if (this.inputs !== null) {
       if (isExtremum) throw new QueryError({ type: 'needsTwo', name, at, length });
@@ -410,15 +410,15 @@ export class QueryCompiler {
     const right = this.compile(rightNode, inside);
     const node = { ...written, left: respellOperand(written.left, right), right: rightNode };
     const left = node.left === written.left ? writtenLeft : this.compile(node.left, inside);
-    const one = comparableKind(left.kind);
-    const other = comparableKind(right.kind);
+    const leftKind = comparableKind(left.kind);
+    const rightKind = comparableKind(right.kind);
     const { at, length, sign } = node;
     const isOrder = sign !== '==' && sign !== '!=';
     const nothing = [node.left, node.right].some((side) => side.type === 'literal' && side.value === null);
-    const fits = one === other || one === 'any' || other === 'any' || (nothing && !isOrder);
-    const orders = [one, other].every((kind) => kind === 'number' || kind === 'any');
-    if (!COMPARABLE.includes(one) || !COMPARABLE.includes(other) || !fits || (isOrder && !orders)) {
-      const near = one === 'address' && !isOrder ? suggestServer(node.right) : null;
+    const fits = leftKind === rightKind || leftKind === 'any' || rightKind === 'any' || (nothing && !isOrder);
+    const orders = [leftKind, rightKind].every((kind) => kind === 'number' || kind === 'any');
+    if (!COMPARABLE.includes(leftKind) || !COMPARABLE.includes(rightKind) || !fits || (isOrder && !orders)) {
+      const near = leftKind === 'address' && !isOrder ? suggestServer(node.right) : null;
       throw new QueryError({ type: 'notComparable', left: left.kind, right: right.kind, near, at, length });
     }
     const readLeft = resolveEnumLiteral(left.read, node.left, right);
@@ -480,9 +480,9 @@ function inputExpression({ at, length }: QueryNode, name: string, inputs: InputT
   throw new QueryError({ type: 'unknownName', name, near, at, length });
 }
 
-function pickExtremum(name: 'min' | 'max', one: QueryValue, other: QueryValue): number | null {
-  if (typeof one !== 'number' || typeof other !== 'number') return null;
-  return name === 'min' ? Math.min(one, other) : Math.max(one, other);
+function pickExtremum(name: 'min' | 'max', a: QueryValue, b: QueryValue): number | null {
+  if (typeof a !== 'number' || typeof b !== 'number') return null;
+  return name === 'min' ? Math.min(a, b) : Math.max(a, b);
 }
 
 function clientExpression(address: number): CompiledExpression {

@@ -61,8 +61,8 @@ export function parseRule(name: CustomRuleName, source: string): Result<ParsedRu
 export function getRuleCompletions(name: CustomRuleName, source: string, caret: number): QueryCompletion {
   const word = /[A-Za-z]*$/.exec(source.slice(0, caret))?.[0] ?? '';
   const names = [...Object.keys(CUSTOM_RULES[name].inputs), 'none', 'true', 'false', 'min(', 'max('];
-  const matches = (one: string): boolean =>
-    word !== '' && one !== word && one.toLowerCase().startsWith(word.toLowerCase());
+  const matches = (candidate: string): boolean =>
+    word !== '' && candidate !== word && candidate.toLowerCase().startsWith(word.toLowerCase());
   return { from: caret - word.length, words: names.filter(matches) };
 }
 

@@ -126,13 +126,13 @@ export function findLogDivergence(
   hosts: readonly ClusterHost[],
 ): { readonly index: number; readonly term: number; readonly servers: readonly [number, number] } | null {
   const all = hosts.flatMap(({ state }) => (state.kind === 'server' ? [state.raft] : []));
-  for (const { id, log: one } of all) {
+  for (const { id, log } of all) {
     for (const { id: otherId, log: other } of all) {
-      let index = Math.min(one.lastIndex, other.lastIndex);
-      const compacted = Math.max(one.baseIndex, other.baseIndex);
-      if (index <= compacted || one.termAt(index) === other.termAt(index)) continue;
-      while (index - 1 > compacted && one.termAt(index - 1) !== other.termAt(index - 1)) index--;
-      return { index, term: Math.max(one.termAt(index) ?? 0, other.termAt(index) ?? 0), servers: [id, otherId] };
+      let index = Math.min(log.lastIndex, other.lastIndex);
+      const compacted = Math.max(log.baseIndex, other.baseIndex);
+      if (index <= compacted || log.termAt(index) === other.termAt(index)) continue;
+      while (index - 1 > compacted && log.termAt(index - 1) !== other.termAt(index - 1)) index--;
+      return { index, term: Math.max(log.termAt(index) ?? 0, other.termAt(index) ?? 0), servers: [id, otherId] };
     }
   }
   return null;

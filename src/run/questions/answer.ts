@@ -108,12 +108,12 @@ export function evaluateLessonQuery(
 ): string | number | null {
   if (what === 'remembers') return readProcessValue(timeline, step, about);
   const clocks = getLogicalClocks(timeline);
-  const [one, other] = about.split(' ').map((name) => findNamedEvent(timeline, name, step));
-  if (one === null || one === undefined) return null;
-  if (what === 'order') return other === null || other === undefined ? null : clocks.compare(one, other);
-  const stamp = clocks.getTimestamp(one);
+  const [a, b] = about.split(' ').map((name) => findNamedEvent(timeline, name, step));
+  if (a === null || a === undefined) return null;
+  if (what === 'order') return b === null || b === undefined ? null : clocks.compare(a, b);
+  const stamp = clocks.getTimestamp(a);
   if (stamp === null) return null;
-  const { hosts } = timeline.worldAt(one);
+  const { hosts } = timeline.worldAt(a);
   const servers = hosts.flatMap(({ address }) => (isClient(address) ? [] : [address]));
   return what === 'lamport' ? stamp.lamport : formatVectorClock(stamp, servers);
 }
@@ -141,10 +141,10 @@ function readProcessValue(timeline: Timeline, step: number, path: string): strin
   const address = parseAddress(host);
   const state = timeline.worldAt(step).hosts.find((other) => other.address === address)?.state;
   const value = state?.kind === 'process' ? state.values[field] : undefined;
-  const named = (one: ProcessValue): string | number | null => {
-    if (Array.isArray(one)) return one.join('=');
-    if (typeof one === 'number') return ADDRESS_FIELDS.includes(field) ? formatAddress(one) : one;
-    return one === null ? null : String(one);
+  const named = (item: ProcessValue): string | number | null => {
+    if (Array.isArray(item)) return item.join('=');
+    if (typeof item === 'number') return ADDRESS_FIELDS.includes(field) ? formatAddress(item) : item;
+    return item === null ? null : String(item);
   };
   if (value === undefined) return null;
   return Array.isArray(value) ? value.map(named).join(' ') : named(value);

@@ -9,12 +9,12 @@ import { listQuestionParseErrors, parseQuestionOfStop } from './question.ts';
 export type SceneProblem =
   /** An action had no effect, with its step and the reason. */
   | { readonly kind: 'vain'; readonly step: number; readonly action: string; readonly reason: string }
-  | { readonly kind: 'unreached'; readonly beat: number }
-  | { readonly kind: 'undecided'; readonly beat: number; readonly holding: number }
-  | { readonly kind: 'unreadable'; readonly beat: number; readonly member: string }
-  | { readonly kind: 'silent'; readonly beat: number }
+  | { readonly kind: 'unreached'; readonly stopIndex: number }
+  | { readonly kind: 'undecided'; readonly stopIndex: number; readonly holding: number }
+  | { readonly kind: 'unreadable'; readonly stopIndex: number; readonly member: string }
+  | { readonly kind: 'silent'; readonly stopIndex: number }
   | { readonly kind: 'broken'; readonly step: number; readonly invariant: InvariantName }
-  | { readonly kind: 'noBeats' }
+  | { readonly kind: 'noStops' }
   | { readonly kind: 'noTitle' };
 
 /** How far a scene is simulated for validation. */
@@ -23,11 +23,11 @@ const MAX_TIME_US = 60_000_000;
 
 /** Simulates a scene to its end and lists what is missing or impossible. `timeline` must be a run of `scenario`. */
 export function validateScene(timeline: Timeline, scenario: Scenario): SceneProblem[] {
-  const { beats = [], title = '', broken = [] } = scenario;
+  const { beats: stops = [], title = '', broken = [] } = scenario;
   timeline.extendTo({ atUs: MAX_TIME_US, steps: MAX_STEPS });
   const found: SceneProblem[] = [];
   if (title === '') found.push({ kind: 'noTitle' });
-  if (beats.length === 0) found.push({ kind: 'noBeats' });
+  if (stops.length === 0) found.push({ kind: 'noStops' });
   found.push(...findIgnoredActions(timeline));
   if (broken.length === 0) {
     found.push(
@@ -36,17 +36,17 @@ export function validateScene(timeline: Timeline, scenario: Scenario): SceneProb
   }
   const { servers } = timeline.spec;
   const unreadable = listQuestionParseErrors(scenario, servers);
-  found.push(...unreadable.map(({ beat, member }) => ({ kind: 'unreadable' as const, beat, member })));
-  const positions = locateStops(timeline, beats);
-  beats.forEach((json, beat) => {
-    const { asked: from, decided: to } = positions[beat] ?? {};
-    if (json.text.en.trim() === '' && json.question === undefined) found.push({ kind: 'silent', beat });
-    if (from === undefined || to === undefined) found.push({ kind: 'unreached', beat });
-    else if (!unreadable.some((problem) => problem.beat === beat)) {
+  found.push(...unreadable.map(({ stopIndex, member }) => ({ kind: 'unreadable' as const, stopIndex, member })));
+  const positions = locateStops(timeline, stops);
+  stops.forEach((json, stopIndex) => {
+    const { asked: from, decided: to } = positions[stopIndex] ?? {};
+    if (json.text.en.trim() === '' && json.question === undefined) found.push({ kind: 'silent', stopIndex });
+    if (from === undefined || to === undefined) found.push({ kind: 'unreached', stopIndex });
+    else if (!unreadable.some((problem) => problem.stopIndex === stopIndex)) {
       const question = parseQuestionOfStop(json, servers);
       const answer = question === null ? null : evaluateQuestion(timeline, question, from.step, to.step);
       if (answer?.kind === 'choice' && answer.right === null)
-        found.push({ kind: 'undecided', beat, holding: answer.holding });
+        found.push({ kind: 'undecided', stopIndex, holding: answer.holding });
     }
   });
   return found;

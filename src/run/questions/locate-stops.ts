@@ -13,15 +13,15 @@ export interface StopPositions {
  * Locates each stop in the simulated part of a run as the page does: it comes after the crashes, cuts and elections
  * scheduled for the same time.
  */
-export function locateStops(timeline: Timeline, beats: readonly StopJson[]): StopPositions[] {
-  const asked = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
+export function locateStops(timeline: Timeline, stops: readonly StopJson[]): StopPositions[] {
+  const asked = new StopFinder(timeline, stops.map(triggerFromJson), () => true).all();
   const decided = new StopFinder(
     timeline,
-    beats.map((beat) => triggerFromJson(beat.reveal ?? beat)),
-    (beat) => beats[beat]?.reveal === undefined,
+    stops.map((stop) => triggerFromJson(stop.reveal ?? stop)),
+    (stopIndex) => stops[stopIndex]?.reveal === undefined,
   ).all();
-  return beats.map((_, beat) => ({
-    asked: asked.find((stop) => stop.beat === beat),
-    decided: decided.find((stop) => stop.beat === beat),
+  return stops.map((_, stopIndex) => ({
+    asked: asked.find((stop) => stop.stopIndex === stopIndex),
+    decided: decided.find((stop) => stop.stopIndex === stopIndex),
   }));
 }

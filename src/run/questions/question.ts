@@ -16,7 +16,7 @@ export type ParsedQuestion =
 
 /** An expression in a question that cannot be parsed. */
 export interface QuestionParseError {
-  readonly beat: number;
+  readonly stopIndex: number;
   /** Its path within the stop, such as `choices[1].holds` or `tap.servers`. */
   readonly member: string;
   readonly source: string;
@@ -24,26 +24,26 @@ export interface QuestionParseError {
 }
 
 /** Parses a stop's question. Null if the stop has none. */
-export function parseQuestionOfStop(beat: StopJson, servers: number): ParsedQuestion | null {
-  const parts = parseQueries(beat, servers);
+export function parseQuestionOfStop(stop: StopJson, servers: number): ParsedQuestion | null {
+  const parts = parseQueries(stop, servers);
   if (parts === null) return null;
   const queries = parts.map(({ parsed, member }) => {
     if ('query' in parsed) return parsed.query;
-    throw new Error(`${member} of a beat that was accepted can be read`);
+    throw new Error(`${member} of a stop that was accepted can be read`);
   });
   const [first] = queries;
-  if (beat.tap !== undefined && first !== undefined) {
-    return 'index' in beat.tap ? { kind: 'index', index: first } : { kind: 'servers', holds: first };
+  if (stop.tap !== undefined && first !== undefined) {
+    return 'index' in stop.tap ? { kind: 'index', index: first } : { kind: 'servers', holds: first };
   }
   if (first !== undefined) return { kind: 'choice', claims: queries };
-  return beat.answer === undefined ? { kind: 'open' } : { kind: 'typed', right: beat.answer };
+  return stop.answer === undefined ? { kind: 'open' } : { kind: 'typed', right: stop.answer };
 }
 
 /** Lists the parse errors in a scenario's questions, with their locations. Call before opening the scenario. */
 export function listQuestionParseErrors(scenario: Scenario, servers: number): QuestionParseError[] {
-  return (scenario.beats ?? []).flatMap((json, beat) =>
+  return (scenario.beats ?? []).flatMap((json, stopIndex) =>
     (parseQueries(json, servers) ?? []).flatMap(({ member, source, parsed }) =>
-      'problem' in parsed ? [{ beat, member, source, problem: parsed.problem }] : [],
+      'problem' in parsed ? [{ stopIndex, member, source, problem: parsed.problem }] : [],
     ),
   );
 }
@@ -54,14 +54,14 @@ interface QuestionPart {
   readonly parsed: QueryParseResult;
 }
 
-function parseQueries(beat: StopJson, servers: number): QuestionPart[] | null {
-  if (beat.question === undefined) return null;
+function parseQueries(stop: StopJson, servers: number): QuestionPart[] | null {
+  if (stop.question === undefined) return null;
   const part = (member: string, source: string, kind: 'flag' | 'number', perServer = false): QuestionPart => ({
     member,
     source,
     parsed: parseQuestionQuery(source, servers, kind, perServer),
   });
-  const { tap, choices = [] } = beat;
+  const { tap, choices = [] } = stop;
   if (tap !== undefined) {
     return 'index' in tap ? [part('tap.index', tap.index, 'number')] : [part('tap.servers', tap.servers, 'flag', true)];
   }

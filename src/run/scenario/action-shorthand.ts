@@ -129,10 +129,10 @@ export function formatActionsShorthand(actions: readonly ScheduledActionJson[], 
   return texts.join(',').replace(/\b(cut|restore)-(S\d)-to-(S\d)(@[^,]+),\1-\3-to-\2\4(?=,|$)/g, '$1-$2-$3$4');
 }
 
-function isSame(one: object, other: object): boolean {
+function isSame(first: object, second: object): boolean {
   const sorted = (members: object): string =>
     JSON.stringify(Object.entries(members).sort(([a], [b]) => (a < b ? -1 : 1)));
-  return sorted(one) === sorted(other);
+  return sorted(first) === sorted(second);
 }
 
 function formatActionWords(action: ScheduledActionJson): string {

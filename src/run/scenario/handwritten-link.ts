@@ -179,7 +179,7 @@ function buildLink(kind: Exclude<Kind, 'scene'>, path: string, params: LinkParam
       opens: null,
       request: { kind, name: getName(path, params), acts: params.text('do') ?? '', moment },
     };
-  const hasCluster = params.names.some((one) => !['find', 'break', ...VIEW_PARAMS].includes(one));
+  const hasCluster = params.names.some((param) => !['find', 'break', ...VIEW_PARAMS].includes(param));
   const request = kind === 'search' ? { kind, find: params.text('find') ?? path, hasCluster } : null;
   return { ...link, opens: buildScenario(params), request };
 }
@@ -195,8 +195,8 @@ function hasOnlyGeneratedParams(query: string): boolean {
 
 function buildSceneLink(name: string, params: LinkParams): Result<HandwrittenLink, LinkProblem> {
   const variant = params.text('variant')?.toLowerCase();
-  const generated = GENERATED_PARAMS.flatMap((one) =>
-    params.text(one) === undefined ? [] : `${one}=${params.text(one) ?? ''}`,
+  const generated = GENERATED_PARAMS.flatMap((param) =>
+    params.text(param) === undefined ? [] : `${param}=${params.text(param) ?? ''}`,
   );
   const link = parseSceneLink(
     `${name}${variant === undefined ? '' : `/${variant}`}?${generated.join('&').toLowerCase()}`,

@@ -30,7 +30,7 @@ class JsonSchemaBuilder {
   convert(node: SchemaNode): JsonSchema {
     const { shapes, either, wrapped, members, each, key, json, pipe: [first] = [] } = node;
     if (shapes !== undefined) return { anyOf: Object.values(shapes).map((shape) => this.convertOrRef(shape)) };
-    if (either !== undefined) return { anyOf: either.map((one) => this.convertOrRef(one)) };
+    if (either !== undefined) return { anyOf: either.map((option) => this.convertOrRef(option)) };
     if (wrapped !== undefined) return this.convertWrapped(node, wrapped);
     if (members !== undefined) return this.convertObject(members);
     if (each === undefined) return json ?? (first === undefined ? { const: node.literal } : this.convert(first));

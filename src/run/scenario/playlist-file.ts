@@ -73,6 +73,6 @@ function validateItem(item: unknown): Result<SceneRef, string> {
   if (!parsed.ok) return fail(parsed.error.map(formatScenarioProblem).join('; '));
   const [error] = listQuestionParseErrors(parsed.value, finalServerCount(parsed.value));
   if (error !== undefined)
-    return fail(`beats[${error.beat}].${error.member}: “${error.source}” is not a valid formula. Correct it.`);
+    return fail(`beats[${error.stopIndex}].${error.member}: “${error.source}” is not a valid formula. Correct it.`);
   return ok({ id, variant: null, own: { minutes, scenario: canonicalScenario(parsed.value) } });
 }

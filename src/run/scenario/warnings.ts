@@ -12,7 +12,7 @@ import type { Scenario, ScheduledActionJson, TriggerJson } from './types.ts';
  */
 export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProblem[] {
   const problems = new ProblemCollector();
-  const { actions = [], beats = [] } = scenario;
+  const { actions = [], beats: stops = [] } = scenario;
   const prerequisites = new ActionPrerequisites(scenario);
   actions.forEach((action, index) => {
     const path = ['actions', index];
@@ -21,9 +21,9 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
       action.off === true ? null : (findRefusalReason(action, scenario) ?? prerequisites.describeMissing(action));
     if (reason !== null) problems.add(path, reason);
   });
-  beats.forEach((beat, index) => {
-    checkWhen(beat, ['beats', index], scenario, problems);
-    if (beat.reveal !== undefined) checkWhen(beat.reveal, ['beats', index, 'reveal'], scenario, problems);
+  stops.forEach((stop, index) => {
+    checkWhen(stop, ['beats', index], scenario, problems);
+    if (stop.reveal !== undefined) checkWhen(stop.reveal, ['beats', index, 'reveal'], scenario, problems);
   });
   return [...findRuleWarnings(scenario), ...problems.list];
 }

@@ -66,10 +66,11 @@ function createSameEventGoal({ record }: ClusterRun, violations: readonly Violat
 function areHostsEquivalent(a: ClusterHost, b: ClusterHost | null | undefined): boolean {
   if (a.state.kind !== 'server') return a.state.kind === b?.state.kind;
   if (b?.state.kind !== 'server' || a.up !== b.up) return false;
-  const one = a.state.raft;
-  const other = b.state.raft;
-  if (one.role !== other.role || one.currentTerm !== other.currentTerm || one.votedFor !== other.votedFor) return false;
-  if (one.commitIndex !== other.commitIndex || one.log.lastIndex !== other.log.lastIndex) return false;
-  const encodeLog = ({ log }: typeof one): string => canonicalJson(log.toArray().map(encodeEntry));
-  return one.log === other.log || encodeLog(one) === encodeLog(other);
+  const left = a.state.raft;
+  const right = b.state.raft;
+  if (left.role !== right.role || left.currentTerm !== right.currentTerm || left.votedFor !== right.votedFor)
+    return false;
+  if (left.commitIndex !== right.commitIndex || left.log.lastIndex !== right.log.lastIndex) return false;
+  const encodeLog = ({ log }: typeof left): string => canonicalJson(log.toArray().map(encodeEntry));
+  return left.log === right.log || encodeLog(left) === encodeLog(right);
 }

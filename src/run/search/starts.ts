@@ -93,9 +93,9 @@ const ALL_SWITCHES_ON: Switches = {
 };
 
 function fullyOn(name: SwitchName): readonly (readonly [SwitchName, boolean | string])[] {
-  const one = SWITCHES[name];
-  if (one.kind === 'whole') return [];
-  return [[name, one.kind === 'flag' ? true : (one.options.at(-1) ?? one.absent)]];
+  const definition = SWITCHES[name];
+  if (definition.kind === 'whole') return [];
+  return [[name, definition.kind === 'flag' ? true : (definition.options.at(-1) ?? definition.absent)]];
 }
 
 /** Keeps elections and commands as short as in basic Raft, and serves reads from leases. */

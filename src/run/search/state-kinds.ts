@@ -74,13 +74,13 @@ export function computeCoverageCell(run: ClusterRun, kind: number): number {
     if (state.kind !== 'server') continue;
     const { currentTerm, log, commitIndex: own, reads } = state.raft;
     const isBehind = log.lastTerm < lastTerm || log.lastIndex < lastIndex;
-    const one =
+    const kindCode =
       (currentTerm < term ? 1 : 0) +
       (isBehind ? 2 : 0) +
       (own < commitIndex ? 4 : 0) +
       8 * (up ? getRoleCode(state.raft) : 4) +
       64 * (reads.length > 0 ? 1 : 0);
-    sum += hash32(one);
+    sum += hash32(kindCode);
   }
   return (sum * 3 + capAtTwo(commitIndex)) * KIND_COUNT_LIMIT + kind;
 }

@@ -49,7 +49,7 @@ export class CommitHistory {
 
   /** Returns a copy for a branch that shares this run up to `step`. */
   upTo(step: number): CommitHistory {
-    const termExits = this.termExits.filter((one) => one.step <= step);
+    const termExits = this.termExits.filter((exit) => exit.step <= step);
     return new CommitHistory(this.between(-1, step), termExits);
   }
 
@@ -123,7 +123,7 @@ export class CommitHistory {
   private listSameTermCopies(server: ServerId, disk: Durable, step: number, knownIndex: number) {
     const { log, currentTerm } = disk;
     const lastByTerm = new Map<number, number>();
-    for (const { term, index } of this.termExits.filter((one) => one.server === server && one.step <= step)) {
+    for (const { term, index } of this.termExits.filter((exit) => exit.server === server && exit.step <= step)) {
       if (index !== null) lastByTerm.set(term, index);
       else for (const later of lastByTerm.keys()) if (later >= term) lastByTerm.delete(later);
     }

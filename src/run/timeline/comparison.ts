@@ -32,23 +32,23 @@ export class DifferenceFinder {
   private next: number;
 
   /** `sharedStep` is a step before which the runs are known to be the same. */
-  constructor(one: Timeline, other: Timeline, sharedStep = 0) {
-    this.runs = [one, other];
-    this.next = Math.min(sharedStep, one.steps, other.steps);
+  constructor(a: Timeline, b: Timeline, sharedStep = 0) {
+    this.runs = [a, b];
+    this.next = Math.min(sharedStep, a.steps, b.steps);
   }
 
   /** Compares at most `maxSteps` more steps. Returns whether simulated steps remain to be compared. */
   advance(maxSteps: number): boolean {
     if (this.found !== null) return false;
-    const [one, other] = this.runs;
-    const end = Math.min(one.steps, other.steps);
+    const [a, b] = this.runs;
+    const end = Math.min(a.steps, b.steps);
     const from = this.next;
     const to = Math.min(end, from + maxSteps - 1);
-    const facing = listWorlds(other, from, to);
-    for (const [nth, world] of listWorlds(one, from, to).entries()) {
+    const facing = listWorlds(b, from, to);
+    for (const [nth, world] of listWorlds(a, from, to).entries()) {
       const step = from + nth;
       const values = diffWorlds(world, facing[nth] ?? world);
-      const isSame = isSameStep(one, other, step);
+      const isSame = isSameStep(a, b, step);
       if (isSame && values.length === 0) continue;
       this.found = this.describe(step, isSame ? values : []);
       return false;
@@ -56,17 +56,17 @@ export class DifferenceFinder {
     this.next = Math.max(from, to + 1);
     if (to < end) return true;
     // One run has gone on, past a time at which the other has nothing to do.
-    if (one.steps !== other.steps && getStepTime(one, end + 1) !== getStepTime(other, end + 1))
+    if (a.steps !== b.steps && getStepTime(a, end + 1) !== getStepTime(b, end + 1))
       this.found = this.describe(end + 1, []);
     return false;
   }
 
   private describe(step: number, values: readonly WorldDifference[]): FirstDifference {
-    const [one, other] = this.runs;
-    const oneUs = getStepTime(one, step);
-    const otherUs = getStepTime(other, step);
+    const [a, b] = this.runs;
+    const oneUs = getStepTime(a, step);
+    const otherUs = getStepTime(b, step);
     const acts = ({ appliedActions }: Timeline): boolean => appliedActions.some((applied) => applied.step === step);
-    const isOther = otherUs < oneUs || (otherUs === oneUs && acts(other) && !acts(one));
+    const isOther = otherUs < oneUs || (otherUs === oneUs && acts(b) && !acts(a));
     return { step, atUs: Math.min(oneUs, otherUs), side: isOther ? 1 : 0, values };
   }
 }

@@ -30,7 +30,7 @@ export function listDecisionsAt(timeline: Timeline, step: number): StepDecision[
   const [{ spec, plan }, world] = timeline.getStateBeforeStep(step);
   const found: StepDecision[] = [];
   const onDecision: ClusterSpec['onDecision'] = (decision, turn, index = 0) => {
-    const name = CUSTOM_RULE_NAMES.find((one) => CUSTOM_RULES[one].decides === decision.rule);
+    const name = CUSTOM_RULE_NAMES.find((ruleName) => CUSTOM_RULES[ruleName].decides === decision.rule);
     const inputs = name && CUSTOM_RULES[name].read(decision.values as never, turn, index);
     const custom = name === undefined || inputs === undefined ? null : { name, inputs };
     found.push({ server: turn.server.id, decision, state: turn.server, custom, canBeFlipped: canBeFlipped(decision) });

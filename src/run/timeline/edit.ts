@@ -23,9 +23,9 @@ export function listActionsInRunOrder(timeline: Timeline): PlannedAction[] {
   const all = timeline.spec.actions.map((placed) => ({ placed, step: stepOf.get(placed.action) ?? null }));
   const sortKey = ({ placed, step }: PlannedAction): number => step ?? getInsertionStep(timeline, placed) ?? Infinity;
   return all.sort((a, b) => {
-    const one = sortKey(a);
-    const other = sortKey(b);
-    return one === other ? 0 : one - other;
+    const keyA = sortKey(a);
+    const keyB = sortKey(b);
+    return keyA === keyB ? 0 : keyA - keyB;
   });
 }
 
@@ -134,7 +134,9 @@ export function listOverruledSteps(timeline: Timeline, step: number): number[] {
     action.do === 'decide'
       ? timeline.eventsOf(applied).some(isOverruledDecision)
       : action.do === 'tell' && isDecideOrder(action.order) && findDecideRefusal(action.order) === null;
-  return timeline.tamperingActions.filter((one) => one.step <= step && overrules(one)).map((one) => one.step);
+  return timeline.tamperingActions
+    .filter((applied) => applied.step <= step && overrules(applied))
+    .map((applied) => applied.step);
 }
 
 /**
@@ -150,25 +152,17 @@ export function previewActionEvents(timeline: Timeline, step: number, action: Cl
  * Returns the first step at which two runs differ, or null if their simulated parts are identical. Needs no replay:
  * runs that are identical so far can diverge only by an action, or by a step's time, host or kind.
  */
-export function findDivergenceStep(one: Timeline, other: Timeline): number | null {
-  const nth = one.appliedActions.findIndex(
-    (applied, index) => !isSameAppliedAction(applied, other.appliedActions[index]),
-  );
-  const differing = nth < 0 ? one.appliedActions.length : nth;
-  const end = Math.min(
-    ...[one, other].map(({ appliedActions, steps }) => appliedActions[differing]?.step ?? steps + 1),
-  );
-  for (let step = 1; step < end; step++) if (!isSameStep(one, other, step)) return step;
-  return end > Math.max(one.steps, other.steps) ? null : end;
+export function findDivergenceStep(a: Timeline, b: Timeline): number | null {
+  const nth = a.appliedActions.findIndex((applied, index) => !isSameAppliedAction(applied, b.appliedActions[index]));
+  const differing = nth < 0 ? a.appliedActions.length : nth;
+  const end = Math.min(...[a, b].map(({ appliedActions, steps }) => appliedActions[differing]?.step ?? steps + 1));
+  for (let step = 1; step < end; step++) if (!isSameStep(a, b, step)) return step;
+  return end > Math.max(a.steps, b.steps) ? null : end;
 }
 
 /** Returns whether a simulated step has the same time, host and kind in both runs. */
-export function isSameStep({ index: one }: Timeline, { index: other }: Timeline, step: number): boolean {
-  return (
-    one.atUs(step) === other.atUs(step) &&
-    one.server(step) === other.server(step) &&
-    one.kind(step) === other.kind(step)
-  );
+export function isSameStep({ index: a }: Timeline, { index: b }: Timeline, step: number): boolean {
+  return a.atUs(step) === b.atUs(step) && a.server(step) === b.server(step) && a.kind(step) === b.kind(step);
 }
 
 function isSameAppliedAction({ step, action }: AppliedAction, other: AppliedAction | undefined): boolean {

@@ -20,9 +20,9 @@ function getMessageKey({ from, to, ordinal, copy }: ClusterEnvelope): string {
 
 /** Orders by send time, then end time, then identity, so that the order does not depend on how they were collected. */
 function byTime(a: MessageTransit, b: MessageTransit): number {
-  const one = a.envelope;
-  const other = b.envelope;
-  return one.sentAtUs - other.sentAtUs || a.endAtUs - b.endAtUs || byName(one, other);
+  const first = a.envelope;
+  const second = b.envelope;
+  return first.sentAtUs - second.sentAtUs || a.endAtUs - b.endAtUs || byName(first, second);
 }
 
 function byName(a: ClusterEnvelope, b: ClusterEnvelope): number {

@@ -7,7 +7,7 @@ import type { Timeline } from './timeline.ts';
 
 /** The resolved position of a scene's stop: right after a step, or at a time between two steps. */
 export interface SceneStop {
-  readonly beat: number;
+  readonly stopIndex: number;
   readonly step: number;
   readonly atUs: number;
   /**
@@ -24,9 +24,9 @@ const MAX_SEARCHED_STEPS = 20_000;
  * Returns the stops that a run reaches by `step`, to keep in a run that diverges there. Later stops would describe
  * events that do not happen in it.
  */
-export function listStopsReachedBy(timeline: Timeline, beats: readonly StopJson[], step: number): readonly StopJson[] {
-  const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().filter((stop) => stop.step <= step);
-  return beats.filter((_, beat) => reached.some((stop) => stop.beat === beat));
+export function listStopsReachedBy(timeline: Timeline, stops: readonly StopJson[], step: number): readonly StopJson[] {
+  const reached = new StopFinder(timeline, stops.map(triggerFromJson)).all().filter((stop) => stop.step <= step);
+  return stops.filter((_, stopIndex) => reached.some((stop) => stop.stopIndex === stopIndex));
 }
 
 function comesBefore(a: { step: number; atUs: number }, b: { step: number; atUs: number }): boolean {
@@ -48,13 +48,17 @@ export class StopFinder {
    * Whether the position with this index is a stop, rather than the point at which an answer is revealed. Only a stop
    * is moved after the crashes, cuts and elections at its time.
    */
-  private readonly isStop: (beat: number) => boolean;
+  private readonly isStop: (stopIndex: number) => boolean;
   /** Stops whose step can still increase, because not all steps at their time have been simulated. */
   private readonly unsettled = new Set<number>();
   private readonly stops = new Map<number, SceneStop>();
   private lastSearchedStep = -1;
 
-  constructor(timeline: Timeline, places: readonly ActionTrigger[], isStop: (beat: number) => boolean = () => false) {
+  constructor(
+    timeline: Timeline,
+    places: readonly ActionTrigger[],
+    isStop: (stopIndex: number) => boolean = () => false,
+  ) {
     this.isStop = isStop;
     this.timeline = timeline;
     this.places = places;
@@ -66,7 +70,7 @@ export class StopFinder {
     const sorted = this.all();
     // Going forward, skip stops whose step can still increase. They would be visited twice: before the crashes and cuts
     // at their time, and again after them.
-    const isSettled = ({ beat }: SceneStop): boolean => !this.unsettled.has(beat) || this.timeline.isFull;
+    const isSettled = ({ stopIndex }: SceneStop): boolean => !this.unsettled.has(stopIndex) || this.timeline.isFull;
     if (direction === 1) return sorted.find((stop) => isSettled(stop) && comesBefore(from, stop)) ?? null;
     return sorted.filter((stop) => comesBefore(stop, from)).pop() ?? null;
   }
@@ -76,22 +80,22 @@ export class StopFinder {
     const here = this.all().find(({ step, fromStep = step, atUs }) => {
       return atUs === position.atUs && position.step >= fromStep && position.step <= step;
     });
-    return here?.beat ?? null;
+    return here?.stopIndex ?? null;
   }
 
   /** Returns all stops in the simulated part of the run, in order. */
   all(): readonly SceneStop[] {
     this.search();
-    return [...this.stops.values()].sort((a, b) => a.step - b.step || a.atUs - b.atUs || a.beat - b.beat);
+    return [...this.stops.values()].sort((a, b) => a.step - b.step || a.atUs - b.atUs || a.stopIndex - b.stopIndex);
   }
 
   private search(): void {
     const { timeline } = this;
-    this.places.forEach((place, beat) => {
-      if (!this.stops.has(beat) || this.unsettled.has(beat)) this.locate(place, beat);
+    this.places.forEach((place, stopIndex) => {
+      if (!this.stops.has(stopIndex) || this.unsettled.has(stopIndex)) this.locate(place, stopIndex);
     });
     const last = Math.min(timeline.steps, MAX_SEARCHED_STEPS);
-    const waits = this.places.some((place, beat) => 'when' in place && !this.stops.has(beat));
+    const waits = this.places.some((place, stopIndex) => 'when' in place && !this.stops.has(stopIndex));
     if (waits && last > this.lastSearchedStep) {
       timeline.visitEvents(this.lastSearchedStep + 1, last, (step, events) => this.searchStep(step, events));
     }
@@ -102,11 +106,11 @@ export class StopFinder {
    * Resolves a position given by step or time. A time means before everything that happens then, except that a stop
    * comes after the crashes and cuts at its time, which its text may mention.
    */
-  private locate(place: ActionTrigger, beat: number): void {
+  private locate(place: ActionTrigger, stopIndex: number): void {
     const { timeline } = this;
     const { index } = timeline;
     if ('afterStep' in place && place.afterStep <= timeline.steps) {
-      this.stops.set(beat, { beat, step: place.afterStep, atUs: index.atUs(place.afterStep) });
+      this.stops.set(stopIndex, { stopIndex, step: place.afterStep, atUs: index.atUs(place.afterStep) });
     }
     if (!('atUs' in place) || (timeline.endUs < place.atUs && timeline.nextAtUs < place.atUs)) return;
     const { atUs } = place;
@@ -114,25 +118,25 @@ export class StopFinder {
     let step = fromStep;
     const isShown = (next: number): boolean => {
       if (next > timeline.steps || index.atUs(next) !== atUs) return false;
-      const applied = timeline.appliedActions.find((one) => one.step === next);
-      const lane = timeline.laneChanges.find((one) => one.step === next);
+      const applied = timeline.appliedActions.find((action) => action.step === next);
+      const lane = timeline.laneChanges.find((change) => change.step === next);
       const isElection = lane?.role === 'candidate' || lane?.role === 'pre-candidate';
       return isElection || (applied !== undefined && IMMEDIATELY_VISIBLE_ACTIONS.includes(applied.action.do));
     };
-    while (this.isStop(beat) && isShown(step + 1)) step++;
-    if (timeline.endUs > atUs || timeline.nextAtUs > atUs) this.unsettled.delete(beat);
-    else this.unsettled.add(beat);
-    this.stops.set(beat, { beat, step, atUs, ...(fromStep < step && { fromStep }) });
+    while (this.isStop(stopIndex) && isShown(step + 1)) step++;
+    if (timeline.endUs > atUs || timeline.nextAtUs > atUs) this.unsettled.delete(stopIndex);
+    else this.unsettled.add(stopIndex);
+    this.stops.set(stopIndex, { stopIndex, step, atUs, ...(fromStep < step && { fromStep }) });
   }
 
   private searchStep(step: number, events: readonly TraceEvent[]): void {
-    this.places.forEach((place, beat) => {
-      if (!('when' in place) || this.stops.has(beat)) return;
+    this.places.forEach((place, stopIndex) => {
+      if (!('when' in place) || this.stops.has(stopIndex)) return;
       for (const event of events) {
         if (!matchesPredicate(place.when, event.server, event.fact)) continue;
-        this.matches[beat] = (this.matches[beat] ?? 0) + 1;
-        if (this.matches[beat] === place.when.nth) {
-          this.stops.set(beat, { beat, step, atUs: this.timeline.index.atUs(step) });
+        this.matches[stopIndex] = (this.matches[stopIndex] ?? 0) + 1;
+        if (this.matches[stopIndex] === place.when.nth) {
+          this.stops.set(stopIndex, { stopIndex, step, atUs: this.timeline.index.atUs(step) });
         }
       }
     });

@@ -70,9 +70,9 @@ export function createVariant(
 }
 
 /** The title goes too if it heads a narration or if the rules change, since it often names a broken rule. */
-function withoutNarration({ beats, about: _, title, ...rest }: Scenario, before: Scenario): Scenario {
+function withoutNarration({ beats: stops, about: _, title, ...rest }: Scenario, before: Scenario): Scenario {
   const rulesOf = ({ broken = [], rules = {} }: Scenario): string => JSON.stringify([broken, rules]);
-  const isOutdated = title === before.title && (beats !== undefined || rulesOf(rest) !== rulesOf(before));
+  const isOutdated = title === before.title && (stops !== undefined || rulesOf(rest) !== rulesOf(before));
   return title === undefined || isOutdated ? rest : { title, ...rest };
 }
 

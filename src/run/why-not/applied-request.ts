@@ -37,7 +37,8 @@ export function findAppliedRequest(
   const pending = state?.kind === 'client' ? state.pending.get(request) : undefined;
   let found: AppliedRequest | null = null;
   timeline.visitRuns(pending?.startedStep ?? Infinity, step, ({ record }) => {
-    found = listAppliedRequests(record).find((one) => one.client === client && one.request === request) ?? null;
+    found =
+      listAppliedRequests(record).find((applied) => applied.client === client && applied.request === request) ?? null;
     return found === null;
   });
   return found;

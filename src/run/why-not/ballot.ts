@@ -50,7 +50,7 @@ export function buildVoteCondition(
     ...outdated,
     serverRunningCondition(view, voter),
     ...bidirectionalLinkConditions(view, asker.id, voter),
-    ...conditions.filter((one) => !isOutdatedLog(one)),
+    ...conditions.filter((condition) => !isOutdatedLog(condition)),
     voteArrivedCondition(view, asker, voter, of),
   ];
   const would = parts.every(({ claim, holds }) => holds || claim.key === 'voteArrived');

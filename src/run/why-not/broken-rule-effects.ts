@@ -33,17 +33,14 @@ const COMPARED_TAIL_LENGTH = 20;
  * Compares deeply, but only the tails of lists. A step changes a log only at its end, and comparing a long one takes
  * 250 ms.
  */
-function isEqualAtTail(one: LazyJson | undefined, other: LazyJson | undefined): boolean {
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return one === other;
-  if (one instanceof LazyList && other instanceof LazyList) {
-    const indexes = Array.from(
-      { length: Math.min(COMPARED_TAIL_LENGTH, one.length) },
-      (_, nth) => one.length - 1 - nth,
-    );
-    return one.length === other.length && indexes.every((index) => isEqualAtTail(one.at(index), other.at(index)));
+function isEqualAtTail(a: LazyJson | undefined, b: LazyJson | undefined): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
+  if (a instanceof LazyList && b instanceof LazyList) {
+    const indexes = Array.from({ length: Math.min(COMPARED_TAIL_LENGTH, a.length) }, (_, nth) => a.length - 1 - nth);
+    return a.length === b.length && indexes.every((index) => isEqualAtTail(a.at(index), b.at(index)));
   }
-  const own = one as LazyRecord;
-  const facing = other as LazyRecord;
+  const own = a as LazyRecord;
+  const facing = b as LazyRecord;
   for (const key in own) if (!isEqualAtTail(own[key], facing[key])) return false;
   for (const key in facing) if (own[key] === undefined && facing[key] !== undefined) return false;
   return true;

@@ -13,9 +13,9 @@ type ConditionsById = ReadonlyMap<string, WhyNotCondition>;
 function indexConditions({ conditions }: WhyNotAnswer): ConditionsById {
   const all = new Map<string, WhyNotCondition>();
   const add = (some: readonly WhyNotCondition[]): void => {
-    for (const one of some) {
-      all.set(getConditionId(one), one);
-      add(one.parts);
+    for (const condition of some) {
+      all.set(getConditionId(condition), condition);
+      add(condition.parts);
     }
   };
   add(conditions);

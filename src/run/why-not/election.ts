@@ -140,13 +140,13 @@ function createProspect(
 /** Estimates the effort of satisfying these conditions. For a majority, only the chosen voters count. */
 function estimateEffort(conditions: readonly WhyNotCondition[]): number {
   let distance = 0;
-  for (const one of conditions) {
-    if (one.holds) continue;
-    const { claim } = one;
-    if (claim.key !== 'majority') distance += estimateEffortToSatisfy([one]);
+  for (const condition of conditions) {
+    if (condition.holds) continue;
+    const { claim } = condition;
+    if (claim.key !== 'majority') distance += estimateEffortToSatisfy([condition]);
     else if (claim.chosen === null) distance += IMPOSSIBLE_EFFORT;
     else {
-      for (const { claim: ballot, parts } of one.parts) {
+      for (const { claim: ballot, parts } of condition.parts) {
         if (ballot.key === 'ballot' && claim.chosen.includes(ballot.voter)) distance += estimateEffortToSatisfy(parts);
       }
     }

@@ -57,7 +57,7 @@ type TransferTargetState = 'crashed' | 'frozen' | 'hanging' | 'cutOff' | 'runnin
 
 /** A possible cause, and a function that removes it from a state. */
 interface Suspect {
-  readonly trouble: InstabilityCause;
+  readonly cause: InstabilityCause;
   readonly without: (start: TrialStartState) => TrialStartState;
 }
 
@@ -89,7 +89,7 @@ export function* findInstabilityCauses(observation: RunObservation): Work<readon
  */
 function* blame({ start, health }: RunObservation, suspects: readonly Suspect[]): Work<InstabilityCause[]> {
   const without = (some: readonly Suspect[]) =>
-    RunObservation.observe(some.reduce((at, one) => one.without(at), start));
+    RunObservation.observe(some.reduce((at, suspect) => suspect.without(at), start));
   const best = suspects.length === 0 ? health : (yield* without(suspects)).health;
   if (best <= health) return [];
   let needed = suspects;
@@ -97,7 +97,7 @@ function* blame({ start, health }: RunObservation, suspects: readonly Suspect[])
     const others = needed.filter((other) => other !== suspect);
     if (others.length > 0 && (yield* without(others)).health >= best) needed = others;
   }
-  return needed.map(({ trouble }) => trouble);
+  return needed.map(({ cause }) => cause);
 }
 
 /** Returns the cuts that would still keep the cluster from electing a leader if every server ran again. */
@@ -148,10 +148,13 @@ function withoutScriptedActions(start: TrialStartState, kinds: readonly ClusterA
 function getNetwork({ spec, world }: TrialStartState) {
   const view = new ClusterView(spec, world);
   const servers = view.serverIds.filter((id) => view.isRunning(id));
-  const connections = servers.flatMap((one) =>
+  const connections = servers.flatMap((server) =>
     servers
-      .filter((other) => other > one)
-      .map((other) => ({ pair: [one, other] as const, links: [view.link(one, other), view.link(other, one)] })),
+      .filter((other) => other > server)
+      .map((other) => ({
+        pair: [server, other] as const,
+        links: [view.link(server, other), view.link(other, server)],
+      })),
   );
   return { sight: view, servers, connections };
 }
@@ -161,15 +164,15 @@ function suspectDisturbers({ tenures, start, flapping }: RunObservation): Suspec
   const all = tenures.flatMap(({ end }) => end?.disturber ?? []);
   const lasting = all.filter(({ server, leader, isRemoved }) => isRemoved || !includesPair(pairs, server, leader));
   return [...new Set(lasting.map(({ server }) => server))].flatMap((server): Suspect[] => {
-    const own = lasting.filter((one) => one.server === server);
+    const own = lasting.filter((fault) => fault.server === server);
     if (own.length < 2) return [];
     if (own.some(({ isRemoved }) => isRemoved)) {
-      const trouble = { key: 'removed', server, sinceUs: findRemovalTimeUs(start, server) } as const;
-      return [{ trouble, without: (at) => withImmediateActions(at, [{ do: 'crash', server }]) }];
+      const cause = { key: 'removed', server, sinceUs: findRemovalTimeUs(start, server) } as const;
+      return [{ cause, without: (at) => withImmediateActions(at, [{ do: 'crash', server }]) }];
     }
     const leaders = [...new Set(own.map(({ leader }) => leader))].sort((a, b) => a - b);
     const heal: LinkChange = (link, from, to) => (to === server || from === server ? { ...link, cut: false } : link);
-    return [{ trouble: { key: 'deaf', server, leaders }, without: (at) => withLinks(at, heal) }];
+    return [{ cause: { key: 'deaf', server, leaders }, without: (at) => withLinks(at, heal) }];
   });
 }
 
@@ -187,7 +190,7 @@ function suspectHopelessCandidates(observation: RunObservation): Suspect[] {
     if (configuration === undefined || isQuorum(configuration, heard) || !isHeard) return [];
     if (observation.countElectionsStartedBy(server) < MIN_REPEATED_ELECTIONS) return [];
     const silence: LinkChange = (link, from) => (from === server ? { ...link, cut: true } : link);
-    return [{ trouble: { key: 'hopeless', server }, without: (at) => withLinks(at, silence) }];
+    return [{ cause: { key: 'hopeless', server }, without: (at) => withLinks(at, silence) }];
   });
 }
 
@@ -217,7 +220,7 @@ function suspectFlappingLinks({ flapping, makesProgress }: RunObservation): Susp
   const everyUs = new Set(gaps).size === 1 ? (gaps[0] ?? null) : null;
   const heal: LinkChange = (link, from, to) => (includesPair(pairs, from, to) ? { ...link, cut: false } : link);
   const without = (at: TrialStartState) => withLinks(withoutScriptedActions(at, ['cut', 'partition']), heal);
-  return [{ trouble: { key: 'flapping', pairs, everyUs, commits: makesProgress }, without }];
+  return [{ cause: { key: 'flapping', pairs, everyUs, commits: makesProgress }, without }];
 }
 
 function suspectCutLinks({ start, flapping }: RunObservation): Suspect[] {
@@ -226,7 +229,7 @@ function suspectCutLinks({ start, flapping }: RunObservation): Suspect[] {
     .connections.filter(({ pair, links }) => links.some(({ cut }) => cut) && !includesPair(flapped, ...pair))
     .map(({ pair }) => pair);
   const heal: LinkChange = (link, from, to) => (includesPair(pairs, from, to) ? { ...link, cut: false } : link);
-  return pairs.length === 0 ? [] : [{ trouble: { key: 'cuts', pairs }, without: (at) => withLinks(at, heal) }];
+  return pairs.length === 0 ? [] : [{ cause: { key: 'cuts', pairs }, without: (at) => withLinks(at, heal) }];
 }
 
 function suspectLossyLinks({ start }: RunObservation): Suspect[] {
@@ -237,13 +240,13 @@ function suspectLossyLinks({ start }: RunObservation): Suspect[] {
   const isEven = lossy.every(({ links }) => links.every((link) => link.lossPpm === lossPpm));
   const pairs = lossy.length === connections.length ? null : lossy.map(({ pair }) => pair);
   const without = (at: TrialStartState) => withLinks(at, (link) => ({ ...link, lossPpm: 0 }));
-  return [{ trouble: { key: 'loss', lossPpm, pairs, isEven }, without }];
+  return [{ cause: { key: 'loss', lossPpm, pairs, isEven }, without }];
 }
 
 function suspectScriptedStops({ stops }: RunObservation): Suspect[] {
   return stops < 2
     ? []
-    : [{ trouble: { key: 'stops' }, without: (at) => withoutScriptedActions(at, ['crash', 'pause', 'wipe']) }];
+    : [{ cause: { key: 'stops' }, without: (at) => withoutScriptedActions(at, ['crash', 'pause', 'wipe']) }];
 }
 
 function suspectEndlessTransfer({ endlessTransfer, world, start }: RunObservation): Suspect[] {
@@ -252,9 +255,7 @@ function suspectEndlessTransfer({ endlessTransfer, world, start }: RunObservatio
   const target = getTransferTargetState(new ClusterView(start.spec, world), endlessTransfer);
   const isKept = ({ action }: ClusterPlacedAction): boolean =>
     action.do !== 'tell' || isClientOrder(action.order) || action.order.type !== 'TransferLeadership';
-  return [
-    { trouble: { key: 'endlessTransfer', leader, to, target }, without: (at) => withReplannedActions(at, isKept) },
-  ];
+  return [{ cause: { key: 'endlessTransfer', leader, to, target }, without: (at) => withReplannedActions(at, isKept) }];
 }
 
 function getTransferTargetState(view: ClusterView, { leader, to }: EndlessTransfer): TransferTargetState {
@@ -272,7 +273,7 @@ function suspectOverload({ overload }: RunObservation): Suspect[] {
     const queue = world.queue.filter((item) => item.kind !== 'envelope' || item.sentAtUs <= world.nowUs);
     return { spec, world: { ...world, queue } };
   };
-  return [{ trouble: { key: 'overload', ...overload }, without }];
+  return [{ cause: { key: 'overload', ...overload }, without }];
 }
 
 function withSpec(change: Partial<TrialStartState['spec']>): Suspect['without'] {
@@ -283,7 +284,7 @@ function suspectBrokenRules({ start }: RunObservation): Suspect[] {
   const { spec } = start;
   if (spec.broken.length === 0) return [];
   // Do not reveal the broken rule if the user is meant to find it.
-  const trouble = { key: 'broken', rules: spec.secret === true ? [] : spec.broken } as const;
+  const cause = { key: 'broken', rules: spec.secret === true ? [] : spec.broken } as const;
   // A broken rule may have left a candidate without an election timer, so the trial without that rule also fires it.
   const { sight: view, servers } = getNetwork(start);
   const timeOuts = servers
@@ -291,13 +292,13 @@ function suspectBrokenRules({ start }: RunObservation): Suspect[] {
     .filter((id) => view.server(id)?.role === 'candidate')
     .slice(0, 1)
     .map((server) => ({ do: 'fireTimer', server, timer: ELECTION_TIMER }) as const);
-  return [{ trouble, without: (at) => withImmediateActions(withSpec({ broken: [] })(at), timeOuts) }];
+  return [{ cause, without: (at) => withImmediateActions(withSpec({ broken: [] })(at), timeOuts) }];
 }
 
 function suspectCustomRules({ start }: RunObservation): Suspect[] {
   if (start.spec.rules === undefined) return [];
   const without = ({ spec: { rules: _, ...spec }, world }: TrialStartState): TrialStartState => ({ spec, world });
-  return [{ trouble: { key: 'customRules', rules: Object.keys(start.spec.rules) }, without }];
+  return [{ cause: { key: 'customRules', rules: Object.keys(start.spec.rules) }, without }];
 }
 
 /**
@@ -320,8 +321,8 @@ function suspectTimings({ start }: RunObservation): Suspect[] {
   const fast = servers.filter(
     (id) => getClockRate(view.host(id)?.clock ?? null) >= (1 + SLOW_FRACTION) * NOMINAL_CLOCK_RATE_PPM,
   );
-  const suspect = (applies: boolean, trouble: InstabilityCause, without: Suspect['without']) =>
-    applies ? [{ trouble, without }] : [];
+  const suspect = (applies: boolean, cause: InstabilityCause, without: Suspect['without']) =>
+    applies ? [{ cause, without }] : [];
   const onEach = (ids: readonly ServerId[], action: (server: ServerId) => ClusterAction) => (at: TrialStartState) =>
     withImmediateActions(at, ids.map(action));
   return [

@@ -52,12 +52,12 @@ function hostRepairs({ hosts }: World): Actions[] {
 function connectionRepairs({ hosts, links }: World): Actions[] {
   const repairs: Actions[] = [];
   const isCut = (from: number, to: number): boolean => at(links, from * hosts.length + to).cut;
-  for (const [one, { address: from }] of hosts.entries()) {
+  for (const [fromIndex, { address: from }] of hosts.entries()) {
     for (const [other, { address: to }] of hosts.entries()) {
-      if (other <= one) continue;
+      if (other <= fromIndex) continue;
       const cut: Actions = [
-        ...(isCut(one, other) ? [{ do: 'heal', from, to } as const] : []),
-        ...(isCut(other, one) ? [{ do: 'heal', from: to, to: from } as const] : []),
+        ...(isCut(fromIndex, other) ? [{ do: 'heal', from, to } as const] : []),
+        ...(isCut(other, fromIndex) ? [{ do: 'heal', from: to, to: from } as const] : []),
       ];
       if (cut.length > 0) repairs.push(cut);
     }
@@ -67,9 +67,9 @@ function connectionRepairs({ hosts, links }: World): Actions[] {
 
 /** Removing all message loss counts as one repair. */
 function lossRepairs({ hosts, links }: World): Actions[] {
-  const actions = hosts.flatMap(({ address: from }, one) =>
+  const actions = hosts.flatMap(({ address: from }, fromIndex) =>
     hosts.flatMap(({ address: to }, other): Actions => {
-      const isLossy = one !== other && at(links, one * hosts.length + other).lossPpm > 0;
+      const isLossy = fromIndex !== other && at(links, fromIndex * hosts.length + other).lossPpm > 0;
       return isLossy ? [{ do: 'setLink', from, to, change: { lossPpm: 0 } }] : [];
     }),
   );
@@ -119,7 +119,7 @@ export function* enumerateSingleAndPairedRepairs(
   repairs: readonly SuggestedRepair[],
 ): Generator<SuggestedRepair, void> {
   yield* repairs;
-  for (const [index, one] of repairs.entries()) {
-    for (const other of repairs.slice(index + 1)) yield { size: 2, actions: [...one.actions, ...other.actions] };
+  for (const [index, repair] of repairs.entries()) {
+    for (const other of repairs.slice(index + 1)) yield { size: 2, actions: [...repair.actions, ...other.actions] };
   }
 }

@@ -234,8 +234,10 @@ export function commitKnownCondition(
   if (commitIndex >= index) return createCondition(claim, 'followerCommitRule', true);
   const committed = { ...leader, commitIndex: Math.max(leader.commitIndex, index) };
   const isEnough = (simulateNextRequest(view, committed, id)?.commitIndex ?? 0) >= index;
-  const isBack = ({ claim: one }: WhyNotCondition): boolean => one.key === 'linked' && one.from === id;
-  const trip = roundTripConditions(view, leadership, leader, id, index).filter((one) => !isEnough || !isBack(one));
+  const isBack = ({ claim: link }: WhyNotCondition): boolean => link.key === 'linked' && link.from === id;
+  const trip = roundTripConditions(view, leadership, leader, id, index).filter(
+    (condition) => !isEnough || !isBack(condition),
+  );
   return createCondition(claim, 'followerCommitRule', false, {
     parts: [replicationTargetCondition(leader, id), ...trip],
   });

@@ -215,11 +215,11 @@ export class RunObservation {
     this.links = run.links;
     if (run.links === before || run.links.length !== before.length) return;
     const differs = (index: number): boolean => before[index]?.cut !== run.links[index]?.cut;
-    for (let one = 1; one <= run.serverCount; one++) {
-      for (let other = one + 1; other <= run.serverCount; other++) {
-        if (!differs(run.linkIndex(one, other)) && !differs(run.linkIndex(other, one))) continue;
-        const change = this.linkChanges.get(`${one} ${other}`) ?? { pair: [one, other], timesUs: [] };
-        this.linkChanges.set(`${one} ${other}`, change);
+    for (let server = 1; server <= run.serverCount; server++) {
+      for (let other = server + 1; other <= run.serverCount; other++) {
+        if (!differs(run.linkIndex(server, other)) && !differs(run.linkIndex(other, server))) continue;
+        const change = this.linkChanges.get(`${server} ${other}`) ?? { pair: [server, other], timesUs: [] };
+        this.linkChanges.set(`${server} ${other}`, change);
         // The two directions are cut by two simultaneous actions, which count as one change.
         if (change.timesUs.at(-1) !== run.nowUs) change.timesUs.push(run.nowUs);
       }
@@ -301,6 +301,6 @@ export class RunObservation {
   }
 }
 
-function isPairOf(pair: ServerPair, one: ServerId, other: ServerId): boolean {
-  return pair.includes(one) && pair.includes(other);
+function isPairOf(pair: ServerPair, a: ServerId, b: ServerId): boolean {
+  return pair.includes(a) && pair.includes(b);
 }

@@ -49,7 +49,7 @@ class Silence {
     const isFault = ({ step: done, action }: Timeline['appliedActions'][number]): boolean =>
       done < step && SILENCING_FAULTS.includes(action.do) && this.isCutOff(timeline.worldAt(done));
     const fault = timeline.appliedActions.findLast(
-      (one) => isFault(one) && !this.isCutOff(timeline.worldAt(one.step - 1)),
+      (applied) => isFault(applied) && !this.isCutOff(timeline.worldAt(applied.step - 1)),
     );
     return fault === undefined ? null : (timeline.eventsOf(fault.step)[0] ?? null);
   }

@@ -96,7 +96,7 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
   // A stall cause disregards servers that cannot win anyway, and the headline has no space for that caveat. So drop a
   // cause that disagrees with which servers actually reach a majority.
   const central = servers.filter(
-    (one) => works(one.id) && isQuorum(view.configurationOf(one), [one.id, ...listResponders(one.id)]),
+    (server) => works(server.id) && isQuorum(view.configurationOf(server), [server.id, ...listResponders(server.id)]),
   );
   const claimed =
     cause?.key === 'outdated' ? cause.able : cause?.key === 'tooFewRun' || cause?.key === 'split' ? [] : null;
@@ -194,7 +194,7 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   const view = new ClusterView(spec, world);
   const running = view.serverIds.filter((id) => view.isRunning(id));
   const able = running.filter((id) => getUnavailableReason(view, id) === null);
-  const contenders = able.flatMap((id) => view.server(id) ?? []).filter((one) => mayLead(view, one));
+  const contenders = able.flatMap((id) => view.server(id) ?? []).filter((server) => mayLead(view, server));
   const listReachable = ({ id: server }: Server) => able.filter((id) => connects(view, server, id));
   const hasQuorumWith = (server: Server, by: readonly ServerId[]) =>
     isQuorum(view.configurationOf(server), [server.id, ...by]);
@@ -277,8 +277,8 @@ function reaches(view: ClusterView, from: ServerId, to: ServerId): boolean {
 }
 
 /** Whether messages get through in both directions. */
-function connects(view: ClusterView, one: ServerId, other: ServerId): boolean {
-  return one !== other && reaches(view, one, other) && reaches(view, other, one);
+function connects(view: ClusterView, a: ServerId, b: ServerId): boolean {
+  return a !== b && reaches(view, a, b) && reaches(view, b, a);
 }
 
 function isAtLeastAsNew(view: ClusterView, candidate: ServerId, voter: ServerId): boolean {

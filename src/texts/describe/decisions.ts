@@ -63,7 +63,7 @@ const EXPLANATION_BY_RULE: {
   emptiedServerRule: ({ decisive }) => (decisive === 'hasCaughtUp' ? 'votesAreForgotten' : 'voteMayBeForgotten'),
   checkQuorumRule: 'quorumLost',
   timeoutNowRule: ({ outcome, decisive }) => {
-    if (outcome) return 'toldToTakeOver';
+    if (outcome) return 'transferOrdered';
     return decisive === 'isVoter' ? 'hasNoVote' : 'leadsAlready';
   },
 
@@ -198,7 +198,7 @@ export function explainDecision(
 }
 
 function getBrokenRuleLabel(broken: string, { brokenRules, decisions }: TextTemplates): string {
-  if (broken === BROKEN_BY_FORCED_ANSWER) return decisions.toldLabel;
+  if (broken === BROKEN_BY_FORCED_ANSWER) return decisions.forcedLabel;
   if (broken === BROKEN_BY_CUSTOM_RULE) return decisions.customLabel;
   return Object.hasOwn(brokenRules, broken) ? brokenRules[broken as BrokenRuleName] : broken;
 }
@@ -220,7 +220,7 @@ function formatExplanation(
   const evaluated = { outcome: evaluate(rule, values), decisive, values, self } as unknown as EvaluatedRule<RuleId>;
   const why = typeof choice === 'string' ? choice : choice(evaluated);
   const compose = (...sentences: readonly string[]): string =>
-    fillTemplateUnchecked(sentences.filter((one) => one !== '').join(texts.betweenSentences), {
+    fillTemplateUnchecked(sentences.filter((sentence) => sentence !== '').join(texts.betweenSentences), {
       ...toTemplateValues(values, name),
       who,
     });

@@ -12,7 +12,7 @@ import { formatListWithAnd } from './event-context.ts';
 
 type ExplanationKey = keyof TextTemplates['decisions']['whys'];
 type DeviationTexts = TextTemplates['decisions']['departures'];
-type DeviationKey = keyof DeviationTexts['deeds'];
+type DeviationKey = keyof DeviationTexts['behaviours'];
 
 /**
  * Returns whether a decision deviates from its rule: the trace says so, or evaluating the rule gives another outcome.
@@ -47,10 +47,10 @@ export function getDeviationTemplate(
   { rule, outcome, brokenBy }: Decision,
   { decisions }: TextTemplates,
 ): string {
-  const { deeds } = decisions.departures;
-  if (brokenBy === 'refuseOutsiders') return deeds.outsiderRefused;
-  if (fact.type === 'CommitDecided' && fact.to < fact.from) return deeds.commitsLess;
-  return deeds[DEVIATION_BY_RULE[rule]?.[outcome ? 0 : 1] ?? 'other'];
+  const { behaviours } = decisions.departures;
+  if (brokenBy === 'refuseOutsiders') return behaviours.outsiderRefused;
+  if (fact.type === 'CommitDecided' && fact.to < fact.from) return behaviours.commitsLess;
+  return behaviours[DEVIATION_BY_RULE[rule]?.[outcome ? 0 : 1] ?? 'other'];
 }
 
 /** The explanations that only describe the compared values, and not how the server acts on them. */

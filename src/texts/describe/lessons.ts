@@ -59,7 +59,7 @@ function formatAddress(value: Value, { name }: FormatContext): string {
 }
 
 function formatAddresses(value: Value, context: FormatContext): string {
-  return formatList(context, value as readonly Value[], (one) => formatAddress(one, context));
+  return formatList(context, value as readonly Value[], (address) => formatAddress(address, context));
 }
 
 function formatProposal(value: Value, { texts }: FormatContext): string {
@@ -91,10 +91,10 @@ function formatValue(field: string, value: Value, context: FormatContext): strin
 
 /** Returns the title and the sentence for an event of a lesson process. */
 export function describeLessonEvent(
-  { deed, event, values }: FactOfType<'Did'>,
+  { deed: kind, event, values }: FactOfType<'Did'>,
   context: EventTextContext,
 ): readonly [string, string] {
-  const { deedTitles, deedSentences } = context.texts.lessonTexts;
+  const { eventTitles, eventSentences } = context.texts.lessonTexts;
   // Keep plain numbers numeric, because plural forms depend on them.
   const isPlain = (field: string, value: Value): value is number =>
     typeof value === 'number' && !(field in FIELD_FORMATTERS);
@@ -105,9 +105,9 @@ export function describeLessonEvent(
     ]),
   );
   const all = { ...formatted, who: context.who, other: formatted['who'] ?? '', event };
-  const title = fillTemplateUnchecked(deedTitles[deed], all);
-  const sentences: Readonly<Partial<Record<ProcessEventKind, string>>> = deedSentences;
-  const sentence = sentences[deed];
+  const title = fillTemplateUnchecked(eventTitles[kind], all);
+  const sentences: Readonly<Partial<Record<ProcessEventKind, string>>> = eventSentences;
+  const sentence = sentences[kind];
   return [title, sentence === undefined ? `${title}${context.texts.fullStop}` : fillTemplateUnchecked(sentence, all)];
 }
 

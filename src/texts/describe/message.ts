@@ -18,7 +18,7 @@ export function describeWireMessage(message: WireMessage, texts: MessageTexts): 
   const { things } = texts;
   switch (message.type) {
     case 'RequestVoteRequest':
-      return fillTemplate(message.byTransfer ? things.requestVoteAsTold : things.RequestVoteRequest, message);
+      return fillTemplate(message.byTransfer ? things.requestVoteByTransfer : things.RequestVoteRequest, message);
     case 'RequestVoteResponse':
       return fillTemplate(message.voteGranted ? things.vote : things.refusedVote, message);
     case 'PreVoteResponse':

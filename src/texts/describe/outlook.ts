@@ -322,7 +322,7 @@ function describeDynamicCause(
 function connectionsText(pairs: readonly ServerPair[], { name, texts }: FormatContext): string {
   const { causes } = texts.whyNotTexts;
   if (pairs.length > MAX_NAMED_LINKS) return fillTemplate(causes.manyConnections, { count: pairs.length });
-  const named = pairs.map(([one, other]) => ({ one: name(one), other: name(other) }));
+  const named = pairs.map(([a, b]) => ({ one: name(a), other: name(b) }));
   const [first] = named;
   if (first !== undefined && named.length === 1) return fillTemplate(causes.oneConnection, first);
   const all = named.map((pair) => fillTemplate(causes.pair, pair));
@@ -340,8 +340,8 @@ export function getRepairLabel(actions: readonly ClusterAction[], context: Forma
   return [...new Set(labels)].join(context.texts.betweenNames);
 }
 
-function isReverseHeal(one: ClusterAction, other: ClusterAction | undefined): boolean {
-  return one.do === 'heal' && other?.do === 'heal' && one.from === other.to && one.to === other.from;
+function isReverseHeal(action: ClusterAction, other: ClusterAction | undefined): boolean {
+  return action.do === 'heal' && other?.do === 'heal' && action.from === other.to && action.to === other.from;
 }
 
 function connectionText(action: ClusterAction, { name, texts }: FormatContext): string {

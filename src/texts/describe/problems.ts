@@ -9,7 +9,7 @@ import { getActionLabelByName, translateIgnoredReason } from './phrases.ts';
 /** Describes a scene's validation problem in one sentence, including where it is. */
 export function describeSceneProblem(problem: SceneProblem, texts: TextTemplates): string {
   const { sceneProblems } = texts;
-  const stop = 'beat' in problem ? problem.beat + 1 : 0;
+  const stop = 'stopIndex' in problem ? problem.stopIndex + 1 : 0;
   if (problem.kind === 'vain') {
     const { step, action, reason } = problem;
     return fillTemplate(sceneProblems.vain, {

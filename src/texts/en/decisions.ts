@@ -145,7 +145,7 @@ const whys = {
   nothingToHandOver: 'Only the leader can hand its leadership over, and {who} is not the leader.',
   targetHasNoVote: 'Only a server with a vote can become leader, and the target has none.',
   targetLeads: '{who} leads already, so it cannot hand over to itself.',
-  toldToTakeOver:
+  transferOrdered:
     'The leader told {who} to take over. So it does not wait for its timer, and does not ask for pre-votes.',
   leadsAlready: '{who} leads already.',
   hasNoVote: '{who} has no vote in its own configuration, so it starts no election.',
@@ -296,6 +296,6 @@ export const decisions = {
   no: 'no',
   notCompared: 'not compared',
   customLabel: 'A custom rule decides here',
-  toldLabel: 'It is broken for this one decision',
+  forcedLabel: 'It is broken for this one decision',
   broken: 'Not Raft: this rule is broken on purpose. {label}.',
 } as const;

@@ -80,13 +80,13 @@ const values = {
   logDiffersFromSnapshot:
     'At the last index of the snapshot {who} has an entry of term {termAtLastIndex}, not of term {lastTerm}.',
   leaderWasRemoved: '{who} has no vote in the configuration of index {configurationIndex}, which is not committed yet.',
-  toldToTakeOver: 'The TimeoutNow is old.',
+  transferOrdered: 'The TimeoutNow is old.',
   hasNoVote: '{who} has no vote in its own configuration.',
   leaseIsVoid: '{who} has asked another server to take over, and the voters may help with that at any time.',
 } as const;
 
 /** What Raft would do with these values, and what the server does instead. */
-const deeds = {
+const behaviours = {
   voteGiven: 'Raft would refuse the vote, but {who} gives it.',
   voteRefused: 'Raft would give the vote, but {who} refuses it.',
   preVoteGiven: 'Raft would refuse the pre-vote, but {who} gives it.',
@@ -113,7 +113,7 @@ const deeds = {
 export const departures = {
   uncertain,
   values,
-  deeds,
+  behaviours,
   endangered: 'The safety rule “{title}” need not hold in this run, because a rule is broken: {labels}.',
   endangeredSomehow: 'The safety rule “{title}” does not hold in this run.',
   differs: 'Not Raft: this event goes another way because a rule is broken on purpose. {label}.',

@@ -246,7 +246,7 @@ export const edits = {
   apply: 'Set it',
   customRule: (name: string) => `custom rule “${name}”`,
   byHand: 'edited by hand',
-  told: 'a server decided against a rule',
+  forced: 'a server decided against a rule',
   wrongNumber: 'Expected a whole number; a term is 1 or more.',
   wrongKey: 'A key begins with a letter: x, or k1.',
   wrongValue: 'Expected a whole number or a word.',

@@ -193,10 +193,10 @@ export const order = {
   keep: 'Compare with another event',
   kept: (step: number) => `Go to another event to compare it with #${step}.`,
   stop: (step: number) => `Stop comparing with #${step}`,
-  before: (one: number, other: number) =>
-    `#${one} happened before #${other}: #${other} knew of everything that #${one} knew of, so #${one} may have caused it.`,
-  concurrent: (one: number, other: number, knowsMore: string, otherKnowsMore: string) =>
-    `#${one} and #${other} are concurrent: #${one} knew of more events of ${knowsMore}, and #${other} knew of more events of ${otherKnowsMore}. So neither can have caused the other.`,
+  before: (a: number, b: number) =>
+    `#${a} happened before #${b}: #${b} knew of everything that #${a} knew of, so #${a} may have caused it.`,
+  concurrent: (a: number, b: number, knowsMore: string, otherKnowsMore: string) =>
+    `#${a} and #${b} are concurrent: #${a} knew of more events of ${knowsMore}, and #${b} knew of more events of ${otherKnowsMore}. So neither can have caused the other.`,
   /** Screen-reader header of the column of comparison signs between two vector clocks. */
   knows: 'knows of',
   less: 'fewer',

@@ -3,7 +3,7 @@ import { filesActs, filesFields, filesSentences, filesTable, filesTitles } from 
 import { paxosActs, paxosFields, paxosSentences, paxosTitles } from './paxos-texts.ts';
 
 /** Short titles for the events of a lesson process. */
-const deedTitles = {
+const eventTitles = {
   event: 'Event {event} happens at {who}',
   holdsElection: '{who} holds an election',
   bullies: '{who} is stronger than {from}',
@@ -33,7 +33,7 @@ const deedTitles = {
 } as const;
 
 /** Full sentences for the events whose title is not enough. */
-const deedSentences = {
+const eventSentences = {
   holdsElection: '{who} holds an election and asks {asked}.',
   bullies: '{who} answers {from}, because a stronger process is alive.',
   isOutbid: '{by} is stronger and alive. So {who} cannot win, and waits to hear who coordinates.',
@@ -62,8 +62,8 @@ const deedSentences = {
 
 /** Texts for the lesson protocols: the small, non-Raft algorithms taught in lectures. */
 export const lessonTexts = {
-  deedTitles,
-  deedSentences,
+  eventTitles,
+  eventSentences,
   /** Labels of process state and message fields. Fields without a label are hidden. */
   fields: {
     ...chordFields,

@@ -114,8 +114,8 @@ export const logs = {
   snapshotShort: (index: number) => `≤ ${index}`,
   folded: (last: number) => (last === 1 ? '1' : `1–${last}`),
   toDifference: 'Go to where two logs first differ',
-  differSince: (event: number, index: number, one: string, other: string) =>
-    `${event === 0 ? 'From the start' : `From event ${event} on`}, ${one} and ${other} have different entries at index ${index}.`,
+  differSince: (event: number, index: number, a: string, b: string) =>
+    `${event === 0 ? 'From the start' : `From event ${event} on`}, ${a} and ${b} have different entries at index ${index}.`,
   neverDiffer: 'So far, no two servers have had different entries at the same index.',
   firstInSight: 'First index in sight',
   verdicts: {
@@ -154,9 +154,9 @@ export const spacetime = {
   stamps: (stamps: string) => `Logical clocks in Space and time: ${stamps}`,
   stampNames: { none: 'No clocks', lamport: 'Lamport clocks', vector: 'Vector clocks' },
   verdicts: {
-    before: (one: string, other: string) => `${one} happened before ${other}:`,
-    after: (one: string, other: string) => `${one} happened after ${other}:`,
-    concurrent: (one: string, other: string) => `${one} and ${other} are concurrent:`,
+    before: (a: string, b: string) => `${a} happened before ${b}:`,
+    after: (a: string, b: string) => `${a} happened after ${b}:`,
+    concurrent: (a: string, b: string) => `${a} and ${b} are concurrent:`,
   },
   cut: 'cut',
   down: 'crashed',
@@ -187,7 +187,7 @@ export const roles = {
 export const notes = {
   attempt: (number: number) => `attempt ${number}`,
   /** The outcome of a client's last command. */
-  told: { ok: 'done', empty: 'no value', failed: 'failed', unknown: 'result unknown' },
+  outcomes: { ok: 'done', empty: 'no value', failed: 'failed', unknown: 'result unknown' },
 };
 
 /** Texts inside exported figures. */

@@ -28,7 +28,7 @@ export const sceneProblems = {
   unreadable: 'Stop {stop}: {member} cannot be read.',
   silent: 'Stop {stop} has no text.',
   broken: 'Event {step} breaks {invariant}, although no rule is broken on purpose.',
-  noBeats: 'There is no stop yet.',
+  noStops: 'There is no stop yet.',
   noTitle: 'The scene has no title.',
 } as const;
 
@@ -101,7 +101,7 @@ export const quiz = {
 };
 
 /** Texts for navigating between a scene's stops. */
-export const beat = {
+export const scenePlayback = {
   start: 'Start',
   nextScene: (title: string) => `Next scene: ${title}`,
   whatIf: 'What if',

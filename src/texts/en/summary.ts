@@ -9,7 +9,7 @@ const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: strin
   followers: ['Followers', ''],
   candidates: ['Candidates', ''],
   leaders: ['Leaders', ''],
-  trouble: ['Elections in a bad network', ''],
+  disruption: ['Elections in a bad network', ''],
   snapshots: ['InstallSnapshot', 'when the log has been compacted'],
   membership: ['Membership', ''],
   clients: ['Clients', ''],

@@ -1,7 +1,7 @@
 /** Describes each message with its key fields. Included in the initial bundle. */
 const things = {
   RequestVoteRequest: 'a RequestVote for term {term}',
-  requestVoteAsTold: 'a RequestVote for term {term}, because the leader told it to take over',
+  requestVoteByTransfer: 'a RequestVote for term {term}, because the leader told it to take over',
   vote: 'a vote for term {term}',
   refusedVote: 'a refusal to vote in term {term}',
   PreVoteRequest: 'a PreVote for term {term}',

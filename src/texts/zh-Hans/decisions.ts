@@ -131,7 +131,7 @@ const whys = {
   nothingToHandOver: '只有领导者能移交领导权，而 {who} 不是领导者。',
   targetHasNoVote: '只有有投票权的服务器能成为领导者，而目标没有投票权。',
   targetLeads: '{who} 已是领导者，所以不能移交给自己。',
-  toldToTakeOver: '领导者让 {who} 接任。所以它不等待定时器，也不发起预投票。',
+  transferOrdered: '领导者让 {who} 接任。所以它不等待定时器，也不发起预投票。',
   leadsAlready: '{who} 已是领导者。',
   hasNoVote: '{who} 在自己的配置中没有投票权，所以不参选。',
   transferOfOldTerm: 'TimeoutNow 属于任期 {requestTerm}，而 {who} 在任期 {currentTerm}。发送者已不再领导。',
@@ -272,6 +272,6 @@ export const decisions = {
   no: '否',
   notCompared: '未比较',
   customLabel: '这里由自定义规则决定',
-  toldLabel: '只在这一次决定中违反',
+  forcedLabel: '只在这一次决定中违反',
   broken: '这不是 Raft：这条规则被有意违反。{label}。',
 } as const;

@@ -61,13 +61,13 @@ const values = {
   pipelineGoesBack: '跟随者拒绝了索引 {prevLogIndex} 之后的内容。',
   logDiffersFromSnapshot: '在快照的最后一个索引处，{who} 的条目属于任期 {termAtLastIndex}，而不是任期 {lastTerm}。',
   leaderWasRemoved: '{who} 在索引 {configurationIndex} 的配置中没有投票权，而这个配置还没有提交。',
-  toldToTakeOver: '这个 TimeoutNow 是旧的。',
+  transferOrdered: '这个 TimeoutNow 是旧的。',
   hasNoVote: '{who} 在自己的配置中没有投票权。',
   leaseIsVoid: '{who} 已请另一台服务器接任，投票者随时可能促成此事。',
 } as const;
 
 /** 对这些值，Raft 会怎么做，而服务器实际怎么做。 */
-const deeds = {
+const behaviours = {
   voteGiven: 'Raft 会拒绝投票，但 {who} 投了。',
   voteRefused: 'Raft 会投票，但 {who} 拒绝了。',
   preVoteGiven: 'Raft 会拒绝预投票，但 {who} 给了。',
@@ -94,7 +94,7 @@ const deeds = {
 export const departures = {
   uncertain,
   values,
-  deeds,
+  behaviours,
   endangered: '安全规则“{title}”在这次运行中不一定成立，因为有规则被违反：{labels}。',
   endangeredSomehow: '安全规则“{title}”在这次运行中不成立。',
   differs: '这不是 Raft：因为有规则被有意违反，这个事件的经过不同。{label}。',

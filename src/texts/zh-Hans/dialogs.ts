@@ -234,7 +234,7 @@ export const edits: Messages['edits'] = {
   apply: '设置',
   customRule: (name) => `自定义规则“${name}”`,
   byHand: '手动改动',
-  told: '有服务器违反规则做了决定',
+  forced: '有服务器违反规则做了决定',
   wrongNumber: '应为整数；任期至少为 1。',
   wrongKey: '键以字母开头：x，或 k1。',
   wrongValue: '应为整数或单词。',

@@ -190,9 +190,9 @@ export const order: Messages['order'] = {
   keep: '拿另一个事件与它比较',
   kept: (step) => `请选择另一个事件与 #${step} 比较。`,
   stop: (step) => `不再与 #${step} 比较`,
-  before: (one, other) => `#${one} 先于 #${other} 发生：#${one} 所知的，#${other} 无一不知，所以前者可能导致后者。`,
-  concurrent: (one, other, knowsMore, otherKnowsMore) =>
-    `无论墙上的钟怎么走，#${one} 与 #${other} 是并发的：#${one} 知道 ${knowsMore} 的更多事件，#${other} 知道 ${otherKnowsMore} 的更多事件。谁也不可能导致谁。`,
+  before: (a, b) => `#${a} 先于 #${b} 发生：#${a} 所知的，#${b} 无一不知，所以前者可能导致后者。`,
+  concurrent: (a, b, knowsMore, otherKnowsMore) =>
+    `无论墙上的钟怎么走，#${a} 与 #${b} 是并发的：#${a} 知道 ${knowsMore} 的更多事件，#${b} 知道 ${otherKnowsMore} 的更多事件。谁也不可能导致谁。`,
   knows: '所知',
   less: '更少',
   same: '一样多',

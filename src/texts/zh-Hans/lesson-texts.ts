@@ -5,7 +5,7 @@ import { filesActs, filesFields, filesSentences, filesTable, filesTitles } from 
 import { paxosActs, paxosFields, paxosSentences, paxosTitles } from './paxos-texts.ts';
 
 /** 小协议的进程做了什么，简短地说。 */
-const deedTitles = {
+const eventTitles = {
   event: '事件 {event} 在 {who} 发生',
   holdsElection: '{who} 发起选举',
   bullies: '{who} 强于 {from}',
@@ -34,7 +34,7 @@ const deedTitles = {
   ...filesTitles,
 } as const;
 
-const deedSentences = {
+const eventSentences = {
   holdsElection: '{who} 发起选举，询问 {asked}。',
   bullies: '{who} 应答 {from}，因为有更强的进程活着。',
   isOutbid: '{by} 更强而且活着。所以 {who} 赢不了，等着听谁是协调者。',
@@ -63,8 +63,8 @@ const deedSentences = {
 
 /** 课程中的小协议，不是 Raft。 */
 const own = {
-  deedTitles,
-  deedSentences,
+  eventTitles,
+  eventSentences,
   fields: {
     ...chordFields,
     ...filesFields,

@@ -99,8 +99,8 @@ export const logs: Messages['logs'] = {
   snapshotShort: (index) => `≤ ${index}`,
   folded: (last) => (last === 1 ? '1' : `1–${last}`),
   toDifference: '转到两份日志首次出现分歧之处',
-  differSince: (event, index, one, other) =>
-    `${event === 0 ? '从一开始' : `从事件 ${event} 起`}，${one} 和 ${other} 在索引 ${index} 处的条目就不同。`,
+  differSince: (event, index, a, b) =>
+    `${event === 0 ? '从一开始' : `从事件 ${event} 起`}，${a} 和 ${b} 在索引 ${index} 处的条目就不同。`,
   neverDiffer: '到目前为止，没有两台服务器在同一索引处有不同的条目。',
   firstInSight: '显示的第一个索引',
   verdicts: {
@@ -125,9 +125,9 @@ export const spacetime: Messages['spacetime'] = {
   stamps: (stamps) => `时空图中的逻辑时钟：${stamps}`,
   stampNames: { none: '不显示时钟', lamport: 'Lamport 时钟', vector: '向量时钟' },
   verdicts: {
-    before: (one, other) => `${one} 先于 ${other} 发生：`,
-    after: (one, other) => `${one} 后于 ${other} 发生：`,
-    concurrent: (one, other) => `${one} 与 ${other} 是并发的：`,
+    before: (a, b) => `${a} 先于 ${b} 发生：`,
+    after: (a, b) => `${a} 后于 ${b} 发生：`,
+    concurrent: (a, b) => `${a} 与 ${b} 是并发的：`,
   },
   axis: '时间轴：拖动以移动时间光标',
   tick: (ms, isFirst) => (isFirst ? `${ms} ms` : ms),
@@ -165,7 +165,7 @@ export const roles: Messages['roles'] = {
 
 export const notes: Messages['notes'] = {
   attempt: (number) => `第 ${number} 轮`,
-  told: { ok: '完成', empty: '没有值', failed: '失败', unknown: '结果未知' },
+  outcomes: { ok: '完成', empty: '没有值', failed: '失败', unknown: '结果未知' },
 };
 
 export const figureLabels: Messages['figureLabels'] = {

@@ -25,7 +25,7 @@ export const sceneProblems = {
   unreadable: '第 {stop} 站：无法读取 {member}。',
   silent: '第 {stop} 站没有文字。',
   broken: '事件 {step} 违反了 {invariant}，而没有规则被有意违反。',
-  noBeats: '还没有任何一站。',
+  noStops: '还没有任何一站。',
   noTitle: '场景没有标题。',
 } as const;
 
@@ -93,7 +93,7 @@ export const quiz: Messages['quiz'] = {
 };
 
 /** The ways between the stops of a scene. */
-export const beat: Messages['beat'] = {
+export const scenePlayback: Messages['scenePlayback'] = {
   start: '开始',
   nextScene: (title) => `下一个场景：${title}`,
   whatIf: '假如',

@@ -9,7 +9,7 @@ const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: strin
   followers: ['跟随者 (follower)', ''],
   candidates: ['候选人 (candidate)', ''],
   leaders: ['领导者 (leader)', ''],
-  trouble: ['不顺利时的选举', ''],
+  disruption: ['不顺利时的选举', ''],
   snapshots: ['InstallSnapshot', '日志已压缩时'],
   membership: ['成员变更', ''],
   clients: ['客户端', ''],

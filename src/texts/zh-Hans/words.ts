@@ -1,7 +1,7 @@
 /** 消息及其要点。随第一幅画面加载。 */
 const things = {
   RequestVoteRequest: '任期 {term} 的 RequestVote',
-  requestVoteAsTold: '任期 {term} 的 RequestVote（领导者让它接任）',
+  requestVoteByTransfer: '任期 {term} 的 RequestVote（领导者让它接任）',
   vote: '任期 {term} 的选票',
   refusedVote: '任期 {term} 的应答“拒绝投票”',
   PreVoteRequest: '任期 {term} 的 PreVote',

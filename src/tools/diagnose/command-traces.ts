@@ -93,19 +93,20 @@ function formatReportLines(clusters: readonly ClusterTraceResult[], includesTrac
   const name = (cluster: ClusterTraceResult): string =>
     formatTracedClusterName(cluster, clusters.indexOf(cluster), texts);
   const isStalled = main.stalls.length > 0;
-  const others = clusters.filter((one) => clusters.length > 1 && (one !== main || !(first || isStalled)));
+  const others = clusters.filter((cluster) => clusters.length > 1 && (cluster !== main || !(first || isStalled)));
   const lines = others.map((cluster) => `${name(cluster)}: ${summarizeTraceResult(cluster, texts)}`);
   const sum = (what: 'outlived' | 'lines'): number => clusters.reduce((all, cluster) => all + cluster[what], 0);
   if (sum('outlived') > 0) lines.push(fillTemplate(messages.outlived, { count: sum('outlived') }));
   const harmless = new Map<RaftDeviationKind, DeviationWithCount>();
-  for (const one of clusters.flatMap((cluster) => cluster.harmless)) countDeviation(harmless, one, one.count);
+  for (const deviation of clusters.flatMap((cluster) => cluster.harmless))
+    countDeviation(harmless, deviation, deviation.count);
   if (harmless.size > 0) lines.push(`${messages.harmlessTitle}:`);
-  for (const one of harmless.values())
+  for (const deviation of harmless.values())
     lines.push(
-      `  ${fillTemplate(messages.times, { ...one.place, count: one.count })}: ${describeRaftDeviation(one, main, texts).did}`,
+      `  ${fillTemplate(messages.times, { ...deviation.place, count: deviation.count })}: ${describeRaftDeviation(deviation, main, texts).did}`,
     );
   if (lines.length > 0) lines.push('');
-  const defects = main.mistakes.map((one) => describeTraceDefect(one, texts));
+  const defects = main.mistakes.map((mistake) => describeTraceDefect(mistake, texts));
   if (!main.isJudged) return [...lines, messages.flawed, ...defects];
   if (first === undefined) {
     // A test that hangs is the last one of its run.

@@ -159,10 +159,11 @@ function zoneMarks({ zones = [] }: LinePlot, x: PlotAxis, left: number, [top, bo
     const begin = ends[nth - 1] ?? left;
     const end = ends[nth] ?? left;
     const fits = (lines: readonly string[]): boolean =>
-      lines.length <= MAX_LABEL_LINES && lines.every((one) => estimateMaxTextWidth(one, FONT_SIZE) <= end - begin - 8);
+      lines.length <= MAX_LABEL_LINES &&
+      lines.every((labelLine) => estimateMaxTextWidth(labelLine, FONT_SIZE) <= end - begin - 8);
     const lines = forms.map((form) => wrapText(form, end - begin - 8)).find(fits) ?? [];
-    return lines.map((one, row) =>
-      text({ x: (begin + end) / 2, y: top + LINE_HEIGHT + row * (LINE_HEIGHT - 2) }, one, 'middle'),
+    return lines.map((labelLine, row) =>
+      text({ x: (begin + end) / 2, y: top + LINE_HEIGHT + row * (LINE_HEIGHT - 2) }, labelLine, 'middle'),
     );
   });
   return { grounds, labels };
@@ -364,7 +365,7 @@ function buildAdviceAnnotations(
     marked: {
       value,
       label: shown === recommended ? messages.recommendedHere : messages.chosenHere,
-      beside: [seconds, secondsIfSlower, secondsIfSlowest].map((one) => formatLongDuration(one, text)),
+      beside: [seconds, secondsIfSlower, secondsIfSlowest].map((duration) => formatLongDuration(duration, text)),
     },
     zones: cliffs.map(({ slowdown: factor, tooShortMs, worksMs }) => ({
       between: [tooShortMs, worksMs],

@@ -119,8 +119,8 @@ function useSearchResults(query: string): Subject | null {
   return {
     title: messages.search,
     about: isNear ? (found.length > 0 ? palette.near : messages.none) : palette.found(found.length),
-    scenes: found.flatMap((one) => ('scene' in one ? one.scene : [])),
-    myths: found.flatMap((one) => ('myth' in one ? one.myth : [])),
+    scenes: found.flatMap((result) => ('scene' in result ? result.scene : [])),
+    myths: found.flatMap((result) => ('myth' in result ? result.myth : [])),
   };
 }
 

@@ -54,12 +54,12 @@ function convertAnswers(now: Answers, mode: AnswerMode, draft: Answers = {}): An
 }
 
 /** Edits how a question is answered, and what is right. */
-export function QuestionAnswerEditor(props: { readonly beat: StopJson; readonly onChange: (beat: StopJson) => void }) {
+export function QuestionAnswerEditor(props: { readonly stop: StopJson; readonly onChange: (stop: StopJson) => void }) {
   const { author } = useToolTexts(getLectureTexts);
-  const { beat } = props;
-  const { choices, answer, tap } = beat;
-  const mode = getAnswerMode(beat);
-  const change = (answers: Answers): void => props.onChange({ ...omit(beat, 'choices', 'answer', 'tap'), ...answers });
+  const { stop } = props;
+  const { choices, answer, tap } = stop;
+  const mode = getAnswerMode(stop);
+  const change = (answers: Answers): void => props.onChange({ ...omit(stop, 'choices', 'answer', 'tap'), ...answers });
   // Remember the input for each answer mode, so that it is restored when the author switches back.
   const [draftsByMode, setDraftsByMode] = useState<{ readonly [M in AnswerMode]?: Answers }>({});
   return (
@@ -71,8 +71,8 @@ export function QuestionAnswerEditor(props: { readonly beat: StopJson; readonly 
         value={mode}
         options={ANSWER_MODES.map((value) => ({ value, label: author.ways[value] }))}
         onChange={(value) => {
-          setDraftsByMode({ ...draftsByMode, [mode]: beat });
-          change(convertAnswers(beat, value as AnswerMode, draftsByMode[value as AnswerMode]));
+          setDraftsByMode({ ...draftsByMode, [mode]: stop });
+          change(convertAnswers(stop, value as AnswerMode, draftsByMode[value as AnswerMode]));
         }}
       />
     </>

@@ -88,30 +88,31 @@ export function addStopAtCursor(asks: boolean): void {
   appStore.getState().pause();
   openSceneEditor();
   const state = appStore.getState();
-  const { beats = [] } = state.scenario;
-  const index = getStopFinder(state).at(state.cursor) ?? beats.length;
-  const stop: StopJson = beats[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
+  const { beats: stops = [] } = state.scenario;
+  const index = getStopFinder(state).at(state.cursor) ?? stops.length;
+  const stop: StopJson = stops[index] ?? { ...getCursorPosition(), text: BLANK_TEXT };
   const edited = asks && stop.question === undefined ? { ...stop, ...BLANK_QUESTION } : stop;
-  const sorted = sortStops(currentTimeline(state), beats.toSpliced(index, 1, edited));
-  if (edited !== beats[index] && !changeScene({ beats: sorted })) return;
+  const sorted = sortStops(currentTimeline(state), stops.toSpliced(index, 1, edited));
+  if (edited !== stops[index] && !changeScene({ beats: sorted })) return;
   const focusRequests = (appStore.getState().sceneEditor?.focusRequests ?? 0) + 1;
   updateSceneEditor({ openStop: sorted.indexOf(edited), focusRequests });
 }
 
 /** Sorts the stops that the run has reached in run order, followed by the rest. */
-function sortStops(timeline: Timeline, beats: readonly StopJson[]): readonly StopJson[] {
-  const reached = new StopFinder(timeline, beats.map(triggerFromJson)).all().map(({ beat }) => beat);
-  const later = beats.map((_, beat) => beat).filter((beat) => !reached.includes(beat));
-  return [...reached, ...later].map((beat) => beats[beat]).filter((beat) => beat !== undefined);
+function sortStops(timeline: Timeline, stops: readonly StopJson[]): readonly StopJson[] {
+  const reached = new StopFinder(timeline, stops.map(triggerFromJson)).all().map(({ stopIndex }) => stopIndex);
+  const later = stops.map((_, stopIndex) => stopIndex).filter((stopIndex) => !reached.includes(stopIndex));
+  return [...reached, ...later].map((stopIndex) => stops[stopIndex]).filter((stop) => stop !== undefined);
 }
 
 /** Applies an edit to the open scenario. If the result is invalid, reports why and returns false. */
 export function changeScene(change: Pick<Scenario, 'beats' | 'title' | 'secret'>): boolean {
   const state = appStore.getState();
-  const { beats = [], ...rest } = { ...state.scenario, ...change };
-  const parsed = parseScenario(beats.length === 0 ? rest : { ...rest, beats });
+  const { beats: stops = [], ...rest } = { ...state.scenario, ...change };
+  const parsed = parseScenario(stops.length === 0 ? rest : { ...rest, beats: stops });
   updateSceneEditor({ problems: parsed.ok ? [] : parsed.error.map(formatScenarioProblem) });
-  if (parsed.ok) appStore.setState({ scenario: parsed.value, source: toEditedOrigin(state), guesses: {}, told: null });
+  if (parsed.ok)
+    appStore.setState({ scenario: parsed.value, source: toEditedOrigin(state), guesses: {}, dismissedStop: null });
   return parsed.ok;
 }
 
@@ -151,8 +152,8 @@ export function findSaveTarget(state: AppState, own: Playlist): { readonly list:
 }
 
 /** About half a minute to explain a stop, and two minutes to ask a question and discuss it. */
-function estimateMinutes({ beats = [] }: Scenario): number {
-  return Math.max(1, Math.ceil(beats.reduce((sum, { question }) => sum + (question === undefined ? 0.5 : 2), 0)));
+function estimateMinutes({ beats: stops = [] }: Scenario): number {
+  return Math.max(1, Math.ceil(stops.reduce((sum, { question }) => sum + (question === undefined ? 0.5 : 2), 0)));
 }
 
 /** An edited scene starts from its time slot, so that a small edit does not shift the lecture's plan. */

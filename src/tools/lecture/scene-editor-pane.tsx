@@ -17,7 +17,7 @@ import { getLectureTexts } from './texts/index.ts';
 export default function SceneEditorPane() {
   const { author, dialogs } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
-  const { title = '', beats = [], broken = [], secret = false } = useAppState((state) => state.scenario);
+  const { title = '', beats: stops = [], broken = [], secret = false } = useAppState((state) => state.scenario);
   return (
     <aside className="side-pane author" aria-label={author.title}>
       <header>
@@ -44,13 +44,13 @@ export default function SceneEditorPane() {
       {broken.length > 0 && (
         <CheckboxField label={author.secret} checked={secret} onChange={(next) => changeScene({ secret: next })} />
       )}
-      {beats.length === 0 ? <p className="author-hint">{author.about}</p> : <StopList beats={beats} />}
+      {stops.length === 0 ? <p className="author-hint">{author.about}</p> : <StopList stops={stops} />}
       <Footer />
     </aside>
   );
 }
 
-function StopList({ beats }: { readonly beats: readonly StopJson[] }) {
+function StopList({ stops }: { readonly stops: readonly StopJson[] }) {
   const { author } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const formatPosition = usePositionFormatter();
@@ -61,19 +61,19 @@ function StopList({ beats }: { readonly beats: readonly StopJson[] }) {
   };
   const remove = (index: number): void => {
     updateSceneEditor({ openStop: null });
-    changeScene({ beats: beats.toSpliced(index, 1) });
+    changeScene({ beats: stops.toSpliced(index, 1) });
   };
   return (
     <ol className="author-stops" aria-label={author.stops}>
-      {beats.map((beat, index) => (
+      {stops.map((stop, index) => (
         // The key includes the count, so that a stop that moves to this index does not inherit half-typed formulas.
         // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
-        <li key={`${index} of ${beats.length}`}>
+        <li key={`${index} of ${stops.length}`}>
           <div className="author-head">
             <Button aria-expanded={openStop === index} onClick={() => toggle(index)}>
               <b>{author.stop(index + 1)}</b>{' '}
               <span>
-                {openStop === index ? formatPosition(beat) : localize(beat.question ?? '') || localize(beat.text)}
+                {openStop === index ? formatPosition(stop) : localize(stop.question ?? '') || localize(stop.text)}
               </span>
             </Button>
             {openStop === index && (
@@ -85,9 +85,9 @@ function StopList({ beats }: { readonly beats: readonly StopJson[] }) {
           </div>
           {openStop === index && (
             <StopEditor
-              beat={beat}
+              stop={stop}
               index={index}
-              onChange={(next) => changeScene({ beats: beats.with(index, next) })}
+              onChange={(next) => changeScene({ beats: stops.with(index, next) })}
             />
           )}
         </li>

@@ -42,8 +42,8 @@ export default function SpeakerView() {
   const { stage, speaker } = useToolTexts(getLectureTexts);
   const isHeld = useAppState((state) => state.overlay.frozen);
   const [status, setStatus] = useState('');
-  const index = useAppState(() => findStopAtOrBeforeCursor()?.beat ?? -1);
-  const beats = useAppState((state) => state.scenario.beats) ?? NO_BEATS;
+  const index = useAppState(() => findStopAtOrBeforeCursor()?.stopIndex ?? -1);
+  const stops = useAppState((state) => state.scenario.beats) ?? NO_STOPS;
   useEffect(() => syncPresentationWindows(), []);
   useEffect(() => appStore.subscribe(({ cursor }, before) => cursor.step !== before.cursor.step && setStatus('')), []);
   return (
@@ -59,17 +59,17 @@ export default function SpeakerView() {
       <section className="speaker-picture">
         <div className={isHeld ? 'speaker-frame held' : 'speaker-frame'}>
           <PresentationPicture />
-          <p role="status" className="speaker-told">
+          <p role="status" className="speaker-status">
             {isHeld ? speaker.held : status}
           </p>
         </div>
         <Controls isHeld={isHeld} />
-        <div className="speaker-what-if">{beats[index] !== undefined && <SuggestedActions beat={beats[index]} />}</div>
-        <StopList beats={beats} index={index} />
+        <div className="speaker-what-if">{stops[index] !== undefined && <SuggestedActions stop={stops[index]} />}</div>
+        <StopList stops={stops} index={index} />
       </section>
       <section className="speaker-side">
         <SpeakerPlaylist />
-        <SpeakerNotes beats={beats} index={index} />
+        <SpeakerNotes stops={stops} index={index} />
       </section>
     </main>
   );
@@ -118,16 +118,16 @@ function Controls({ isHeld }: { readonly isHeld: boolean }) {
   );
 }
 
-const NO_BEATS = [] as const;
+const NO_STOPS = [] as const;
 
 interface StopProps {
-  readonly beats: readonly StopJson[];
+  readonly stops: readonly StopJson[];
   /** The stop at or before the cursor, or -1. */
   readonly index: number;
 }
 
 /** Lists all stops, each as a button that jumps to it. */
-function StopList({ beats, index: current }: StopProps) {
+function StopList({ stops, index: current }: StopProps) {
   const { speaker } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const list = useRef<HTMLElement>(null);
@@ -139,11 +139,11 @@ function StopList({ beats, index: current }: StopProps) {
   return (
     <nav ref={list} aria-label={speaker.overview} className="speaker-overview">
       <ol>
-        {beats.map((beat, index) => (
+        {stops.map((stop, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its index
           <li key={index}>
             <Button aria-current={index === current ? 'step' : undefined} onClick={() => seekToStop(index)}>
-              <b>{index + 1}</b> {localize(beat.question ?? beat.text)}
+              <b>{index + 1}</b> {localize(stop.question ?? stop.text)}
             </Button>
           </li>
         ))}
@@ -250,24 +250,27 @@ function forwardClickerKeys(event: KeyboardEvent): void {
 }
 
 /** Shows the speaker-only information for the current stop: the notes, the expected answer and what comes next. */
-function SpeakerNotes({ beats, index }: StopProps) {
+function SpeakerNotes({ stops, index }: StopProps) {
   const { speaker } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const isOnBranch = useAppState((state) => findOriginalSceneBranch(state) !== null);
-  const beat = beats[index];
-  const next = beats[index + 1];
+  const stop = stops[index];
+  const next = stops[index + 1];
   const afterwards = useAfterLastStopText();
-  const notes = beat?.notes === undefined ? speaker.noNotes : localize(beat.notes);
+  const notes = stop?.notes === undefined ? speaker.noNotes : localize(stop.notes);
   return (
     <>
-      <ScrollingSection label={speaker.notes} note={beat === undefined ? '' : speaker.beat(index + 1, beats.length)}>
+      <ScrollingSection
+        label={speaker.notes}
+        note={stop === undefined ? '' : speaker.stopPosition(index + 1, stops.length)}
+      >
         <p>{isOnBranch ? speaker.resting : notes}</p>
       </ScrollingSection>
       <ScrollingSection label={speaker.expected}>
-        {beat?.question === undefined ? (
+        {stop?.question === undefined ? (
           <p className="speaker-next">{speaker.noQuestion}</p>
         ) : (
-          <ExpectedAnswer beat={index} json={beat} />
+          <ExpectedAnswer stopIndex={index} json={stop} />
         )}
         <ToolSlot at="speakerNotes" />
       </ScrollingSection>
@@ -293,10 +296,10 @@ function ScrollingSection(props: { readonly label: string; readonly note?: strin
 }
 
 /** One-click faults that an audience is likely to ask about, for the first two servers that a stop mentions. */
-function SuggestedActions({ beat }: { readonly beat: StopJson }) {
+function SuggestedActions({ stop }: { readonly stop: StopJson }) {
   const { text, name } = useTextContext();
   const { world } = useWorldAtCursor();
-  const mentionedWords = `${beat.question?.en ?? ''} ${beat.text.en}`.split(/\W+/);
+  const mentionedWords = `${stop.question?.en ?? ''} ${stop.text.en}`.split(/\W+/);
   const named = world.hosts.filter(
     ({ address, state }) => state.kind !== 'client' && mentionedWords.includes(name(address)),
   );
@@ -313,7 +316,7 @@ function SuggestedActions({ beat }: { readonly beat: StopJson }) {
   if (offers.length === 0) return null;
   return (
     <>
-      <h2>{text.beat.whatIf}</h2>
+      <h2>{text.scenePlayback.whatIf}</h2>
       {offers.map(([label, action]) => (
         <Button key={label} className="way" onClick={() => appStore.getState().act(action)}>
           {label}
@@ -334,7 +337,7 @@ function useAfterLastStopText(): string {
 }
 
 /** Shows the correct answer to a stop's question, as determined by the run. */
-function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: StopJson }) {
+function ExpectedAnswer({ stopIndex, json }: { readonly stopIndex: number; readonly json: StopJson }) {
   const { quiz } = useToolTexts(getLectureTexts);
   const localize = useSceneTextLocalizer();
   const words = useTextContext();
@@ -342,8 +345,8 @@ function ExpectedAnswer({ beat, json }: { readonly beat: number; readonly json: 
   const scenario = useAppState((state) => state.scenario);
   const answer = useMemo(() => {
     const state = appStore.getState();
-    return state.branchId === branch && state.scenario === scenario ? computeCorrectAnswer(state, beat) : null;
-  }, [beat, branch, scenario]);
+    return state.branchId === branch && state.scenario === scenario ? computeCorrectAnswer(state, stopIndex) : null;
+  }, [stopIndex, branch, scenario]);
   const right = toCorrectGuess(answer);
   return (
     <>

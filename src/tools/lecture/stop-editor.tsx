@@ -11,47 +11,47 @@ import { SceneTextField } from './text-field.tsx';
 import { getLectureTexts } from './texts/index.ts';
 
 interface Props {
-  readonly beat: StopJson;
-  readonly onChange: (beat: StopJson) => void;
+  readonly stop: StopJson;
+  readonly onChange: (stop: StopJson) => void;
 }
 
 /** Edits a stop. Changes apply immediately, so the picture beside it is the preview. */
-export function StopEditor({ beat, index, onChange }: Props & { readonly index: number }) {
+export function StopEditor({ stop, index, onChange }: Props & { readonly index: number }) {
   const { author } = useToolTexts(getLectureTexts);
   const first = useRef<HTMLTextAreaElement>(null);
   const focusRequests = useAppState((state) => state.sceneEditor?.focusRequests ?? 0);
   useEffect(() => {
     if (focusRequests > 0) first.current?.focus();
   }, [focusRequests]);
-  const asks = beat.question !== undefined;
+  const asks = stop.question !== undefined;
   const required = (member: 'question' | 'text', label: string, isFirst: boolean) => (
     <SceneTextField
       ref={isFirst ? first : null}
       label={label}
-      text={beat[member]}
-      onChange={(text) => onChange({ ...beat, [member]: text })}
+      text={stop[member]}
+      onChange={(text) => onChange({ ...stop, [member]: text })}
     />
   );
   const optional = (member: 'because' | 'notes') => (
     <SceneTextField
       label={author[member]}
-      text={beat[member]}
-      onChange={(text) => onChange(text.en === '' ? omit(beat, member) : { ...beat, [member]: text })}
+      text={stop[member]}
+      onChange={(text) => onChange(text.en === '' ? omit(stop, member) : { ...stop, [member]: text })}
     />
   );
   const toggleQuestion = (): void =>
     onChange(
-      asks ? omit(beat, 'question', 'choices', 'answer', 'tap', 'reveal', 'because') : { ...beat, ...BLANK_QUESTION },
+      asks ? omit(stop, 'question', 'choices', 'answer', 'tap', 'reveal', 'because') : { ...stop, ...BLANK_QUESTION },
     );
   return (
     <div className="author-fields">
       {asks && required('question', author.question, true)}
-      {asks && <QuestionAnswerEditor beat={beat} onChange={onChange} />}
+      {asks && <QuestionAnswerEditor stop={stop} onChange={onChange} />}
       {asks && optional('because')}
       {required('text', asks ? author.situation : author.text, !asks)}
       {optional('notes')}
-      {asks && <RevealField beat={beat} index={index} onChange={onChange} />}
-      <HighlightField beat={beat} onChange={onChange} />
+      {asks && <RevealField stop={stop} index={index} onChange={onChange} />}
+      <HighlightField stop={stop} onChange={onChange} />
       <Button className="quiet" onClick={toggleQuestion}>
         {asks ? author.removeQuestion : author.addQuestion}
       </Button>
@@ -60,7 +60,7 @@ export function StopEditor({ beat, index, onChange }: Props & { readonly index: 
 }
 
 /** Sets the moment up to which the run plays before it shows the answer. That moment must come after the question. */
-function RevealField({ beat, index, onChange }: Props & { readonly index: number }) {
+function RevealField({ stop: stopJson, index, onChange }: Props & { readonly index: number }) {
   const { author } = useToolTexts(getLectureTexts);
   const formatPosition = usePositionFormatter();
   const isLater = useAppState((state) => {
@@ -69,14 +69,16 @@ function RevealField({ beat, index, onChange }: Props & { readonly index: number
   });
   return (
     <p className="author-row">
-      <span>{beat.reveal === undefined ? author.revealAtOnce : author.revealAt(formatPosition(beat.reveal))}</span>
+      <span>
+        {stopJson.reveal === undefined ? author.revealAtOnce : author.revealAt(formatPosition(stopJson.reveal))}
+      </span>
       {isLater && (
-        <Button className="quiet" onClick={() => onChange({ ...beat, reveal: getCursorPosition() })}>
+        <Button className="quiet" onClick={() => onChange({ ...stopJson, reveal: getCursorPosition() })}>
           {author.revealHere}
         </Button>
       )}
-      {beat.reveal !== undefined && (
-        <Button className="quiet" onClick={() => onChange(omit(beat, 'reveal'))}>
+      {stopJson.reveal !== undefined && (
+        <Button className="quiet" onClick={() => onChange(omit(stopJson, 'reveal'))}>
           {author.removeReveal}
         </Button>
       )}
@@ -85,7 +87,7 @@ function RevealField({ beat, index, onChange }: Props & { readonly index: number
 }
 
 /** A button that makes the stop highlight whatever is currently selected in the diagram. */
-function HighlightField({ beat, onChange }: Props) {
+function HighlightField({ stop, onChange }: Props) {
   const { author } = useToolTexts(getLectureTexts);
   const highlightSelection = (): void => {
     const { selection } = appStore.getState();
@@ -95,11 +97,11 @@ function HighlightField({ beat, onChange }: Props) {
         : selection?.kind === 'entry'
           ? { index: selection.index, term: selection.term }
           : undefined;
-    const { light: _, ...rest } = beat.focus ?? {};
+    const { light: _, ...rest } = stop.focus ?? {};
     const focus = light === undefined ? rest : { ...rest, light };
-    onChange(Object.keys(focus).length === 0 ? omit(beat, 'focus') : { ...beat, focus });
+    onChange(Object.keys(focus).length === 0 ? omit(stop, 'focus') : { ...stop, focus });
   };
-  const light = beat.focus?.light;
+  const light = stop.focus?.light;
   return (
     <p className="author-row">
       <Button className="quiet" onClick={highlightSelection}>

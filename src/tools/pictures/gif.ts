@@ -19,7 +19,7 @@ const VISIBLE_BITS = 0xf8fcf8;
 export function quantizePixels(pixels: Uint32Array): { readonly colours: number[][]; readonly indexes: Uint8Array } {
   const counts = new Map<number, number>();
   for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
-  const frequent = [...counts].sort(([, one], [, other]) => other - one).slice(0, EXACT_COLOURS);
+  const frequent = [...counts].sort(([, a], [, b]) => b - a).slice(0, EXACT_COLOURS);
   const exactIndexes = new Map(frequent.map(([pixel], index) => [pixel, index]));
   const exact = frequent.map(([pixel]) => [...new Uint8Array(Uint32Array.of(pixel).buffer, 0, 3)]);
   const others = new Uint8ClampedArray(pixels.filter((pixel) => !exactIndexes.has(pixel)).buffer);

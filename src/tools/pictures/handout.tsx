@@ -143,8 +143,8 @@ function StopStrip({ stops }: { readonly stops: readonly PrintedStop[] }) {
   const { spacetime } = useToolTexts(getPicturesTexts);
   return (
     <ol className="printed-stops">
-      {stops.map(({ beat, time, text, pictures }, nth) => (
-        <li key={beat}>
+      {stops.map(({ stopIndex, time, text, pictures }, nth) => (
+        <li key={stopIndex}>
           <p className="printed-text">
             <b>{nth + 1}.</b> <small>{spacetime.now(time)}</small> {text}
           </p>

@@ -13,7 +13,7 @@ import { listMessageTransits } from '../../run/timeline/message-transits.ts';
 
 /** A scene's stop, prepared for printing. */
 export interface PrintedStop {
-  readonly beat: number;
+  readonly stopIndex: number;
   readonly time: string;
   readonly text: string;
   /** The pictures, printed side by side. */
@@ -45,8 +45,8 @@ export async function buildPrintedStops(
     if (!isStrip && (json.question === undefined || json.focus?.hides === 'logs')) return [];
     return view === null ? chooseFigures(json, subject) : [view];
   };
-  return stops.flatMap(({ beat, step, atUs }, nth) => {
-    const json = scene.scenario.beats?.[beat];
+  return stops.flatMap(({ stopIndex, step, atUs }, nth) => {
+    const json = scene.scenario.beats?.[stopIndex];
     if (json === undefined) return [];
     // A diagram covers the time since the previous stop, or a default span if almost nothing has happened since then. A
     // short run of one of the small teaching protocols is shown from its start.
@@ -62,8 +62,8 @@ export async function buildPrintedStops(
     };
     const views = viewsAt(json, subject);
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
-    const item = items.find((one) => one.beat === beat) ?? null;
-    return [{ beat, time: formatMs(atUs), text: words.localize(json.text), pictures, item }];
+    const item = items.find((candidate) => candidate.stopIndex === stopIndex) ?? null;
+    return [{ stopIndex, time: formatMs(atUs), text: words.localize(json.text), pictures, item }];
   });
 }
 

@@ -109,7 +109,7 @@ export function computeAnimationLayout(whole: FigureInput, view: FigureName): An
   );
   const lengthAt = ({ step }: RunPosition): number =>
     Math.max(0, ...listLogRows(timeline.worldAt(step)).map(({ member }) => member.raft.log.lastIndex));
-  const longest = moments.reduce((one, other) => (lengthAt(other) > lengthAt(one) ? other : one));
+  const longest = moments.reduce((best, moment) => (lengthAt(moment) > lengthAt(best) ? moment : best));
   const subject = { ...whole, recording: { last: whole, longest } };
   const figures = moments.map((moment) => FIGURE_BUILDERS[view]({ ...subject, ...moment }));
   const width = Math.max(...figures.map((figure) => figure.width));

@@ -57,7 +57,7 @@ function RulePaneSlot() {
 }
 
 function ClauseSlot({ rules }: ToolSlotProps['clause']) {
-  const name = CUSTOM_RULE_NAMES.find((one) => rules.includes(CUSTOM_RULES[one].decides));
+  const name = CUSTOM_RULE_NAMES.find((ruleName) => rules.includes(CUSTOM_RULES[ruleName].decides));
   return name !== undefined && <ChangeRuleButton name={name} />;
 }
 

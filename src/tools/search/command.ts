@@ -362,11 +362,11 @@ function formatFoundRun({ scenario: base, breaking }: SearchTask, found: FoundSc
   const name = (address: number): string => getHostLabel(scenario, address);
   const steps = narrateSteps(timeline, step, length);
   const stops = buildNarrationStops({ ...found, goal, steps, name }, { en });
-  const beats = [...listStopsReachedBy(timeline, base.beats ?? [], step - length), ...stops];
+  const stopsJson = [...listStopsReachedBy(timeline, base.beats ?? [], step - length), ...stops];
   const settings = breaking === null ? [] : listChangedSettings(scenario, base);
   return {
     ...found,
-    scenario: { ...scenario, ...(breaking !== null && { title: en.brokenRules[breaking] }), beats },
+    scenario: { ...scenario, ...(breaking !== null && { title: en.brokenRules[breaking] }), beats: stopsJson },
     head: messages.found(length, describeDecisiveEvent(goal, found, name, en)),
     events: steps
       .filter(({ event }) => event !== null)

@@ -105,7 +105,8 @@ function listEvents(found: RuleCounterexample, maxEvents: number): string[] {
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
   const events = narrateSteps(timeline, step, Math.min(step, maxEvents)).map(
-    (one) => `  ${String(one.step).padStart(String(step).length)}  ${describeNarratedStep(one, formatAddress, en)}`,
+    (narrated) =>
+      `  ${String(narrated.step).padStart(String(step).length)}  ${describeNarratedStep(narrated, formatAddress, en)}`,
   );
   const deviation = findFirstDeviation(found);
   if (deviation === null || deviation.custom === null) return events;

@@ -33,17 +33,19 @@ interface Remark {
 export function narrateSteps(timeline: Timeline, step: number, length: number): readonly NarratedStep[] {
   const { violations } = timeline;
   const firstViolations = violations.filter(
-    (one) => one === violations.find(({ invariant }) => invariant === one.invariant),
+    (violation) => violation === violations.find(({ invariant }) => invariant === violation.invariant),
   );
-  return Array.from({ length }, (_, nth) => step - length + 1 + nth).map((one) => {
-    const events = timeline.eventsOf(one);
-    const before = timeline.worldAt(one - 1);
-    const after = timeline.worldAt(one);
+  return Array.from({ length }, (_, nth) => step - length + 1 + nth).map((narratedStep) => {
+    const events = timeline.eventsOf(narratedStep);
+    const before = timeline.worldAt(narratedStep - 1);
+    const after = timeline.worldAt(narratedStep);
     return {
-      step: one,
+      step: narratedStep,
       event: pickPrincipalEvent(events),
       remarks: events.flatMap((event) => collectRemarks(event, before, after)),
-      falls: firstViolations.filter((first) => first.step === one && one < step).map(({ invariant }) => invariant),
+      falls: firstViolations
+        .filter((first) => first.step === narratedStep && narratedStep < step)
+        .map(({ invariant }) => invariant),
     };
   });
 }

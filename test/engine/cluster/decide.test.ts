@@ -34,9 +34,9 @@ function serverAt(timeline: Timeline, step: number, id: number) {
 describe('the action decide', () => {
   it('changes nothing if it agrees with Raft', () => {
     const raft = simulate();
-    const told = simulate(decide(20, 'S1>S2#1', true));
-    expect(stateHash(told.worldAt(told.steps))).toBe(stateHash(raft.worldAt(raft.steps)));
-    expect([told.steps, listOverruledSteps(told, told.steps)]).toEqual([raft.steps, []]);
+    const forced = simulate(decide(20, 'S1>S2#1', true));
+    expect(stateHash(forced.worldAt(forced.steps))).toBe(stateHash(raft.worldAt(raft.steps)));
+    expect([forced.steps, listOverruledSteps(forced, forced.steps)]).toEqual([raft.steps, []]);
   });
 
   it('makes one server refuse one vote, and marks the run as not Raft', () => {

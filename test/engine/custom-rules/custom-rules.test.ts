@@ -22,8 +22,8 @@ it.each(Array.from({ length: caseCount(1, 100) }, (_, batch) => 10 * batch + 1))
     expect(Object.keys(rules)).toEqual(CUSTOM_RULE_NAMES);
     for (let seed = first; seed < first + 10; seed++) {
       const { spec, faultySteps } = runSwarm(seed);
-      const hashOf = (one: ClusterSpec) => {
-        const run = openClusterRun(one);
+      const hashOf = (variant: ClusterSpec) => {
+        const run = openClusterRun(variant);
         while (run.step < faultySteps && run.advance());
         return stateHash(run.world());
       };

@@ -22,8 +22,8 @@ describe('six events on three processes', () => {
   it('are ordered by messages and process order', async () => {
     const run = await simulateLesson('happens-before', null, 200);
     const clocks = getLogicalClocks(run.timeline);
-    const before = EVENTS.map((one) =>
-      EVENTS.filter((other) => clocks.compare(run.stepOf(one), run.stepOf(other)) === 'before').join(''),
+    const before = EVENTS.map((event) =>
+      EVENTS.filter((other) => clocks.compare(run.stepOf(event), run.stepOf(other)) === 'before').join(''),
     );
     expect(before).toEqual(['bcdf', 'cdf', 'df', 'f', 'f', '']);
     expect(clocks.compare(run.stepOf('c'), run.stepOf('e'))).toBe('concurrent');

@@ -80,7 +80,7 @@ class Network {
     for (let hop = 0; hop < this.hops; hop++) {
       const isLinked = (a: Address, b: Address): boolean => this.numbers[`S${Math.min(a, b)} S${Math.max(a, b)}`] === 1;
       const next = this.hubs.filter(
-        (hub) => !this.crashed.includes(hub) && [...reached].some((one) => isLinked(one, hub)),
+        (hub) => !this.crashed.includes(hub) && [...reached].some((peer) => isLinked(peer, hub)),
       );
       reached = new Set([...reached, ...next]);
     }
@@ -108,7 +108,7 @@ describe('file search', () => {
     [8, true],
     [9, false],
   ])('forwards a query for up to seven hops: in a chain of machines, S1 gets the file of S%i: %s', (owner, isFound) => {
-    const numbers = Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8].map((one) => [`S${one} S${one + 1}`, 1]));
+    const numbers = Object.fromEntries([1, 2, 3, 4, 5, 6, 7, 8].map((id) => [`S${id} S${id + 1}`, 1]));
     const run = open(fileSearchProtocol, { numbers, start: (address) => (address === owner ? 15 : 0) });
     search(run, 1);
     runUntil(run, 900 * MS);

@@ -20,7 +20,7 @@ export function paxosSpec(
   const spec = createTestSpec({ servers, clients: 0 });
   const names = Array.from({ length: servers }, (_, index) => `S${index + 1}`);
   const lesson = paxosProtocol(resolveLessonSetting({ numbers }, names, () => 1));
-  return { ...spec, lesson, links: spec.links.map((one) => ({ ...one, ...link })) };
+  return { ...spec, lesson, links: spec.links.map((original) => ({ ...original, ...link })) };
 }
 
 export function processOrder(server: number, what: string): ClusterAction {

@@ -123,7 +123,9 @@ class RingSimulation {
       lists.push([to, ...(message.values['successors'] as readonly Address[])]);
     }
     live.delete(victim);
-    const keepsSuccessor = lists.every(([owner, ...list]) => owner === victim || list.some((one) => live.has(one)));
+    const keepsSuccessor = lists.every(
+      ([owner, ...list]) => owner === victim || list.some((successor) => live.has(successor)),
+    );
     const isPassedOver = (node: Address): boolean =>
       lists.some((list) =>
         list.some((from, index) => {

@@ -114,8 +114,8 @@ const entry = (term: number, name: string) => ({
 
 test('a leader in the initial state is accepted, and a second one in its term is not', () => {
   const leader = follower({ currentTerm: 2, role: 'leader' });
-  const one = createTestSpec({ servers: 3, initial: [leader, follower({}), follower({})] });
-  expect(violationsUntil(one, 1000)).toEqual([]);
+  const oneLeader = createTestSpec({ servers: 3, initial: [leader, follower({}), follower({})] });
+  expect(violationsUntil(oneLeader, 1000)).toEqual([]);
   const two = createTestSpec({ servers: 3, initial: [leader, leader, follower({})] });
   expect(violationsUntil(two, 0).map(({ invariant, step, term }) => ({ invariant, step, term }))).toEqual([
     { invariant: 'electionSafety', step: 0, term: 2 },

@@ -10,15 +10,16 @@ describe('causes of a majority', () => {
     null,
     true,
   );
-  const decided: { readonly event: TraceEvent; readonly told: readonly number[] }[] = [];
-  const told: number[] = [];
+  const decided: { readonly event: TraceEvent; readonly receivedSteps: readonly number[] }[] = [];
+  const receivedSteps: number[] = [];
   while (decided.length < 2 && run.advance()) {
     const [first] = run.events;
-    if (first?.fact.type === 'MessageReceived') told.push(run.step);
+    if (first?.fact.type === 'MessageReceived') receivedSteps.push(run.step);
     for (const event of run.events) {
       const { fact } = event;
       const elects = fact.type === 'RoleChanged' && fact.to === 'leader';
-      if (elects || (fact.type === 'CommitDecided' && fact.decision.outcome)) decided.push({ event, told: [...told] });
+      if (elects || (fact.type === 'CommitDecided' && fact.decision.outcome))
+        decided.push({ event, receivedSteps: [...receivedSteps] });
     }
   }
 
@@ -26,7 +27,7 @@ describe('causes of a majority', () => {
     ['an election names the votes', 0],
     ['a commit names the acknowledgements', 1],
   ])('%s', (_, nth) => {
-    const { event, told: until } = at(decided, nth);
+    const { event, receivedSteps: until } = at(decided, nth);
     const earlier = event.causes.filter(({ step }) => step !== event.step);
     // The response that completes the majority arrives in this step, and the server's own vote needs no message.
     expect(earlier.length).toBeGreaterThanOrEqual(1);

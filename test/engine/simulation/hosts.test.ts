@@ -153,7 +153,7 @@ describe('a pause', () => {
 describe('a busy disk', () => {
   const join = { ...persistEffect, joins: true } as const;
   /** Returns how many of S1's inputs each write stored, and when S2 received the messages that waited for a write. */
-  const told = (...orders: readonly (typeof persistEffect)[]): readonly (readonly string[])[] => {
+  const runOrders = (...orders: readonly (typeof persistEffect)[]): readonly (readonly string[])[] => {
     const script = orders.map((order, nth): ToyScript[number] => [
       atTime(10 * nth),
       orderAction(1, order, sendEffect(2, `${nth}`)),
@@ -163,14 +163,14 @@ describe('a busy disk', () => {
   };
 
   test('writes one change after the other', () => {
-    expect(told(persistEffect, persistEffect, persistEffect)).toEqual([
+    expect(runOrders(persistEffect, persistEffect, persistEffect)).toEqual([
       ['50 written 0', '100 written 0', '150 written 0'],
       ['60 S1 0', '110 S1 1', '160 S1 2'],
     ]);
   });
 
   test('batches joinable writes, but never with a write that has begun', () => {
-    expect(told(join, join, join, join)).toEqual([
+    expect(runOrders(join, join, join, join)).toEqual([
       ['50 written 0', '100 written 0'],
       ['60 S1 0', '110 S1 1', '110 S1 2', '110 S1 3'],
     ]);

@@ -61,8 +61,8 @@ test('a clock jump changes the local time but not when timers fire', () => {
   const jump = { at: 300, do: 'setClock', server: 'S1', jumpMs: -5000 };
   const plain = simulateUntil(1000, []);
   const jumped = simulateUntil(1000, [jump]);
-  const beats = (timeline: Timeline): number => factsOf(timeline, 'TimerFired').length;
-  expect(beats(jumped)).toBe(beats(plain));
+  const stops = (timeline: Timeline): number => factsOf(timeline, 'TimerFired').length;
+  expect(stops(jumped)).toBe(stops(plain));
   expect(lastWorld(jumped).hosts[0]?.clock).toEqual({ ratePpm: 1_000_000, sinceUs: 300_000, localUs: -4_700_000 });
 });
 

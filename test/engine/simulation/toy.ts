@@ -34,7 +34,7 @@ export type ToyAction = SimAction<ToyOrder>;
 const protocol: SimProtocol<ToyState, Disk, string, Note, ToyOrder> = {
   timers: ['first', 'second'],
   step: (state, input) => {
-    if (input.type === 'Told') return { state, effects: input.order };
+    if (input.type === 'OrderReceived') return { state, effects: input.order };
     return { state: { heard: [...state.heard, `${input.localUs} ${describeInput(input)}`] }, effects: [] };
   },
   getDurableState: ({ heard }) => heard,

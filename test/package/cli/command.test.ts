@@ -266,8 +266,8 @@ describe('why', () => {
 });
 
 describe('a scenario with stops', () => {
-  const beats = [{ at: 4000, text: { en: 'Later' } }];
-  const files = { 'a.json': { servers: 3, actions: [{ at: 10, do: 'crash', server: 'leader' }], beats } };
+  const stops = [{ at: 4000, text: { en: 'Later' } }];
+  const files = { 'a.json': { servers: 3, actions: [{ at: 10, do: 'crash', server: 'leader' }], beats: stops } };
 
   it('reports ignored actions and unreached stops', async () => {
     const { output, exit } = await runCliInMemory('run a.json --until 1s', files);
@@ -285,6 +285,8 @@ describe('a scenario with stops', () => {
 
   it('fails on those problems only with --strict', async () => {
     expect((await runCliInMemory('run a.json --until 1s --strict', files)).exit).toBe(5);
-    expect((await runCliInMemory('run a.json --until 5s --strict', { 'a.json': { servers: 3, beats } })).exit).toBe(0);
+    expect(
+      (await runCliInMemory('run a.json --until 5s --strict', { 'a.json': { servers: 3, beats: stops } })).exit,
+    ).toBe(0);
   });
 });

@@ -116,7 +116,7 @@ it('shows beside a client its pending request, and then the response', async () 
   seekToMs(205);
   expect(await screen.findByText(en.cluster.waitsFor('x?'))).toBeInTheDocument();
   seekToMs(400);
-  expect(document.querySelector('.client-words')).toHaveTextContent(`get x: ${en.notes.told.empty}`);
+  expect(document.querySelector('.client-words')).toHaveTextContent(`get x: ${en.notes.outcomes.empty}`);
 });
 
 it('shows the target of a leadership transfer', async () => {

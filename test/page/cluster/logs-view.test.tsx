@@ -51,7 +51,7 @@ it('has a row per server with its numbers, and a cell per entry with its state',
 it('shows the columns that the viewer asks for, and the leader’s matchIndex and nextIndex', () => {
   const { container } = render(<LogsView />);
   const listValues = (column: string) =>
-    [...container.querySelectorAll(`.column-${column}`)].map((one) => one.textContent);
+    [...container.querySelectorAll(`.column-${column}`)].map((cell) => cell.textContent);
   expect([listValues('term'), listValues('lastApplied')]).toEqual([['3', '3', '3'], []]);
   for (const label of ['term', 'lastApplied', 'on disk', en.table.columns.progress])
     fireEvent.click(screen.getByLabelText(label));

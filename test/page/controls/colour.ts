@@ -49,10 +49,10 @@ function multiply(matrix: Matrix, [a, b, c]: Colour): Colour {
 }
 
 /** Returns the WCAG 2 contrast ratio, from 1 to 21. */
-export function contrastRatio(one: Colour, other: Colour): number {
+export function contrastRatio(first: Colour, second: Colour): number {
   const luminance = ([red, green, blue]: Colour): number =>
     0.2126 * linear(red) + 0.7152 * linear(green) + 0.0722 * linear(blue);
-  const [dark, light] = [luminance(one), luminance(other)].sort((a, b) => a - b) as [number, number];
+  const [dark, light] = [luminance(first), luminance(second)].sort((a, b) => a - b) as [number, number];
   return (light + 0.05) / (dark + 0.05);
 }
 
@@ -69,14 +69,14 @@ function lab(colour: Colour, vision: Matrix): Colour {
 }
 
 /** Returns the CIE76 distance between two colours under the given vision. About 2 is just noticeable. */
-export function colourDifference(one: Colour, other: Colour, vision: Matrix): number {
-  const a = lab(one, vision);
-  const b = lab(other, vision);
+export function colourDifference(first: Colour, second: Colour, vision: Matrix): number {
+  const a = lab(first, vision);
+  const b = lab(second, vision);
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
 /** Blends `weight` of one colour over another, channel by channel, like `color-mix(in srgb)` and opacity. */
-export function blendColours(one: Colour, weight: number, other: Colour): Colour {
-  const mix = (channel: 0 | 1 | 2): number => one[channel] * weight + other[channel] * (1 - weight);
+export function blendColours(a: Colour, weight: number, b: Colour): Colour {
+  const mix = (channel: 0 | 1 | 2): number => a[channel] * weight + b[channel] * (1 - weight);
   return [mix(0), mix(1), mix(2)];
 }

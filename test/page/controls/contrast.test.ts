@@ -67,16 +67,16 @@ function onTerms(tokens: Tokens): [string, Colour, Colour][] {
 
 function findPairsBelow(minRatio: number, pairs: readonly (readonly [string, Colour, Colour])[]): string[] {
   return pairs
-    .map(([what, one, other]) => [what, contrastRatio(one, other)] as const)
+    .map(([what, a, b]) => [what, contrastRatio(a, b)] as const)
     .filter(([, found]) => found < minRatio)
     .map(([what, found]) => `${what}: ${found.toFixed(2)}`);
 }
 
 function product(tokens: Tokens, ones: readonly string[], others: readonly string[]): [string, Colour, Colour][] {
-  return ones.flatMap((one) =>
+  return ones.flatMap((foreground) =>
     others.map(
       (other) =>
-        [`${one} on ${other}`, resolveCssColour(tokens, one), resolveCssColour(tokens, other)] as [
+        [`${foreground} on ${other}`, resolveCssColour(tokens, foreground), resolveCssColour(tokens, other)] as [
           string,
           Colour,
           Colour,

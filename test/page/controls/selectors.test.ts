@@ -19,8 +19,8 @@ function listSelectors(css: string): string[] {
 function restylesEverything(selector: string): boolean {
   let flat = selector.replaceAll(':has(', '§(').replace(/:(is|where)\((?=\s*\.)/g, '.any(');
   while (/\([^()]*\)/.test(flat)) flat = flat.replace(/\([^()]*\)/g, (inside) => (inside.includes('§') ? '§' : ''));
-  return flat.split(',').some((one) => {
-    const compounds = one.trim().split(/[\s>+~]+/);
+  return flat.split(',').some((alternative) => {
+    const compounds = alternative.trim().split(/[\s>+~]+/);
     const subject = compounds.pop() ?? '';
     return compounds.some((compound) => compound.includes('§')) && !/[.[]/.test(subject);
   });

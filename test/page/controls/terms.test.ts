@@ -25,9 +25,9 @@ describe.each(palettes)('$where, $theme', ({ tokens }) => {
     const near = GAPS.flatMap((gap) =>
       Array.from({ length: HUES }, (_none, term) => {
         const other = (term + gap) % HUES;
-        const one = resolveCssColour(tokens, `--term-${term}`);
+        const colour = resolveCssColour(tokens, `--term-${term}`);
         const two = resolveCssColour(tokens, `--term-${other}`);
-        return { terms: `${term} and ${other}`, apart: colourDifference(one, two, sight) };
+        return { terms: `${term} and ${other}`, apart: colourDifference(colour, two, sight) };
       }),
     );
     expect(near.filter(({ apart }) => apart < 10)).toEqual([]);

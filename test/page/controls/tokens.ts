@@ -60,8 +60,8 @@ export function resolveCssColour(tokens: Tokens, value: string): Colour {
   if (hex !== null) return [parseChannel(hex[1]), parseChannel(hex[2]), parseChannel(hex[3])];
   const mix = /^color-mix\(in srgb, ([^,]+?) ([\d.]+)%, ([^,]+)\)$/.exec(text);
   if (mix === null) throw new Error(`"${value}" is not a colour that this reads`);
-  const [, one = '', share = '', other = ''] = mix;
-  return blendColours(resolveCssColour(tokens, one), Number(share) / 100, resolveCssColour(tokens, other));
+  const [, first = '', share = '', second = ''] = mix;
+  return blendColours(resolveCssColour(tokens, first), Number(share) / 100, resolveCssColour(tokens, second));
 }
 
 function parseChannel(hex: string | undefined): number {

@@ -145,7 +145,9 @@ describe('a link', () => {
       { whyNot: { kind: 'lead', server: 8 } },
       { beside },
     ] as const;
-    const links = await Promise.all(screens.map((one) => appendLinkScreen(plain, one, deflateCompression)));
+    const links = await Promise.all(
+      screens.map((linkScreen) => appendLinkScreen(plain, linkScreen, deflateCompression)),
+    );
     for (const hash of [...links, `${plain}?show=`, `${links[0]?.slice(0, -3)}`]) {
       expect(await reopen(hash)).toEqual({ kind: 'badScreen' });
       expect(app()).toMatchObject({ cursor: { atUs: 100_000 }, selection: null, besideId: null });

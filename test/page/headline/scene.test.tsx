@@ -35,7 +35,7 @@ it('introduces a scene at its start, and goes to the first stop', async () => {
   await userEvent.click(await screen.findByRole('button', { name: 'Start' }));
   playUntilPaused();
   expect(app().cursor.atUs).toBeGreaterThan(0);
-  expect(await screen.findByRole('button', { name: en.beat.goOn })).toBeInTheDocument();
+  expect(await screen.findByRole('button', { name: en.scenePlayback.goOn })).toBeInTheDocument();
 });
 
 it('names a dropped message by its kind', async () => {
@@ -55,7 +55,7 @@ it('describes a what-if accurately, offers repairs, and returns to the open ques
   const repairs = within(screen.getByRole('group', { name: en.narration.standstill.help }));
   await userEvent.click(repairs.getByRole('button', { name: 'Restart S4' }));
   expect(headline()).toHaveTextContent('S3 leads term 2 and reaches a majority.');
-  await userEvent.click(screen.getByRole('button', { name: en.beat.toScene }));
+  await userEvent.click(screen.getByRole('button', { name: en.scenePlayback.toScene }));
   expect(headline().textContent).toBe(asked);
 });
 
@@ -91,7 +91,7 @@ it('accepts an answer, plays to the deciding event, and shows the result and the
   expect(screen.getByRole('button', { name: /^9, because/, pressed: true })).toBeInTheDocument();
   expect(right()).toBeNull();
   playUntilPaused();
-  await userEvent.click(screen.getByRole('button', { name: en.beat.goOn }));
+  await userEvent.click(screen.getByRole('button', { name: en.scenePlayback.goOn }));
   playUntilPaused();
   expect(headline()).toHaveTextContent('Not right.');
   expect(right()).toHaveTextContent('7, because it is the last value that S1 has applied');
@@ -110,13 +110,13 @@ it('does not persist answers when embedded in an iframe', async () => {
 
 it('gives the focus of “Go on” to the group of answers, so that pressing on does not skip the question', async () => {
   await openAt('first-election', 1);
-  await userEvent.click(await screen.findByRole('button', { name: en.beat.goOn }));
+  await userEvent.click(await screen.findByRole('button', { name: en.scenePlayback.goOn }));
   playUntilPaused();
   await expect.poll(() => document.activeElement).toBe(screen.getByRole('group', { name: en.stage.answers }));
   expect(document.querySelector('.headline-next')).toBeNull();
   await userEvent.keyboard('{Enter}');
   expect(app().guesses).toEqual({});
-  await userEvent.click(screen.getByRole('button', { name: en.beat.skip }));
+  await userEvent.click(screen.getByRole('button', { name: en.scenePlayback.skip }));
   expect(Object.keys(app().guesses)).toEqual(['1']);
 });
 
@@ -155,7 +155,7 @@ it('persists answers across a reload', async () => {
 });
 
 it.each(sampleCases(SCENES, 8))('shows every text of $id to a reader who only advances', async ({ id }) => {
-  const { beats = [] } = await openSceneAt(id);
+  const { beats: stops = [] } = await openSceneAt(id);
   const words: TextContext = {
     text: getMessages('en'),
     name: formatAddress,
@@ -167,8 +167,8 @@ it.each(sampleCases(SCENES, 8))('shows every text of $id to a reader who only ad
     await advanceScene();
     seen.push(...said());
   }
-  const texts = beats.flatMap(({ text, question, because }) =>
-    [text, question, because].flatMap((one) => one?.en ?? []),
+  const texts = stops.flatMap(({ text, question, because }) =>
+    [text, question, because].flatMap((wording) => wording?.en ?? []),
   );
   expect(texts.filter((text) => !seen.includes(text))).toEqual([]);
 });

@@ -7,7 +7,9 @@ import { app, openDefaultRun, seekToMs } from '../page.tsx';
 
 const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 7', server: 'S1' }] as const;
 const looks = () =>
-  [...document.querySelectorAll<HTMLElement>('.mention')].map((one) => `${one.textContent} ${one.dataset['look']}`);
+  [...document.querySelectorAll<HTMLElement>('.mention')].map(
+    (mention) => `${mention.textContent} ${mention.dataset['look']}`,
+  );
 
 it('draws servers and entries as they are at the cursor, and leaves the words as they were', () => {
   const text = 'S1 sends x=7 to S2, not x=77 or S12. S1’s entry is x=7.';

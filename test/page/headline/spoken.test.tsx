@@ -33,9 +33,9 @@ function listen(): { readonly heard: string[]; readonly stop: () => void } {
 const settle = () => act(async () => {});
 
 async function load(id: string, mode: 'stage' | 'embed' | undefined): Promise<readonly StopJson[]> {
-  const { beats = [] } = await openSceneAt(id);
+  const { beats: stops = [] } = await openSceneAt(id);
   act(() => appStore.setState({ view: mode === undefined ? {} : { mode } }));
-  return beats;
+  return stops;
 }
 
 beforeEach(() => {
@@ -51,25 +51,25 @@ describe.each(MODES)('on %s', (_, mode, View) => {
   it.each(['old-term-trap', 'figure-3-5', 'stale-read'])(
     'every stop of %s is announced, with its question',
     async (id) => {
-      const beats = await load(id, mode);
+      const stops = await load(id, mode);
       const { heard, stop } = listen();
       render(<View />);
       await settle();
       const passed = new Set<StopJson>();
-      for (let nth = 0; nth <= beats.length; nth++) {
-        const beat = getStopAtCursor(app());
+      for (let nth = 0; nth <= stops.length; nth++) {
+        const stopJson = getStopAtCursor(app());
         const last = heard.at(-1) ?? '';
-        if (beat !== null) {
-          passed.add(beat);
-          expect(last).toContain(beat.text.en);
-          expect(last).toContain(beat.question?.en ?? '');
-          for (const choice of beat.choices ?? []) expect(last).toContain(getChoiceText(choice).en);
+        if (stopJson !== null) {
+          passed.add(stopJson);
+          expect(last).toContain(stopJson.text.en);
+          expect(last).toContain(stopJson.question?.en ?? '');
+          for (const choice of stopJson.choices ?? []) expect(last).toContain(getChoiceText(choice).en);
         }
         goToNextStop();
         await settle();
       }
       stop();
-      expect(passed.size).toBe(beats.length);
+      expect(passed.size).toBe(stops.length);
     },
   );
 
@@ -78,26 +78,26 @@ describe.each(MODES)('on %s', (_, mode, View) => {
     ['figure-3-5', 7, 'index 7'],
     ['stale-read', 0, '7, because it is the last value that S1 has applied'],
   ])('the result of an answer in %s is announced, with the reason', async (id, guessed, right) => {
-    const beats = await load(id, mode);
+    const stops = await load(id, mode);
     const { heard, stop } = listen();
     render(<View />);
     const asks = () => getActiveQuestion(app())?.stage === 'asked';
-    for (let nth = 0; nth < beats.length && !asks(); nth++) goToNextStop();
+    for (let nth = 0; nth < stops.length && !asks(); nth++) goToNextStop();
     const on = getActiveQuestion(app());
     if (on === null) throw new Error('nothing is asked');
-    act(() => submitGuess(on.beat, guessed));
+    act(() => submitGuess(on.stopIndex, guessed));
     playUntilPaused();
     await settle();
     // Continue past any stop that comes before the reveal.
     for (let nth = 0; nth < 3 && getActiveQuestion(app())?.stage === 'running'; nth++) {
-      act(() => revealAnswerWithoutGuess(on.beat));
+      act(() => revealAnswerWithoutGuess(on.stopIndex));
       playUntilPaused();
       await settle();
     }
     stop();
-    const told = heard.filter((said) => said.includes('The right answer is: '));
-    expect(told.at(-1)).toContain(`The right answer is: ${right}`);
-    expect(told.at(-1)).toContain(beats[on.beat]?.because?.en);
+    const announced = heard.filter((said) => said.includes('The right answer is: '));
+    expect(announced.at(-1)).toContain(`The right answer is: ${right}`);
+    expect(announced.at(-1)).toContain(stops[on.stopIndex]?.because?.en);
   });
 });
 

@@ -40,17 +40,17 @@ const all = () => listServerAddresses(world());
 const leaders = () => all().filter((id) => isUp(id) && getRaftState(id).role === 'leader');
 const leads = (id: number, term: number) => leaders().includes(id) && getRaftState(id).currentTerm === term;
 const near = (id: number) =>
-  all().filter((one) => one !== id && works(one) && !isLinkCut(world(), id, one) && !isLinkCut(world(), one, id));
+  all().filter((peer) => peer !== id && works(peer) && !isLinkCut(world(), id, peer) && !isLinkCut(world(), peer, id));
 
 function isMajorityFor(id: number, group = [id, ...near(id)]): boolean {
   const { voters, old } = getRaftState(id).configuration;
-  return [voters, old ?? voters].every((set) => 2 * set.filter((one) => group.includes(one)).length > set.length);
+  return [voters, old ?? voters].every((set) => 2 * set.filter((voter) => group.includes(voter)).length > set.length);
 }
 
 function hasNewerLog(id: number, than: number): boolean {
-  const one = getRaftState(id).log;
-  const other = getRaftState(than).log;
-  return (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0;
+  const a = getRaftState(id).log;
+  const b = getRaftState(than).log;
+  return (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;
 }
 
 /** Checks a sentence, given the server that it names, any other servers, and any term. */
@@ -69,7 +69,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
       works(id) &&
       isMajorityFor(
         id,
-        [id, ...near(id)].filter((one) => getRaftState(one).currentTerm <= term),
+        [id, ...near(id)].filter((peer) => getRaftState(peer).currentTerm <= term),
       ),
   ],
   [
@@ -78,13 +78,13 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   ],
   [
     /has not yet heard/,
-    (id, _, term) => leads(id, term) && near(id).some((one) => getRaftState(one).currentTerm > term),
+    (id, _, term) => leads(id, term) && near(id).some((peer) => getRaftState(peer).currentTerm > term),
   ],
   [
     /^The configuration is joint/,
     (id, others) =>
-      all().some((one) => {
-        const { voters, old } = getRaftState(one).configuration;
+      all().some((server) => {
+        const { voters, old } = getRaftState(server).configuration;
         return old !== null && [...old, ...voters].join() === [id, ...others].join();
       }),
   ],
@@ -100,23 +100,23 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/gets (answers only|no answer)/, (id, others) => others.join() === near(id).join()],
   [
     /but does not hear/,
-    (id, others) => others.every((one) => !isLinkCut(world(), id, one) && isLinkCut(world(), one, id)),
+    (id, others) => others.every((peer) => !isLinkCut(world(), id, peer) && isLinkCut(world(), peer, id)),
   ],
-  [/^Only .* a newer log/, (id, others) => isMajorityFor(id) && others.some((one) => hasNewerLog(one, id))],
-  [/^So .* not vote for/, (id, others) => others.some((one) => hasNewerLog(id, one))],
+  [/^Only .* a newer log/, (id, others) => isMajorityFor(id) && others.some((peer) => hasNewerLog(peer, id))],
+  [/^So .* not vote for/, (id, others) => others.some((peer) => hasNewerLog(id, peer))],
   [/^No election begins/, each((id) => hostOf(id)?.frozen[ELECTION_TIMER] === true)],
 ];
 
 function findFalseSentences(text: string): string[] {
-  const untold = leaders()
+  const unnamed = leaders()
     .filter((id) => !text.includes(formatAddress(id)))
     .map((id) => `${formatAddress(id)} leads, and is not named`);
   const wrong = text.split(/(?<=\.) /).filter((sentence) => {
-    const [id = 0, ...others] = [...sentence.matchAll(/S(\d)/g)].map(([, one]) => Number(one));
+    const [id = 0, ...others] = [...sentence.matchAll(/S(\d)/g)].map(([, digit]) => Number(digit));
     const [, holds] = CLAIMS.find(([words]) => words.test(sentence)) ?? [];
     return holds?.(id, others, Number(/term (\d+)/.exec(sentence)?.[1])) !== true;
   });
-  return [...untold, ...wrong];
+  return [...unnamed, ...wrong];
 }
 
 /** Returns the false sentences in the current headline. Scene narration is not allowed to appear in it. */
@@ -137,7 +137,7 @@ function momentsAfter(step: number, atUs: number): number[] {
   const run = timeline();
   run.extendTo({ atUs: atUs + 10_000_000 });
   const seconds = Array.from({ length: 10 }, (_, second) => run.index.stepAt(atUs + (second + 1) * 1_000_000));
-  return [step, ...run.laneChanges.map((change) => change.step).filter((one) => one > step), ...seconds];
+  return [step, ...run.laneChanges.map((change) => change.step).filter((changeStep) => changeStep > step), ...seconds];
 }
 
 const SEED = Number(process.env['SEED'] ?? 29);
@@ -151,7 +151,7 @@ it.each(
   'after a what-if at each stop of $id the script is suspended, the headline is true for ten seconds, and R returns',
   async ({ id, nth }) => {
     const dice = new RandomStream(SEED * 1000 + nth);
-    const { beats } = await openSceneAt(id);
+    const { beats: stops } = await openSceneAt(id);
     const wrong = new Set<string>();
     for (const stop of findAllSceneStops(app())) {
       seekToCursor(stop);
@@ -160,12 +160,14 @@ it.each(
       const { step, atUs } = app().cursor;
       for (const later of momentsAfter(step, atUs)) {
         app().seekStep(later);
-        for (const sentence of findFalseSentencesAtCursor()) wrong.add(`stop ${stop.beat + 1}: ${sentence}`);
+        for (const sentence of findFalseSentencesAtCursor()) wrong.add(`stop ${stop.stopIndex + 1}: ${sentence}`);
       }
-      const planned = timeline().appliedActions.filter((deed) => deed.step > step && deed.action.do !== 'tell');
+      const planned = timeline().appliedActions.filter(
+        (applied) => applied.step > step && applied.action.do !== 'tell',
+      );
       expect(planned, 'planned crashes and cuts').toEqual([]);
       returnToOriginalScene();
-      expect([app().scenario.beats, app().cursor]).toEqual([beats, cursor]);
+      expect([app().scenario.beats, app().cursor]).toEqual([stops, cursor]);
     }
     expect([...wrong]).toEqual([]);
   },

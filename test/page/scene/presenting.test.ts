@@ -23,8 +23,8 @@ beforeEach(() => {
 /** Returns the current scene and stop, such as `same-log 2`. The stop is -1 between two stops. */
 function describePosition(): string {
   const { source } = appStore.getState();
-  const beat = getStopFinder(appStore.getState()).at(appStore.playhead.position());
-  return `${source.kind === 'scene' ? source.id : source.kind} ${beat ?? -1}`;
+  const stopIndex = getStopFinder(appStore.getState()).at(appStore.playhead.position());
+  return `${source.kind === 'scene' ? source.id : source.kind} ${stopIndex ?? -1}`;
 }
 
 /** Simulates one clicker press and returns the resulting position. */
@@ -38,12 +38,12 @@ async function listStops(id: string): Promise<string[]> {
   const scene = await loadScene(id);
   const stateBefore = appStore.getState();
   resetAppStore(scene);
-  const beats = scene.beats ?? [];
+  const stopsJson = scene.beats ?? [];
   const stops: number[] = [];
-  for (let nth = 0; nth <= beats.length + 1; nth++) {
+  for (let nth = 0; nth <= stopsJson.length + 1; nth++) {
     const at = getStopFinder(appStore.getState()).at(appStore.playhead.position());
     if (at !== null && stops[stops.length - 1] !== at) stops.push(at);
-    appStore.getState().jumpBeat(1);
+    appStore.getState().jumpToStop(1);
   }
   appStore.setState(stateBefore, true);
   appStore.playhead.refresh();
@@ -77,16 +77,16 @@ describe('the ninety-minute lecture', () => {
   it('reveals an answer first, and then the text of the stop at which it was decided', async () => {
     await openSceneByRef({ id: 'how-many-may-die', variant: null });
     const now = (): string => {
-      const { told } = appStore.getState();
-      return `${describePosition()} ${getActiveQuestion(appStore.getState())?.stage ?? ''} ${told === null ? '' : 'told'}`.trim();
+      const { dismissedStop } = appStore.getState();
+      return `${describePosition()} ${getActiveQuestion(appStore.getState())?.stage ?? ''} ${dismissedStop === null ? '' : 'dismissed'}`.trim();
     };
     for (let nth = 0; nth < 9 && now() !== 'how-many-may-die 1 resolved'; nth++) await press(advanceScene);
     await press(advanceScene);
-    expect(now()).toBe('how-many-may-die 1 resolved told');
+    expect(now()).toBe('how-many-may-die 1 resolved dismissed');
     await press(advanceScene);
     expect(appStore.getState().playing).toBe(true);
     await press(rewindToPreviousStop);
-    expect([now(), appStore.getState().playing]).toEqual(['how-many-may-die 1 resolved told', false]);
+    expect([now(), appStore.getState().playing]).toEqual(['how-many-may-die 1 resolved dismissed', false]);
     await press(rewindToPreviousStop);
     expect(now()).toBe('how-many-may-die 1 resolved');
     expect(await press(rewindToPreviousStop)).toBe('how-many-may-die 0');
@@ -109,7 +109,7 @@ describe('the ninety-minute lecture', () => {
       const before = [
         describePosition(),
         getActiveQuestion(appStore.getState()),
-        appStore.getState().told,
+        appStore.getState().dismissedStop,
         appStore.getState().view,
       ];
       const kept: unknown = structuredClone(serializeSession(appStore.getState(), appStore.playhead.position()));
@@ -121,7 +121,7 @@ describe('the ninety-minute lecture', () => {
       expect([
         describePosition(),
         getActiveQuestion(appStore.getState()),
-        appStore.getState().told,
+        appStore.getState().dismissedStop,
         appStore.getState().view,
       ]).toEqual(before);
       seen.add(describePosition());

@@ -37,8 +37,8 @@ it('goes from each stop to the next, even if a stop shows an action scheduled at
   resetAppStore({ raftlight: 1, servers: 3 });
   await openUrlHash('#/scene/old-term-trap');
   const { scenario } = appStore.getState();
-  for (const beat of scenario.beats ?? []) {
-    appStore.getState().jumpBeat(1);
-    expect(getStopAtCursor(appStore.getState())).toBe(beat);
+  for (const stop of scenario.beats ?? []) {
+    appStore.getState().jumpToStop(1);
+    expect(getStopAtCursor(appStore.getState())).toBe(stop);
   }
 });

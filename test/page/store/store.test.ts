@@ -376,8 +376,8 @@ describe('a session', () => {
 describe('a file with an unparsable question', () => {
   it('is not opened, and the error location is reported', async () => {
     const choices = ['leader(S1)', 'leadr(S2)'].map((holds) => ({ says: { en: 'x' }, holds }));
-    const beats = [{ at: 0, text: { en: '' }, question: { en: 'Who?' }, choices }];
-    const opening = await openScenarioFile(new File([JSON.stringify({ ...SCENARIO, beats })], 'mine.json'));
+    const stops = [{ at: 0, text: { en: '' }, question: { en: 'Who?' }, choices }];
+    const opening = await openScenarioFile(new File([JSON.stringify({ ...SCENARIO, beats: stops })], 'mine.json'));
     expect(opening).toEqual({
       kind: 'problem',
       message: 'beats[0].choices[1].holds, “leadr(S2)”: There is no “leadr”. Did you mean “leader”?',

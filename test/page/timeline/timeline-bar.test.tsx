@@ -49,19 +49,19 @@ const all = (selector: string) => [...document.querySelectorAll(selector)];
 const clickStop = (index: number) => fireEvent.pointerDown(at(all('.scrub-stop'), index));
 
 it('shows all stops of a scene without playing its run, and goes to each by a click', async () => {
-  const { beats = [] } = await openSceneAt('old-term-trap');
+  const { beats: stops = [] } = await openSceneAt('old-term-trap');
   render(<PlaybackBar />);
   expect(timeline().steps).toBe(0);
-  for (const index of [...beats.keys()].reverse()) {
+  for (const index of [...stops.keys()].reverse()) {
     clickStop(index);
-    expect(getStopAtCursor(app())).toBe(beats[index]);
-    expect(screen.getByText(en.transport.stop(index + 1, beats.length, true), { selector: 'b' })).toBeVisible();
+    expect(getStopAtCursor(app())).toBe(stops[index]);
+    expect(screen.getByText(en.transport.stop(index + 1, stops.length, true), { selector: 'b' })).toBeVisible();
   }
 });
 
 it('hides terms that follow an open question', async () => {
-  const { beats = [] } = await openSceneAt('old-term-trap');
-  const asked = beats.findLastIndex(({ question }) => question !== undefined);
+  const { beats: stops = [] } = await openSceneAt('old-term-trap');
+  const asked = stops.findLastIndex(({ question }) => question !== undefined);
   render(<PlaybackBar />);
   clickStop(asked);
   const shown = all('.scrub-term').length;
@@ -70,12 +70,12 @@ it('hides terms that follow an open question', async () => {
 });
 
 it('keeps the scene’s stops in a what-if, and they lead back to the scene', async () => {
-  const { beats = [] } = await openSceneAt('old-term-trap');
+  const { beats: stops = [] } = await openSceneAt('old-term-trap');
   render(<PlaybackBar />);
   clickStop(1);
   applyActions({ do: 'crash', server: 2 });
   expect(all('.scrub-plan')).toHaveLength(1);
   clickStop(3);
-  expect(getStopAtCursor(app())).toBe(beats[3]);
+  expect(getStopAtCursor(app())).toBe(stops[3]);
   expect(all('.scrub-plan')).toHaveLength(0);
 });

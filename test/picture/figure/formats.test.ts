@@ -33,7 +33,7 @@ describe('a name is escaped', () => {
     expect(tex).toContain('end; \\#1 \\%\\%');
     expect(tex).toContain('% Compile with XeLaTeX or LuaLaTeX');
     // Every non-comment line is a complete command, and all braces are balanced.
-    for (const line of tex.split('\n').filter((one) => !one.startsWith('%'))) {
+    for (const line of tex.split('\n').filter((row) => !row.startsWith('%'))) {
       const bare = line.replace(/\\[{}]/g, '');
       expect(bare.split('{').length).toBe(bare.split('}').length);
     }

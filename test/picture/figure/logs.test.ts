@@ -33,17 +33,17 @@ function collectTexts(
 
 function findLayoutProblems(options: LogViewOptions, box: Size): string[] {
   const words = collectTexts(flattenLogsDrawing(drawLogs(options, box)));
-  return words.flatMap((one, nth) => [
-    ...(isBoxInside(one, { x: 0, y: 0, ...box }) ? [] : [`${one.text} is cut off at ${box.width} px`]),
-    ...(one.size >= 12 ? [] : [`${one.text} is too small`]),
+  return words.flatMap((word, nth) => [
+    ...(isBoxInside(word, { x: 0, y: 0, ...box }) ? [] : [`${word.text} is cut off at ${box.width} px`]),
+    ...(word.size >= 12 ? [] : [`${word.text} is too small`]),
     ...words
       .slice(nth + 1)
-      .flatMap((other) => (boxesOverlap(one, other) ? `${one.text} touches ${other.text} at ${box.width} px` : [])),
+      .flatMap((other) => (boxesOverlap(word, other) ? `${word.text} touches ${other.text} at ${box.width} px` : [])),
   ]);
 }
 
 it('fits every label at every stop of every scene, down to the smallest box', async () => {
-  const troubles = new Set<string>();
+  const problems = new Set<string>();
   const files = readdirSync('src/scenes').filter((name) => name.endsWith('.json'));
   for (const file of sampleCases(files, 12)) {
     const { scenario, timeline, stops } = await simulateSceneToLastStop(file.replace('.json', ''));
@@ -54,10 +54,10 @@ it('fits every label at every stop of every scene, down to the smallest box', as
         ...findLayoutProblems(options, box),
         ...findLayoutProblems({ ...options, ...EVERYTHING }, box),
       ]);
-      for (const trouble of found) troubles.add(`${file}: ${trouble}`);
+      for (const problem of found) problems.add(`${file}: ${problem}`);
     }
   }
-  expect([...troubles]).toEqual([]);
+  expect([...problems]).toEqual([]);
 }, 60_000);
 
 /** All servers share `equal` entries of term 1, and S1 has forty more of term 12. */

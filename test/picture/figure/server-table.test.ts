@@ -89,9 +89,9 @@ class CommitOracle {
     for (const { address, disk } of isSafe ? servers : []) {
       for (const [index, term] of this.receivedInTerm.get(address) ?? []) {
         const holders = servers
-          .filter((one) => one.disk.log.termAt(index) === term)
-          .filter((one) => this.receivedInTerm.get(one.address)?.get(index) === term)
-          .map((one) => one.address);
+          .filter((server) => server.disk.log.termAt(index) === term)
+          .filter((server) => this.receivedInTerm.get(server.address)?.get(index) === term)
+          .map((server) => server.address);
         if (index <= this.knownIndex || !holders.includes(address)) continue;
         const { configuration } = latestConfiguration(disk.log, index, disk.baseConfiguration);
         if (isMajority(configuration, holders)) copyTerms(disk.log, index, committed);

@@ -22,7 +22,7 @@ it('merges indistinguishable segments, and draws a single step wide enough to be
   const flips = Array.from({ length: 10_000 }, (_, step) => ({ step, holds: step % 2 === 0 }));
   const pieces = getTruthIntervals(flips, 10_000, true, (step) => step / 100, { left: 0, right: 100 });
   expect(pieces).toHaveLength(1);
-  const [one] = getTruthIntervals(
+  const [interval] = getTruthIntervals(
     [
       { step: 0, holds: false },
       { step: 5, holds: true },
@@ -36,5 +36,5 @@ it('merges indistinguishable segments, and draws a single step wide enough to be
       right: 100,
     },
   );
-  expect((one?.to ?? 0) - (one?.from ?? 0)).toBeCloseTo(1.5);
+  expect((interval?.to ?? 0) - (interval?.from ?? 0)).toBeCloseTo(1.5);
 });

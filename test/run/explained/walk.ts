@@ -137,11 +137,13 @@ function diffHost(before: ClusterHost, after: ClusterHost): FieldChange[] {
   const is = flattenFields(after);
   const changes: FieldChange[] = [];
   for (const field of new Set([...was.keys(), ...is.keys()])) {
-    const one = was.get(field);
-    const two = is.get(field);
-    if (BOOKKEEPING_FIELDS.has(field) || same(one, two)) continue;
+    const oldValue = was.get(field);
+    const newValue = is.get(field);
+    if (BOOKKEEPING_FIELDS.has(field) || same(oldValue, newValue)) continue;
     const places =
-      Array.isArray(one) && Array.isArray(two) && BY_SERVER.has(field) ? differingIndexes(one, two) : [null];
+      Array.isArray(oldValue) && Array.isArray(newValue) && BY_SERVER.has(field)
+        ? differingIndexes(oldValue, newValue)
+        : [null];
     for (const place of places) changes.push({ field, place, before, after });
   }
   return changes;
@@ -154,9 +156,9 @@ const BY_SERVER: ReadonlySet<string> = new Set(
   ),
 );
 
-function differingIndexes(one: readonly unknown[], two: readonly unknown[]): number[] {
-  const length = Math.max(one.length, two.length);
-  return Array.from({ length }, (_, place) => place).filter((place) => !same(one[place] ?? null, two[place] ?? null));
+function differingIndexes(a: readonly unknown[], b: readonly unknown[]): number[] {
+  const length = Math.max(a.length, b.length);
+  return Array.from({ length }, (_, place) => place).filter((place) => !same(a[place] ?? null, b[place] ?? null));
 }
 
 /** Returns every field of a host by name: its own, and those of the server, client or process that runs on it. */
@@ -179,8 +181,8 @@ function flattenFields(host: ClusterHost): Map<string, unknown> {
 
 const CONSTANT: ReadonlySet<string> = new Set(['address', 'id']);
 
-function same(one: unknown, two: unknown): boolean {
-  return one === two || (typeof one === typeof two && plain(one) === plain(two));
+function same(a: unknown, b: unknown): boolean {
+  return a === b || (typeof a === typeof b && plain(a) === plain(b));
 }
 
 function plain(value: unknown): string {

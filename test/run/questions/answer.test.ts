@@ -22,9 +22,9 @@ const BEST_LEADER = {
   ),
 } as const;
 
-function answered(scenario: Scenario, beat: Omit<StopJson, 'text'>, resolvedMs = 0) {
+function answered(scenario: Scenario, stop: Omit<StopJson, 'text'>, resolvedMs = 0) {
   const timeline = runTimeline(scenario, { atUs: resolvedMs * 1000 });
-  const question = parseQuestionOfStop({ text: { en: '' }, ...beat }, 5);
+  const question = parseQuestionOfStop({ text: { en: '' }, ...stop }, 5);
   if (question === null) throw new Error('it asks something');
   return evaluateQuestion(timeline, question, 0, timeline.steps);
 }
@@ -125,7 +125,7 @@ describe('which choice', () => {
   });
 
   it('can depend on the response to a client', () => {
-    const told = parseOrThrow({
+    const withClient = parseOrThrow({
       raftlight: 1,
       servers: 3,
       timers: { scriptMs: { S1: [100] } },
@@ -135,14 +135,14 @@ describe('which choice', () => {
       { says, holds: 'C1.waiting == 1' },
       { says, holds: 'C1[1].outcome == "ok" && C1.last.value == 3 && C1.last.server == S1' },
     ];
-    expect(answered(told, { ...at0, choices }, 310)).toMatchObject({ kind: 'choice', right: 0 });
-    expect(answered(told, { ...at0, choices }, 500)).toMatchObject({ kind: 'choice', right: 1 });
+    expect(answered(withClient, { ...at0, choices }, 310)).toMatchObject({ kind: 'choice', right: 0 });
+    expect(answered(withClient, { ...at0, choices }, 500)).toMatchObject({ kind: 'choice', right: 1 });
   });
 });
 
 describe('an unparsable question', () => {
   it('is reported with its location in the scenario', () => {
-    const beats = [
+    const stops = [
       {
         ...at0,
         choices: [
@@ -152,16 +152,16 @@ describe('an unparsable question', () => {
       },
       { ...at0, tap: { servers: 'S1.currentTerm' } },
     ];
-    const scenario = parseOrThrow({ raftlight: 1, servers: 3, beats });
+    const scenario = parseOrThrow({ raftlight: 1, servers: 3, beats: stops });
     expect(listQuestionParseErrors(scenario, 3)).toMatchObject([
-      { beat: 0, member: 'choices[0].holds', problem: { type: 'notComparable' } },
-      { beat: 1, member: 'tap.servers', problem: { type: 'wrongKind', wanted: 'flag' } },
+      { stopIndex: 0, member: 'choices[0].holds', problem: { type: 'notComparable' } },
+      { stopIndex: 1, member: 'tap.servers', problem: { type: 'wrongKind', wanted: 'flag' } },
     ]);
   });
 
   it('is rejected with an error message if it is malformed', () => {
-    const problemsOf = (beat: object): string[] => {
-      const parsed = parseScenario({ raftlight: 1, servers: 3, beats: [beat] });
+    const problemsOf = (stop: object): string[] => {
+      const parsed = parseScenario({ raftlight: 1, servers: 3, beats: [stop] });
       return parsed.ok ? [] : parsed.error.map(formatScenarioProblem);
     };
     const claim = { says: { en: 'a' }, holds: 'leader(S1)' };
@@ -196,11 +196,11 @@ describe('claims beyond a single moment', () => {
 
   it('read the consistency check of an AppendEntries, the start of a log, and the remaining lease', () => {
     const sent = 'event.type == "MessageSent" && event.prevLogIndex == 0 && event.prevLogTerm == 0';
-    const beats = claims(
+    const stops = claims(
       `times(${sent}) >= 2 && S1.log.baseIndex == 0 && S1.log.baseTerm == 0`,
       'times(event.prevLogIndex > 0) > 0',
     );
-    expect(answered(scenario, beats, 200)).toMatchObject({ kind: 'choice', right: 0 });
+    expect(answered(scenario, stops, 200)).toMatchObject({ kind: 'choice', right: 0 });
     const leases = parseOrThrow({ ...scenario, raft: { reads: 'lease', stickiness: true, noOpOnElection: true } });
     const lease = claims('S1.leaseUntil > time && S2.leaseUntil == none', 'S1.leaseUntil == none');
     expect(answered(leases, lease, 200)).toMatchObject({ kind: 'choice', right: 0 });

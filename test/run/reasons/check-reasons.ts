@@ -65,8 +65,8 @@ export function sampleBrokenRuleRun(seed: number): Timeline {
   });
   for (let attempt = 1; ; attempt++) {
     const { spec, faultySteps: steps } = runSwarm(ATTEMPTS * seed + attempt, breaking);
-    const hashOf = (one: ClusterSpec): string => {
-      const run = openClusterRun(one);
+    const hashOf = (variant: ClusterSpec): string => {
+      const run = openClusterRun(variant);
       while (run.step < steps && run.advance());
       return stateHash(run.world());
     };

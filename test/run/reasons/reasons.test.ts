@@ -37,9 +37,9 @@ describe('the reason names the broken rule', () => {
 
   it('instead of the guarantee that a term has one leader', () => {
     expect(reasons(together, wins)[0]?.why).toContain('no other server can win this term');
-    const [one, other] = reasons({ ...together, broken: ['voteTwice'] }, wins).map(({ why }) => why);
+    const [first, second] = reasons({ ...together, broken: ['voteTwice'] }, wins).map(({ why }) => why);
     const doubt = `“Election Safety” need not hold in this run, because a rule is broken: “${en.brokenRules.voteTwice}”.`;
-    expect([one, other]).toEqual(
+    expect([first, second]).toEqual(
       [1, 2].map((id) => `S${id} has counted 2 of 3 votes. That is a majority. The safety rule ${doubt}`),
     );
   });
@@ -53,8 +53,10 @@ describe('the reason names the broken rule', () => {
   it('when one server is forced to decide against a rule', () => {
     const actions = [{ at: 110.001, do: 'decide', message: 'S2>S3#1', answer: true }];
     const scenario = { timers: { scriptMs: { S1: [100], S2: [105], S3: [300] } }, actions };
-    const told = reasons(scenario, (fact) => fact.type === 'VoteDecided' && fact.granted).map(({ why }) => why);
-    expect(told[1]).toMatch(/^S3 already voted for S1 in term 1\. .* Raft would refuse the vote, but S3 gives it\.$/);
+    const explanations = reasons(scenario, (fact) => fact.type === 'VoteDecided' && fact.granted).map(({ why }) => why);
+    expect(explanations[1]).toMatch(
+      /^S3 already voted for S1 in term 1\. .* Raft would refuse the vote, but S3 gives it\.$/,
+    );
     expect(reasons(scenario, wins)[1]?.why).toMatch(/^S2 has counted 2 of 3 votes\. .*“Election Safety” does not hold/);
   });
 

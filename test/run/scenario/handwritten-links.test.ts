@@ -100,7 +100,7 @@ describe('a hand-written link', () => {
       '%',
       'constructor',
     );
-    const part = fc.tuple(name, fc.array(word, { maxLength: 7 })).map(([one, words]) => `${one}=${words.join('')}`);
+    const part = fc.tuple(name, fc.array(word, { maxLength: 7 })).map(([key, words]) => `${key}=${words.join('')}`);
     const kind = fc.constantFrom('run', 'search', 'task/x', 'scene/split-vote');
     const answers = fc.property(kind, fc.array(part, { maxLength: 4 }), (start, parts) => {
       const link = parseHandwrittenLink(`#/${start}?${parts.join('&')}`);
@@ -119,7 +119,7 @@ it('formats every action as it is parsed', () => {
   const actions = acts.split(',').map((act) => parseActionShorthand(act, 5));
   expect(
     formatActionsShorthand(
-      actions.flatMap((one) => (one.ok ? one.value : [])),
+      actions.flatMap((parsed) => (parsed.ok ? parsed.value : [])),
       5,
     ),
   ).toBe(acts);

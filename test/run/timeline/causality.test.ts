@@ -21,8 +21,8 @@ function computeCausalPasts(timeline: Timeline): (ReadonlySet<number> | null)[] 
       return;
     }
     const before = new Set<number>();
-    const told = events.flatMap((event) => event.causes.map((cause) => cause.step));
-    for (const cause of [...told, latest.get(address) ?? 0]) {
+    const causeSteps = events.flatMap((event) => event.causes.map((cause) => cause.step));
+    for (const cause of [...causeSteps, latest.get(address) ?? 0]) {
       if (cause === step || !past[cause]) continue;
       before.add(cause);
       for (const earlier of past[cause]) before.add(earlier);
@@ -94,18 +94,18 @@ describe('happens-before', () => {
     const { index } = timeline;
     const clocks = new LogicalClocks(index, 9);
     // A candidate's request reaches both other servers, which have not heard from each other yet.
-    const [one = 0, two = 0] = Array.from({ length: 40 }, (_, step) => step).filter(
+    const [first = 0, second = 0] = Array.from({ length: 40 }, (_, step) => step).filter(
       (step) => index.sendStep(step) !== null,
     );
-    const sent = index.sendStep(one) ?? 0;
-    expect(index.sendStep(two)).toBe(sent);
-    expect(clocks.compare(sent, one)).toBe('before');
-    expect(clocks.compare(two, sent)).toBe('after');
-    expect(clocks.compare(one, two)).toBe('concurrent');
-    expect(findShortestCausalChain(index, sent, two)).toEqual([{ from: sent, to: two, by: 'message' }]);
+    const sent = index.sendStep(first) ?? 0;
+    expect(index.sendStep(second)).toBe(sent);
+    expect(clocks.compare(sent, first)).toBe('before');
+    expect(clocks.compare(second, sent)).toBe('after');
+    expect(clocks.compare(first, second)).toBe('concurrent');
+    expect(findShortestCausalChain(index, sent, second)).toEqual([{ from: sent, to: second, by: 'message' }]);
     const candidate = index.server(sent) ?? 0;
-    const other = index.server(two) ?? 0;
-    expect(clocks.getTimestamp(one)?.vector.get(candidate)).toBe(clocks.getTimestamp(sent)?.vector.get(candidate));
-    expect(clocks.getTimestamp(one)?.vector.get(other)).toBe(0);
+    const other = index.server(second) ?? 0;
+    expect(clocks.getTimestamp(first)?.vector.get(candidate)).toBe(clocks.getTimestamp(sent)?.vector.get(candidate));
+    expect(clocks.getTimestamp(first)?.vector.get(other)).toBe(0);
   });
 });

@@ -47,7 +47,7 @@ describe('the clauses of the rule summary', () => {
       listClauseBoxes(scenarioToSpec({ raftlight: 1, servers: 3, raft }).raft, wasAtWork).map(({ id }) => id);
     const basic = ['state', 'vote', 'append', 'all', 'followers', 'candidates', 'leaders'];
     expect(boxes({})).toEqual(basic);
-    expect(boxes({ preVote: true })).toEqual([...basic, 'trouble']);
+    expect(boxes({ preVote: true })).toEqual([...basic, 'disruption']);
     expect(boxes({ sessions: 'sessions', reads: 'lease' })).toEqual([...basic, 'clients', 'reads']);
     expect(boxes({}, (id) => id === 'snapshotTake')).toEqual([...basic, 'snapshots']);
     expect(
@@ -75,8 +75,8 @@ describe('the clause counts of a run', () => {
     const tally = new ClauseTally(timeline);
     finish(tally, 7);
     const places = tally.slice('leaderCommit', 0, 10);
-    const told = places.map(({ step, i }) => timeline.eventsOf(step)[i]);
-    expect(told.map((event) => [event?.server, event?.fact.type])).toEqual([
+    const clauseEvents = places.map(({ step, i }) => timeline.eventsOf(step)[i]);
+    expect(clauseEvents.map((event) => [event?.server, event?.fact.type])).toEqual([
       [1, 'CommitDecided'],
       [5, 'CommitDecided'],
     ]);

@@ -8,7 +8,7 @@ const groups = [
   ['S1', 'S2'],
   ['S3', 'S4', 'S5'],
 ];
-const TROUBLED = {
+const WITH_FAULTS = {
   raftlight: 1,
   seed: 5,
   servers: 5,
@@ -22,7 +22,7 @@ const TROUBLED = {
 };
 
 it('the causal cone of any event agrees with the vector clocks at every step', () => {
-  const timeline = runTimeline(TROUBLED, { atUs: 1_500_000 });
+  const timeline = runTimeline(WITH_FAULTS, { atUs: 1_500_000 });
   const { index, steps } = timeline;
   const clocks = getLogicalClocks(timeline);
   let before = 0;

@@ -27,11 +27,11 @@ it.each(testSeeds([10, 28], 40))(
     const run = runTimeline(spec, { steps });
     const seen = new Set<string>();
     for (let step = 1; step <= run.steps; step++) {
-      for (const one of listDecisionsAt(run, step)) {
-        const { rule, outcome } = one.decision;
-        if (!one.canBeFlipped || seen.has(`${rule} ${outcome}`)) continue;
+      for (const listed of listDecisionsAt(run, step)) {
+        const { rule, outcome } = listed.decision;
+        if (!listed.canBeFlipped || seen.has(`${rule} ${outcome}`)) continue;
         seen.add(`${rule} ${outcome}`);
-        const { timeline } = flipDecision(run, step, one);
+        const { timeline } = flipDecision(run, step, listed);
         timeline.extendTo({ steps: step + 60 });
         const flipped = listDecisionsAt(timeline, step + 1).filter(({ decision }) => decision.rule === rule);
         expect(

@@ -24,8 +24,8 @@ const command = at(original.spec.actions, 0);
 function describeLapses(replacement: typeof original.spec.actions): string[] {
   const { timeline, sharedStep } = replaceActionsInRun(original, new Map([[command, replacement]]));
   timeline.extendTo({ atUs: 500_000 });
-  return runToCompletion(findLapsedActions(original, timeline, sharedStep)).map((one) =>
-    en.lapsedText(one, (id) => `S${id}`),
+  return runToCompletion(findLapsedActions(original, timeline, sharedStep)).map((lapse) =>
+    en.lapsedText(lapse, (id) => `S${id}`),
   );
 }
 

@@ -24,7 +24,7 @@ describe('stops', () => {
     const finder = new StopFinder(timeline, TRIGGERS);
     expect(finder.all()).toEqual([]);
     timeline.extendTo({ atUs: 300_000 });
-    expect(finder.all().map(({ beat, atUs }) => [beat, atUs])).toEqual([
+    expect(finder.all().map(({ stopIndex, atUs }) => [stopIndex, atUs])).toEqual([
       [2, 150_000],
       [0, 165_000],
       [1, 180_000],
@@ -35,7 +35,7 @@ describe('stops', () => {
 
   it('at a time come before the steps at that time', () => {
     const timeline = runTimeline(spec, { atUs: 300_000 });
-    const stop = new StopFinder(timeline, TRIGGERS).all().find(({ beat }) => beat === 0);
+    const stop = new StopFinder(timeline, TRIGGERS).all().find(({ stopIndex }) => stopIndex === 0);
     expect(timeline.index.atUs(stop?.step ?? -1)).toBe(150_000);
     expect(timeline.index.atUs((stop?.step ?? -1) + 1)).toBe(165_000);
   });
@@ -45,7 +45,7 @@ describe('stops', () => {
     const finder = new StopFinder(timeline, TRIGGERS);
     const first = finder.nearest({ step: 0, atUs: 0 }, 1);
     const second = first === null ? null : finder.nearest(first, 1);
-    expect([first?.beat, second?.beat]).toEqual([2, 0]);
+    expect([first?.stopIndex, second?.stopIndex]).toEqual([2, 0]);
     expect(second === null ? null : finder.nearest(second, -1)).toEqual(first);
     expect(first === null ? null : finder.at(first)).toBe(2);
   });

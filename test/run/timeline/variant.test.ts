@@ -115,8 +115,8 @@ it('refuses settings that are invalid in themselves', () => {
   });
 });
 
-function findDifference(one: Run, other: Run) {
-  const finder = new DifferenceFinder(one.timeline, other.timeline);
+function findDifference(a: Run, b: Run) {
+  const finder = new DifferenceFinder(a.timeline, b.timeline);
   while (finder.advance(7));
   return finder.found;
 }

@@ -111,7 +111,7 @@ const OUTAGES: readonly Outage[] = [
     {
       servers: 5,
       raft: { ...transfers, preVote: true },
-      actions: [load(), ...['S1', 'S2', 'S3', 'S4'].map((one) => cut(one, 'S5')), handOver('S5')],
+      actions: [load(), ...['S1', 'S2', 'S3', 'S4'].map((server) => cut(server, 'S5')), handOver('S5')],
     },
     '--at 3s',
     /refuses commands.*between S1 and S5 is cut/s,

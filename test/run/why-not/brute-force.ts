@@ -48,7 +48,7 @@ export function runWhyNotTrial(seed: number): WhyNotTrial | null {
   const all = listAllOpenWhyNotQuestions(world);
   if (all.length === 0) return null;
   const kind = dice.pick([...new Set(all.map((question) => question.kind))]);
-  const question = dice.pick(all.filter((one) => one.kind === kind));
+  const question = dice.pick(all.filter((candidate) => candidate.kind === kind));
   const { conditions } = answerWhyNotQuestion(spec, world, question);
   const leaves = listMissingLeafConditions(conditions);
   const left = leaves.filter(canOmitCondition);

@@ -24,8 +24,8 @@ const SELF_FULFILLING: readonly ConditionClaim['key'][] = ['ownVote', 'written']
 
 /** Returns the missing conditions of an answer that have no sub-conditions. */
 export function listMissingLeafConditions(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
-  return filterUnmetConditions(conditions).flatMap((one) =>
-    one.parts.length === 0 ? [one] : listMissingLeafConditions(getRequiredParts(one)),
+  return filterUnmetConditions(conditions).flatMap((condition) =>
+    condition.parts.length === 0 ? [condition] : listMissingLeafConditions(getRequiredParts(condition)),
   );
 }
 
@@ -49,15 +49,15 @@ function getClaimServer(claim: ConditionClaim): number {
 
 /** Whether, according to the answer, all missing conditions can be fulfilled. */
 export function areConditionsFulfillable(conditions: readonly WhyNotCondition[]): boolean {
-  return filterUnmetConditions(conditions).every((one) => {
-    const { claim } = one;
+  return filterUnmetConditions(conditions).every((condition) => {
+    const { claim } = condition;
     if ('chosen' in claim && claim.chosen === null) return false;
     if (claim.key === 'leads' && claim.server === null) return false;
     if (claim.key === 'asked' && claim.state === 'never') return false;
     if (claim.key === 'forwarded' && claim.isGone) return false;
     if (UNFULFILLABLE.includes(claim.key)) return false;
     if (claim.key === 'termNotOlder') return claim.asksFor === 'vote';
-    return areConditionsFulfillable(getRequiredParts(one));
+    return areConditionsFulfillable(getRequiredParts(condition));
   });
 }
 
@@ -76,26 +76,27 @@ export class ConditionFulfiller {
   }
 
   fulfillAll(conditions: readonly WhyNotCondition[]): void {
-    for (const one of filterUnmetConditions(conditions)) if (!this.isOmitted(one)) this.fulfill(one);
+    for (const condition of filterUnmetConditions(conditions)) if (!this.isOmitted(condition)) this.fulfill(condition);
   }
 
   /**
    * Omitting one condition also omits related ones: time passes for all servers at once, and replicating an entry also
    * replicates all earlier ones.
    */
-  private isOmitted(one: WhyNotCondition): boolean {
+  private isOmitted(condition: WhyNotCondition): boolean {
     const { without } = this;
     if (without === null) return false;
-    const claim = one.claim;
+    const claim = condition.claim;
     const other = without.claim;
     if (claim.key === 'noContact') return other.key === 'noContact';
-    if (claim.key !== 'arrived' || other.key !== 'arrived') return getConditionId(one) === getConditionId(without);
+    if (claim.key !== 'arrived' || other.key !== 'arrived')
+      return getConditionId(condition) === getConditionId(without);
     return claim.server === other.server && claim.leader === other.leader;
   }
 
-  private fulfill(one: WhyNotCondition): void {
+  private fulfill(condition: WhyNotCondition): void {
     const { lab } = this;
-    const { claim } = one;
+    const { claim } = condition;
     switch (claim.key) {
       case 'running':
         return lab.wake(claim.server);
@@ -109,9 +110,9 @@ export class ConditionFulfiller {
       case 'written':
         return lab.settle();
       case 'noContact':
-        return this.wait(one, claim);
+        return this.wait(condition, claim);
       case 'majority':
-        return this.collectVotes(one, claim);
+        return this.collectVotes(condition, claim);
       case 'termNotOlder':
         return this.learnNewerTerm(claim);
       case 'voteArrived':
@@ -121,18 +122,18 @@ export class ConditionFulfiller {
       case 'arrived':
         return lab.replicate(claim.leader, claim.server, () => this.hasEntry(claim));
       case 'acknowledged':
-        return this.acknowledge(one, claim);
+        return this.acknowledge(condition, claim);
       case 'told':
-        return this.propagateCommit(one, claim);
+        return this.propagateCommit(condition, claim);
       case 'takesCommands':
         return lab.act({ do: 'tell', address: claim.server, order: { type: 'TransferLeadership', to: claim.server } });
       case 'knowsLeader':
-        this.fulfillAll(one.parts);
+        this.fulfillAll(condition.parts);
         return this.announceLeader(claim);
       case 'asked':
         return this.deliverRequest(claim);
       case 'answers':
-        return this.exchangeHeartbeats(one, claim);
+        return this.exchangeHeartbeats(condition, claim);
       case 'forwarded':
         lab.deliver(claim.server, claim.leader, ({ type }) => type === 'ReadIndexRequest');
         return;
@@ -143,7 +144,7 @@ export class ConditionFulfiller {
         lab.deliver(claim.server, claim.client);
         return;
       default:
-        return this.fulfillAll(getRequiredParts(one));
+        return this.fulfillAll(getRequiredParts(condition));
     }
   }
 
@@ -162,8 +163,8 @@ export class ConditionFulfiller {
    * A candidate in an older term learns the newer term from the rejection, and starts a new election before it asks
    * other voters.
    */
-  private collectVotes(one: WhyNotCondition, { server }: ClaimOfKind<'majority'>): void {
-    const needed = getRequiredParts(one);
+  private collectVotes(condition: WhyNotCondition, { server }: ClaimOfKind<'majority'>): void {
+    const needed = getRequiredParts(condition);
     const rest = (ballot: WhyNotCondition): readonly WhyNotCondition[] => ballot.parts;
     const older = needed.flatMap(rest).filter(({ claim, holds }) => claim.key === 'termNotOlder' && !holds);
     for (const ballot of needed) {
@@ -178,10 +179,10 @@ export class ConditionFulfiller {
     this.lab.askForVote(asker, server);
   }
 
-  private acknowledge(one: WhyNotCondition, { leader, server, index }: ClaimOfKind<'acknowledged'>): void {
+  private acknowledge(condition: WhyNotCondition, { leader, server, index }: ClaimOfKind<'acknowledged'>): void {
     const { lab } = this;
-    this.fulfillAll(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
-    const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
+    this.fulfillAll(condition.parts.filter(({ claim }) => claim.key !== 'arrived'));
+    const arrives = condition.parts.find(({ claim }) => claim.key === 'arrived');
     if (arrives !== undefined && this.isOmitted(arrives)) return;
     lab.replicate(leader, server, () => {
       const is = lab.server(leader);
@@ -189,9 +190,9 @@ export class ConditionFulfiller {
     });
   }
 
-  private propagateCommit(one: WhyNotCondition, { leader, server, index }: ClaimOfKind<'told'>): void {
-    this.fulfillAll(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
-    const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
+  private propagateCommit(condition: WhyNotCondition, { leader, server, index }: ClaimOfKind<'told'>): void {
+    this.fulfillAll(condition.parts.filter(({ claim }) => claim.key !== 'arrived'));
+    const arrives = condition.parts.find(({ claim }) => claim.key === 'arrived');
     if (arrives !== undefined && this.isOmitted(arrives)) return;
     this.lab.replicate(leader, server, () => this.lab.server(server).commitIndex >= index);
   }
@@ -200,9 +201,9 @@ export class ConditionFulfiller {
     this.lab.replicate(leader, server, () => this.lab.server(server).leaderId === leader);
   }
 
-  private exchangeHeartbeats(one: WhyNotCondition, { leader, server }: ClaimOfKind<'answers'>): void {
-    this.fulfillAll(one.parts.filter(({ claim }) => claim.key !== 'arrived'));
-    const arrives = one.parts.find(({ claim }) => claim.key === 'arrived');
+  private exchangeHeartbeats(condition: WhyNotCondition, { leader, server }: ClaimOfKind<'answers'>): void {
+    this.fulfillAll(condition.parts.filter(({ claim }) => claim.key !== 'arrived'));
+    const arrives = condition.parts.find(({ claim }) => claim.key === 'arrived');
     if (arrives !== undefined && this.isOmitted(arrives)) return;
     let rounds = 0;
     this.lab.replicate(leader, server, () => rounds++ > 12);

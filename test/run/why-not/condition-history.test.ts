@@ -8,7 +8,7 @@ import { ConditionLastChangeFinder } from '../../../src/run/why-not/condition-hi
 import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
-  return conditions.flatMap((one) => [one, ...all(one.parts)]);
+  return conditions.flatMap((condition) => [condition, ...all(condition.parts)]);
 }
 
 it('reports the step since which a link has been cut', () => {

@@ -83,9 +83,9 @@ function findOmissions(
   const comes = isAboutLeader ? evidence.commits.length > 0 : evidence.happensAt(evidence.forUs) !== null;
   if (isHopeless && comes) return ['waiting helps'];
   if (!isAboutLeader) return [];
-  const isTroubled = !comes || evidence.seen.reigns.filter(({ isEndedByAction }) => !isEndedByAction).length > 4;
+  const isUnstable = !comes || evidence.seen.leaderPeriods.filter(({ isEndedByAction }) => !isEndedByAction).length > 4;
   const isPlanned = evidence.seen.actions.some(({ action }) => action.do !== 'tell');
-  if (isTroubled && outlook.causes.length === 0 && !isPlanned) return ['no cause is named'];
+  if (isUnstable && outlook.causes.length === 0 && !isPlanned) return ['no cause is named'];
   if (!isHopeless || outlook.repairs[0]?.size === 1 || evidence.isLossy) return [];
   const { world } = evidence.now;
   const isEnough = (actions: readonly ClusterAction[]): boolean => {
@@ -99,7 +99,7 @@ function repairHelps(moment: RunMoment, question: WhyNotQuestion, { aim }: WhyNo
   const forUs = electionTimeoutsToUs(moment, 20);
   if (question.kind !== 'anyLeader') return whenItHappens(moment, question, forUs) !== null;
   const stays = () =>
-    observeRunContinuation(moment, forUs).reigns.some(
+    observeRunContinuation(moment, forUs).leaderPeriods.some(
       ({ fromUs, untilUs }) => fromUs <= moment.world.nowUs + forUs / 2 && untilUs === Infinity,
     );
   // Commands sent immediately can change which servers are electable, so also try sending them only after half the
@@ -145,11 +145,11 @@ function listSingleRepairs({ hosts, links }: World): ClusterAction[][] {
     ...(paused ? [[{ do: 'resume', server } as const]] : []),
     ...(diskSpeed === null ? [] : [[{ do: 'setDisk', server, speed: null } as const]]),
   ]);
-  hosts.forEach(({ address: from }, one) => {
-    hosts.slice(one + 1).forEach(({ address: to }, rest) => {
-      const other = one + 1 + rest;
-      const there = links[one * hosts.length + other]?.cut === true;
-      const back = links[other * hosts.length + one]?.cut === true;
+  hosts.forEach(({ address: from }, fromIndex) => {
+    hosts.slice(fromIndex + 1).forEach(({ address: to }, rest) => {
+      const other = fromIndex + 1 + rest;
+      const there = links[fromIndex * hosts.length + other]?.cut === true;
+      const back = links[other * hosts.length + fromIndex]?.cut === true;
       if (there || back) {
         repairs.push([
           ...(there ? [{ do: 'heal', from, to } as const] : []),

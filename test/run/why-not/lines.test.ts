@@ -16,7 +16,7 @@ import { evaluateClaimFromState, STATE_ONLY_CLAIM_KEYS } from './claim-oracle.ts
 import { listAllOpenWhyNotQuestions } from './questions.ts';
 
 function all(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
-  return conditions.flatMap((one) => [one, ...all(one.parts)]);
+  return conditions.flatMap((condition) => [condition, ...all(condition.parts)]);
 }
 
 /** Returns the lines of all answers at a step that contradict the actual state, and the number of lines compared. */

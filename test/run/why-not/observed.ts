@@ -54,7 +54,7 @@ export interface ObservedLeaderPeriod {
 }
 
 export interface ObservedRunContinuation {
-  readonly reigns: readonly ObservedLeaderPeriod[];
+  readonly leaderPeriods: readonly ObservedLeaderPeriod[];
   readonly actions: readonly { readonly atUs: number; readonly action: ClusterAction }[];
   /** The times at which either direction of a link was cut or restored, keyed by link, such as `1–2`. */
   readonly changes: ReadonlyMap<string, ReadonlySet<number>>;
@@ -63,7 +63,7 @@ export interface ObservedRunContinuation {
 
 export function observeRunContinuation({ spec, world }: RunMoment, forUs: number): ObservedRunContinuation {
   const run = openClusterRun(spec, world);
-  const reigns = new Map<string, ObservedLeaderPeriod>();
+  const leaderPeriods = new Map<string, ObservedLeaderPeriod>();
   const candidates = new Map<number, number[]>();
   const actions: ObservedRunContinuation['actions'][number][] = [];
   const changes = new Map<string, Set<number>>();
@@ -76,7 +76,7 @@ export function observeRunContinuation({ spec, world }: RunMoment, forUs: number
       if (role === 'candidate' && !known.includes(id)) candidates.set(currentTerm, [...known, id]);
     }
     const names = leaders.map(({ id, currentTerm }) => `${id} ${currentTerm}`);
-    for (const [name, period] of reigns) {
+    for (const [name, period] of leaderPeriods) {
       if (period.untilUs < Infinity || names.includes(name)) continue;
       const deposedBy = candidates.get(servers[period.server.id - 1]?.currentTerm ?? 0) ?? [];
       Object.assign(period, { untilUs: run.nowUs, deposedBy, isEndedByAction: action !== null });
@@ -89,7 +89,7 @@ export function observeRunContinuation({ spec, world }: RunMoment, forUs: number
         deposedBy: [],
         isEndedByAction: false,
       };
-      reigns.set(names[place] ?? '', { ...(reigns.get(names[place] ?? '') ?? fresh), server });
+      leaderPeriods.set(names[place] ?? '', { ...(leaderPeriods.get(names[place] ?? '') ?? fresh), server });
     }
   };
   recordLeaders(null);
@@ -97,7 +97,7 @@ export function observeRunContinuation({ spec, world }: RunMoment, forUs: number
     const { action, envelope, atUs, address } = run.record;
     recordLeaders(action);
     if (envelope?.message.type === 'AppendEntriesResponse' && envelope.message.success && address === envelope.to) {
-      reigns.get(`${envelope.to} ${envelope.message.term}`)?.followers.push(envelope.from);
+      leaderPeriods.get(`${envelope.to} ${envelope.message.term}`)?.followers.push(envelope.from);
     }
     if (action === null) continue;
     actions.push({ atUs, action });
@@ -105,7 +105,7 @@ export function observeRunContinuation({ spec, world }: RunMoment, forUs: number
       changes.set(name, (changes.get(name) ?? new Set<number>()).add(atUs));
     links = run.links;
   }
-  return { reigns: [...reigns.values()], actions, changes, world: run.world() };
+  return { leaderPeriods: [...leaderPeriods.values()], actions, changes, world: run.world() };
 }
 
 function listChangedLinks({ links, hosts }: ClusterRun, before: World['links']): string[] {

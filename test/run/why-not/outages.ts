@@ -41,9 +41,9 @@ export function generateRandomOutage(seed: number): RandomOutage {
 
 /** False if the cluster has a leader that keeps its majority. */
 function isOutage(moment: RunMoment): boolean {
-  const { reigns, changes } = observeRunContinuation(moment, electionTimeoutsToUs(moment, 5));
-  const [first] = reigns;
-  if (first?.fromUs !== moment.world.nowUs || reigns.length > 1 || changes.size > 0) return true;
+  const { leaderPeriods, changes } = observeRunContinuation(moment, electionTimeoutsToUs(moment, 5));
+  const [first] = leaderPeriods;
+  if (first?.fromUs !== moment.world.nowUs || leaderPeriods.length > 1 || changes.size > 0) return true;
   // Count only the later responses, because the first ones may already have been in flight.
   return !isMajorityOfVoters(first.server, [first.server.id, ...first.followers.slice(first.followers.length / 2)]);
 }

@@ -76,7 +76,7 @@ export class AnswerGroundTruth {
 
   listReachablePeers(id: number): number[] {
     const ids = this.servers.map((server) => server.id);
-    return ids.filter((one) => this.isOperational(one) && this.reaches(id, one) && this.reaches(one, id));
+    return ids.filter((peer) => this.isOperational(peer) && this.reaches(id, peer) && this.reaches(peer, id));
   }
 
   /** Whether nothing more is committed once the work in progress has finished. */
@@ -87,19 +87,21 @@ export class AnswerGroundTruth {
   /** Returns this server's periods as leader. `untilUs` extends the observation to a time that may be far ahead. */
   listLeaderPeriods(id: number, untilUs = 0): ObservedLeaderPeriod[] {
     const forUs = untilUs - this.now.world.nowUs + this.forUs;
-    const { reigns } = untilUs === 0 ? this.seen : observeRunContinuation(this.now, forUs);
-    return reigns.filter(({ server }) => server.id === id);
+    const { leaderPeriods } = untilUs === 0 ? this.seen : observeRunContinuation(this.now, forUs);
+    return leaderPeriods.filter(({ server }) => server.id === id);
   }
 
   electsBefore(atUs: number): boolean {
     const { nowUs } = this.now.world;
-    return observeRunContinuation(this.now, atUs - nowUs).reigns.some(({ fromUs }) => fromUs > nowUs && fromUs < atUs);
+    return observeRunContinuation(this.now, atUs - nowUs).leaderPeriods.some(
+      ({ fromUs }) => fromUs > nowUs && fromUs < atUs,
+    );
   }
 
   /** A sentence starting with "If nobody" is correct only if the scenario has no actions before `atUs` either. */
   isPremiseTrue(sentence: string, atUs: number): boolean {
     const { actions } = observeRunContinuation(this.now, atUs - this.now.world.nowUs);
-    return !sentence.startsWith('If nobody') || actions.every((one) => one.atUs >= atUs);
+    return !sentence.startsWith('If nobody') || actions.every((action) => action.atUs >= atUs);
   }
 }
 
@@ -117,14 +119,14 @@ type SentenceCheck = (truth: AnswerGroundTruth, named: SentenceFacts) => boolean
 const forAllNamedServers =
   (holds: (truth: AnswerGroundTruth, id: number) => boolean): SentenceCheck =>
   (truth, { id, others }) =>
-    [id, ...others].every((one) => holds(truth, one));
+    [id, ...others].every((server) => holds(truth, server));
 const leadsNow = (truth: AnswerGroundTruth, id: number) =>
   listRunningLeaders(truth.now.world).some((leader) => leader.id === id);
 const isFollowed = ({ server, followers }: ObservedLeaderPeriod) => isMajorityOfVoters(server, followers);
-const hasMajority = (truth: AnswerGroundTruth, one: Server) =>
-  truth.isOperational(one.id) && isMajorityOfVoters(one, [one.id, ...truth.listReachablePeers(one.id)]);
+const hasMajority = (truth: AnswerGroundTruth, server: Server) =>
+  truth.isOperational(server.id) && isMajorityOfVoters(server, [server.id, ...truth.listReachablePeers(server.id)]);
 const listNamedLinks = ({ id, others }: SentenceFacts): string[] =>
-  [id, ...others].flatMap((one, place, all) => (place % 2 === 0 ? [`${one}–${all[place + 1]}`] : []));
+  [id, ...others].flatMap((server, place, all) => (place % 2 === 0 ? [`${server}–${all[place + 1]}`] : []));
 const happens =
   (outcome: string): SentenceCheck =>
   (truth, { us, sentence }) => {
@@ -142,15 +144,15 @@ function isEndMentioned(truth: AnswerGroundTruth, { untilUs, isEndedByAction, se
 }
 
 function hasNewerLog(truth: AnswerGroundTruth, id: number, than: number): boolean {
-  const one = truth.servers[id - 1]?.log;
-  const other = truth.servers[than - 1]?.log;
-  return (
-    one !== undefined && other !== undefined && (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0
-  );
+  const a = truth.servers[id - 1]?.log;
+  const b = truth.servers[than - 1]?.log;
+  return a !== undefined && b !== undefined && (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;
 }
 
 function deposes(truth: AnswerGroundTruth, id: number, isApart: (leader: Server) => boolean): boolean {
-  return truth.ahead.reigns.filter(({ server, deposedBy }) => deposedBy.includes(id) && isApart(server)).length >= 2;
+  return (
+    truth.ahead.leaderPeriods.filter(({ server, deposedBy }) => deposedBy.includes(id) && isApart(server)).length >= 2
+  );
 }
 
 const isOutside = (id: number) => (leader: Server) => !JSON.stringify(leader.configuration).includes(String(id));
@@ -186,8 +188,8 @@ function isLossToBlame(truth: AnswerGroundTruth): boolean {
     { spec, world: { ...world, links: world.links.map((link) => ({ ...link, lossPpm: 0 })) } },
     truth.forUs,
   );
-  const longest = ({ reigns }: ObservedRunContinuation) =>
-    Math.max(0, ...reigns.filter(isFollowed).map(({ followers }) => followers.length));
+  const longest = ({ leaderPeriods }: ObservedRunContinuation) =>
+    Math.max(0, ...leaderPeriods.filter(isFollowed).map(({ followers }) => followers.length));
   return (
     /removed|does not hear|cuts and restores|cannot win|too slow|often fail/.test(truth.answer) ||
     longest(lossless) > longest(truth.ahead)
@@ -208,14 +210,17 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
       // Sending a command would change which messages are lost, so count responses instead. Two of them may already
       // have been in flight.
       const { server, followers = [] } =
-        observeRunContinuation(truth.now, soonUs).reigns.find((one) => one.server.id === id) ?? {};
-      const often = followers.filter((one) => one === id || followers.filter((other) => other === one).length > 2);
+        observeRunContinuation(truth.now, soonUs).leaderPeriods.find((period) => period.server.id === id) ?? {};
+      const often = followers.filter(
+        (follower) => follower === id || followers.filter((other) => other === follower).length > 2,
+      );
       return server !== undefined && !isMajorityOfVoters(server, often);
     },
   ],
   [
     /does not stay the leader/,
-    (truth, { id }) => leadsNow(truth, id) && truth.seen.reigns.some(({ fromUs }) => fromUs > truth.now.world.nowUs),
+    (truth, { id }) =>
+      leadsNow(truth, id) && truth.seen.leaderPeriods.some(({ fromUs }) => fromUs > truth.now.world.nowUs),
   ],
   [
     /leads, and a majority follows/,
@@ -239,8 +244,8 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
     /a majority answers S\d at/,
     (truth, { id, us, sentence }) =>
       truth.isPremiseTrue(sentence, us) &&
-      observeRunContinuation(truth.now, us - truth.now.world.nowUs).reigns.some(
-        (one) => one.server.id === id && isFollowed(one),
+      observeRunContinuation(truth.now, us - truth.now.world.nowUs).leaderPeriods.some(
+        (period) => period.server.id === id && isFollowed(period),
       ),
   ],
   [/^Leaders are elected before that/, (truth) => /becomes the leader at|a majority answers S/.test(truth.answer)],
@@ -274,7 +279,7 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
       return (
         truth.isStalled &&
         needed === Math.floor(half.length / 2) + 1 &&
-        half.filter((one) => truth.isOperational(one)).length < needed &&
+        half.filter((voter) => truth.isOperational(voter)).length < needed &&
         listJointHalves(truth).some((halves) => halves[key].join() === half.join())
       );
     },
@@ -299,25 +304,27 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
   [/^As long as its heartbeats arrive/, (truth) => truth.isStalled],
   [
     /^No server gets answers from a majority/,
-    (truth) => truth.isStalled && !truth.servers.some((one) => !isOutside(one.id)(one) && hasMajority(truth, one)),
+    (truth) =>
+      truth.isStalled && !truth.servers.some((server) => !isOutside(server.id)(server) && hasMajority(truth, server)),
   ],
   [/gets (answers only|no answer)/, (truth, { id, others }) => others.join() === truth.listReachablePeers(id).join()],
   [
     /but does not hear (it|them)\./,
-    (truth, { id, others }) => others.every((one) => truth.reaches(id, one) && !truth.reaches(one, id)),
+    (truth, { id, others }) => others.every((peer) => truth.reaches(id, peer) && !truth.reaches(peer, id)),
   ],
   [
     /^Only .* a newer log/,
     (truth, { id, others }) =>
       truth.isStalled &&
-      truth.servers.some((one) => one.id === id && hasMajority(truth, one)) &&
-      others.some((one) => hasNewerLog(truth, one, id)),
+      truth.servers.some((server) => server.id === id && hasMajority(truth, server)) &&
+      others.some((peer) => hasNewerLog(truth, peer, id)),
   ],
-  [/^So .* not vote for/, (truth, { id, others }) => others.some((one) => hasNewerLog(truth, id, one))],
+  [/^So .* not vote for/, (truth, { id, others }) => others.some((peer) => hasNewerLog(truth, id, peer))],
   [
     /leads, but (only|no answer)/,
     (truth, { id }) =>
-      truth.isStalled && listRunningLeaders(truth.ahead.world).some((one) => one.id === id && !hasMajority(truth, one)),
+      truth.isStalled &&
+      listRunningLeaders(truth.ahead.world).some((leader) => leader.id === id && !hasMajority(truth, leader)),
   ],
   [
     /^Its heartbeats still reach/,
@@ -325,7 +332,7 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
       listRunningLeaders(truth.ahead.world).some((leader) => truth.reaches(leader.id, id)),
     ),
   ],
-  [/^No election begins/, (truth) => truth.ahead.reigns.length === 0 && truth.isStalled],
+  [/^No election begins/, (truth) => truth.ahead.leaderPeriods.length === 0 && truth.isStalled],
 
   [
     /was removed from the cluster/,
@@ -349,8 +356,8 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
     (truth, named) =>
       named.id === 0 ||
       listNamedLinks(named).every((pair) => {
-        const [one = 0, other = 0] = pair.split('–').map(Number);
-        return !truth.reaches(one, other) || !truth.reaches(other, one);
+        const [a = 0, b = 0] = pair.split('–').map(Number);
+        return !truth.reaches(a, b) || !truth.reaches(b, a);
       }),
   ],
   [/^Commands are committed while/, (truth) => probeForNewCommits(truth.lasting, truth.forUs).length > 0],
@@ -359,10 +366,10 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
     (truth, named) => {
       const { sentence, numbers, id } = named;
       const [percent] = numbers;
-      const told =
+      const percents =
         id === 0 ? listLossPercents(truth) : listNamedLinks(named).flatMap((pair) => listLossPercents(truth, pair));
-      const isEven = sentence.includes('up to') || numbers.length > 1 || told.every((one) => one === percent);
-      return isEven && Math.max(...told) === percent && isLossToBlame(truth);
+      const isEven = sentence.includes('up to') || numbers.length > 1 || percents.every((value) => value === percent);
+      return isEven && Math.max(...percents) === percent && isLossToBlame(truth);
     },
   ],
   [
@@ -371,7 +378,7 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
   ],
   [
     /cannot win, because no majority/,
-    (truth, { id }) => truth.servers.some((one) => one.id === id && !hasMajority(truth, one)),
+    (truth, { id }) => truth.servers.some((server) => server.id === id && !hasMajority(truth, server)),
   ],
   [
     /^But it keeps starting elections/,
@@ -390,8 +397,10 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
     /^The disks? of .* too slow/,
     (truth, { id, others, us }) =>
       4 * us >= truth.now.spec.electionTimeout.lowUs &&
-      [id, ...others].some((one) =>
-        JSON.stringify(truth.host(one)?.diskSpeed ?? truth.now.spec.writeLatency[one - 1]).includes(`"highUs":${us}`),
+      [id, ...others].some((server) =>
+        JSON.stringify(truth.host(server)?.diskSpeed ?? truth.now.spec.writeLatency[server - 1]).includes(
+          `"highUs":${us}`,
+        ),
       ),
   ],
 ];
@@ -402,8 +411,8 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
  */
 export function findFalseSentences(answer: string, evidence: AnswerGroundTruth, isAllJudged: boolean): string[] {
   return answer.split(/(?<=\.) /).filter((sentence) => {
-    const [id = 0, ...others] = [...sentence.matchAll(/S(\d+)/g)].map(([, one]) => Number(one));
-    const numbers = [...sentence.matchAll(/(?<= )[\d.]+(?= )/g)].map(([one]) => Number(one));
+    const [id = 0, ...others] = [...sentence.matchAll(/S(\d+)/g)].map(([, digits]) => Number(digits));
+    const numbers = [...sentence.matchAll(/(?<= )[\d.]+(?= )/g)].map(([digits]) => Number(digits));
     const us = Math.round(Number(/([\d.]+) ms/.exec(sentence)?.[1] ?? 0) * 1000);
     const [, holds] = SENTENCE_CHECKS.find(([words]) => words.test(sentence)) ?? [];
     return holds === undefined ? isAllJudged : !holds(evidence, { sentence, id, others, numbers, us });

@@ -23,8 +23,8 @@ async function wake(page: Page, name: string): Promise<Locator> {
 
 function measureFigures(page: Page): Promise<number[][]> {
   return page.locator('figure, .panels > svg').evaluateAll((all) =>
-    all.map((one) => {
-      const { top, height } = one.getBoundingClientRect();
+    all.map((element) => {
+      const { top, height } = element.getBoundingClientRect();
       return [Math.round(top + scrollY), Math.round(height)];
     }),
   );
@@ -58,8 +58,8 @@ for (const viewport of SCREENS) {
     await page.goto('./article/');
     await page.evaluate(() => document.fonts.ready);
     const before = await measureFigures(page);
-    for (const one of await page.locator('figure').all()) {
-      const figure = await wake(page, (await one.getAttribute('data-figure')) ?? '');
+    for (const element of await page.locator('figure').all()) {
+      const figure = await wake(page, (await element.getAttribute('data-figure')) ?? '');
       await figure.locator('.main-control :is(input, button)').last().press('End');
       const last = figure.locator('[type="radio"], .figure-example').last();
       if ((await last.count()) > 0) await last.click();

@@ -22,7 +22,7 @@ describe.each(FIGURE_NAMES)('%s', (name) => {
     for (const value of listValues(file)) {
       const run = await play(name, value);
       for (let step = 0; step <= run.timeline.steps && unused.size > 0; step++) {
-        const shown = captions.find((one) => one.if === undefined || evaluate(run, step, one.if) === true);
+        const shown = captions.find((caption) => caption.if === undefined || evaluate(run, step, caption.if) === true);
         if (shown !== undefined) unused.delete(shown);
       }
     }

@@ -106,7 +106,7 @@ describe('a phone', () => {
       [{ 0: 1 }],
       [{ 1: 1 }],
     ]);
-    expect((await hall.phone({ class: '000000' })).trouble).toBe('noClass');
+    expect((await hall.phone({ class: '000000' })).problem).toBe('noClass');
   });
 
   it('gets a link to this server or to the public copy, and to no other site', () => {
@@ -149,7 +149,7 @@ describe('after a server restart', () => {
     hall.restart();
     expect(hall.lead(createPollScreen('one'), OTHER_LECTURER_KEY).code).not.toBe(code);
     await phone.sync();
-    expect(phone.trouble).toBe('noClass');
+    expect(phone.problem).toBe('noClass');
   });
 });
 
@@ -157,13 +157,13 @@ describe('the limits', () => {
   it('let a full class join at once, throttle further joins, and stop at a thousand phones', async () => {
     const hall = new ClassFixture();
     const { code } = hall.lead();
-    const troubles = async (count: number) => (await hall.phones(count, code)).flatMap(({ trouble }) => trouble ?? []);
-    expect(await troubles(CLASS_SERVER_LIMITS.newAtOnce + 1)).toEqual(['busy']);
+    const problems = async (count: number) => (await hall.phones(count, code)).flatMap(({ problem }) => problem ?? []);
+    expect(await problems(CLASS_SERVER_LIMITS.newAtOnce + 1)).toEqual(['busy']);
     hall.nowMs += 1_000;
-    expect(await troubles(CLASS_SERVER_LIMITS.newPerSecond + 1)).toEqual(['busy']);
+    expect(await problems(CLASS_SERVER_LIMITS.newPerSecond + 1)).toEqual(['busy']);
     hall.nowMs += 10_000;
     expect(
-      await troubles(CLASS_SERVER_LIMITS.phones - CLASS_SERVER_LIMITS.newAtOnce - CLASS_SERVER_LIMITS.newPerSecond + 1),
+      await problems(CLASS_SERVER_LIMITS.phones - CLASS_SERVER_LIMITS.newAtOnce - CLASS_SERVER_LIMITS.newPerSecond + 1),
     ).toEqual(['full']);
   });
 
@@ -172,10 +172,10 @@ describe('the limits', () => {
     hall.lead(createPollScreen('one'), LECTURER_KEY, false);
     const late = await hall.phone({ class: code });
     await phone.sync();
-    expect([phone.trouble, late.trouble]).toEqual([null, 'door']);
+    expect([phone.problem, late.problem]).toEqual([null, 'door']);
     hall.lead();
     await late.sync();
-    expect(late.trouble).toBeNull();
+    expect(late.problem).toBeNull();
   });
 
   it('free the slot of an idle phone, which gets a new one when it wakes', async () => {
@@ -191,14 +191,14 @@ describe('the limits', () => {
 
   it('end a class that no lecturer has used for three hours, whatever its phones do', async () => {
     const { hall, phone } = await openClass();
-    for (const [laterMs, trouble] of [
+    for (const [laterMs, problem] of [
       [CLASS_SERVER_LIMITS.unusedMs - 1, null],
       [1, 'noClass'],
     ] as const) {
       hall.nowMs += laterMs;
       hall.classes.evictIdle();
       await phone.sync();
-      expect(phone.trouble).toBe(trouble);
+      expect(phone.problem).toBe(problem);
     }
   });
 

@@ -140,7 +140,10 @@ async function answerInGroups(
   wrong: readonly string[],
 ): Promise<void> {
   const answers = new Map(
-    round.map((one) => [words.youAre(`S${one.message.to}`), one.raft !== wrong.includes(formatServerDecision(one))]),
+    round.map((decision) => [
+      words.youAre(`S${decision.message.to}`),
+      decision.raft !== wrong.includes(formatServerDecision(decision)),
+    ]),
   );
   let answered = 0;
   for (const phone of phones) {
@@ -241,7 +244,7 @@ test('a phone learns nothing before the reveal, and then takes the same run home
   await expect(room.locator('.class-head')).toContainText(words.answers(1));
   await room.keyboard.press('PageDown');
   await expect(bars(room)).toHaveText([/0$/, /0$/, /1$/]);
-  await expect(status(phone)).toHaveText(words.phone.troubles.closed);
+  await expect(status(phone)).toHaveText(words.phone.problems.closed);
   await takeScreenshots('narrow', phone);
   const before = (await Promise.all(received.slice(1))).join();
   expect(before).toContain('Will S3 start an election');
@@ -288,7 +291,9 @@ if (IS_FULL_LECTURE) {
     await expect(room.locator('.class-large')).toContainText(words.nobody);
     const fox = await launchFirefox();
     const phones = await Promise.all(
-      [browser, browser, browser, fox].map((one, nth) => openPhone(one, server.phones + (nth === 0 ? '' : code))),
+      [browser, browser, browser, fox].map((phoneBrowser, nth) =>
+        openPhone(phoneBrowser, server.phones + (nth === 0 ? '' : code)),
+      ),
     );
     const [typing, reloading, sleeping] = phones as [Page, Page, Page];
     await reloading.emulateMedia({ colorScheme: 'dark' });

@@ -77,7 +77,8 @@ describe('the class as the cluster', () => {
     async (_, { wrong, breaks, by }) => {
       const { timeline, lastStep } = await wrongIn(wrong);
       const blamed = timeline.violations.map(
-        (one) => [one.invariant, findDecisionsCausingViolation(timeline, one).map(formatServerDecision)] as const,
+        (violation) =>
+          [violation.invariant, findDecisionsCausingViolation(timeline, violation).map(formatServerDecision)] as const,
       );
       expect(blamed).toContainEqual([breaks, by]);
       expect(blamed.filter(([, culprits]) => culprits.length === 0)).toEqual([]);
@@ -114,9 +115,9 @@ describe('the class as the cluster', () => {
       const { timeline, lastStep } = await simulateClassRounds(scenario, (round) =>
         round.map(({ raft }) => raft !== dice.chance(20)),
       );
-      expect(timeline.violations.filter((one) => findDecisionsCausingViolation(timeline, one).length === 0)).toEqual(
-        [],
-      );
+      expect(
+        timeline.violations.filter((violation) => findDecisionsCausingViolation(timeline, violation).length === 0),
+      ).toEqual([]);
       expect(await hashByLink(scenario, timeline, lastStep)).toBe(stateHash(timeline.worldAt(lastStep)));
     },
   );

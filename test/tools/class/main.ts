@@ -107,7 +107,7 @@ async function checkFiveQuestions(phones: readonly SimulatedPhone[]) {
   const percent = (100_000 * (seconds - before.seconds)) / (performance.now() - startMs);
   const times = phones.flatMap(({ answerTimesMs }) => answerTimesMs).sort((a, b) => a - b);
   const p95 = times[Math.floor(0.95 * times.length)] ?? Infinity;
-  const seenMs = Math.max(...asked.map((one) => one.seenMs));
+  const seenMs = Math.max(...asked.map((answer) => answer.seenMs));
   const right = asked.filter(({ isRight }) => isRight).length;
   report(
     `${phones.length} phones, 5 questions of 3 kinds`,

@@ -96,21 +96,20 @@ function clockDifferenceUs(
   return Math.abs((clocksAheadUs.get(server) ?? 0) - (clocksAheadUs.get(peer) ?? 0));
 }
 
-function isSameFinding(one: LogFinding, other: LogFinding, truth: AlignedLogReports): boolean {
+function isSameFinding(a: LogFinding, b: LogFinding, truth: AlignedLogReports): boolean {
   const named = ['type', 'server', 'peer', 'change'];
   const memberOf = (finding: LogFinding, name: string): unknown =>
     (finding as unknown as Record<string, unknown>)[name];
-  const isClose =
-    one.type === 'outsider' || one.type === 'clockAhead' || areTimesClose(one.fromUs, other.fromUs, truth);
-  return isClose && named.every((name) => memberOf(one, name) === memberOf(other, name));
+  const isClose = a.type === 'outsider' || a.type === 'clockAhead' || areTimesClose(a.fromUs, b.fromUs, truth);
+  return isClose && named.every((name) => memberOf(a, name) === memberOf(b, name));
 }
 
 /** Returns the times at which the server started. With `isAgain`, returns only restarts. */
-function listStartTimes({ findings, troubles }: ClusterLogReport, server: ServerKey, isAgain = false): number[] {
+function listStartTimes({ findings, serverFaults }: ClusterLogReport, server: ServerKey, isAgain = false): number[] {
   const firsts = findings.flatMap((finding) =>
     finding.type === 'started' && finding.servers.includes(server) ? [finding.fromUs, finding.toUs ?? 0] : [],
   );
-  const others = troubles.flatMap((fault) =>
+  const others = serverFaults.flatMap((fault) =>
     fault.server === server && isProcessExit(fault) && fault.toUs !== null ? [fault.toUs] : [],
   );
   return isAgain ? others : [...firsts, ...others];
@@ -127,10 +126,12 @@ function checkWinner(
   atUs: number,
   truth: AlignedLogReports,
 ): string | null {
-  const reigns = truth.whole.reigns.filter((one) => one.leader === leader && (one.term === term || term === null));
-  if (reigns.length === 0) return 'leader';
-  if (isElected && !reigns.some((period) => areTimesClose(period.fromUs, atUs, truth))) return 'election time';
-  if (!reigns.some((period) => period.fromUs < atUs + truth.nearUs)) return 'led later';
+  const leaderPeriods = truth.whole.leaderPeriods.filter(
+    (period) => period.leader === leader && (period.term === term || term === null),
+  );
+  if (leaderPeriods.length === 0) return 'leader';
+  if (isElected && !leaderPeriods.some((period) => areTimesClose(period.fromUs, atUs, truth))) return 'election time';
+  if (!leaderPeriods.some((period) => period.fromUs < atUs + truth.nearUs)) return 'led later';
   if (votes === null || voters === null) return null;
   const winners = truth.whole.findings.flatMap((other) =>
     (other.type === 'leaderChange' || other.type === 'firstLeader') && other.after !== null ? [other.after] : [],
@@ -154,8 +155,8 @@ function checkLeaderChange(finding: LeaderChange, truth: AlignedLogReports): str
 
 /** Whether the full report confirms that the previous leader's leadership had ended by `endUs`. */
 function hasEndedBefore({ before }: LeaderChange, endUs: number, { whole, nearUs }: AlignedLogReports): boolean {
-  const isOver = whole.reigns.some(({ leader }, nth) => {
-    const next = whole.reigns[nth + 1];
+  const isOver = whole.leaderPeriods.some(({ leader }, nth) => {
+    const next = whole.leaderPeriods[nth + 1];
     return leader === before && next !== undefined && next.fromUs < endUs + nearUs;
   });
   return (
@@ -170,7 +171,7 @@ function isCauseConfirmed(
 ): boolean {
   const during = { fromUs, toUs: toUs ?? truth.less.toUs };
   const isMissing = (server: ServerKey | null, isKind: (fault: ServerFault) => boolean): boolean =>
-    truth.whole.troubles.some(
+    truth.whole.serverFaults.some(
       (fault) => fault.server === server && isKind(fault) && overlaps(fault, during, truth.nearUs),
     );
   switch (cause.kind) {
@@ -216,19 +217,19 @@ function isCauseConfirmed(
 
 /** Whether the server started an election just before this time, ending another server's leadership. */
 function hasStartedElection(server: ServerKey, us: number, truth: AlignedLogReports): boolean {
-  const { reigns, findings } = truth.whole;
+  const { leaderPeriods, findings } = truth.whole;
   return (
     // The previous leader may learn of the election late.
-    reigns.findLast(({ fromUs }) => fromUs < us + truth.nearUs)?.leader === server ||
+    leaderPeriods.findLast(({ fromUs }) => fromUs < us + truth.nearUs)?.leader === server ||
     findings.some(
       (other) => other.type === 'electionsLost' && other.lost.server === server && isTimeInRange(us, other.lost, truth),
     )
   );
 }
 
-function isSameCause(one: LeadershipEndCause, other: LeadershipEndCause): boolean {
-  if (one.kind === 'handOver' && one.isOrdered === null) return other.kind === one.kind;
-  return JSON.stringify(one) === JSON.stringify(other);
+function isSameCause(a: LeadershipEndCause, b: LeadershipEndCause): boolean {
+  if (a.kind === 'handOver' && a.isOrdered === null) return b.kind === a.kind;
+  return JSON.stringify(a) === JSON.stringify(b);
 }
 
 interface TimeRange {
@@ -236,14 +237,14 @@ interface TimeRange {
   readonly toUs: number | null;
 }
 
-function overlaps(one: TimeRange, other: TimeRange, nearUs: number): boolean {
-  return one.fromUs < (other.toUs ?? Infinity) + nearUs && (one.toUs ?? Infinity) > other.fromUs - nearUs;
+function overlaps(a: TimeRange, b: TimeRange, nearUs: number): boolean {
+  return a.fromUs < (b.toUs ?? Infinity) + nearUs && (a.toUs ?? Infinity) > b.fromUs - nearUs;
 }
 
 function checkLostElections(lost: LostElectionStreak, truth: AlignedLogReports): string | null {
   const { server, terms, why, isPre, count } = lost;
   const { whole } = truth;
-  if (!isPre && whole.reigns.some((period) => period.leader === server && terms.includes(period.term ?? -1)))
+  if (!isPre && whole.leaderPeriods.some((period) => period.leader === server && terms.includes(period.term ?? -1)))
     return 'won election';
   const near = whole.findings.flatMap((other) =>
     other.type === 'electionsLost' && other.lost.server === server && overlaps(lost, other.lost, truth.nearUs)
@@ -263,11 +264,11 @@ function isReasonConfirmed(
   lost: LostElectionStreak,
   truth: AlignedLogReports,
 ): boolean {
-  const { reigns, refusals, files, clocksAheadUs, troubles, servers } = truth.whole;
-  const gone = new Set(troubles.flatMap(({ server, ...time }) => (overlaps(time, lost, 0) ? [server] : [])));
+  const { leaderPeriods, refusals, files, clocksAheadUs, serverFaults, servers } = truth.whole;
+  const gone = new Set(serverFaults.flatMap(({ server, ...time }) => (overlaps(time, lost, 0) ? [server] : [])));
   if (why === 'noAnswer' && 2 * gone.size >= servers.length) return true;
   if (why === 'otherWon')
-    return reigns.some((period) => period.leader !== lost.server && isTimeInRange(period.fromUs, lost, truth));
+    return leaderPeriods.some((period) => period.leader !== lost.server && isTimeInRange(period.fromUs, lost, truth));
   return refusals.some(({ server, fact, atUs, file }) => {
     if (fact.type !== 'voteRefused' || (fact.peer ?? lost.server) !== lost.server || server === lost.server)
       return false;
@@ -291,10 +292,10 @@ function checkSlowFinding({ what, server, count, worstUs }: SlowFinding, { whole
 type FaultFinding = Extract<LogFinding, { readonly servers: unknown; readonly peers: unknown }>;
 
 function isFaultConfirmed(server: ServerKey, finding: FaultFinding, truth: AlignedLogReports): boolean {
-  const { troubles } = truth.whole;
+  const { serverFaults } = truth.whole;
   // Contact is also lost with a server that is down.
   const isGone = (peer: ServerKey): boolean =>
-    troubles.some(
+    serverFaults.some(
       (fault) =>
         fault.server === peer &&
         fault.kind !== 'cutOff' &&
@@ -302,7 +303,7 @@ function isFaultConfirmed(server: ServerKey, finding: FaultFinding, truth: Align
         hasMatchingEnd(fault, finding, truth),
     );
   if (finding.type === 'cutOff' && finding.peers.length > 0 && finding.peers.every(isGone)) return true;
-  return troubles.some((fault) => matchesFinding(fault, server, finding, truth));
+  return serverFaults.some((fault) => matchesFinding(fault, server, finding, truth));
 }
 
 /** Whether the fault matches what the finding says about this server. */
@@ -327,11 +328,11 @@ function hasLostContact({ kind, ...fault }: ServerFault, server: ServerKey, peer
   const isMeant = fault.server === server;
   // A frozen server also has no contact with any peer.
   if (kind === 'frozen') return isMeant;
-  const isTold = isMeant
+  const isReported = isMeant
     ? peers.every((peer) => fault.peers.includes(peer))
     : // Reported by the other side of the link.
       peers.includes(fault.server) && fault.peers.includes(server);
-  return kind === 'cutOff' && isTold;
+  return kind === 'cutOff' && isReported;
 }
 
 function hasMatchingEnd(
@@ -357,7 +358,7 @@ function checkSummary({ less, whole, nearUs }: AlignedLogReports): string[] {
   const fromUs = less.fromUs ?? 0;
   const toUs = less.toUs ?? 0;
   if (less.safety.violations.length > 0) wrong.push('violations');
-  const told = listOutages(less);
+  const reported = listOutages(less);
   const all = listLeaderlessPeriods(whole).filter((gap) => gap.toUs > fromUs - nearUs && gap.fromUs < toUs + nearUs);
   const toExplain = new Set(listOutages(whole).map(({ finding }) => finding));
   const sure = all.filter(
@@ -367,18 +368,19 @@ function checkSummary({ less, whole, nearUs }: AlignedLogReports): string[] {
       gap.toUs < toUs - nearUs &&
       gap.toUs - gap.fromUs > 500_000,
   );
-  if (told.length > all.length || (less.showsEveryGap && told.length < sure.length)) wrong.push('leaderless count');
+  if (reported.length > all.length || (less.showsEveryGap && reported.length < sure.length))
+    wrong.push('leaderless count');
   const isLeaderless = all.some((gap) => gap.fromUs < toUs - nearUs && gap.toUs > toUs + nearUs);
-  const last = whole.reigns.findLast((period) => period.fromUs < toUs + nearUs);
+  const last = whole.leaderPeriods.findLast((period) => period.fromUs < toUs + nearUs);
   if (less.lastLeader === 'nobody') {
     if (!all.some((gap) => gap.fromUs < toUs + nearUs && gap.toUs > toUs - nearUs)) wrong.push('nobody leads');
   } else if (less.lastLeader !== null) {
     const { leader, term } = less.lastLeader;
-    const now = whole.reigns.filter((period) => period.fromUs < toUs + nearUs && period.fromUs > toUs - nearUs);
+    const now = whole.leaderPeriods.filter((period) => period.fromUs < toUs + nearUs && period.fromUs > toUs - nearUs);
     const is = [
       ...now,
       ...(last === undefined ? [] : [last]),
-      ...whole.reigns.filter((r) => r.fromUs < toUs - nearUs).slice(-1),
+      ...whole.leaderPeriods.filter((r) => r.fromUs < toUs - nearUs).slice(-1),
     ].some((period) => period.leader === leader && (term === null || period.term === term));
     if (isLeaderless || !is) wrong.push('last leader');
   }

@@ -18,8 +18,8 @@ describe.each(SAMPLE_CLUSTERS)('the logs of %s', (cluster) => {
 
   it('show at any time the leader that the report names', () => {
     const addresses = new Map(report.servers.map(({ key }, nth) => [key, nth + 1]));
-    expect(report.reigns.length > 0).toBe(!/alone|certificates/.test(cluster));
-    for (const { leader, fromUs, term } of report.reigns) {
+    expect(report.leaderPeriods.length > 0).toBe(!/alone|certificates/.test(cluster));
+    for (const { leader, fromUs, term } of report.leaderPeriods) {
       const standing = getLaneStatesAt(lanes, fromUs - startUs).get(addresses.get(leader) ?? 0);
       // Nothing is drawn for a leader whose own log is missing.
       if (standing !== undefined) expect(standing).toMatchObject({ role: 'leader', ...(term !== null && { term }) });

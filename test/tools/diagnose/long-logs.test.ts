@@ -56,8 +56,8 @@ it('for very long logs, the report covers the longest failure and rare events, a
   expect(((longest?.toUs ?? 0) - (longest?.fromUs ?? 0)) / 1e6).toBeCloseTo(LOST * 1.5, -1);
   expect(report.findings.filter(({ type }) => type === 'slow')).toHaveLength(1);
   const [counted] = report.findings.filter((finding) => finding.type === 'counted');
-  expect((counted?.won ?? 0) + report.reigns.filter(({ isHearsay }) => !isHearsay).length).toBe(ELECTIONS);
-  expect(report.reigns.at(-1)).toMatchObject({ leader: 'cc03', term: 1 + ELECTIONS + LOST });
+  expect((counted?.won ?? 0) + report.leaderPeriods.filter(({ isHearsay }) => !isHearsay).length).toBe(ELECTIONS);
+  expect(report.leaderPeriods.at(-1)).toMatchObject({ leader: 'cc03', term: 1 + ELECTIONS + LOST });
   expect(report.safety.violations).toEqual([]);
   expect(toEnglishReportText(report).summary).toContain(`elections and won ${counted?.won}.`);
 });

@@ -62,7 +62,7 @@ it('allows for the missing fraction if only the end of an outage is logged in wh
 it('does not mistake the exit of another service for that of the server', () => {
   expect(
     analyzeSampleLogs([journal('n1', ...leaderLines('a1', 1, 2), [10, KILLED.replace('etcd', 'etcd-backup')])])
-      .troubles,
+      .serverFaults,
   ).toEqual([]);
 });
 
@@ -112,7 +112,7 @@ describe('when all servers exit without logging it', () => {
 
   it('all were down when the first one restarted, including a leader that returned after the election', () => {
     const report = analyzeSampleLogs(logsWith());
-    expect(report.troubles.map(({ fromUs }) => fromUs)).toEqual(Array(3).fill(report.troubles[0]?.fromUs));
+    expect(report.serverFaults.map(({ fromUs }) => fromUs)).toEqual(Array(3).fill(report.serverFaults[0]?.fromUs));
     expect(toEnglishReportText(report).summary).toMatch(
       /no leader for 2 s to 1 min 41 s.*a1, the leader, and of b2 and c3 ended together/,
     );
@@ -270,13 +270,13 @@ describe('hashicorp/raft', () => {
   });
 
   it('infers no leader when a candidate only learns of a higher term', () => {
-    const told: Line[] = [
+    const lines: Line[] = [
       misses,
       [23, 'entering candidate state: term=3'],
       [23.001, 'newer term discovered'],
       follows(23.001),
     ];
-    expect(summaryOf(consul('s2', follows(10), ...told))).toContain('no leader for at least 1 s');
+    expect(summaryOf(consul('s2', follows(10), ...lines))).toContain('no leader for at least 1 s');
   });
 
   it('infers a pause when a leader steps down without naming an unreachable server', () => {

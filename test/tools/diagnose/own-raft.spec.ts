@@ -24,7 +24,7 @@ test('a trace opens at its first dangerous step, Raft continues from there, and 
 
   await page.getByRole('button', { name: words.playOn }).click();
   await expect(headline).toContainText(words.takesOver);
-  await page.getByRole('button', { name: en.beat.toRecord }).click();
+  await page.getByRole('button', { name: en.scenePlayback.toRecord }).click();
   await expect(headline).toContainText(words.dangers.losesState.did);
 
   await page.getByLabel(words.clusters).selectOption('0');

@@ -13,8 +13,8 @@ it('reports a cut once if it spans several leadership periods', () => {
     lineAt(second + 2, { type: 'contactLost', peer: 'n1', why: 'unreachable' }),
   ];
   const logs = new Map([['n2', [...misses(10), ...misses(40), ...misses(70)]]]);
-  const reigns = [leaderPeriod(1, 0, 20), leaderPeriod(2, 30, 50), leaderPeriod(3, 60, 80)];
-  const cuts = findPartialPartitions(logs, reigns, new IntervalIndex([]), SECOND_US);
+  const leaderPeriods = [leaderPeriod(1, 0, 20), leaderPeriod(2, 30, 50), leaderPeriod(3, 60, 80)];
+  const cuts = findPartialPartitions(logs, leaderPeriods, new IntervalIndex([]), SECOND_US);
   expect(cuts).toMatchObject([{ server: 'n2', peers: ['n1'], fromUs: 9 * SECOND_US, toUs: null }]);
 });
 

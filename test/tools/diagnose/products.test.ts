@@ -256,7 +256,7 @@ describe('Consul', () => {
   it('does not take gossip about an election as proof of a leader', () => {
     const tries = [0, 7, 14].flatMap((second) => [timesOut(second, null), stands(second, 1, 30 + second / 7)]);
     const logs = [logOf(1, tries), logOf(2, at(9, 'agent.server: New leader elected: payload=s3'))];
-    expect(analyzeSampleLogs(logs).reigns).toEqual([]);
+    expect(analyzeSampleLogs(logs).leaderPeriods).toEqual([]);
     expect(summaryOf(...logs)).toContain('these logs show no leader');
   });
 

@@ -61,7 +61,7 @@ function createServerKeyMapper(less: ClusterLogReport, whole: ClusterLogReport):
   const writers = new Map(listServerFiles(whole).map(([server, file]) => [file, server]));
   for (const [server, file] of listServerFiles(less)) {
     const key = writers.get(file);
-    if (key !== undefined && !whole.servers.some((one) => one.key === server)) keys.set(server, key);
+    if (key !== undefined && !whole.servers.some((known) => known.key === server)) keys.set(server, key);
   }
   return (name) => keys.get(name) ?? name;
 }
@@ -70,13 +70,17 @@ function createServerKeyMapper(less: ClusterLogReport, whole: ClusterLogReport):
 function listServerFiles({
   findings,
   files,
-  reigns,
-  troubles,
+  leaderPeriods,
+  serverFaults,
 }: ClusterLogReport): (readonly [server: string, file: string | undefined])[] {
   const nameOf = (line: LogLineLocation | undefined): string | undefined => files[line?.file ?? -1]?.name;
   return [
-    ...reigns.flatMap(({ leader, isHearsay, evidence }) => (isHearsay ? [] : [[leader, nameOf(evidence[0])] as const])),
-    ...troubles.flatMap((fault) => (isProcessExit(fault) ? [[fault.server, nameOf(fault.evidence[0])] as const] : [])),
+    ...leaderPeriods.flatMap(({ leader, isHearsay, evidence }) =>
+      isHearsay ? [] : [[leader, nameOf(evidence[0])] as const],
+    ),
+    ...serverFaults.flatMap((fault) =>
+      isProcessExit(fault) ? [[fault.server, nameOf(fault.evidence[0])] as const] : [],
+    ),
     ...findings.flatMap((finding) =>
       finding.type === 'started'
         ? finding.servers.map((server, nth) => [server, nameOf(finding.evidence[nth])] as const)
@@ -85,8 +89,8 @@ function listServerFiles({
   ];
 }
 
-export function areTimesClose(one: number, other: number, { nearUs }: AlignedLogReports): boolean {
-  return Math.abs(one - other) <= nearUs;
+export function areTimesClose(a: number, b: number, { nearUs }: AlignedLogReports): boolean {
+  return Math.abs(a - b) <= nearUs;
 }
 
 export function isTimeInRange(

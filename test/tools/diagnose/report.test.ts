@@ -173,10 +173,10 @@ describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJ
 
     it('reports no fault that was not injected', () => {
       const made = done.map(([, says]) => says).join(' ');
-      const troubles = report.troubles.filter(({ kind }) => kind !== 'stopped');
+      const serverFaults = report.serverFaults.filter(({ kind }) => kind !== 'stopped');
       const labels = new Map(report.servers.map(({ key, label }) => [key, label]));
-      for (const { server } of troubles) expect(made).toContain(labels.get(server));
-      expect(troubles).toHaveLength(FAULT_COUNTS[cluster]);
+      for (const { server } of serverFaults) expect(made).toContain(labels.get(server));
+      expect(serverFaults).toHaveLength(FAULT_COUNTS[cluster]);
     });
 
     it('agrees with every line in which a server logs that it is the leader', () => {
@@ -184,9 +184,9 @@ describe.each(Object.entries(INJECTED_FAULTS) as [SampleClusterName, (typeof INJ
       const said = observations.flatMap(({ server, fact }) =>
         fact.type === 'role' && fact.role === 'leader' && fact.term !== null ? [`${server} ${fact.term}`] : [],
       );
-      const told = report.reigns.map(({ leader, term }) => `${leader} ${term}`);
-      expect(new Set(told).size).toBe(told.length);
-      expect(told).toEqual(expect.arrayContaining(said));
+      const reported = report.leaderPeriods.map(({ leader, term }) => `${leader} ${term}`);
+      expect(new Set(reported).size).toBe(reported.length);
+      expect(reported).toEqual(expect.arrayContaining(said));
     });
 
     it('cites the lines that support each finding', () => {
@@ -288,7 +288,11 @@ describe('the Kafka log', () => {
       state('CandidateState', epoch),
       state('UnattachedState', epoch),
     ]);
-    const told = listFindingSentences(analyzeSampleLogs([logOf(rounds)])).filter((text) => text.includes('election'));
-    expect(told).toEqual([expect.stringContaining('node 1 started 4 elections, from term 1 to term 4, and lost all')]);
+    const sentences = listFindingSentences(analyzeSampleLogs([logOf(rounds)])).filter((text) =>
+      text.includes('election'),
+    );
+    expect(sentences).toEqual([
+      expect.stringContaining('node 1 started 4 elections, from term 1 to term 4, and lost all'),
+    ]);
   });
 });

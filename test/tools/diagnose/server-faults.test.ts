@@ -7,7 +7,7 @@ import {
 } from '../../../src/tools/diagnose/model/conclusions/server-faults.ts';
 
 const time = fc.nat(100);
-const troubles = fc.array(
+const faults = fc.array(
   fc.record({ fromUs: time, lengthUs: fc.option(time) }).map(
     ({ fromUs, lengthUs }): ServerFault => ({
       kind: 'vanished',
@@ -23,10 +23,10 @@ const troubles = fc.array(
 
 it('finds the same faults by time as a linear search', () => {
   fc.assert(
-    fc.property(troubles, time, time, (mixed, us, laterUs) => {
+    fc.property(faults, time, time, (mixed, us, laterUs) => {
       const times = new IntervalIndex(mixed);
       const all = mixed.toSorted((a, b) => a.fromUs - b.fromUs);
-      expect(times.at(us)).toEqual(all.filter((trouble) => isFaultActiveAt(trouble, us)));
+      expect(times.at(us)).toEqual(all.filter((fault) => isFaultActiveAt(fault, us)));
       expect(times.during(us, us + laterUs)).toEqual(
         all.filter(({ fromUs, toUs }) => fromUs <= us + laterUs && (toUs ?? Infinity) >= us),
       );

@@ -20,9 +20,9 @@ it('has every rule of Figure 2', () => {
 
 it.each(Object.entries(RECAP_MOMENTS))('%s is used on the way to %j, or in its answer', async (id, [scene, stop]) => {
   const { scenario, timeline } = await simulateScene(scene, null, 1500);
-  const { beats = [] } = scenario;
-  const stops = new StopFinder(timeline, beats.map(triggerFromJson), () => true).all();
-  const { reveal } = beats[stop] ?? {};
+  const { beats: stopsJson = [] } = scenario;
+  const stops = new StopFinder(timeline, stopsJson.map(triggerFromJson), () => true).all();
+  const { reveal } = stopsJson[stop] ?? {};
   const end = reveal === undefined ? stops[stop] : new StopFinder(timeline, [triggerFromJson(reveal)]).all()[0];
   let isUsed = false;
   timeline.visitEvents((stops[stop - 1]?.step ?? 0) + 1, end?.step ?? 0, (_, events) => {

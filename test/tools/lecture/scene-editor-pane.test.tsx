@@ -44,8 +44,8 @@ it('asks a question at the cursor from typed choices and a tick, and saves it in
   await askTypedQuestion();
   expect(computeCorrectAnswer(app(), 0)).toMatchObject({ right: 1 });
   await click('Add to your playlist');
-  const beats = [{ at: 300, question: { en: 'Who leads?' }, choices: [{ en: 'Nobody' }, { en: 'S1' }], answer: 1 }];
-  expect(persistedUserPlaylist.get()).toMatchObject([{ own: { minutes: 2, scenario: { beats } } }]);
+  const stops = [{ at: 300, question: { en: 'Who leads?' }, choices: [{ en: 'Nobody' }, { en: 'S1' }], answer: 1 }];
+  expect(persistedUserPlaylist.get()).toMatchObject([{ own: { minutes: 2, scenario: { beats: stops } } }]);
   expect(getPlaylistPosition(app())?.index).toBe(0);
   expect(getDisplayedQuestion(app())?.stage).toBe('asked');
 });
@@ -149,9 +149,9 @@ it('asks for an answer in the picture, and replies to a wrong one', async () => 
   await userEvent.click(screen.getByRole('button', { name: 'Reply to a wrong answer' }));
   await replaceFieldText(screen.getByRole('textbox', { name: 'Wrong answer' }), 's3, s2');
   await replaceFieldText(screen.getByRole('textbox', { name: 'What to say to it' }), 'Look again.');
-  const [beat] = app().scenario.beats ?? [];
-  expect(beat).not.toHaveProperty('choices');
-  expect(beat?.tap).toEqual({
+  const [stop] = app().scenario.beats ?? [];
+  expect(stop).not.toHaveProperty('choices');
+  expect(stop?.tap).toEqual({
     servers: 'role == "follower"',
     replies: [{ to: ['S2', 'S3'], says: { en: 'Look again.' } }],
   });
@@ -161,7 +161,7 @@ it('asks for an answer in the picture, and replies to a wrong one', async () => 
   await userEvent.selectOptions(ways, 'formulas');
   expect(app().scenario.beats?.[0]?.choices?.[1]).toMatchObject({ reply: { en: 'No.' } });
   await userEvent.selectOptions(ways, 'servers');
-  expect(app().scenario.beats?.[0]).toEqual(beat);
+  expect(app().scenario.beats?.[0]).toEqual(stop);
 });
 
 it('lets readers discover which rule is broken', async () => {

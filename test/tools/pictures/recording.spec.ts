@@ -63,7 +63,9 @@ test('each frame of a GIF shows the cluster at its time', RELEASE_ONLY, async ({
         const colours = new Uint32Array(
           whole?.getImageData(0, 0, image.displayWidth, image.displayHeight).data.buffer ?? new ArrayBuffer(),
         );
-        greyish += colours.filter((one) => (one & 0xf8fcf8) === 0xf8fcf8 && (one & 0xffffff) !== 0xffffff).length;
+        greyish += colours.filter(
+          (colour) => (colour & 0xf8fcf8) === 0xf8fcf8 && (colour & 0xffffff) !== 0xffffff,
+        ).length;
         const points = pointsOf(image);
         const distances = expected.map((other) =>
           other.reduce((sum, value, n) => sum + Math.abs(value - (points[n] ?? 0)), 0),

@@ -86,15 +86,17 @@ test(
     await page.emulateMedia({ media: 'print' });
     // The page's styles must not override the colours of the text in the cells.
     const fills = await page.locator('.printed-logs text[fill]').evaluateAll((all) =>
-      all.map((one) => {
+      all.map((element) => {
         const { style } = document.createElement('span');
-        style.color = one.getAttribute('fill') ?? '';
-        return { own: style.color, shown: getComputedStyle(one).fill };
+        style.color = element.getAttribute('fill') ?? '';
+        return { own: style.color, shown: getComputedStyle(element).fill };
       }),
     );
     expect(fills.length).toBeGreaterThan(0);
     expect(fills.filter(({ own, shown }) => own !== shown)).toEqual([]);
-    const heights = await page.locator('.printed-stops > li').evaluateAll((all) => all.map((one) => one.clientHeight));
+    const heights = await page
+      .locator('.printed-stops > li')
+      .evaluateAll((all) => all.map((element) => element.clientHeight));
     // A US Letter page is 940 px high inside its margins, so nothing is clipped.
     expect(Math.max(...heights)).toBeLessThan(940);
   },

@@ -34,7 +34,8 @@ it('has every answer right after the scene was opened, and links to where each q
     const found = await items();
     expect(found.map(({ right }) => right)).not.toContain(null);
     expect(timeline().steps, 'the run on show is left as it is').toBe(0);
-    for (const item of found) expect(await openQuestionLink(item)).toEqual({ beat: item.beat, stage: 'asked' });
+    for (const item of found)
+      expect(await openQuestionLink(item)).toEqual({ stopIndex: item.stopIndex, stage: 'asked' });
   }
 });
 
@@ -66,7 +67,7 @@ it('carries a custom scene in the link, and allows any server name', async () =>
       { name: 'nobody', isRight: true },
     ],
   });
-  expect(await openQuestionLink(item ?? { link: '' })).toEqual({ beat: 0, stage: 'asked' });
+  expect(await openQuestionLink(item ?? { link: '' })).toEqual({ stopIndex: 0, stage: 'asked' });
 });
 
 const saved: Blob[] = [];

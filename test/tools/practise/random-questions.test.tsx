@@ -27,9 +27,9 @@ async function ask(kind: string): Promise<void> {
 it('asks immediately, explains a wrong answer, and continues with another question', async () => {
   await ask(words.legalLog.title);
   render(<LivePicture />);
-  expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
-  const [beat] = app().scenario.beats ?? [];
-  const wrong = (beat?.choices ?? []).filter(isClaimChoice).find(({ reply }) => reply !== undefined);
+  expect(getActiveQuestion(app())).toEqual({ stopIndex: 0, stage: 'asked' });
+  const [stop] = app().scenario.beats ?? [];
+  const wrong = (stop?.choices ?? []).filter(isClaimChoice).find(({ reply }) => reply !== undefined);
   await userEvent.click(screen.getByRole('button', { name: wrong?.says.en ?? '' }));
   playUntilPaused();
   const card = within(document.body);
@@ -40,7 +40,7 @@ it('asks immediately, explains a wrong answer, and continues with another questi
   await userEvent.click(card.getByRole('button', { name: words.next }));
   await expect.poll(() => app().scenario).not.toBe(scenario);
   expect(app().scenario.title).toBe(scenario.title);
-  expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
+  expect(getActiveQuestion(app())).toEqual({ stopIndex: 0, stage: 'asked' });
 });
 
 it('shows the leader that a question names, covers the other logs, and draws each answer as cells', async () => {
@@ -63,7 +63,7 @@ it('has a link that asks the same question', async () => {
   const { scenario } = app();
   expect(await openUrlHash(await buildLinkHash())).toEqual({ kind: 'fine' });
   expect(formatScenario(app().scenario)).toBe(formatScenario(scenario));
-  expect(getActiveQuestion(app())).toEqual({ beat: 0, stage: 'asked' });
+  expect(getActiveQuestion(app())).toEqual({ stopIndex: 0, stage: 'asked' });
   expect(computeCorrectAnswer(app(), 0)).toEqual(right);
 });
 
@@ -93,11 +93,11 @@ it('asks scene questions and random ones in one sequence, each once', async () =
   const kinds: string[] = [];
   while (asked.length < 3) {
     await expect.poll(() => app().source !== before && getActiveQuestion(app())?.stage).toBe('asked');
-    const { beat = 0 } = getActiveQuestion(app()) ?? {};
+    const { stopIndex = 0 } = getActiveQuestion(app()) ?? {};
     before = app().source;
-    asked.push(`${app().scenario.title ?? ''} ${beat}`);
+    asked.push(`${app().scenario.title ?? ''} ${stopIndex}`);
     kinds.push(before.kind);
-    act(() => submitGuess(beat, app().scenario.beats?.[beat]?.choices === undefined ? [] : 0));
+    act(() => submitGuess(stopIndex, app().scenario.beats?.[stopIndex]?.choices === undefined ? [] : 0));
     await userEvent.click(await screen.findByRole('button', { name: words.next }));
   }
   expect(new Set(asked).size).toBe(3);

@@ -159,9 +159,9 @@ function allHistories(terms: number, longest: number): readonly LogHistory[] {
         for (let appends = 0; appends <= Math.min(3, longest - own.length); appends++) {
           const sent = own + String(term).repeat(appends);
           const [a, b] = [0, 1, 2].filter((place) => place !== leader) as [number, number];
-          for (const one of received(logs[a] as string, sent))
+          for (const first of received(logs[a] as string, sent))
             for (const other of received(logs[b] as string, sent)) {
-              const after = logs.with(leader, sent).with(a, one).with(b, other);
+              const after = logs.with(leader, sent).with(a, first).with(b, other);
               next.set(`${after.join()} ${leader}`, { logs: after, leader });
             }
         }

@@ -38,20 +38,20 @@ function task(name: string): PractiseTask {
 }
 
 describe('the task files', () => {
-  it.each(PRACTISE_TASKS)('$name: its solution solves it, and waiting does not', (one) => {
+  it.each(PRACTISE_TASKS)('$name: its solution solves it, and waiting does not', (exercise) => {
     const slips: LinkParamWarning[] = [];
-    expect(parseScenario(createTaskStartScenario(one))).toMatchObject({ ok: true });
-    const { actions = [] } = createTaskScenarioWithMoves(one, one.solution, slips);
+    expect(parseScenario(createTaskStartScenario(exercise))).toMatchObject({ ok: true });
+    const { actions = [] } = createTaskScenarioWithMoves(exercise, exercise.solution, slips);
     expect(slips).toEqual([]);
-    const { state, acts } = simulateAndJudgeMoves(one, one.solution, 3);
+    const { state, acts } = simulateAndJudgeMoves(exercise, exercise.solution, 3);
     expect({ state, acts: acts.length }).toEqual({ state: 'solved', acts: actions.length });
-    expect(simulateAndJudgeMoves(one, '', 3)).toMatchObject({ state: 'open', reachedAt: null });
+    expect(simulateAndJudgeMoves(exercise, '', 3)).toMatchObject({ state: 'open', reachedAt: null });
   });
 
   it('have unique names and all translations, and are ordered from easy to hard', () => {
     expect(new Set(PRACTISE_TASKS.map(({ name }) => name)).size).toBe(PRACTISE_TASKS.length);
     const texts = PRACTISE_TASKS.flatMap(({ title, hint, because }) => [title, hint, because]);
-    for (const language of listLanguages().filter((one) => one !== 'en')) {
+    for (const language of listLanguages().filter((code) => code !== 'en')) {
       expect(Object.keys(getPractiseTexts(language).taskTranslations).sort()).toEqual([...new Set(texts)].sort());
     }
     expect(texts.map(createTaskLocalizer('zh-Hans')).filter((text) => !/\p{Script=Han}/u.test(text))).toEqual([]);
@@ -61,9 +61,9 @@ describe('the task files', () => {
   });
 });
 
-it.each(PRACTISE_TASKS.filter(({ start }) => start?.broken))('$name cannot be solved that way in Raft', (one) => {
-  const { broken: _, ...start } = one.start ?? {};
-  expect(simulateAndJudgeMoves({ ...one, start }, one.solution, 3).state).toBe('open');
+it.each(PRACTISE_TASKS.filter(({ start }) => start?.broken))('$name cannot be solved that way in Raft', (exercise) => {
+  const { broken: _, ...start } = exercise.start ?? {};
+  expect(simulateAndJudgeMoves({ ...exercise, start }, exercise.solution, 3).state).toBe('open');
 });
 
 describe('the judge', () => {

@@ -60,7 +60,7 @@ it('narrates the run when its file is opened, including what the next event viol
   expect(getStopAtCursor(appStore.getState())?.text.en).toMatch(
     /^S\d starts an election\. The next event breaks the safety rule “Terms and votes”\. S\d votes for S\d\. Raft would refuse the vote, but S\d gives it\.$/,
   );
-  appStore.getState().jumpBeat(-1);
+  appStore.getState().jumpToStop(-1);
   expect(getStopAtCursor(appStore.getState())?.text.en).toMatch(/^S\d starts an election\. S\d votes for S\d\.$/);
   appStore.getState().stepForward();
   appStore.getState().stepForward();
@@ -73,26 +73,26 @@ it('keeps the stops before the search, and leaves all stops of the original run 
   resetAppStore({ ...cluster, beats: [before, after] });
   appStore.getState().seekTime(1_000_000);
   await showRunTo(3);
-  const { beats = [] } = appStore.getState().scenario;
-  expect(beats[0]).toBe(before);
-  expect(beats).not.toContain(after);
-  expect(beats.at(-1)?.text.en).toContain('After the next event this does not hold: always all(currentTerm < 3)');
+  const { beats: stops = [] } = appStore.getState().scenario;
+  expect(stops[0]).toBe(before);
+  expect(stops).not.toContain(after);
+  expect(stops.at(-1)?.text.en).toContain('After the next event this does not hold: always all(currentTerm < 3)');
   appStore.getState().switchBranch(1);
   expect(appStore.getState().scenario.beats).toEqual([before, after]);
   appStore.getState().switchBranch(2);
-  expect(appStore.getState().scenario.beats).toEqual(beats);
+  expect(appStore.getState().scenario.beats).toEqual(stops);
 });
 
 it('drops the stops at later events when the user branches off', async () => {
   resetAppStore(cluster);
   await show(createSearchTask(appStore.getState(), { kind: 'rule', rule: 'termsAndVotes' }, 'voteTwice'));
-  const told = appStore.getState().scenario.beats;
-  expect(told).toHaveLength(2);
+  const stops = appStore.getState().scenario.beats;
+  expect(stops).toHaveLength(2);
   appStore.getState().seekStep(1);
   appStore.getState().act({ do: 'crash', server: 1 });
   expect(appStore.getState().scenario.beats).toBeUndefined();
   appStore.getState().switchBranch(1);
-  expect(appStore.getState().scenario.beats).toEqual(told);
+  expect(appStore.getState().scenario.beats).toEqual(stops);
 });
 
 it('names the settings without which a run would do no harm, and no others', () => {

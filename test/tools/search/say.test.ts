@@ -39,7 +39,7 @@ function found(length: number): NarratedFoundRun {
 }
 
 const linesOf = (more: Partial<Scenario>): readonly string[] =>
-  firstSteps(40, more).map((told) => describeNarratedStep(told, name, en));
+  firstSteps(40, more).map((narrated) => describeNarratedStep(narrated, name, en));
 
 it('names the removed server, and notes that a removed leader steps down', () => {
   const lines = linesOf({
@@ -64,10 +64,10 @@ it('names the connections that make a leader step down', () => {
 });
 
 it('narrates every event once, and starts a new stop at an election and at a crash', () => {
-  const told = found(14);
-  const stops = buildNarrationStops(told, { en, 'zh-Hans': zhHans });
+  const steps = found(14);
+  const stops = buildNarrationStops(steps, { en, 'zh-Hans': zhHans });
   const said = stops.map(({ text }) => text.en).join(' ');
-  const titles = told.steps.flatMap(({ event }) => (event === null ? [] : [en.describe(event, told.name).title]));
+  const titles = steps.steps.flatMap(({ event }) => (event === null ? [] : [en.describe(event, steps.name).title]));
   for (const title of titles.slice(0, -1)) expect(said).toContain(`${title}.`);
   const starts = stops.map(({ text }) => text.en.split('.')[0]);
   expect(starts).toEqual(expect.arrayContaining(['S1 starts an election', 'S1 crashes', 'S2 starts an election']));
@@ -83,8 +83,8 @@ it('announces the violation even if no event precedes it', () => {
 });
 
 it('narrates only the end of a long run, so that its link can be shared', () => {
-  const told = found(100);
-  const stops = buildNarrationStops(told, { en });
+  const steps = found(100);
+  const stops = buildNarrationStops(steps, { en });
   expect(stops).toHaveLength(8);
   expect(stops.at(-1)?.afterStep).toBe(99);
 });

@@ -16,10 +16,10 @@ heavyTest('without a rule it finds a run, and saves it as a scenario that breaks
   expect(exit).toBe(3);
   const played = await runCliInMemory('run found.json --steps 4', { 'found.json': desk.files.get('found.json') });
   expect(played.output).toContain('VIOLATION I7 Terms and votes');
-  const { title, beats } = JSON.parse(desk.files.get('found.json') ?? '') as Scenario;
+  const { title, beats: stops } = JSON.parse(desk.files.get('found.json') ?? '') as Scenario;
   expect(title).toBe('A server votes for every candidate that asks');
-  expect(beats?.at(-1)).toMatchObject({ afterStep: 3 });
-  expect(beats?.at(-1)?.text.en).toContain('The next event breaks the safety rule “Terms and votes”.');
+  expect(stops?.at(-1)).toMatchObject({ afterStep: 3 });
+  expect(stops?.at(-1)?.text.en).toContain('The next event breaks the safety rule “Terms and votes”.');
   expect(played.exit).toBe(3);
 });
 
@@ -70,8 +70,8 @@ test('explains why instead of searching if every cluster recovers without the ru
   const { exit, output } = await runCliInMemory('search cluster.json --break failWhenDeposed', THREE_SERVERS);
   expect(output).toBe(`${findRun.recovers} ${findRun.whyRecovers.failWhenDeposed}\n`);
   expect(exit).toBe(0);
-  const told = await runCliInMemory('search cluster.json --break failWhenDeposed --json', THREE_SERVERS);
-  expect(JSON.parse(told.output)).toMatchObject({ found: null, reason: output.trim() });
+  const asJson = await runCliInMemory('search cluster.json --break failWhenDeposed --json', THREE_SERVERS);
+  expect(JSON.parse(asJson.output)).toMatchObject({ found: null, reason: output.trim() });
 });
 
 test.each([

@@ -14,10 +14,10 @@ import { en } from './texts.ts';
  * Builds actions for consecutive events: `S1` starts an election, `S1!` sends heartbeats, `S1>S2#1` delivers a message.
  */
 function events(...written: readonly (string | object)[]): ScheduledActionJson[] {
-  const actionsOf = (one: string | object): readonly object[] =>
-    typeof one === 'object'
-      ? [one]
-      : one.split(' ').map((word) => {
+  const actionsOf = (item: string | object): readonly object[] =>
+    typeof item === 'object'
+      ? [item]
+      : item.split(' ').map((word) => {
           if (word.includes('>')) return { do: 'takeMessage', message: word };
           return { do: 'takeTimer', host: word.slice(0, 2), timer: word.endsWith('!') ? 'heartbeat' : 'election' };
         });

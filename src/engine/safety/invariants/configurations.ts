@@ -111,12 +111,12 @@ function isValidSuccessor(first: Configuration, second: Configuration): boolean 
  * Returns whether the two configurations can have majorities with no server in common. Tries every subset: there are at
  * most nine servers, and configurations change rarely.
  */
-export function haveDisjointQuorums(one: Configuration, other: Configuration): boolean {
-  const servers = union(membersOf(one), membersOf(other));
+export function haveDisjointQuorums(a: Configuration, b: Configuration): boolean {
+  const servers = union(membersOf(a), membersOf(b));
   for (let set = 0; set < 1 << servers.length; set++) {
     const inside = servers.filter((_, bit) => (set & (1 << bit)) !== 0);
     const outside = servers.filter((id) => !inside.includes(id));
-    if (isQuorum(one, inside) && isQuorum(other, outside)) return true;
+    if (isQuorum(a, inside) && isQuorum(b, outside)) return true;
   }
   return false;
 }

@@ -143,7 +143,7 @@ function isLeader(host: ClusterHost): boolean {
 }
 
 /** Returns a list with one random matching item, or an empty list if none matches. */
-function pickMatching<T>(all: readonly T[], random: RandomStream, matches: (one: T) => boolean): readonly T[] {
+function pickMatching<T>(all: readonly T[], random: RandomStream, matches: (item: T) => boolean): readonly T[] {
   const choices = all.filter(matches);
   return choices.length === 0 ? [] : [random.pick(choices)];
 }

@@ -102,7 +102,11 @@ export class ExhaustiveSearch implements IncrementalSearch {
     this.transitions = new ServerTransitionCache(this.origin.spec, bounds.changes, this.renamings);
     this.lastTerm = Math.max(...first.standings.map(({ server }) => server.currentTerm)) + bounds.elections;
     const { standings, messages, histories } = this.transitions;
-    const parts = [histories.intern(first.history), 0, ...first.standings.map((one) => standings.intern(one))];
+    const parts = [
+      histories.intern(first.history),
+      0,
+      ...first.standings.map((standing) => standings.intern(standing)),
+    ];
     for (const message of first.messages) parts.push(messages.intern(message));
     for (const part of [parts.length + 1, ...parts]) this.next.push(part);
     this.states = this.next;

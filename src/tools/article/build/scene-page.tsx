@@ -21,12 +21,12 @@ const MAX_SCENE_US = 64 * US_PER_SECOND;
 
 type Stop = StopJson & StopPositions;
 
-function simulateToLastStop(timeline: Timeline, beats: readonly StopJson[]): Stop[] {
+function simulateToLastStop(timeline: Timeline, stops: readonly StopJson[]): Stop[] {
   for (let atUs = US_PER_SECOND; ; atUs *= 4) {
     timeline.extendTo({ atUs });
-    const positions = locateStops(timeline, beats);
+    const positions = locateStops(timeline, stops);
     if (atUs >= MAX_SCENE_US || positions.every(({ asked, decided }) => asked && decided))
-      return positions.map((position, beat) => ({ ...(beats[beat] as StopJson), ...position }));
+      return positions.map((position, stopIndex) => ({ ...(stops[stopIndex] as StopJson), ...position }));
   }
 }
 
@@ -40,9 +40,9 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
   const { id, title, goal, minutes, variants } = scene;
   const parsed = await loadSceneScenario(id);
   if (!parsed.ok) throw new Error(`The scene "${id}" is invalid: ${parsed.error[0]?.message ?? ''}`);
-  const { beats = [], about } = parsed.value;
+  const { beats: stopsJson = [], about } = parsed.value;
   const timeline = Timeline.of(scenarioToSpec(parsed.value));
-  const stops = simulateToLastStop(timeline, beats);
+  const stops = simulateToLastStop(timeline, stopsJson);
   // The picture shows the moment of the first question, without what would answer it.
   const shown = stops.find(({ question }) => question !== undefined) ?? stops.at(-1);
   const input = {
@@ -65,9 +65,9 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
       </figure>
       <h2>Step by step</h2>
       <ol className="scene-stops">
-        {stops.map((stop, beat) => (
+        {stops.map((stop, stopIndex) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stop is identified by its position
-          <li key={beat}>
+          <li key={stopIndex}>
             {stop.text.en} <Question stop={stop} input={input} />
           </li>
         ))}

@@ -120,7 +120,9 @@ export function evaluate({ timeline }: FigureRun, step: number, source: string):
 }
 
 export function getCaption({ figure }: FigureFile, run: FigureRun, step: number): Caption {
-  const caption = figure.captions.find((one) => one.if === undefined || evaluate(run, step, one.if) === true);
+  const caption = figure.captions.find(
+    (candidate) => candidate.if === undefined || evaluate(run, step, candidate.if) === true,
+  );
   assert(caption !== undefined, 'the last caption of a figure must have no condition');
   const says = caption.says.replace(/\{(.+?)\}/g, (_, source: string) => String(evaluate(run, step, source)));
   return { ...caption, says };

@@ -28,7 +28,7 @@ export type PostPhoneRequest = (
 export class PhoneClient {
   readonly remembered: PhoneSession;
   screen: PhoneScreen | null = null;
-  trouble: RejectionReason | 'offline' | null = null;
+  problem: RejectionReason | 'offline' | null = null;
   /** The answer that the server has recorded for this phone. */
   counted: number | null = null;
   private version = '';
@@ -57,8 +57,8 @@ export class PhoneClient {
       await this.exchange(this.isUncounted());
       // If the poll has closed or the server has lost the answer in a restart, sync again without waiting for the next
       // tick.
-      if (this.trouble === 'closed') await this.exchange(false);
-      else if (this.trouble === null && this.isUncounted()) await this.exchange(true);
+      if (this.problem === 'closed') await this.exchange(false);
+      else if (this.problem === null && this.isUncounted()) await this.exchange(true);
     });
     return this.queue;
   }
@@ -72,10 +72,10 @@ export class PhoneClient {
     const request = { ...identity, seen: this.version, ...(withAnswer && answer !== undefined && { answer }) };
     const response = await this.post(request).catch(() => null);
     if (response === null || 'refused' in response) {
-      this.trouble = response?.refused ?? 'offline';
+      this.problem = response?.refused ?? 'offline';
       return;
     }
-    this.trouble = null;
+    this.problem = null;
     this.remembered.class = response.class;
     this.remembered.token = response.token;
     this.version = response.version;
@@ -189,19 +189,19 @@ export class PhonePage {
   }
 
   private isUnknownCode(): boolean {
-    return this.client.trouble === 'noClass' && this.client.remembered.token === undefined;
+    return this.client.problem === 'noClass' && this.client.remembered.token === undefined;
   }
 
   private status(): string {
-    const { screen, trouble, chosen, counted } = this.client;
+    const { screen, problem, chosen, counted } = this.client;
     const { words } = this;
     if (this.code === '') return words.privacy;
-    if (trouble !== null) return this.isUnknownCode() ? words.wrongCode : words.troubles[trouble];
+    if (problem !== null) return this.isUnknownCode() ? words.wrongCode : words.problems[problem];
     if (screen === null) return words.joining;
     if (screen.view.options.length === 0) return '';
     if (screen.isOpen) return chosen === null ? words.choose : chosen === counted ? words.counted : words.sending;
     if (chosen !== counted) return words.tooLate;
-    if (screen.right === null || chosen === null) return words.troubles.closed;
+    if (screen.right === null || chosen === null) return words.problems.closed;
     return screen.right === chosen ? words.right : words.wrong;
   }
 

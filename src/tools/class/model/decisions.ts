@@ -141,7 +141,7 @@ export function findNextDecisionRound(
     const next = findNextDecision(
       timeline,
       step,
-      (one) => !round.includes(one) && !decided.includes(formatMessageRef(one.message)),
+      (decision) => !round.includes(decision) && !decided.includes(formatMessageRef(decision.message)),
     );
     if (next === null) return round;
     const [first = next] = round;
@@ -177,7 +177,11 @@ export function applyGroupAnswers(
     const answer = answers[nth] ?? raft;
     if (answer === raft) return;
     // Look up the decision's step again: an answer applied earlier in this round can change how many events precede it.
-    const choice = findNextDecision(run, from, (one) => formatMessageRef(one.message) === formatMessageRef(message));
+    const choice = findNextDecision(
+      run,
+      from,
+      (candidate) => formatMessageRef(candidate.message) === formatMessageRef(message),
+    );
     if (choice === null) return;
     const { step, atUs } = choice;
     const place = atUs > run.index.atUs(step - 1) ? { atUs } : { afterStep: step - 1 };
@@ -195,7 +199,7 @@ export function applyGroupAnswers(
  */
 export function findDecisionsCausingViolation(timeline: Timeline, violation: Violation): readonly ServerDecision[] {
   let culprits = listOverruledSteps(timeline, violation.step).flatMap(
-    (step) => findNextDecision(timeline, step - 1, (one) => one.step === step) ?? [],
+    (step) => findNextDecision(timeline, step - 1, (decision) => decision.step === step) ?? [],
   );
   const others = timeline.spec.actions.filter(({ action }) => action.do !== 'decide');
   const spec = { ...timeline.spec, actions: others.map((placed) => rescheduleByTime(timeline, placed)) };

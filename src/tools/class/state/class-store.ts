@@ -34,7 +34,7 @@ export interface ClassroomState {
   /** The secret that identifies the class to the server. Null if the class does not use phones. */
   readonly key: string | null;
   readonly server: Omit<LecturerResponse, 'counts'> | null;
-  readonly trouble: 'noServer' | 'lost' | 'tooMany' | null;
+  readonly problem: 'noServer' | 'lost' | 'tooMany' | null;
   readonly chosenAddress: string | null;
   readonly hasPhoneArrived: boolean;
   readonly isDoorOpen: boolean;
@@ -70,7 +70,7 @@ export const INITIAL_CLASSROOM_STATE: ClassroomState = {
   heard: {},
   key: null,
   server: null,
-  trouble: null,
+  problem: null,
   chosenAddress: null,
   hasPhoneArrived: false,
   isDoorOpen: true,
@@ -121,7 +121,7 @@ export function beginClass(withPhones: boolean): void {
   const { salt, key } = classroomStore.getState();
   updateClassroomState({
     salt: salt ?? generateSecret(),
-    trouble: null,
+    problem: null,
     ...(withPhones && { key: key ?? generateSecret() }),
   });
   appStore.setState({ firstVisit: false });

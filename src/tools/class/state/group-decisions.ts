@@ -112,7 +112,9 @@ function showTimeline(state: AppState, timeline: Timeline): void {
   const branch = currentBranch(state);
   takeWindowSyncLead();
   if (branch.parent !== null) {
-    appStore.setState({ branches: state.branches.map((one) => (one === branch ? { ...one, timeline } : one)) });
+    appStore.setState({
+      branches: state.branches.map((candidate) => (candidate === branch ? { ...candidate, timeline } : candidate)),
+    });
     return;
   }
   const fresh = { timeline, forkStep: cursor.step, name: getClassTexts(state.language).theClass.servers, cursor };

@@ -68,10 +68,10 @@ export function buildPhoneLogTable(
   return { firstIndex, rows };
 }
 
-function buildQuestionView(state: AppState, { beat, json }: DisplayedQuestion): PhoneQuestionView {
+function buildQuestionView(state: AppState, { stopIndex, json }: DisplayedQuestion): PhoneQuestionView {
   const localize = createSceneTextLocalizer(state.language);
   const servers = listServerStates(
-    currentTimeline(state).worldAt(findStopByIndex(getStopFinder(state), beat)?.step ?? 0),
+    currentTimeline(state).worldAt(findStopByIndex(getStopFinder(state), stopIndex)?.step ?? 0),
   );
   const view = {
     title: '',
@@ -107,7 +107,7 @@ export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }
   if (cached?.language !== language) {
     cached = {
       language,
-      question: hash64(JSON.stringify([scenario, shown.beat])),
+      question: hash64(JSON.stringify([scenario, shown.stopIndex])),
       view: buildQuestionView(state, shown),
     };
     viewCache.set(shown.json, cached);
@@ -123,8 +123,8 @@ export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }
 }
 
 /** Returns the correct answer, encoded as a phone would send it. Null if no answer is correct. */
-export function getCorrectPollAnswer(state: AppState, { beat }: ClassPoll): number | null {
-  const guess = toCorrectGuess(computeCorrectAnswer(state, beat));
+export function getCorrectPollAnswer(state: AppState, { stopIndex }: ClassPoll): number | null {
+  const guess = toCorrectGuess(computeCorrectAnswer(state, stopIndex));
   return guess === null ? null : encodeGuessAsPhoneAnswer(guess);
 }
 

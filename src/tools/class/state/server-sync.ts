@@ -40,16 +40,16 @@ async function buildTakeHomeLink(state: AppState): Promise<string | null> {
   const { cursor } = state;
   const timeline = currentTimeline(state);
   if (timeline.spec.recorded !== undefined) return null;
-  const { beats = [] } = state.scenario;
+  const { beats: stops = [] } = state.scenario;
   const passed = getStopFinder(state)
     .all()
     .filter((stop) => compareCursors(stop, cursor) <= 0);
-  const isAnswered = (beat: number): boolean =>
-    passed.some((stop) => stop.beat === beat) && state.guesses[beat] !== undefined;
-  const coming = beats.findLastIndex((json, beat) => json.question !== undefined && !isAnswered(beat));
-  const last = beats.findLastIndex((_, beat) => isAnswered(beat));
+  const isAnswered = (stopIndex: number): boolean =>
+    passed.some((stop) => stop.stopIndex === stopIndex) && state.guesses[stopIndex] !== undefined;
+  const coming = stops.findLastIndex((json, stopIndex) => json.question !== undefined && !isAnswered(stopIndex));
+  const last = stops.findLastIndex((_, stopIndex) => isAnswered(stopIndex));
   // The scene's summary is dropped too, because it gives away the answers.
-  const { about: _, ...revealed } = { ...state.scenario, beats: beats.slice(0, last + 1) };
+  const { about: _, ...revealed } = { ...state.scenario, beats: stops.slice(0, last + 1) };
   const scenario =
     coming > last
       ? toScenarioWithActions(revealed, timeline.branch(cursor.step, []))
@@ -66,14 +66,14 @@ async function buildTakeHomeLink(state: AppState): Promise<string | null> {
 /** Embeds the translations of a scenario's texts, because the class server withholds those of the library from phones. */
 function withTranslations(scenario: Scenario, language: Language): Scenario {
   const translate = createSceneTextLocalizer(language);
-  const { title, about, beats } = scenario;
+  const { title, about, beats: stops } = scenario;
   const embed = (_: string, value: unknown): unknown =>
     typeof value === 'object' && value !== null && 'en' in value
       ? { ...value, [language]: translate(value as TranslatedTextJson) }
       : value;
   return {
     ...scenario,
-    ...(beats !== undefined && { beats: JSON.parse(JSON.stringify(beats), embed) as typeof beats }),
+    ...(stops !== undefined && { beats: JSON.parse(JSON.stringify(stops), embed) as typeof stops }),
     ...(title !== undefined && { title: translate(title) }),
     ...(about !== undefined && { about: translate(about) }),
   };
@@ -149,8 +149,8 @@ async function syncNow(): Promise<void> {
   const classState = classroomStore.getState();
   if (classState.key !== key) return;
   if (reply !== null && reply !== 'tooMany') applyResponse(classState, screen, reply);
-  else if (classState.server === null) updateClassroomState({ key: null, trouble: reply ?? 'noServer' });
-  else if (classState.trouble === null) updateClassroomState({ trouble: reply ?? 'lost' });
+  else if (classState.server === null) updateClassroomState({ key: null, problem: reply ?? 'noServer' });
+  else if (classState.problem === null) updateClassroomState({ problem: reply ?? 'lost' });
 }
 
 function applyResponse(
@@ -165,7 +165,7 @@ function applyResponse(
   const keepsOldCounts = poll === '' || (mayHaveForgotten && sum(counts) < sum(classState.heard[poll]));
   const next = {
     server,
-    trouble: null,
+    problem: null,
     hasPhoneArrived: classState.hasPhoneArrived || server.phones > 0,
     ...(classState.server === null && { isCodeLarge: true }),
     ...(!keepsOldCounts && { heard: { ...classState.heard, [poll]: counts } }),

@@ -77,12 +77,12 @@ export function JoinInstructions() {
 function PhonesSection() {
   const messages = useToolTexts(getClassTexts).theClass;
   const classState = useClassroomStore((all) => all);
-  const { key, server, trouble } = classState;
+  const { key, server, problem } = classState;
   const addresses = listJoinUrls(classState);
   return (
     <section>
       <h3>{messages.phones}</h3>
-      <ValidationErrorList problems={trouble === null ? [] : [messages[trouble]]} />
+      <ValidationErrorList problems={problem === null ? [] : [messages[problem]]} />
       {server === null ? (
         <>
           <p className="window-note">{messages.phonesAbout}</p>

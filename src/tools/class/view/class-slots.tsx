@@ -54,7 +54,7 @@ export function ClassHead() {
   const { theClass: messages, embed } = useToolTexts(getClassTexts);
   const { state, now: classState, poll } = useLecture();
   useEffect(startClassController, []);
-  const { server, trouble } = classState;
+  const { server, problem } = classState;
   const address = getSelectedJoinUrl(classState);
   const isPresenting = isPresentationMode(state);
   if (server === null) return null;
@@ -69,7 +69,7 @@ export function ClassHead() {
       >
         <span>
           <b>{messages.named(server.code)}</b>
-          {trouble !== null
+          {problem !== null
             ? messages.lostShort
             : answers === undefined || !classState.hasPhoneArrived
               ? phones
@@ -191,7 +191,7 @@ export function ClassNotes() {
   );
   return (
     <section className="class-notes" aria-label={messages.title}>
-      {classState.trouble !== null && <p role="alert">{messages[classState.trouble]}</p>}
+      {classState.problem !== null && <p role="alert">{messages[classState.problem]}</p>}
       {poll !== null && <PollNotes state={state} now={classState} poll={poll} />}
       {[...causesByInvariant].map(([rule, blame]) => (
         <p key={rule}>

@@ -273,9 +273,11 @@ export function describeElectionObstacles(
         ...describeFailedStarts(fault, servers, texts),
       ];
     });
-  const areDown = absent.every((one) => !others.includes(one.server) || isProcessExit(one));
-  const seals = absent.filter((one) => lacksMajority && one.kind === 'sealed' && (toUs !== null || one.toUs === null));
-  const sealed = [...new Set(seals.filter((one) => !isBriefSeal(one)).map(({ server }) => server))];
+  const areDown = absent.every((fault) => !others.includes(fault.server) || isProcessExit(fault));
+  const seals = absent.filter(
+    (fault) => lacksMajority && fault.kind === 'sealed' && (toUs !== null || fault.toUs === null),
+  );
+  const sealed = [...new Set(seals.filter((seal) => !isBriefSeal(seal)).map(({ server }) => server))];
   const sealText = toUs === null ? found.sealed : found.wereSealed;
   return [
     ...(isMore ? [fillTemplate(areDown ? found.othersDown : found.othersAway, { servers: names(others) })] : []),

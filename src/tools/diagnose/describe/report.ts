@@ -133,7 +133,7 @@ export function selectUrgentFindings(report: ClusterLogReport): LogFinding[] {
     // A removed server keeps running for a moment, so brief errors about it are normal.
     if (finding.type === 'complaint')
       return finding.what !== 'removedPeer' || (finding.toUs ?? 0) - finding.fromUs > 5 * report.timeoutUs;
-    return finding.type === 'counted' || (finding.type === 'outsider' && report.reigns.length === 0);
+    return finding.type === 'counted' || (finding.type === 'outsider' && report.leaderPeriods.length === 0);
   };
   // An outage that has not ended names the sealed servers itself.
   const isStillSealed = ({ type, toUs }: LogFinding): boolean =>
@@ -176,7 +176,7 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
   ];
   if (times.length === 1)
     return [fillTemplate(summary.leaderlessOnce, time), ...whole, ...(showsEveryGap ? [] : [summary.more])];
-  const total = times.reduce((sum, one) => sum + one.toUs - one.fromUs, 0);
+  const total = times.reduce((sum, interval) => sum + interval.toUs - interval.fromUs, 0);
   const again = times.filter(({ finding: other }) => describeOutageCause(other, context) === cause).length;
   const which = finding.toUs === null ? summary.lasting : summary.longest;
   return [
@@ -195,14 +195,14 @@ function describeOutages(report: ClusterLogReport, context: ReportFormatContext)
 }
 
 function describeFinalState(
-  { lastLeader: last, shutdownFromUs, troubles }: ClusterLogReport,
+  { lastLeader: last, shutdownFromUs, serverFaults }: ClusterLogReport,
   { texts, name, names }: ReportFormatContext,
 ): string {
   const { summary } = texts.clusterLogs;
   if (last === null) return summary.unknownLeader;
   if (last === 'nobody') {
     if (shutdownFromUs === null) return summary.nobodyLeads;
-    const stops = troubles.filter(
+    const stops = serverFaults.filter(
       ({ kind, toUs, fromUs }) => kind === 'stopped' && toUs === null && fromUs >= shutdownFromUs,
     );
     return fillTemplate(summary.shutDown, { peers: names(stops.map(({ server }) => server)), count: stops.length });

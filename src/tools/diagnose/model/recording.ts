@@ -284,7 +284,7 @@ type ReplicationFact =
   /** The server reported success to a client for the command at this index and term. */
   | { readonly type: 'answered'; readonly index: number; readonly term: number }
   /** Nothing relevant happened, but the server was running. In a trace, `own` holds its state. */
-  | { readonly type: 'stateTold' };
+  | { readonly type: 'stateReported' };
 
 /** A Raft log entry, identified by its index and term. */
 export interface TracedLogEntry {
@@ -338,7 +338,9 @@ export function toLineLocation({ file, line }: LogLineLocation): LogLineLocation
 
 /** Returns the locations of the given lines, without nulls or duplicates. */
 export function toUniqueLineLocations(...lines: readonly (LogLineLocation | null | undefined)[]): LogLineLocation[] {
-  return [...new Map(lines.flatMap((one) => (one ? [[`${one.file} ${one.line}`, toLineLocation(one)]] : []))).values()];
+  return [
+    ...new Map(lines.flatMap((line) => (line ? [[`${line.file} ${line.line}`, toLineLocation(line)]] : []))).values(),
+  ];
 }
 
 /** Returns the map's value for a key, creating and storing it first if there is none. */

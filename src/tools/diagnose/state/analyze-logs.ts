@@ -137,13 +137,13 @@ export interface AnalysisResultBatch {
 const BATCH_SIZE = 2_000;
 
 function getLongLists({ report, lanes }: LogAnalysisResult): readonly (readonly unknown[])[] {
-  return [report.findings, report.troubles, report.reigns, lanes.laneChanges, lanes.logEnds];
+  return [report.findings, report.serverFaults, report.leaderPeriods, lanes.laneChanges, lanes.logEnds];
 }
 
 /** Returns a copy of the result whose long lists are empty. */
 export function withEmptyResultLists({ report, lanes }: LogAnalysisResult): LogAnalysisResult {
   return {
-    report: { ...report, findings: [], troubles: [], reigns: [] },
+    report: { ...report, findings: [], serverFaults: [], leaderPeriods: [] },
     lanes: { ...lanes, laneChanges: [], logEnds: [] },
   };
 }

@@ -68,14 +68,14 @@ type StatedFact = Pick<LogObservation, 'fact' | 'own'> & { readonly us: number; 
 function addInferredLeadership(
   log: readonly StatedFact[],
   server: ServerKey,
-  { reigns }: ClusterLogReport,
+  { leaderPeriods }: ClusterLogReport,
 ): StatedFact[] {
-  const inferred = reigns.flatMap(({ leader, term, fromUs: us, toUs, isHearsay }, nth): StatedFact[] => {
+  const inferred = leaderPeriods.flatMap(({ leader, term, fromUs: us, toUs, isHearsay }, nth): StatedFact[] => {
     if (leader !== server)
       return term === null || (log[0]?.us ?? us) >= us
         ? []
-        : [{ us: us + LEADER_DISCOVERY_US, fact: { type: 'stateTold' }, ledTerm: term }];
-    const next = toUs === null ? reigns[nth + 1] : undefined;
+        : [{ us: us + LEADER_DISCOVERY_US, fact: { type: 'stateReported' }, ledTerm: term }];
+    const next = toUs === null ? leaderPeriods[nth + 1] : undefined;
     const end: StatedFact[] =
       next && next.leader !== server ? [{ us: next.fromUs, fact: { type: 'role', role: 'follower', term: null } }] : [];
     return isHearsay ? [{ us, fact: { type: 'role', role: 'leader', term } }, ...end] : [];
@@ -99,11 +99,11 @@ function listLastEntries(log: readonly StatedFact[], address: number, startUs: n
  * has nothing to log.
  */
 function getLaneEndUs(
-  { troubles, toUs, lastLeader, servers }: ClusterLogReport,
+  { serverFaults, toUs, lastLeader, servers }: ClusterLogReport,
   server: ServerKey,
   lastUs: number,
 ): number {
-  const isGone = troubles.some((fault) => fault.server === server && fault.toUs === null);
+  const isGone = serverFaults.some((fault) => fault.server === server && fault.toUs === null);
   const isQuiet = lastLeader !== null && servers.some(({ key, hasLog }) => key === server && hasLog);
   return isGone || isQuiet ? (toUs ?? lastUs) : lastUs;
 }
@@ -114,8 +114,12 @@ type OwnChange = Omit<LaneChange, 'step' | 'address'>;
  * Returns a server's state changes: role and term from its own lines, and whether it was running from the report's
  * faults.
  */
-function listLaneChanges({ troubles }: ClusterLogReport, server: ServerKey, log: readonly StatedFact[]): OwnChange[] {
-  const own = troubles.filter(
+function listLaneChanges(
+  { serverFaults }: ClusterLogReport,
+  server: ServerKey,
+  log: readonly StatedFact[],
+): OwnChange[] {
+  const own = serverFaults.filter(
     (fault) => fault.server === server && fault.kind !== 'neverSeen' && (log.length > 0 || fault.kind !== 'cutOff'),
   );
   const edges = listFaultBoundaries(own).map((us) => ({ us, fact: null }));
@@ -139,8 +143,8 @@ function listLaneChanges({ troubles }: ClusterLogReport, server: ServerKey, log:
 }
 
 /** Returns the start and end times of the faults. */
-function listFaultBoundaries(troubles: readonly ServerFault[]): number[] {
-  return troubles.flatMap(({ fromUs, toUs }) => (toUs === null ? [fromUs] : [fromUs, toUs]));
+function listFaultBoundaries(serverFaults: readonly ServerFault[]): number[] {
+  return serverFaults.flatMap(({ fromUs, toUs }) => (toUs === null ? [fromUs] : [fromUs, toUs]));
 }
 
 function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, server: ServerKey): TermAndRole {
@@ -161,18 +165,18 @@ function applyFact({ term, role }: TermAndRole, { fact, own }: StatedFact, serve
 }
 
 /** Returns how the set of disconnected server pairs changes over time. */
-function listCutChanges({ servers, troubles }: ClusterLogReport, startUs: number): CutChange[] {
+function listCutChanges({ servers, serverFaults }: ClusterLogReport, startUs: number): CutChange[] {
   const addresses = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
-  const cuts = troubles.filter(({ kind }) => kind === 'cutOff');
+  const cuts = serverFaults.filter(({ kind }) => kind === 'cutOff');
   const times = new IntervalIndex(cuts);
   return [...new Set(listFaultBoundaries(cuts))]
     .sort((a, b) => a - b)
     .map((us, step): CutChange => {
       const pairs = times.at(us).flatMap(({ server, peers }) =>
         (peers.length > 0 ? peers : servers.map(({ key }) => key)).flatMap((peer) => {
-          const one = addresses.get(server) ?? 0;
-          const other = addresses.get(peer) ?? 0;
-          return one === other ? [] : [getServerPairKey(Math.min(one, other), Math.max(one, other))];
+          const a = addresses.get(server) ?? 0;
+          const b = addresses.get(peer) ?? 0;
+          return a === b ? [] : [getServerPairKey(Math.min(a, b), Math.max(a, b))];
         }),
       );
       return { step, atUs: us - startUs, cut: new Set(pairs) };

@@ -38,7 +38,7 @@ export function createScenarioFromLogsAt({ report, lanes }: LogAnalysisResult, a
   // A server in an older term cannot have voted for the leader. If too few are in its term, the logs are incomplete.
   const isElected = leader !== undefined && votes.length >= majorityOf(voters.length);
   const cut = getCutLinksAt(lanes, atUs);
-  const neverSeen = report.troubles.flatMap(({ kind, server }) => (kind === 'neverSeen' ? [server] : []));
+  const neverSeen = report.serverFaults.flatMap(({ kind, server }) => (kind === 'neverSeen' ? [server] : []));
   return {
     raftlight: 1,
     title,

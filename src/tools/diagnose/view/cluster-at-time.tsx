@@ -47,8 +47,8 @@ export function ClusterAtTimeDiagram({ report, lanes, atUs }: Props) {
     // A leader that is frozen or cut off still believes that it leads, but the cluster has no leader.
     const isFormerLeader = isLeaderless && believed?.role === 'leader' && believed.state !== 'down';
     const laneState: LaneChange | undefined = isFormerLeader ? { ...believed, role: 'follower' } : believed;
-    const isSealed = report.troubles.some(
-      (one) => one.server === key && one.kind === 'sealed' && isFaultActiveAt(one, us),
+    const isSealed = report.serverFaults.some(
+      (fault) => fault.server === key && fault.kind === 'sealed' && isFaultActiveAt(fault, us),
     );
     const status = isSealed ? logsWindow.sealed : describeStatus(address, hasLog);
     const role =

@@ -243,10 +243,10 @@ function listCountedRanges({ findings, fromUs: startUs }: ClusterLogReport): Log
 /** Locates the labels of frozen and sealed servers, whose lanes look alike. Narrow intervals get none. */
 function locateIdleLabels(
   frame: SpaceTimeFrame,
-  { servers, troubles, fromUs: startUs }: ClusterLogReport,
+  { servers, serverFaults, fromUs: startUs }: ClusterLogReport,
   endUs: number,
 ) {
-  return troubles.flatMap(({ kind, server, fromUs, toUs }) => {
+  return serverFaults.flatMap(({ kind, server, fromUs, toUs }) => {
     if (kind !== 'frozen' && kind !== 'sealed') return [];
     const from = Math.max(frame.left, timeToX(frame, fromUs - (startUs ?? 0)));
     const to = Math.min(frame.right, timeToX(frame, toUs === null ? endUs : toUs - (startUs ?? 0)));
@@ -258,9 +258,13 @@ function locateIdleLabels(
 /**
  * Locates the ends of partitions that may have healed earlier than drawn. Partitions are drawn between adjacent lanes.
  */
-function locateUnknownCutEnds(frame: SpaceTimeFrame, { servers, troubles, fromUs }: ClusterLogReport, endUs: number) {
+function locateUnknownCutEnds(
+  frame: SpaceTimeFrame,
+  { servers, serverFaults, fromUs }: ClusterLogReport,
+  endUs: number,
+) {
   const laneByServer = new Map(servers.map(({ key }, nth) => [key, nth + 1]));
-  const ends = troubles.flatMap(({ kind, isEndUnknown, server, peers, toUs }) => {
+  const ends = serverFaults.flatMap(({ kind, isEndUnknown, server, peers, toUs }) => {
     if (kind !== 'cutOff' || isEndUnknown !== true) return [];
     const lane = laneByServer.get(server) ?? 0;
     const neighbours = peers.map((peer) => laneByServer.get(peer) ?? 0).filter((peer) => Math.abs(peer - lane) === 1);

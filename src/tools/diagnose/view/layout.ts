@@ -122,8 +122,10 @@ export function splitMembersIntoRows<T extends { readonly address: number }>(
   cut: ReadonlySet<string>,
   leader: T | undefined,
 ) {
-  const lostBy = ({ address: one }: T): T[] =>
-    members.filter(({ address }) => cut.has(getServerPairKey(Math.min(one, address), Math.max(one, address))));
+  const lostBy = ({ address: observer }: T): T[] =>
+    members.filter(({ address }) =>
+      cut.has(getServerPairKey(Math.min(observer, address), Math.max(observer, address))),
+    );
   const [lost = []] = members.map(lostBy).sort((a, b) => b.length - a.length);
   const isCut = 2 * lost.length >= members.length;
   const below = isCut ? lost : members.filter((member) => member !== (leader ?? members[0]));

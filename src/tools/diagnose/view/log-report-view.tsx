@@ -163,7 +163,9 @@ function useReportSelection({ report, lanes }: LogAnalysisResult) {
   );
   const choose = (chosen: ReportSelection): void => setView(createView(chosen, view.window));
   const step = (by: 1 | -1): void => {
-    const others = inTime.filter((one) => one !== view.chosen && by * (one.fromUs - startUs - view.atUs) > 0);
+    const others = inTime.filter(
+      (finding) => finding !== view.chosen && by * (finding.fromUs - startUs - view.atUs) > 0,
+    );
     choose(others.at(by > 0 ? 0 : -1) ?? view.chosen);
   };
   useEffect(() => {
@@ -187,9 +189,9 @@ function pickMomentToShow(chosen: ReportSelection, fromUs: number, toUs: number)
   const soonUs = fromUs + Math.min(300_000, (toUs - fromUs) / 2);
   if (typeof chosen !== 'object' || chosen?.type !== 'leaderChange') return soonUs;
   // Servers that came back sealed are shown as such, rather than during their brief restart.
-  const seals = chosen.absent.filter((one) => one.kind === 'sealed' && !isBriefSeal(one) && one.fromUs < toUs);
+  const seals = chosen.absent.filter((fault) => fault.kind === 'sealed' && !isBriefSeal(fault) && fault.fromUs < toUs);
   // If the exits were not logged, show the start itself, because the first server restarts right after it.
-  return Math.max(chosen.cause.kind === 'ended' ? fromUs : soonUs, ...seals.map((one) => one.fromUs));
+  return Math.max(chosen.cause.kind === 'ended' ? fromUs : soonUs, ...seals.map((seal) => seal.fromUs));
 }
 
 function buildHeader(
@@ -257,7 +259,7 @@ function OtherFindings(props: {
     const shown = new Set([...main, ...urgent]);
     return [main, urgent, report.findings.filter((finding) => !shown.has(finding))] as const;
   }, [report]);
-  const others = longest.filter((one) => one !== chosen);
+  const others = longest.filter((outage) => outage !== chosen);
   const byTime = (finding: LogFinding) =>
     [context.clock(finding.fromUs), describeLogFinding(finding, context), markInferred(finding, texts)] as const;
   return (
@@ -271,7 +273,7 @@ function OtherFindings(props: {
         />
       </div>
       <FindingList
-        items={alarms.filter((one) => one !== chosen)}
+        items={alarms.filter((alarm) => alarm !== chosen)}
         initialCount={5}
         describe={byTime}
         onChoose={onChoose}
@@ -280,10 +282,10 @@ function OtherFindings(props: {
       <FindingList
         items={others}
         initialCount={5}
-        describe={(one) => [
-          context.clock(one.fromUs),
-          describeOutageLength(one, report, texts) + describeOutageCause(one, context),
-          markInferred(one, texts),
+        describe={(outage) => [
+          context.clock(outage.fromUs),
+          describeOutageLength(outage, report, texts) + describeOutageCause(outage, context),
+          markInferred(outage, texts),
         ]}
         onChoose={onChoose}
       />

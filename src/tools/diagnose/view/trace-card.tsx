@@ -44,17 +44,17 @@ export function getTraceHeadline(state: AppState) {
   if (cluster === undefined) return null;
   const { ownRaft: messages } = text;
   if (currentTimeline(state).appliedActions.length === 1) return { above: messages.takesOver };
-  const isFlawed = cluster.mistakes.some((one) => one.place.nth === location?.nth);
+  const isFlawed = cluster.mistakes.some((mistake) => mistake.place.nth === location?.nth);
   if (isFlawed) return { above: '', main: cluster.isJudged ? messages.alsoFlawed : messages.flawed };
   if (state.cursor.step === 0)
     return { above: '', main: cluster.isJudged ? summarizeTraceResult(cluster, text) : messages.flawed };
   if (location === undefined) return null;
-  const stall = cluster.stalls.find((one) => one.place.nth === location.nth);
+  const stall = cluster.stalls.find((candidate) => candidate.place.nth === location.nth);
   if (stall !== undefined) {
     const above = fillTemplate(messages.stalledAt, { place: fillTemplate(messages.line, location) });
     return { kind: 'broken' as const, above, main: describeStall(stall, cluster, text).what, below: '' };
   }
-  const danger = cluster.dangers.find((one) => one.place.nth === location.nth);
+  const danger = cluster.dangers.find((candidate) => candidate.place.nth === location.nth);
   if (danger === undefined) return { tag: fillTemplate(messages.line, location) };
   const above = fillTemplate(danger === cluster.dangers[0] ? messages.first : messages.later, {
     place: fillTemplate(messages.line, location),
@@ -70,17 +70,17 @@ export function TraceCard() {
   const location = useAppState(getCurrentLineLocation);
   if (useAppState(hasRaftTakenOver) || trace === undefined) return null;
   const { cluster, played, part } = trace;
-  const here = [...cluster.dangers, ...cluster.harmless].find((one) => one.place.nth === location?.nth);
+  const here = [...cluster.dangers, ...cluster.harmless].find((deviation) => deviation.place.nth === location?.nth);
   const description = here && describeRaftDeviation(here, cluster, text);
-  const stall = cluster.stalls.find((one) => one.place.nth === location?.nth);
-  const otherStalls = cluster.stalls.filter((one) => one !== stall);
+  const stall = cluster.stalls.find((candidate) => candidate.place.nth === location?.nth);
+  const otherStalls = cluster.stalls.filter((candidate) => candidate !== stall);
   const seekToFinding = ({ place: { nth } }: Pick<RaftDeviation, 'place'>): void => {
     if (findStepOfTraceLine(played, nth) > 0) appStore.getState().seekStep(findStepOfTraceLine(played, nth));
     else void openTraceAtLine(trace, cluster, nth);
   };
   const toParagraph = (line: string) => <p key={line}>{line}</p>;
   const defects = cluster.mistakes.map((mistake) => toParagraph(describeTraceDefect(mistake, text)));
-  const lists = { dangersTitle: cluster.dangers.filter((one) => one !== here), harmlessTitle: cluster.harmless };
+  const lists = { dangersTitle: cluster.dangers.filter((danger) => danger !== here), harmlessTitle: cluster.harmless };
   return (
     <section className="trace-card" aria-label={messages.title}>
       {!cluster.isJudged && defects}
@@ -121,12 +121,12 @@ export function TraceCard() {
       {cluster.isJudged && defects}
       <div hidden={otherStalls.length === 0}>
         <h3>{messages.stallsTitle}</h3>
-        {otherStalls.map((one) => (
-          <p key={`${one.kind} ${one.place.nth}`}>
-            <Button className="quiet" onClick={() => seekToFinding(one)}>
-              {fillTemplate(messages.line, one.place)}
+        {otherStalls.map((otherStall) => (
+          <p key={`${otherStall.kind} ${otherStall.place.nth}`}>
+            <Button className="quiet" onClick={() => seekToFinding(otherStall)}>
+              {fillTemplate(messages.line, otherStall.place)}
             </Button>{' '}
-            {describeStall(one, cluster, text).what}
+            {describeStall(otherStall, cluster, text).what}
           </p>
         ))}
       </div>
@@ -134,18 +134,18 @@ export function TraceCard() {
       {(['dangersTitle', 'harmlessTitle'] as const).map((title) => (
         <div key={title} hidden={lists[title].length === 0}>
           <h3>{messages[title]}</h3>
-          {lists[title].map((one) => (
-            <p key={one.kind}>
-              <Button className="quiet" onClick={() => seekToFinding(one)}>
-                {fillTemplate(messages.times, { ...one.place, count: one.count })}
+          {lists[title].map((deviation) => (
+            <p key={deviation.kind}>
+              <Button className="quiet" onClick={() => seekToFinding(deviation)}>
+                {fillTemplate(messages.times, { ...deviation.place, count: deviation.count })}
               </Button>{' '}
-              {describeRaftDeviation(one, cluster, text).did}
+              {describeRaftDeviation(deviation, cluster, text).did}
             </p>
           ))}
         </div>
       ))}
       {cluster.outlived > 0 && <small>{fillTemplate(messages.outlived, { count: cluster.outlived })}</small>}
-      <small>{messages.untold}</small>
+      <small>{messages.traceLimits}</small>
       {part !== null && (
         <small>{fillTemplate(messages.window, { ...part.from, lastLine: part.to.line, lastFile: part.to.file })}</small>
       )}
@@ -231,9 +231,9 @@ export function ClusterChoice() {
       value={clusters.indexOf(cluster)}
       onChange={({ target }) => choose(target.value)}
     >
-      {clusters.toSorted(compareResultsBySeverity).map((one) => (
-        <option key={one.place.nth} value={clusters.indexOf(one)}>
-          {formatTracedClusterName(one, clusters.indexOf(one), text)}: {summarizeTraceResult(one, text)}
+      {clusters.toSorted(compareResultsBySeverity).map((result) => (
+        <option key={result.place.nth} value={clusters.indexOf(result)}>
+          {formatTracedClusterName(result, clusters.indexOf(result), text)}: {summarizeTraceResult(result, text)}
         </option>
       ))}
     </select>

@@ -44,10 +44,10 @@ export function TabbedChoice<T>({
   children,
 }: {
   readonly all: Record<string, T>;
-  readonly children: (one: T) => ReactNode;
+  readonly children: (item: T) => ReactNode;
 }) {
   const [chosen, choose] = useState(0);
-  const one = Object.values(all)[chosen];
+  const item = Object.values(all)[chosen];
   return (
     <>
       <div className="one-of">
@@ -57,7 +57,7 @@ export function TabbedChoice<T>({
           </Button>
         ))}
       </div>
-      {one !== undefined && children(one)}
+      {item !== undefined && children(item)}
     </>
   );
 }

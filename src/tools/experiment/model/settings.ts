@@ -200,10 +200,10 @@ function onScenario(change: (scenario: Scenario, value: number) => Scenario): Ap
 function withLatency(scenario: Scenario, ends: readonly [string, string], latencyMs: RangeJson): Scenario {
   const { network = {} } = scenario;
   const { links = [] } = network;
-  const [one, other] = ends;
+  const [a, b] = ends;
   const changed = [
-    [one, other],
-    [other, one],
+    [a, b],
+    [b, a],
   ].map(([from = '', to = '']) => ({
     ...links.find((link) => link.from === from && link.to === to),
     ...{ from, to, latencyMs },

@@ -90,9 +90,9 @@ export interface ElectionTimeoutAdvice {
 const CLIFF_FACTOR = 5;
 
 /** Results count as equal if they differ by at most 10 % or two standard errors. */
-function isAsGood(one: MeasurementStatistics, best: MeasurementStatistics): boolean {
-  const noise = 2 * Math.sqrt(one.error * one.error + best.error * best.error);
-  return one.mean <= CLIFF_FACTOR * best.mean && one.mean - best.mean <= Math.max(noise, best.mean / 10);
+function isAsGood(candidate: MeasurementStatistics, best: MeasurementStatistics): boolean {
+  const noise = 2 * Math.sqrt(candidate.error * candidate.error + best.error * best.error);
+  return candidate.mean <= CLIFF_FACTOR * best.mean && candidate.mean - best.mean <= Math.max(noise, best.mean / 10);
 }
 
 /**
@@ -125,7 +125,7 @@ export function recommendElectionTimeout(
   }
   const safe = slowest.slice(Math.min(first + 1, length - 1));
   const best = findLowestMean(safe);
-  const chosen = safe.find((one) => isAsGood(one, best)) ?? best;
+  const chosen = safe.find((candidate) => isAsGood(candidate, best)) ?? best;
   return { recommended: at(tried, slowest.indexOf(chosen)), tried, cliffs };
 }
 

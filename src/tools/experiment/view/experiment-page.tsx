@@ -90,12 +90,18 @@ export default function ExperimentPage() {
 }
 
 function listQuestions({ experiments: messages }: ExperimentTexts) {
-  const one = (question: ExperimentFormState['question'], title: string, about: string) => ({ question, title, about });
+  const createPreset = (question: ExperimentFormState['question'], title: string, about: string) => ({
+    question,
+    title,
+    about,
+  });
   return [
-    one('timeout', messages.whichTimeout, messages.about),
-    ...EXPERIMENT_MEASURE_NAMES.map((name) => one(name, messages.measures[name], messages.measuresAbout[name])),
+    createPreset('timeout', messages.whichTimeout, messages.about),
+    ...EXPERIMENT_MEASURE_NAMES.map((name) =>
+      createPreset(name, messages.measures[name], messages.measuresAbout[name]),
+    ),
     ...DISSERTATION_FIGURE_NAMES.map((name) =>
-      one(`figure ${name}`, messages.figures[name], messages.figuresAbout[name]),
+      createPreset(`figure ${name}`, messages.figures[name], messages.figuresAbout[name]),
     ),
   ];
 }

@@ -36,7 +36,7 @@ const TASK_FILES = import.meta.glob<TaskFile>('../tasks/*.json', { eager: true, 
 
 /** All tasks, sorted by the numeric prefix of their file names. */
 export const PRACTISE_TASKS: readonly PractiseTask[] = Object.entries(TASK_FILES)
-  .sort(([one], [other]) => (one < other ? -1 : 1))
+  .sort(([a], [b]) => (a < b ? -1 : 1))
   .map(([path, file], index) => ({ ...file, name: path.replace(/^.*\/\d+-|\.json$/g, ''), number: index + 1 }));
 
 const TASK_NAMES = PRACTISE_TASKS.map(({ name }) => name);

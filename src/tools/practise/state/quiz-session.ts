@@ -48,19 +48,21 @@ let count = 0;
 let lastRandom: RandomQuestionSource | null = null;
 
 function findUnansweredStop({ id, questions }: ListedScene): number | undefined {
-  return questions.find((beat) => persistedAnswers.get()[id]?.[beat] !== true && !asked.has(`${id} ${beat}`));
+  return questions.find(
+    (stopIndex) => persistedAnswers.get()[id]?.[stopIndex] !== true && !asked.has(`${id} ${stopIndex}`),
+  );
 }
 
 /** Opens a scene at its first question that has not been asked yet or answered correctly. */
 export async function openSceneAtQuestion(scene: ListedScene): Promise<void> {
-  const beat = findUnansweredStop(scene) ?? scene.questions[0] ?? 0;
+  const stopIndex = findUnansweredStop(scene) ?? scene.questions[0] ?? 0;
   const navigation = beginNavigation();
   const found = await withLoadError('scene', loadSceneScenario(scene.id));
   if (!found.ok || navigation.isSuperseded()) return;
-  asked.add(`${scene.id} ${beat}`);
+  asked.add(`${scene.id} ${stopIndex}`);
   const source = { kind: 'scene', id: scene.id, variant: null, isPractised: true } as const;
   appStore.getState().openScenario(found.value, source);
-  seekToStop(beat);
+  seekToStop(stopIndex);
   closeRoute();
 }
 
@@ -68,10 +70,10 @@ export async function openNextQuizQuestion(): Promise<void> {
   const { about, level } = quizStore.getState();
   const scenes =
     about === '' ? LIBRARY.filter(({ isLesson }) => !isLesson) : CHAPTERS.find(({ title }) => title === about)?.scenes;
-  const scene = scenes?.find((one) => findUnansweredStop(one) !== undefined);
+  const scene = scenes?.find((candidate) => findUnansweredStop(candidate) !== undefined);
   count++;
   if (scene !== undefined && (about !== '' || count % RANDOM_EVERY !== 0)) return openSceneAtQuestion(scene);
-  const kind = RANDOM_QUESTION_KINDS.find((one) => one === about) ?? null;
+  const kind = RANDOM_QUESTION_KINDS.find((candidate) => candidate === about) ?? null;
   const continuesSequence = lastRandom?.inTurn === true && kind === null && lastRandom.order.level === level;
   const source =
     continuesSequence && lastRandom !== null

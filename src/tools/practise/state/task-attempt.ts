@@ -175,8 +175,8 @@ export async function buildTaskAttemptHash(name: string, view: LinkViewOptions):
   const { step, atUs } = appStore.playhead.position();
   const isAtEvent = atUs === currentTimeline(state).index.atUs(step);
   const moment = isAtEvent ? `event=${step}` : `at=${usToMs(atUs)}ms`;
-  const viewParams = (['language', 'mode', 'theme'] as const).flatMap((one) =>
-    view[one] ? `${one}=${view[one]}` : [],
+  const viewParams = (['language', 'mode', 'theme'] as const).flatMap((setting) =>
+    view[setting] ? `${setting}=${view[setting]}` : [],
   );
   const more = [...(step === 0 && isAtEvent && !hash.includes('?') ? [] : [moment]), ...viewParams];
   return more.length === 0 ? hash : `${hash}${hash.includes('?') ? '&' : '?'}${more.join('&')}`;

@@ -59,7 +59,7 @@ export function LogReachabilityForm() {
         }))}
         onChange={(value) => {
           const count = Number(value);
-          const who = (one: number): number => (one > count ? 0 : one);
+          const who = (server: number): number => (server > count ? 0 : server);
           change({
             logs: Array.from({ length: count }, (_, position) => logs[position] ?? ''),
             leader: { ...leader, who: who(leader.who) },

@@ -137,7 +137,7 @@ function RevealedRule({ end }: { readonly end: LabOutcome }) {
 export function openNextLabExercise(after?: LabBrokenRule): void {
   const from = after === undefined ? 0 : LAB_BROKEN_RULES.indexOf(after) + 1;
   const rotated = [...LAB_BROKEN_RULES.slice(from), ...LAB_BROKEN_RULES.slice(0, from)];
-  const rule = rotated.find((one) => !labRulesFoundByUser.get().includes(one)) ?? at(rotated, 0);
+  const rule = rotated.find((candidate) => !labRulesFoundByUser.get().includes(candidate)) ?? at(rotated, 0);
   const scenario = { ...createLabScenario(getPractiseTexts('en').lab.title, rule), secret: true };
   appStore.getState().openScenario(scenario, { kind: 'lab', end: null });
 }

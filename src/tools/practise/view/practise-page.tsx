@@ -108,7 +108,8 @@ function NextTask({ task }: { readonly task: PractiseTask }) {
 function useAnswers() {
   const { practise } = useToolTexts(getPractiseTexts);
   const given = useSyncExternalStore(persistedAnswers.subscribe, persistedAnswers.get);
-  const getCorrectStops = ({ id, questions }: ListedScene) => questions.filter((beat) => given[id]?.[beat] === true);
+  const getCorrectStops = ({ id, questions }: ListedScene) =>
+    questions.filter((stopIndex) => given[id]?.[stopIndex] === true);
   const all = LIBRARY.flatMap(({ questions }) => questions).length;
   return { rightIn: getCorrectStops, about: practise.about(LIBRARY.flatMap(getCorrectStops).length, all) };
 }

@@ -4,7 +4,7 @@ import { Button, openPrintDialog, PrintOnlyContent, SandboxWarning } from '../..
 import type { QuizItem } from '../../../run/questions/answer.ts';
 import { quizToCsv, quizToGift } from '../../../run/questions/quiz-files.ts';
 export interface SheetItem extends QuizItem {
-  readonly beat: number;
+  readonly stopIndex: number;
 }
 
 interface Props {
@@ -49,8 +49,8 @@ function PrintableQuizSheet({ title, items }: Props) {
       <h1>{title}</h1>
       <p>{quiz.sheetHead}</p>
       <ol>
-        {items.map(({ beat, text, question, choices, key, right, because, link }) => (
-          <li key={beat}>
+        {items.map(({ stopIndex, text, question, choices, key, right, because, link }) => (
+          <li key={stopIndex}>
             <p>{text}</p>
             <p>
               <b>{question}</b>

@@ -13,7 +13,7 @@ import { Button } from '../../../page/api/ui.ts';
 import type { QuizItem } from '../../../run/questions/answer.ts';
 
 interface QuizItemWithResult extends QuizItem {
-  readonly beat: number;
+  readonly stopIndex: number;
   /** Whether the user's answer was correct, or null if the question has not been answered. */
   readonly wasRight: boolean | null;
 }
@@ -30,12 +30,12 @@ export function SceneQuestionList() {
       <h2>{quiz.window + common.signs.colon + title}</h2>
       {answered.length > 0 && <p className="place-large">{quiz.score(right, answered.length)}</p>}
       <ol className="place-list">
-        {items.map(({ beat, question, wasRight }) => (
-          <li key={beat}>
+        {items.map(({ stopIndex, question, wasRight }) => (
+          <li key={stopIndex}>
             <Button
               onClick={() => {
                 closeRoute();
-                seekToStop(beat);
+                seekToStop(stopIndex);
               }}
             >
               {question}
@@ -57,7 +57,9 @@ function useQuestions(): readonly QuizItemWithResult[] | null {
     const { source } = appStore.getState();
     const stored =
       source.kind === 'scene' ? persistedAnswers.get()[getSceneAnswerKey(source.id, source.variant)] : undefined;
-    void loading.then((found) => setItems(found.map((item) => ({ ...item, wasRight: stored?.[item.beat] ?? null }))));
+    void loading.then((found) =>
+      setItems(found.map((item) => ({ ...item, wasRight: stored?.[item.stopIndex] ?? null }))),
+    );
   }, [loading]);
   return items;
 }

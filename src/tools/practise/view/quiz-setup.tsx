@@ -59,7 +59,9 @@ export function QuizSetupForm() {
         label={randomQuestions.level}
         value={String(level)}
         options={DIFFICULTY_LEVELS.map((value) => ({ value: String(value), label: randomQuestions.levels[value] }))}
-        onChange={(value) => quizStore.setState({ level: DIFFICULTY_LEVELS.find((one) => String(one) === value) ?? 1 })}
+        onChange={(value) =>
+          quizStore.setState({ level: DIFFICULTY_LEVELS.find((candidate) => String(candidate) === value) ?? 1 })
+        }
       />
       <div className="place-row">
         <Button className="button primary" onClick={() => void openNextQuizQuestion()}>
@@ -87,7 +89,7 @@ async function generateSheetItems(
     const [item] = await buildQuizItems({ ...withReplacedScenario(state, scenario), source }, words);
     if (item !== undefined) {
       const text = [item.text, describeInitialLogs(scenario, getPractiseTexts(state.language))].join(' ').trim();
-      items.push({ ...item, text, beat: items.length });
+      items.push({ ...item, text, stopIndex: items.length });
     }
     source = nextRandomQuestionSource(source);
   }

@@ -155,13 +155,13 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
 
 /** Leads from a task of the learning path to the path's next scene. */
 function ContinuePathButton({ className }: { readonly className: string }) {
-  const { beat } = useToolTexts(getPractiseTexts);
+  const { scenePlayback } = useToolTexts(getPractiseTexts);
   const getTitle = useSceneTitle();
   const scene = useAppState(getSceneAfterTask);
   return (
     scene !== null && (
       <Button className={className} onClick={() => void openSceneByRef(scene)}>
-        {beat.nextScene(getTitle(scene))}
+        {scenePlayback.nextScene(getTitle(scene))}
       </Button>
     )
   );

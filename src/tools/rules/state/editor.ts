@@ -52,7 +52,9 @@ export function changeRule(name: CustomRuleName): void {
 }
 
 /** Opens an exercise with the user's solution or else the naive rule. Without a name, opens the first unsolved one. */
-export function openExercise(name = EXERCISES.find((one) => solvedRules.get()[one] === undefined) ?? 'win'): void {
+export function openExercise(
+  name = EXERCISES.find((exercise) => solvedRules.get()[exercise] === undefined) ?? 'win',
+): void {
   const source = solvedRules.get()[name] ?? NAIVE_RULES[name];
   openRun({ raftlight: 1, servers: 3, rules: { [name]: source } });
   openEditor(name, source, true);
@@ -61,7 +63,7 @@ export function openExercise(name = EXERCISES.find((one) => solvedRules.get()[on
 
 /** Opens the editor for the rule that a link names. */
 export function openLinkedRule(written: string): void {
-  const name = CUSTOM_RULE_NAMES.find((one) => one === written);
+  const name = CUSTOM_RULE_NAMES.find((ruleName) => ruleName === written);
   if (name !== undefined) changeRule(name);
 }
 

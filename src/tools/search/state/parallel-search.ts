@@ -65,7 +65,8 @@ export function runSearchStrategiesInParallel(
     const length = findBestFoundScenario(reports)?.length ?? Infinity;
     const hasTriedAll = !strategies.includes('exhaustive') || isExhaustiveSearchPointless(reports, length);
     // One completed random search is enough.
-    const isDone = hasTriedAll && [reports.random, reports.otherRandom, reports.needed].some((one) => one?.isComplete);
+    const isDone =
+      hasTriedAll && [reports.random, reports.otherRandom, reports.needed].some((result) => result?.isComplete);
     if (!isDone && hasTriedAll && strategies.includes('exhaustive') && !running.has('otherRandom')) {
       running.get('exhaustive')?.stop();
       running.delete('exhaustive');

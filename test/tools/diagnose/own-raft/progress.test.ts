@@ -137,7 +137,7 @@ describe('what keeps a cluster from working', () => {
   it.each(CASES)('%s at S%i', async (kind, server, begin, round) => {
     const run = begin();
     const found = await findStalls(run.repeat(12, (nth) => round(run, nth)).stopAll());
-    expect(found.filter((one) => kind === 'silent' || one !== 'silent 2')).toEqual([`${kind} ${server}`]);
+    expect(found.filter((finding) => kind === 'silent' || finding !== 'silent 2')).toEqual([`${kind} ${server}`]);
   });
 });
 

@@ -114,7 +114,9 @@ class TraceWriter {
     if (arrived !== undefined && message !== undefined) {
       const held = ({ writes }: ClusterHost) => writes.flatMap(({ sends }) => sends);
       const answer = [...sent, ...held(host).slice(held(before).length)].find(
-        (one) => one.to === arrived.from && one.message.type === arrived.message.type.replace(/Request$/, 'Response'),
+        (envelope) =>
+          envelope.to === arrived.from &&
+          envelope.message.type === arrived.message.type.replace(/Request$/, 'Response'),
       )?.message;
       if (answer !== undefined) this.requests.set(answer, arrived.message);
       const call = { message, answer: messageJson(answer), request: messageJson(this.requests.get(arrived.message)) };

@@ -46,7 +46,11 @@ function findFirstDivergence(spec: ClusterSpec, steps: number, lines: readonly W
   const changesState = (line: WrittenTraceLine): boolean => {
     if (line.type !== 'StateChanged') return true;
     const last = lines.findLast(
-      (one) => one.event < line.event && one.server === line.server && 'role' in one && one.type !== 'WriteCompleted',
+      (earlier) =>
+        earlier.event < line.event &&
+        earlier.server === line.server &&
+        'role' in earlier &&
+        earlier.type !== 'WriteCompleted',
     );
     return last === undefined || serializeState(line) !== serializeState({ ...last, log: undefined });
   };
@@ -78,7 +82,7 @@ export async function runBrokenRuleTraceTrial(seed: number, rule: BrokenRuleName
   const before = lines.filter((line) => line.event < event);
   const owns = await checkTraceLines([...before, ...own]);
   const rafts = await checkTraceLines([...before, ...raft]);
-  const countOf = (kind: string): number => rafts.harmless.find((one) => one.kind === kind)?.count ?? 0;
+  const countOf = (kind: string): number => rafts.harmless.find((deviation) => deviation.kind === kind)?.count ?? 0;
   const more =
     owns.harmless.find(({ kind, count }) => count > countOf(kind)) ??
     // Some differences are only detected in later lines, but are then reported at the first line involved.

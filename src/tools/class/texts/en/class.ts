@@ -151,7 +151,7 @@ export const theClass = {
     none: 'None',
     home: 'Take this run home',
     noScript: 'This page needs JavaScript.',
-    troubles: {
+    problems: {
       offline: 'The class cannot be reached. This phone keeps your answer and tries again.',
       noClass: 'The class has ended, or its server is starting again. This phone keeps trying.',
       door: 'The lecturer has closed the door. You will join as soon as it opens.',

@@ -142,7 +142,7 @@ export const theClass: typeof english = {
     none: '都不是',
     home: '把这次运行带回家',
     noScript: '此页面需要 JavaScript。',
-    troubles: {
+    problems: {
       offline: '连不上课堂。这部手机会保留您的答案并重试。',
       noClass: '课堂已结束，或其服务器正在重启。这部手机会继续尝试。',
       door: '讲者已关门。门一开您就会加入。',

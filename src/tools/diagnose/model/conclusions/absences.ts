@@ -130,13 +130,15 @@ function findLoggedExit(
   const back =
     start ?? sliceByTime(mentions, stop.us + 1, Infinity).find((event) => isEventType(event, 'contactRestored'));
   const hasRun = processLines.some(
-    (one) =>
-      one.us > stop.us + SHUTDOWN_GRACE_US && one.us < (start?.us ?? Infinity) && !isEventType(one, 'stopped', 'ran'),
+    (event) =>
+      event.us > stop.us + SHUTDOWN_GRACE_US &&
+      event.us < (start?.us ?? Infinity) &&
+      !isEventType(event, 'stopped', 'ran'),
   );
   // A stop on a whole second probably has a journald timestamp, which lacks the fraction. A peer that saw the
   // connection close within that second gives a more precise time.
   const closed = sliceByTime(mentions, stop.us, stop.us + US_PER_SECOND).find(
-    (one) => stop.us % US_PER_SECOND === 0 && showsPeerExit(one),
+    (event) => stop.us % US_PER_SECOND === 0 && showsPeerExit(event),
   );
   const kind = ordered ? 'stopped' : how.why === 'diskFull' ? how.why : 'failed';
   const times = {
@@ -159,7 +161,9 @@ function findLoggedExit(
 const STARTUP_US = 30_000_000;
 
 function isDatedByOwnProcess(stop: ClusterLogEvent, stops: LogEventList, next: ClusterLogEvent | undefined): boolean {
-  const hasDatedStop = stops.some((one) => !one.slackUs && !one.isAfterLog && one.us - stop.us < SHUTDOWN_GRACE_US);
+  const hasDatedStop = stops.some(
+    (candidate) => !candidate.slackUs && !candidate.isAfterLog && candidate.us - stop.us < SHUTDOWN_GRACE_US,
+  );
   return hasDatedStop || (!stop.isAfterLog && (next?.us ?? Infinity) - stop.us > STARTUP_US);
 }
 
@@ -282,7 +286,9 @@ function estimateUnnoticedExit(
   const dueUs =
     isEventType(probe, 'contactLost') && probe.fact.why !== 'closed' ? probe.us + CONNECTION_TIMEOUT_US : -Infinity;
   const isDue = dueUs > lastUs && dueUs < nextUs - US_PER_SECOND && missing.noGapsNear(lastUs, nextUs);
-  const late = sliceByTime(mentions, nextUs, nextUs + 3 * timeoutUs).find((one) => isEventType(one, 'electionTimeout'));
+  const late = sliceByTime(mentions, nextUs, nextUs + 3 * timeoutUs).find((event) =>
+    isEventType(event, 'electionTimeout'),
+  );
   return { sinceUs: isDue ? dueUs : nextUs, earliestUs: Math.max(lastUs, (late?.us ?? 0) - 3 * timeoutUs) };
 }
 
@@ -300,12 +306,12 @@ export function correlateSimultaneousExits(
   const isUnnoticed = ({ kind, why, fromUs, toUs }: ServerFault): boolean =>
     (kind === 'ended' || fromUs === toUs) && why !== 'closed' && toUs !== null;
   const ends = new IntervalIndex(
-    faults.filter(isUnnoticed).map((one) => ({ ...one, fromUs: one.earliestUs ?? one.fromUs })),
+    faults.filter(isUnnoticed).map((fault) => ({ ...fault, fromUs: fault.earliestUs ?? fault.fromUs })),
   );
   const times = new IntervalIndex(faults);
-  return faults.map((one) => {
-    const { server, fromUs, earliestUs = fromUs, toUs } = one;
-    if (!isUnnoticed(one) || doClocksDiffer || !missing.noGapsNear(earliestUs, fromUs)) return one;
+  return faults.map((fault) => {
+    const { server, fromUs, earliestUs = fromUs, toUs } = fault;
+    if (!isUnnoticed(fault) || doClocksDiffer || !missing.noGapsNear(earliestUs, fromUs)) return fault;
     const all = ends.during(earliestUs + US_PER_SECOND, toUs ?? fromUs);
     const startUs = Math.min(...all.map((other) => other.toUs ?? Infinity));
     const together = all.filter((other) => other.fromUs < startUs).map((other) => other.server);
@@ -313,17 +319,17 @@ export function correlateSimultaneousExits(
     const lately = sliceByTime(evidence.events, fromUs - 3 * timeoutUs, fromUs).filter(showsLeaderOrQuorumTimeout);
     const away = [
       ...together,
-      ...[...lately, ...times.during(fromUs - 3 * timeoutUs, fromUs)].map((one) => one.server),
+      ...[...lately, ...times.during(fromUs - 3 * timeoutUs, fromUs)].map((interval) => interval.server),
     ];
     const isWatched = spans.some(
       (span) => !away.includes(span.server) && span.fromUs < earliestUs && span.toUs > fromUs,
     );
     if (leader === server && isWatched && fromUs === toUs)
-      return { ...one, kind: 'vanished', earliestUs: Math.max(earliestUs, fromUs - 3 * timeoutUs) };
+      return { ...fault, kind: 'vanished', earliestUs: Math.max(earliestUs, fromUs - 3 * timeoutUs) };
     const peers = together.filter((other) => other !== server);
     return (followersLogLeader || together.includes(leader)) && peers.length > 0
-      ? { ...one, kind: 'ended', fromUs: Math.min(fromUs, startUs - 1), peers }
-      : one;
+      ? { ...fault, kind: 'ended', fromUs: Math.min(fromUs, startUs - 1), peers }
+      : fault;
   });
 }
 
@@ -392,15 +398,15 @@ function isPermanentClose(event: ClusterLogEvent, serverEvidence: ServerEvidence
   const isAtEdge = !hasItemInTimeRange(log, 0, us - US_PER_SECOND)
     ? !sliceByTime(log, us, us + SHUTDOWN_GRACE_US).some(showsLossOrTimeout)
     : !hasItemInTimeRange(log, us + US_PER_SECOND / 4, Infinity) && !logs.has(server);
-  const isStopping = sliceByTime(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some((one) =>
-    isEventType(one, 'stopped'),
+  const isStopping = sliceByTime(log, us - US_PER_SECOND, us + US_PER_SECOND / 4).some((nearby) =>
+    isEventType(nearby, 'stopped'),
   );
   return !isAtEdge && !isStopping && !isReopened(event, serverEvidence, US_PER_SECOND);
 }
 
 function isReopened({ server, us }: ClusterLogEvent, { mentions }: ServerEvidence, beforeUs = 0): boolean {
   const near = sliceByTime(mentions, us - beforeUs, us + US_PER_SECOND / 4);
-  return near.some((one) => isEventType(one, 'contactRestored') && one.server === server);
+  return near.some((event) => isEventType(event, 'contactRestored') && event.server === server);
 }
 
 /**

@@ -25,7 +25,7 @@ const MAX_SLOW_US = 60_000_000;
 /** All intermediate results needed to determine when and why the cluster had no leader. */
 export interface DiagnosisContext extends LogEvidence {
   readonly endUs: number;
-  readonly troubles: IntervalIndex<ServerFault>;
+  readonly serverFaults: IntervalIndex<ServerFault>;
   readonly searches: IntervalIndex<LeaderSearchInterval>;
   readonly proven: IntervalIndex<TimeIntervalUs>;
   readonly lost: IntervalIndex<LostElectionStreak>;
@@ -70,15 +70,15 @@ function findEndByDowntime(
   untilUs: number,
   context: DiagnosisContext,
 ): LeadershipEnd | null {
-  const own = context.troubles
+  const own = context.serverFaults
     .during(leaderPeriod.fromUs + 1, untilUs)
     .filter(({ server }) => server === leaderPeriod.leader);
   // Also accept a stop request shortly before the election, because a server that is shutting down can still be
   // elected.
   const died = own.find(
-    (one) =>
-      (isProcessExit(one) || one.kind === 'sealed') &&
-      one.fromUs >= leaderPeriod.fromUs - (one.kind === 'stopped' ? US_PER_SECOND : 0),
+    (fault) =>
+      (isProcessExit(fault) || fault.kind === 'sealed') &&
+      fault.fromUs >= leaderPeriod.fromUs - (fault.kind === 'stopped' ? US_PER_SECOND : 0),
   );
   const endUs = Math.min(died?.earliestUs ?? died?.fromUs ?? untilUs, context.endUs);
   const gone = findEndByMajorityDown(leaderPeriod, endUs, context);
@@ -91,10 +91,10 @@ function findLeaderFault(
   kind: ServerFault['kind'],
   { leader, fromUs }: LoggedLeaderPeriod,
   us: number,
-  { troubles, timeoutUs }: DiagnosisContext,
+  { serverFaults, timeoutUs }: DiagnosisContext,
 ) {
-  const all = troubles.during(us - 2 * timeoutUs, us);
-  return all.find((one) => one.kind === kind && one.server === leader && one.fromUs >= fromUs);
+  const all = serverFaults.during(us - 2 * timeoutUs, us);
+  return all.find((fault) => fault.kind === kind && fault.server === leader && fault.fromUs >= fromUs);
 }
 
 function endFromLeaderFault({ kind, peers, fromUs: us, earliestUs = us, evidence }: ServerFault): LeadershipEnd {
@@ -151,12 +151,12 @@ function findEndByMajorityDown(
   endUs: number,
   context: DiagnosisContext,
 ): LeadershipEnd | null {
-  const { troubles, timeoutUs } = context;
+  const { serverFaults, timeoutUs } = context;
   const voters = context.voters(endUs);
   const loss = findQuorumLoss(leaderPeriod, context);
   // The other voters that were down when the leadership ended. If the leader logged losing its quorum, also include
   // those that only may have exited by then.
-  const gone = troubles
+  const gone = serverFaults
     .during(loss === null ? endUs : endUs - timeoutUs, loss === null ? endUs : endUs + MAX_SLOW_US)
     .filter(
       ({ server, fromUs, earliestUs }) =>
@@ -173,9 +173,9 @@ function findEndByMajorityDown(
   // A Vault server that came back sealed is missing for that reason, not for its brief restart.
   const isDown = (fault: ServerFault): boolean =>
     isProcessExit(fault) &&
-    !troubles
+    !serverFaults
       .at(fault.toUs ?? Infinity)
-      .some((one) => one.server === fault.server && one.kind === 'sealed' && !isBriefSeal(one));
+      .some((active) => active.server === fault.server && active.kind === 'sealed' && !isBriefSeal(active));
   const [peers = [], ended = []] = [gone, gone.filter(isDown)].map((some) => some.map(({ server }) => server));
   const evidence = [...gone.flatMap((fault) => fault.evidence.slice(0, 2)), ...(loss?.evidence ?? [])];
   const { fromUs: us, earliestUs = us } = last;
@@ -347,7 +347,7 @@ function findEndByHigherTerm(
     isEventType(event, 'newerTerm'),
   );
   const rivals = sliceByTime(events, us - SLOW_US / 5, us).filter((event) => entersRole(event, 'candidate'));
-  const peer = [sign?.fact.peer, rivals.at(-1)?.server].find((one) => one && areDistinct(one, leader));
+  const peer = [sign?.fact.peer, rivals.at(-1)?.server].find((rival) => rival && areDistinct(rival, leader));
   // Blaming another server's election needs a complete log, because a missing line could have shown a leadership
   // transfer.
   const isComplete = hasItemInTimeRange(log, 0, us - SLOW_US) && missing.noGapsNear(fromUs, us);
@@ -371,7 +371,7 @@ function classifyChallenger(
   const lately = sliceByTime(allMentions.get(peer) ?? [], us - 10 * timeoutUs, us - timeoutUs);
   const wasAway =
     (sign?.fact.term ?? 0) > (leaderPeriod.term ?? 0) + 1 ||
-    lately.some((one) => isEventType(one, 'contactLost', 'voteRefused'));
+    lately.some((event) => isEventType(event, 'contactLost', 'voteRefused'));
   const kind = isHasty
     ? 'timeouts'
     : alone || (!logs.has(peer) && wasAway && sign?.fact.isAnswer)

@@ -123,7 +123,7 @@ function findNeverHadLeader(
   const isRepeated = candidacies.some(({ count, why }) => count > 1 && why !== 'hasLeader');
   const evidence = toUniqueLineLocations(
     ...tries.slice(0, 3),
-    ...(tries.length === 0 && isRepeated ? candidacies.flatMap((one) => one.evidence.slice(0, 1)) : []),
+    ...(tries.length === 0 && isRepeated ? candidacies.flatMap((candidacy) => candidacy.evidence.slice(0, 1)) : []),
     events.find((event) => isEventType(event, 'noLeader')),
   );
   const fromUs = events[0]?.us ?? 0;

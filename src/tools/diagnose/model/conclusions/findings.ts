@@ -18,8 +18,8 @@ export function buildLogFindings(
     ...findInitialStarts(evidence, faults),
     ...changes,
     ...faults.filter(isBareRestart).map(toRestartFinding),
-    ...groupSimultaneousFaults(faults.filter((one) => !isBareRestart(one) && !isBriefSeal(one))).flatMap((group) =>
-      toFaultFindings(group, changes),
+    ...groupSimultaneousFaults(faults.filter((fault) => !isBareRestart(fault) && !isBriefSeal(fault))).flatMap(
+      (group) => toFaultFindings(group, changes),
     ),
     ...lost.filter(isDisruptive).map((elections) => toLostElectionsFinding(elections, evidence)),
     ...findComplaints(evidence, isLeaderKnown),
@@ -51,12 +51,12 @@ function groupSimultaneousFaults(faults: readonly ServerFault[]): (readonly Serv
 }
 
 function belongToSameGroup(a: ServerFault, b: ServerFault): boolean {
-  const isNear = (one: number | null, other: number | null): boolean =>
-    one === other || (one !== null && other !== null && Math.abs(one - other) < GROUPING_TOLERANCE_US);
+  const isNear = (aUs: number | null, bUs: number | null): boolean =>
+    aUs === bUs || (aUs !== null && bUs !== null && Math.abs(aUs - bUs) < GROUPING_TOLERANCE_US);
   const isSameTime = isNear(a.fromUs, b.fromUs) && isNear(a.toUs, b.toUs);
   const isSameKind = a.kind === b.kind && (a.kind !== 'failed' || a.why === b.why);
   // To count as the same fault, both servers must have lost contact with the same peers, not counting each other.
-  const isShared = (peer: ServerKey): boolean => [a, b].every((one) => [one.server, ...one.peers].includes(peer));
+  const isShared = (peer: ServerKey): boolean => [a, b].every((fault) => [fault.server, ...fault.peers].includes(peer));
   const others = [...a.peers, ...b.peers].filter((peer) => peer !== a.server && peer !== b.server);
   return isSameKind && a.server !== b.server && isSameTime && others.every(isShared);
 }
@@ -87,7 +87,7 @@ const FAULT_FLAGS = ['isOneWay', 'isForCertificate', 'isEndUnknown'] as const;
 function toFaultFinding(group: readonly ServerFault[]): LogFinding {
   const servers = group.map(({ server }) => server);
   const peers = [...new Set(group.flatMap((fault) => fault.peers))].filter((peer) => !servers.includes(peer));
-  const toUs = Math.max(...group.map((one) => one.toUs ?? Infinity));
+  const toUs = Math.max(...group.map((fault) => fault.toUs ?? Infinity));
   const { why, exitCode, failedStarts } = group[0] ?? {};
   return {
     type: group[0]?.kind ?? 'stopped',
@@ -96,7 +96,7 @@ function toFaultFinding(group: readonly ServerFault[]): LogFinding {
     ...(why && { why }),
     ...(exitCode && { exitCode }),
     ...(failedStarts && { failedStarts }),
-    ...Object.fromEntries(FAULT_FLAGS.filter((mark) => group.some((one) => one[mark])).map((mark) => [mark, true])),
+    ...Object.fromEntries(FAULT_FLAGS.filter((mark) => group.some((fault) => fault[mark])).map((mark) => [mark, true])),
     fromUs: Math.min(...group.map(({ fromUs }) => fromUs)),
     toUs: toUs === Infinity ? null : toUs,
     evidence: group.flatMap(({ evidence }) => evidence),
@@ -218,7 +218,7 @@ function isImpliedStart(start: ClusterLogEvent, next: ClusterLogEvent | undefine
   // setting, or Kafka's stored state (recognisable because it has a term but no last index).
   const isReported =
     isFull ||
-    isEventType(next, 'timeoutSet', 'sealed', 'stateTold') ||
+    isEventType(next, 'timeoutSet', 'sealed', 'stateReported') ||
     (isEventType(next, 'stateRead') && next.own?.lastIndex === undefined);
   return next?.file === start.file && next.line === start.line && !isReported;
 }

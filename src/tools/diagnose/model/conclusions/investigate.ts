@@ -63,15 +63,15 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
     ...findPartialPartitions(evidence.logs, leaderPeriods, serverFaultIndex, evidence.timeoutUs),
   ];
   const times = new IntervalIndex(likelyFaults);
-  const troubles = likelyFaults.map((one) =>
-    one.kind === 'cutOff' ? flagUncertainPartitionEnd(one, evidenceFor(one.server)) : one,
+  const flaggedFaults = likelyFaults.map((fault) =>
+    fault.kind === 'cutOff' ? flagUncertainPartitionEnd(fault, evidenceFor(fault.server)) : fault,
   );
   const lost = findLostElections(evidence, leaderPeriods, serverFaultIndex, votersAt);
   const searches = findLeaderSearches(evidence, leaderPeriods);
   const context = {
     ...evidence,
     endUs: events.at(-1)?.us ?? 0,
-    troubles: times,
+    serverFaults: times,
     lost: new IntervalIndex(lost),
     searches: new IntervalIndex(searches),
     proven: new IntervalIndex(findProvenLeaderlessIntervals(searches, likelyFaults, voters)),
@@ -81,7 +81,7 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
   const changes = findLeaderChanges(leaderPeriods, context);
   const lastLeader = findLeaderAtEndOfLogs(changes.at(-1), context);
   const changeFindings = [
-    ...(leaderPeriods.length === 0 ? findExcerptFindings(evidence, troubles, lost) : changes),
+    ...(leaderPeriods.length === 0 ? findExcerptFindings(evidence, flaggedFaults, lost) : changes),
     ...members.changes,
   ].sort((a, b) => a.fromUs - b.fromUs);
   return {
@@ -94,11 +94,11 @@ export function diagnoseClusterLogs(recording: ParsedClusterLogs): ClusterLogRep
     showsEveryGap: lastLeader !== null && logsCoverAllOutages(leaderPeriods, changes, context),
     timeoutUs: evidence.timeoutUs,
     configurations: members.configurations,
-    reigns: leaderPeriods,
-    troubles,
+    leaderPeriods,
+    serverFaults: flaggedFaults,
     clocksAheadUs,
     areClocksKnown,
-    findings: buildLogFindings(evidence, changeFindings, troubles, lost, leaderPeriods.length > 0),
+    findings: buildLogFindings(evidence, changeFindings, flaggedFaults, lost, leaderPeriods.length > 0),
     safety: checkLogsForViolations(recording),
   };
 }
@@ -108,15 +108,22 @@ function findServerFaults(
   cases: readonly ServerEvidence[],
   leaderPeriods: readonly LoggedLeaderPeriod[],
 ): ServerFault[] {
-  const absences = cases.flatMap((one) => {
+  const absences = cases.flatMap((serverCase) => {
     // A server that seems to have no log may be the author of another log under a different name. Unless that is ruled
     // out, report no faults for it.
-    const others = [...one.logs.keys()].filter((other) => !one.mentions.some(({ server }) => server === other));
-    if (one.log.length === 0 && others.some((other) => !one.areDistinct(one.server, other))) return [];
-    const stops = [...findProcessDowntimes(one), ...findSealedIntervals(one)];
-    return [...stops, ...findProcessFreezes(one, new IntervalIndex(stops), leaderPeriods), ...findNeverSeenFaults(one)];
+    const others = [...serverCase.logs.keys()].filter(
+      (other) => !serverCase.mentions.some(({ server }) => server === other),
+    );
+    if (serverCase.log.length === 0 && others.some((other) => !serverCase.areDistinct(serverCase.server, other)))
+      return [];
+    const stops = [...findProcessDowntimes(serverCase), ...findSealedIntervals(serverCase)];
+    return [
+      ...stops,
+      ...findProcessFreezes(serverCase, new IntervalIndex(stops), leaderPeriods),
+      ...findNeverSeenFaults(serverCase),
+    ];
   });
   const times = new IntervalIndex(absences);
   const isDown = (server: ServerKey, us: number): boolean => times.at(us).some((absence) => absence.server === server);
-  return [...absences, ...cases.flatMap((one) => findServerIsolations(one, isDown))];
+  return [...absences, ...cases.flatMap((serverCase) => findServerIsolations(serverCase, isDown))];
 }

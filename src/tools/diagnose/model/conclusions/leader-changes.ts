@@ -36,11 +36,11 @@ import { isFaultActiveAt, isProcessExit, type ServerFault } from './server-fault
 const MAX_TIMEOUTS_TO_ELECT = 4;
 
 /**
- * The interval from the start of one leader period to the start of the next. `reign` is undefined for the first
+ * The interval from the start of one leader period to the start of the next. `leaderPeriod` is undefined for the first
  * interval, and `next` for the last.
  */
 interface Succession extends TimeIntervalUs {
-  readonly reign: LoggedLeaderPeriod | undefined;
+  readonly leaderPeriod: LoggedLeaderPeriod | undefined;
   readonly next: LoggedLeaderPeriod | undefined;
   readonly end: LeadershipEnd | null;
 }
@@ -54,16 +54,16 @@ export function findLeaderChanges(
   context: DiagnosisContext,
 ): LogFinding[] {
   const { events } = context;
-  return [undefined, ...leaderPeriods].flatMap((reign, nth): LogFinding[] => {
+  return [undefined, ...leaderPeriods].flatMap((leaderPeriod, nth): LogFinding[] => {
     const next = leaderPeriods[nth];
-    const fromUs = reign?.fromUs ?? events[0]?.us ?? 0;
+    const fromUs = leaderPeriod?.fromUs ?? events[0]?.us ?? 0;
     const toUs = next?.fromUs ?? context.endUs;
     const succession = {
-      reign,
+      leaderPeriod,
       next,
       fromUs,
       toUs,
-      end: reign === undefined ? null : findLeadershipEnd(reign, next, context),
+      end: leaderPeriod === undefined ? null : findLeadershipEnd(leaderPeriod, next, context),
     };
     const changes = findLeaderlessIntervals(succession, context)
       .map((interval, index, all) =>
@@ -99,36 +99,45 @@ function isWorthReporting(
 
 /** Returns the intervals in which there was certainly no leader. Missing lines may hide a leader between them. */
 function findLeaderlessIntervals(succession: Succession, context: DiagnosisContext): TimeIntervalUs[] {
-  const { reign, next, end, fromUs, toUs } = succession;
+  const { leaderPeriod, next, end, fromUs, toUs } = succession;
   const { timeoutUs, events, searches, proven, doClocksDiffer } = context;
-  const clipped = (one: TimeIntervalUs): TimeIntervalUs => ({
-    fromUs: Math.min(toUs, Math.max(fromUs, one.fromUs)),
-    toUs: Math.min(toUs, one.toUs),
+  const clipped = (interval: TimeIntervalUs): TimeIntervalUs => ({
+    fromUs: Math.min(toUs, Math.max(fromUs, interval.fromUs)),
+    toUs: Math.min(toUs, interval.toUs),
   });
   // Whether some server timed out during this interval. If none did, the leader survived the short loss of its
   // majority.
-  const isNoticed = (one: TimeIntervalUs): boolean =>
-    sliceByTime(events, Math.max(one.fromUs, fromUs + timeoutUs / 2), one.toUs).some(showsLeaderOrQuorumTimeout);
+  const isNoticed = (interval: TimeIntervalUs): boolean =>
+    sliceByTime(events, Math.max(interval.fromUs, fromUs + timeoutUs / 2), interval.toUs).some(
+      showsLeaderOrQuorumTimeout,
+    );
   const counted = doClocksDiffer ? [] : proven.during(fromUs + timeoutUs / 2, toUs).map(clipped);
   const isSeen = next !== undefined && isElectionSeen(next, context);
-  if (reign === undefined) {
+  if (leaderPeriod === undefined) {
     // Before the first known leader: a new cluster's first election is no outage, unless it takes unusually long. But
     // servers that restart and hold an election had lost an earlier leader.
     const usualUs = MAX_TIMEOUTS_TO_ELECT * timeoutUs + SHUTDOWN_GRACE_US;
-    const long = counted.filter((one) => next && one.toUs - one.fromUs > usualUs);
-    const back = context.troubles.during(toUs - usualUs, toUs).filter((one) => isProcessExit(one) && !one.failedStarts);
-    const startUs = Math.min(...back.map((one) => one.toUs ?? Infinity));
+    const long = counted.filter((interval) => next && interval.toUs - interval.fromUs > usualUs);
+    const back = context.serverFaults
+      .during(toUs - usualUs, toUs)
+      .filter((fault) => isProcessExit(fault) && !fault.failedStarts);
+    const startUs = Math.min(...back.map((fault) => fault.toUs ?? Infinity));
     const search = searches
       .during(toUs, toUs)
-      .find((one) => isEventType(one.first, 'started') && one.fromUs === startUs);
+      .find((candidate) => isEventType(candidate.first, 'started') && candidate.fromUs === startUs);
     return long.length === 0 && isSeen && search ? [{ fromUs: startUs, toUs }] : long;
   }
   // Whether the leader lost its majority right after its election, in which case the previous outage effectively
   // continues.
-  const isAtOnce = (one: TimeIntervalUs): boolean =>
-    one.fromUs - fromUs < 3 * MIN_OUTAGE_US && one.toUs - fromUs > US_PER_SECOND && one.toUs < context.endUs;
+  const isAtOnce = (interval: TimeIntervalUs): boolean =>
+    interval.fromUs - fromUs < 3 * MIN_OUTAGE_US &&
+    interval.toUs - fromUs > US_PER_SECOND &&
+    interval.toUs < context.endUs;
   const found = counted.filter(
-    (one) => isNoticed(one) || isAtOnce(one) || one.toUs >= (end?.us ?? (isSeen ? toUs - 2 * timeoutUs : Infinity)),
+    (interval) =>
+      isNoticed(interval) ||
+      isAtOnce(interval) ||
+      interval.toUs >= (end?.us ?? (isSeen ? toUs - 2 * timeoutUs : Infinity)),
   );
   if (isSeen) found.push({ fromUs: toUs, toUs });
   if (end !== null) {
@@ -142,8 +151,8 @@ function findLeaderlessIntervals(succession: Succession, context: DiagnosisConte
   const timeouts = end?.cause.kind === 'handOver' ? 0 : context.missing.noGapsNear(fromUs, toUs) ? 2 : 1.5;
   const all = mergeTimeIntervals(found.map(clipped), timeouts * timeoutUs);
   return all
-    .flatMap((one) => checkAgainstLeadership(one, reign, end, context))
-    .filter((one) => one.toUs > one.fromUs || one.toUs === toUs || one.fromUs === end?.us);
+    .flatMap((interval) => checkAgainstLeadership(interval, leaderPeriod, end, context))
+    .filter((interval) => interval.toUs > interval.fromUs || interval.toUs === toUs || interval.fromUs === end?.us);
 }
 
 /**
@@ -155,12 +164,12 @@ function earliestNextLeaderUs(
   toUs: number,
   context: DiagnosisContext,
 ): number {
-  const { timeoutUs, missing, troubles, voters } = context;
+  const { timeoutUs, missing, serverFaults, voters } = context;
   if (kind === 'ended') {
-    const ended = troubles
+    const ended = serverFaults
       .during(us, toUs + SHUTDOWN_GRACE_US)
-      .filter((one) => one.kind === kind && (one.earliestUs ?? us) < us);
-    return ended.map((one) => one.toUs ?? us).sort((a, b) => b - a)[Math.ceil(voters(us).length / 2) - 1] ?? us;
+      .filter((fault) => fault.kind === kind && (fault.earliestUs ?? us) < us);
+    return ended.map((fault) => fault.toUs ?? us).sort((a, b) => b - a)[Math.ceil(voters(us).length / 2) - 1] ?? us;
   }
   // If the end is known only vaguely, the followers may have timed out long before it.
   if (us - earliestUs > getMaxFollowerWaitUs(context)) return us;
@@ -175,10 +184,10 @@ function earliestNextLeaderUs(
  */
 function isElectionSeen(
   { isHearsay, fromUs, term }: LoggedLeaderPeriod,
-  { events, troubles }: DiagnosisContext,
+  { events, serverFaults }: DiagnosisContext,
 ): boolean {
   const hasResumed = ({ server, us }: ClusterLogEvent): boolean =>
-    troubles.during(us - US_PER_SECOND, us).some((one) => one.server === server && one.kind === 'frozen');
+    serverFaults.during(us - US_PER_SECOND, us).some((fault) => fault.server === server && fault.kind === 'frozen');
   const isVote = (event: ClusterLogEvent): boolean =>
     isEventType(event, 'voteGranted', 'voteRefused') || entersRole(event, 'candidate');
   return (
@@ -195,34 +204,38 @@ function isElectionSeen(
  * either no term lies between the two, or every majority includes a server whose log would show it.
  */
 function rulesOutHiddenLeader(
-  { reign, next, toUs }: Succession,
+  { leaderPeriod, next, toUs }: Succession,
   { us, earliestUs }: LeadershipEnd,
   context: DiagnosisContext,
 ): boolean {
-  const { voters, spans, missing, troubles, doClocksDiffer, followersLogLeader } = context;
+  const { voters, spans, missing, serverFaults, doClocksDiffer, followersLogLeader } = context;
   // If no successor is known and other servers still name the old leader later, nobody replaced it and it stayed in
   // office.
-  const later = sliceByTime(context.allMentions.get(reign?.leader ?? '') ?? [], us + 2 * context.timeoutUs, toUs);
+  const later = sliceByTime(
+    context.allMentions.get(leaderPeriod?.leader ?? '') ?? [],
+    us + 2 * context.timeoutUs,
+    toUs,
+  );
   if (!next && later.some((event) => isEventType(event, 'leaderKnown'))) return false;
-  if (next?.term === (reign?.term ?? Number.NaN) + 1) return true;
+  if (next?.term === (leaderPeriod?.term ?? Number.NaN) + 1) return true;
   // If the next leader was campaigning throughout and won, nobody led in between: such a leader would have replicated
   // an entry to a majority, which would then have rejected a candidate that lacks it.
-  const hasWon = (one: LeaderSearchInterval): boolean =>
-    entersRole(one.last, 'leader') && one.fromUs < us + 3 * context.timeoutUs;
+  const hasWon = (search: LeaderSearchInterval): boolean =>
+    entersRole(search.last, 'leader') && search.fromUs < us + 3 * context.timeoutUs;
   if (context.searches.during(toUs, toUs).some(hasWon) && missing.noGapsNear(us, toUs)) return true;
   const isWatched = ({ server, ...span }: ServerLogTimeSpan): boolean =>
     voters(us).includes(server) &&
     span.fromUs <= earliestUs &&
     (span.toUs >=
       Math.max(us, toUs - (followersLogLeader || next === undefined ? US_PER_SECOND : 3 * context.timeoutUs)) ||
-      troubles
+      serverFaults
         .at(toUs)
         .some(
-          (one) =>
-            one.server === server &&
-            isProcessExit(one) &&
-            (one.missedUs ?? toUs) >= toUs - SHUTDOWN_GRACE_US &&
-            one.fromUs <= Math.max(us, span.toUs),
+          (fault) =>
+            fault.server === server &&
+            isProcessExit(fault) &&
+            (fault.missedUs ?? toUs) >= toUs - SHUTDOWN_GRACE_US &&
+            fault.fromUs <= Math.max(us, span.toUs),
         ));
   return (
     !doClocksDiffer &&
@@ -237,7 +250,7 @@ function rulesOutHiddenLeader(
  */
 function findClusterWidePart(
   search: LeaderSearchInterval,
-  { reign, end, toUs }: Succession,
+  { leaderPeriod, end, toUs }: Succession,
   isSeen: boolean,
   context: DiagnosisContext,
 ): TimeIntervalUs[] {
@@ -246,28 +259,28 @@ function findClusterWidePart(
     end === null
       ? spans.some(
           (span) =>
-            span.server === reign?.leader &&
+            span.server === leaderPeriod?.leader &&
             span.toUs > search.toUs &&
             span.fromUs < search.fromUs &&
-            reign.toUs === null,
+            leaderPeriod.toUs === null,
         )
       : search.fromUs < end.earliestUs;
   const isElected = isSeen && Math.abs(search.toUs - toUs) <= US_PER_SECOND;
   const lines = sliceByTime(logs.get(search.server) ?? [], search.fromUs, search.toUs);
   const isOver = (): boolean =>
-    getImpliedLeader(search.first) === reign?.leader &&
-    search.server !== reign.leader &&
+    getImpliedLeader(search.first) === leaderPeriod?.leader &&
+    search.server !== leaderPeriod.leader &&
     entersRole(search.last, 'follower') &&
     search.last.fact.term === null &&
     !mayBeWakeUp(search, lines);
   if (isElected ? isLed && end !== null : isLed || !isOver()) return [];
-  const isNamed = lines.some((one) => end ?? getImpliedLeader(one));
+  const isNamed = lines.some((event) => end ?? getImpliedLeader(event));
   const isFresh =
     isNamed &&
     !isEventType(search.first, 'started') &&
-    !context.troubles
+    !context.serverFaults
       .at(search.fromUs - 2 * timeoutUs)
-      .some((one) => one.server === search.server && one.kind === 'cutOff');
+      .some((fault) => fault.server === search.server && fault.kind === 'cutOff');
   if (search.toUs - search.fromUs <= MAX_TIMEOUTS_TO_ELECT * timeoutUs && isFresh) return [search];
   const heard = lines.filter(
     (event) => showsPeerContact(event) && 'peer' in event.fact && event.fact.peer !== event.server,
@@ -298,15 +311,15 @@ function buildLeaderChange(
   const { next } = succession;
   const { before, ...end } = attributeEnd(interval, succession, context);
   const beginUs = end.cause.kind === 'handOver' ? interval.toUs : interval.fromUs;
-  const [checked] = succession.reign
-    ? checkAgainstLeadership({ fromUs: end.us, toUs: beginUs + US_PER_SECOND }, succession.reign, end, context)
+  const [checked] = succession.leaderPeriod
+    ? checkAgainstLeadership({ fromUs: end.us, toUs: beginUs + US_PER_SECOND }, succession.leaderPeriod, end, context)
     : [];
   const fromUs = Math.max(succession.fromUs, Math.min(beginUs, checked?.fromUs ?? end.us));
   const isOpen = isLast && next === undefined && isLeaderlessAtEnd(fromUs, succession, context);
   const { after, evidence } = isLast && next ? summarizeElection(next, context) : { after: null, evidence: [] };
   const found = context.searches
     .during(interval.toUs, interval.toUs)
-    .filter((one) => one.hasFound && one.fromUs < one.toUs);
+    .filter((search) => search.hasFound && search.fromUs < search.toUs);
   const latestUs = Math.min(next ? next.fromUs : Infinity, ...found.map(({ toUs }) => toUs));
   // If the cause is unknown, consider all servers that were down since the last sign of the leader.
   const sinceUs = end.cause.kind === 'unknown' ? end.earliestUs : fromUs;
@@ -343,8 +356,8 @@ function getEndTruncationUs(earliestUs: number, latestUs: number, { recording }:
 }
 
 /** Returns when the last leader may have taken office. If only a follower's timeout names it, that is an estimate. */
-function getEarliestOfficeUs({ reign, fromUs }: Succession, context: DiagnosisContext): number {
-  const isEstimated = reign?.isHearsay && fromUs === reign.fromUs && !context.followersLogLeader;
+function getEarliestOfficeUs({ leaderPeriod, fromUs }: Succession, context: DiagnosisContext): number {
+  const isEstimated = leaderPeriod?.isHearsay && fromUs === leaderPeriod.fromUs && !context.followersLogLeader;
   return isEstimated ? fromUs + TYPICAL_WAIT_TIMEOUTS * context.timeoutUs - getMaxFollowerWaitUs(context) : fromUs;
 }
 
@@ -353,30 +366,35 @@ function getEarliestOfficeUs({ reign, fromUs }: Succession, context: DiagnosisCo
  * a server that had just restarted, it may have lacked a majority for as long as that server was down.
  */
 function findEarliestStartUs(us: number, succession: Succession, context: DiagnosisContext): number {
-  const { reign, fromUs } = succession;
-  if (us > fromUs || !reign?.isHearsay || fromUs !== reign.fromUs) return Math.max(us, fromUs);
-  const restarts = context.troubles
+  const { leaderPeriod, fromUs } = succession;
+  if (us > fromUs || !leaderPeriod?.isHearsay || fromUs !== leaderPeriod.fromUs) return Math.max(us, fromUs);
+  const restarts = context.serverFaults
     .during(fromUs - US_PER_SECOND, fromUs)
-    .filter((one) => isProcessExit(one) && (one.toUs ?? Infinity) <= fromUs);
+    .filter((fault) => isProcessExit(fault) && (fault.toUs ?? Infinity) <= fromUs);
   return Math.min(
     Math.max(us, getEarliestOfficeUs(succession, context)),
-    ...restarts.map((one) => one.earliestUs ?? one.fromUs),
+    ...restarts.map((restart) => restart.earliestUs ?? restart.fromUs),
   );
 }
 
 /** A hashicorp/raft follower does not log who hands over to it, and its leader may have changed without a line. */
-function nameLastLeader({ reign, end }: Succession, { followersLogLeader, logs }: DiagnosisContext): string | null {
-  if (reign === undefined) return null;
-  return end?.cause.kind === 'handOver' && !followersLogLeader && !logs.has(reign.leader) ? null : reign.leader;
+function nameLastLeader(
+  { leaderPeriod, end }: Succession,
+  { followersLogLeader, logs }: DiagnosisContext,
+): string | null {
+  if (leaderPeriod === undefined) return null;
+  return end?.cause.kind === 'handOver' && !followersLogLeader && !logs.has(leaderPeriod.leader)
+    ? null
+    : leaderPeriod.leader;
 }
 
 /** Determines which leader's loss began this leaderless interval, and its cause. */
 function attributeEnd(interval: TimeIntervalUs, succession: Succession, context: DiagnosisContext) {
-  const { reign, end, fromUs, toUs } = succession;
+  const { leaderPeriod, end, fromUs, toUs } = succession;
   const heard = inferEndFromFollowers(interval, succession, context);
   const before = nameLastLeader(succession, context);
   const isUnheard = ['unheard', 'ended'].includes(heard.cause.kind);
-  const isFirst = fromUs === reign?.fromUs;
+  const isFirst = fromUs === leaderPeriod?.fromUs;
   if (end === null || Math.min(end.us, toUs) > interval.toUs || (end.us <= fromUs && !isFirst))
     return { ...heard, before: isUnheard || isFirst ? before : null };
   // If the leader sees a higher term long after its followers lost contact, that term was not the cause.
@@ -392,7 +410,7 @@ function findElectionObstacles(
   context: DiagnosisContext,
 ) {
   const voters = context.voters(fromUs);
-  const near = context.troubles.during(fromUs, toUs + SHUTDOWN_GRACE_US);
+  const near = context.serverFaults.during(fromUs, toUs + SHUTDOWN_GRACE_US);
   // A fault that only failed connections reveal may have ended without a line, so require a recent failure.
   const recent = (events: LogEventList = []): LogEventList =>
     sliceByTime(events, fromUs - ETCD_PROBE_DELAY_US, toUs + SHUTDOWN_GRACE_US);
@@ -402,18 +420,19 @@ function findElectionObstacles(
     recent(context.allMentions.get(server)).some((event) => isEventType(event, 'contactLost')) ||
     recent(context.logs.get(server)).some(showsPeerUnreachable);
   const absent = near.filter(
-    (one) => [before, ...voters].includes(one.server) && (one.earliestUs ?? one.fromUs) <= toUs && isCurrent(one),
+    (fault) =>
+      [before, ...voters].includes(fault.server) && (fault.earliestUs ?? fault.fromUs) <= toUs && isCurrent(fault),
   );
   // Counts the servers that were unavailable at a time. If only a server's restart is known (its fault has zero
   // length), it counts as down until then.
   const countAt = (us: number) =>
     new Set(
       absent
-        .filter((one) => isFaultActiveAt(one, us) || (one.fromUs === one.toUs && us < one.toUs))
+        .filter((fault) => isFaultActiveAt(fault, us) || (fault.fromUs === fault.toUs && us < fault.toUs))
         .map(({ server }) => server),
     ).size;
-  const lacksMajority = absent.some((one) => 2 * countAt(Math.max(fromUs, one.fromUs)) >= voters.length);
-  const tries = context.lost.during(fromUs, latestUs - 1).filter((one) => one.fromUs >= fromUs);
+  const lacksMajority = absent.some((fault) => 2 * countAt(Math.max(fromUs, fault.fromUs)) >= voters.length);
+  const tries = context.lost.during(fromUs, latestUs - 1).filter((election) => election.fromUs >= fromUs);
   return { absent, lacksMajority, elections: tries.find(({ why }) => why !== 'otherWon') ?? null };
 }
 
@@ -426,7 +445,7 @@ function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: Diag
   const { end, toUs } = succession;
   // A leader that lacked a majority only right after its election carries on without logging anything, so assume that
   // it is still in office.
-  if (end === null && fromUs - (succession.reign?.fromUs ?? 0) < 3 * MIN_OUTAGE_US) return false;
+  if (end === null && fromUs - (succession.leaderPeriod?.fromUs ?? 0) < 3 * MIN_OUTAGE_US) return false;
   if (end !== null && toUs - end.us > timeoutUs && rulesOutHiddenLeader(succession, end, context)) return true;
   // The interval proven leaderless at the end of the logs. Ignore it if an election has only just begun, because that
   // may have been won after the last line.
@@ -434,7 +453,7 @@ function isLeaderlessAtEnd(fromUs: number, succession: Succession, context: Diag
     doClocksDiffer || (toUs - fromUs < timeoutUs && searches.during(toUs, toUs).length > 0)
       ? undefined
       : proven.during(Math.max(fromUs, toUs - 2 * timeoutUs), toUs).at(-1);
-  return last !== undefined && !searches.during(last.toUs, last.toUs).some((one) => one.hasFound);
+  return last !== undefined && !searches.during(last.toUs, last.toUs).some((search) => search.hasFound);
 }
 
 /** Infers the end of a leadership from the followers' logs, when the leader's own log does not show it. */
@@ -443,14 +462,15 @@ function inferEndFromFollowers(
   succession: Succession,
   context: DiagnosisContext,
 ): LeadershipEnd {
-  const { reign, fromUs: afterUs } = succession;
-  const { allMentions, timeoutUs, searches, events, troubles } = context;
-  const mentions = allMentions.get(reign?.leader ?? '') ?? [];
+  const { leaderPeriod, fromUs: afterUs } = succession;
+  const { allMentions, timeoutUs, searches, events, serverFaults } = context;
+  const mentions = allMentions.get(leaderPeriod?.leader ?? '') ?? [];
   const [search] = searches.during(fromUs, toUs);
-  const unnoticed = troubles
+  const unnoticed = serverFaults
     .during(Math.max(afterUs, fromUs - SHUTDOWN_GRACE_US), toUs)
     .flatMap(
-      (one) => ((one.kind === 'ended' || one.fromUs === one.toUs) && one.why !== 'closed' && one.earliestUs) || [],
+      (fault) =>
+        ((fault.kind === 'ended' || fault.fromUs === fault.toUs) && fault.why !== 'closed' && fault.earliestUs) || [],
     );
   const earliestUs = Math.max(afterUs, Math.min(search ? search.fromUs : fromUs, ...unnoticed));
   const plain = {
@@ -469,16 +489,18 @@ function inferEndFromFollowers(
       toUs + 1,
       context,
     );
-  const back = troubles
+  const back = serverFaults
     .during(fromUs - 3 * timeoutUs, toUs)
     .find(
-      (one) =>
-        one.kind === 'cutOff' && one.fromUs < fromUs - 3 * timeoutUs && (one.toUs ?? Infinity) <= fromUs + timeoutUs,
+      (fault) =>
+        fault.kind === 'cutOff' &&
+        fault.fromUs < fromUs - 3 * timeoutUs &&
+        (fault.toUs ?? Infinity) <= fromUs + timeoutUs,
     );
-  const isAlone = (one: LeaderSearchInterval): boolean =>
-    one.fromUs < fromUs - 2 * timeoutUs &&
-    !isEventType(one.first, 'started') &&
-    (silence?.event ?? one).server === one.server;
+  const isAlone = (candidate: LeaderSearchInterval): boolean =>
+    candidate.fromUs < fromUs - 2 * timeoutUs &&
+    !isEventType(candidate.first, 'started') &&
+    (silence?.event ?? candidate).server === candidate.server;
   const peer = back?.server ?? (search && isAlone(search) ? search.server : null);
   if (peer !== null) return { ...plain, cause: { kind: 'challenged', peer } };
   if (!silence) return { ...plain, cause: { kind: 'unknown' } };
@@ -486,7 +508,7 @@ function inferEndFromFollowers(
   const isClosed =
     sliceByTime(mentions, us, toUs).some(showsPeerExit) &&
     !sliceByTime(mentions, us - SHUTDOWN_GRACE_US, toUs + 2 * SHUTDOWN_GRACE_US).some(
-      (one) => isEventType(one, 'contactLost') && one.fact.why === 'unreachable',
+      (nearby) => isEventType(nearby, 'contactLost') && nearby.fact.why === 'unreachable',
     );
   return {
     us,
@@ -539,10 +561,12 @@ const MAX_SHUTDOWN_GAP_US = 60_000_000;
 /** Returns when the final shutdown of the cluster began, or null if the cluster kept running or tried to. */
 export function findClusterShutdownStart(
   last: LogFinding | undefined,
-  { endUs, troubles, voters }: DiagnosisContext,
+  { endUs, serverFaults, voters }: DiagnosisContext,
 ): number | null {
   if (last?.type !== 'leaderChange' || last.toUs !== null || last.cause.kind !== 'shutdown') return null;
-  const stops = troubles.at(endUs).flatMap((one) => (one.kind === 'stopped' && one.toUs === null ? one.fromUs : []));
+  const stops = serverFaults
+    .at(endUs)
+    .flatMap((fault) => (fault.kind === 'stopped' && fault.toUs === null ? fault.fromUs : []));
   if (2 * stops.length < voters(endUs).length || endUs - Math.max(...stops) > 2 * SHUTDOWN_GRACE_US) return null;
   return stops.reduceRight((us, stop) => (us - stop < MAX_SHUTDOWN_GAP_US ? Math.min(us, stop) : us), last.fromUs);
 }
@@ -578,16 +602,18 @@ export function logsCoverAllOutages(
   changes: readonly LogFinding[],
   context: DiagnosisContext,
 ): boolean {
-  const { events, endUs, spans, missing, voters, troubles, followersLogLeader, lost } = context;
+  const { events, endUs, spans, missing, voters, serverFaults, followersLogLeader, lost } = context;
   const isNext = ({ isHearsay, term, fromUs }: LoggedLeaderPeriod, nth: number): boolean => {
     const before = leaderPeriods[nth - 1];
     const last = (term ?? 0) - 1;
     if (isHearsay || before === undefined) return !isHearsay && (isEventType(events[0], 'started') || last < 2);
     return before.term === last || lost.during(before.fromUs, fromUs).some(({ terms }) => terms.includes(last));
   };
-  const isExplained = (one: LogFinding): boolean =>
-    'cause' in one && one.toUs === one.latestUs && !['unknown', 'unheard', 'challenged'].includes(one.cause.kind);
-  const gone = troubles.at(endUs).map(({ server }) => server);
+  const isExplained = (finding: LogFinding): boolean =>
+    'cause' in finding &&
+    finding.toUs === finding.latestUs &&
+    !['unknown', 'unheard', 'challenged'].includes(finding.cause.kind);
+  const gone = serverFaults.at(endUs).map(({ server }) => server);
   const completeSpans = spans.filter(
     ({ server, toUs }) =>
       toUs + (followersLogLeader ? 0 : 1.5 * US_PER_SECOND) >= (leaderPeriods.at(-1)?.fromUs ?? 0) ||

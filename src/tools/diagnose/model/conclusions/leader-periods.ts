@@ -156,7 +156,7 @@ export function getImpliedLeader({ fact, server }: ClusterLogEvent): ServerKey |
 function isSoonTimedOut(event: ClusterLogEvent, evidence: LogEvidence): boolean {
   if (!isEventType(event, 'hasLed') || event.fact.peer === null) return false;
   return sliceByTime(evidence.logs.get(event.server) ?? [], event.us, event.us + getMaxFollowerWaitUs(evidence)).some(
-    (one) => isEventType(one, 'electionTimeout') && one.fact.lastLeader === event.fact.peer,
+    (later) => isEventType(later, 'electionTimeout') && later.fact.lastLeader === event.fact.peer,
   );
 }
 

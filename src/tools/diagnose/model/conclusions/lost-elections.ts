@@ -52,7 +52,7 @@ export function findLostElections(
       voters?.filter((voter) => voter !== server && activeFaults.some((fault) => fault.server === voter)) ?? [];
     return (
       2 * countDistinctServers(gone, areDistinct) >= (voters?.length ?? 1) ||
-      activeFaults.some((one) => one.server === server && one.kind === 'cutOff')
+      activeFaults.some((fault) => fault.server === server && fault.kind === 'cutOff')
     );
   };
   /**

@@ -85,8 +85,8 @@ export class MembershipHistory {
     const before = this.configurations.at(-1)?.now;
     if (change !== 'removed') this.removedUs.delete(peer);
     if (before !== undefined && changesBetween(before, fact).length === 0) return;
-    const stepDown = sliceByTime(this.evidence.logs.get(event.server) ?? [], us + 1, Infinity).find((one) =>
-      isEventType(one, 'role', 'started', 'stopped'),
+    const stepDown = sliceByTime(this.evidence.logs.get(event.server) ?? [], us + 1, Infinity).find((later) =>
+      isEventType(later, 'role', 'started', 'stopped'),
     );
     this.push(fact, event, stepDown?.us ?? Infinity);
     const kind = change === 'added' && before?.learners.includes(peer) ? 'promoted' : change;

@@ -12,7 +12,7 @@ import type { TimeIntervalUs } from './leaderless.ts';
  */
 export function checkAgainstLeadership(
   interval: TimeIntervalUs,
-  reign: LoggedLeaderPeriod,
+  leaderPeriod: LoggedLeaderPeriod,
   end: LeadershipEnd | null,
   context: DiagnosisContext,
 ): TimeIntervalUs[] {
@@ -20,10 +20,12 @@ export function checkAgainstLeadership(
   const hasEnded = end !== null && end.us <= toUs;
   const isNoticedAfter = (us: number): boolean =>
     hasEnded || sliceByTime(context.events, us + 1, toUs).some(showsLeaderOrQuorumTimeout);
-  const ledUs = findLastMajorityContact(interval, reign, context);
+  const ledUs = findLastMajorityContact(interval, leaderPeriod, context);
   if (ledUs !== null) return isNoticedAfter(ledUs) ? [{ fromUs: ledUs, toUs }] : [];
   // The winner of an election had a majority. It may lose it at once, but then some server notices.
-  return fromUs === reign.fromUs && toUs > fromUs && !reign.isHearsay && !isNoticedAfter(fromUs) ? [] : [interval];
+  return fromUs === leaderPeriod.fromUs && toUs > fromUs && !leaderPeriod.isHearsay && !isNoticedAfter(fromUs)
+    ? []
+    : [interval];
 }
 
 /**
@@ -32,13 +34,13 @@ export function checkAgainstLeadership(
  */
 function findLastMajorityContact(
   { fromUs, toUs }: TimeIntervalUs,
-  reign: LoggedLeaderPeriod,
+  leaderPeriod: LoggedLeaderPeriod,
   { logs, voters, timeoutUs }: DiagnosisContext,
 ): number | null {
-  const untilUs = Math.min(toUs, reign.toUs ?? Infinity) - US_PER_SECOND;
+  const untilUs = Math.min(toUs, leaderPeriod.toUs ?? Infinity) - US_PER_SECOND;
   const contacts = new Map<ServerKey, number>();
   let ledUs: number | null = null;
-  for (const event of sliceByTime(logs.get(reign.leader) ?? [], fromUs + 1, untilUs)) {
+  for (const event of sliceByTime(logs.get(leaderPeriod.leader) ?? [], fromUs + 1, untilUs)) {
     if (!isEventType(event, 'contactRestored') || !event.fact.isLate) continue;
     contacts.set(event.fact.peer, event.us);
     const all = voters(event.us);

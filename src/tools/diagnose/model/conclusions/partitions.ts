@@ -318,7 +318,7 @@ export function findPartialPartitions(
         );
         untilUs = back?.us ?? (cut === null ? nextUs : Infinity);
         const others = cut === null ? [] : faults.during(cut.fromUs, cut.fromUs + timeoutUs);
-        return cut === null || others.some((one) => [server, leader].includes(one.server))
+        return cut === null || others.some((fault) => [server, leader].includes(fault.server))
           ? []
           : [{ ...cut, peers: [leader] }];
       });

@@ -29,9 +29,9 @@ export interface ClusterLogReport {
   readonly shutdownFromUs: number | null;
   /** Whether the logs would reveal every leaderless period. If false, there may be more than the findings list. */
   readonly showsEveryGap: boolean;
-  /** The leader periods and, in `troubles`, the intervals in which servers were unavailable. */
-  readonly reigns: readonly LoggedLeaderPeriod[];
-  readonly troubles: readonly ServerFault[];
+  /** The leader periods and, in `serverFaults`, the intervals in which servers were unavailable. */
+  readonly leaderPeriods: readonly LoggedLeaderPeriod[];
+  readonly serverFaults: readonly ServerFault[];
   readonly configurations: readonly { readonly us: number; readonly now: LoggedMembership }[];
   /** The estimated election timeout. */
   readonly timeoutUs: number;

@@ -323,7 +323,7 @@ function connectionsTo(logs: LogEventsByServer, server: ServerKey, peer: ServerK
 /**
  * Returns the number of events in the first list that coincide with one in the second, minus the number that do not.
  */
-function countNetMatches(one: LogEventList, other: LogEventList): number {
-  const together = one.filter(({ us }) => hasItemInTimeRange(other, us - SIMULTANEOUS_US, us + SIMULTANEOUS_US));
-  return 2 * together.length - one.length;
+function countNetMatches(a: LogEventList, b: LogEventList): number {
+  const together = a.filter(({ us }) => hasItemInTimeRange(b, us - SIMULTANEOUS_US, us + SIMULTANEOUS_US));
+  return 2 * together.length - a.length;
 }

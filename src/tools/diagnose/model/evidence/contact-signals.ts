@@ -82,7 +82,9 @@ export function findSilenceOnset(
   const [first] = found.sort((a, b) => a.sinceUs - b.sinceUs);
   if (first === undefined) return null;
   const fitting = found.map(({ earliestUs }) => earliestUs).filter((us) => us <= first.sinceUs + SPREAD_US);
-  const exact = found.find((one) => one.sinceUs === one.earliestUs && one.sinceUs < first.sinceUs + timeoutUs);
+  const exact = found.find(
+    (signal) => signal.sinceUs === signal.earliestUs && signal.sinceUs < first.sinceUs + timeoutUs,
+  );
   return exact ?? { ...first, earliestUs: Math.min(first.sinceUs, Math.max(...fitting)) };
 }
 

@@ -81,8 +81,10 @@ function markUnboundedSilences(log: LogEventList): LogEventList {
   let electedUs = -Infinity;
   return log.map((event) => {
     if (entersRole(event, 'leader')) electedUs = event.us;
-    const isAwake = (one: ClusterLogEvent) =>
-      isEventType(one, 'slow') && one.fact.what === 'heartbeat' && Number(one.fact.worstUs) > CONNECTION_TIMEOUT_US;
+    const isAwake = (later: ClusterLogEvent) =>
+      isEventType(later, 'slow') &&
+      later.fact.what === 'heartbeat' &&
+      Number(later.fact.worstUs) > CONNECTION_TIMEOUT_US;
     if (
       isEventType(event, 'contactLost') &&
       sliceByTime(log, event.us - SIMULTANEOUS_US, event.us + SIMULTANEOUS_US).some(isAwake)
@@ -100,8 +102,8 @@ function markUnboundedSilences(log: LogEventList): LogEventList {
 /** If no line has a timestamp, keeps only the facts that are meaningful on their own, at time zero. */
 function ensureTimestamps(all: readonly LogObservation[]): readonly LogObservation[] {
   if (all.some(({ atUs }) => atUs !== null)) return all;
-  return all.flatMap((one) =>
-    ['stopped', 'complaint', 'slow', 'contactLost'].includes(one.fact.type) ? { ...one, atUs: 0 } : [],
+  return all.flatMap((event) =>
+    ['stopped', 'complaint', 'slow', 'contactLost'].includes(event.fact.type) ? { ...event, atUs: 0 } : [],
   );
 }
 
@@ -115,8 +117,11 @@ function reclassifyHandOvers(logs: LogEventsByServer): LogEventsByServer {
     .sort((a, b) => a.us - b.us);
   const isSilent = ({ server, us }: ClusterLogEvent, peer: ServerKey): boolean =>
     sliceByTime(logs.get(server) ?? [], us - CONNECTION_TIMEOUT_US, us + CONNECTION_TIMEOUT_US - ELECTION_US / 2).some(
-      (one) =>
-        isEventType(one, 'contactLost') && one.fact.peer === peer && one.fact.isRead && one.fact.why === 'unreachable',
+      (event) =>
+        isEventType(event, 'contactLost') &&
+        event.fact.peer === peer &&
+        event.fact.isRead &&
+        event.fact.why === 'unreachable',
     );
   const reclassify = (event: ClusterLogEvent): ClusterLogEvent =>
     isEventType(event, 'leaderLost') &&
@@ -150,7 +155,7 @@ export function findItemsAroundTime<T extends Timed>(
   list: readonly T[],
   us: number,
 ): readonly [before: T | undefined, after: T | undefined] {
-  const next = countBefore(list, (one) => one <= us);
+  const next = countBefore(list, (timeUs) => timeUs <= us);
   return [list[next - 1], list[next]];
 }
 

@@ -31,7 +31,7 @@ export interface LogEvidence extends ElectionTimeoutEstimates {
   /** True if some clocks differ by an amount that the logs do not reveal. */
   readonly doClocksDiffer: boolean;
   /** Whether two names certainly refer to different servers. */
-  readonly areDistinct: (one: ServerKey, other: ServerKey) => boolean;
+  readonly areDistinct: (a: ServerKey, b: ServerKey) => boolean;
   /** Whether followers log who their leader is. They do in etcd; in hashicorp/raft only the leader itself logs it. */
   readonly followersLogLeader: boolean;
   readonly recording: ParsedClusterLogs;
@@ -55,7 +55,7 @@ export function collectLogEvidence(recording: ParsedClusterLogs): LogEvidence {
   // Whether some skewed clock was compared with at least two others (or the only other one). If only two of several
   // clocks were compared, either may be the wrong one.
   const isMeasured = [...clocksAheadUs.keys()].some(
-    (one) => (clockBounds.get(one)?.size ?? 0) >= Math.min(2, logs.size - 1),
+    (server) => (clockBounds.get(server)?.size ?? 0) >= Math.min(2, logs.size - 1),
   );
   return {
     recording,
@@ -154,13 +154,10 @@ function findRobustMinimum(times: readonly number[]): number | undefined {
  * Returns a check for whether two names certainly refer to different servers. One server can appear under several
  * names: its address and its ID if no line links them, or its log's file name if no line names it.
  */
-function createDistinctnessCheck(
-  servers: readonly LoggedServerIdentity[],
-): (one: ServerKey, other: ServerKey) => boolean {
+function createDistinctnessCheck(servers: readonly LoggedServerIdentity[]): (a: ServerKey, b: ServerKey) => boolean {
   const hasAddress = new Map(servers.map(({ key, addresses }) => [key, isAddress(key) || addresses.length > 0]));
-  return (one, other) =>
-    one !== other &&
-    (getKeyForm(one) === getKeyForm(other) || (hasAddress.get(one) === true && hasAddress.get(other) === true));
+  return (a, b) =>
+    a !== b && (getKeyForm(a) === getKeyForm(b) || (hasAddress.get(a) === true && hasAddress.get(b) === true));
 }
 
 /** Returns how many servers these names refer to at least. */

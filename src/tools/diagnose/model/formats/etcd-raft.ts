@@ -75,7 +75,7 @@ const MESSAGES: readonly (readonly [expression: RegExp, handle: Handler])[] = [
   [/^stepped down to follower since quorum is not active/, (_, notes) => notes.record({ type: 'quorumLost' })],
   [/^received MsgTimeoutNow from ([0-9a-f]+) and starts an election/, createTransferHandler('transferReceived')],
   [/^starts to transfer leadership to ([0-9a-f]+)/, createTransferHandler('transferStarted')],
-  [/^abort previous transferring/, (_, notes) => notes.record({ type: 'stateTold' })],
+  [/^abort previous transferring/, (_, notes) => notes.record({ type: 'stateReported' })],
   [/^A tick missed to fire/, (_, notes) => notes.recordSlowness('process', null)],
   [/^no leader at term/, (_, notes) => notes.record({ type: 'noLeader' })],
   [/^cannot campaign at term/, (_, notes) => notes.record({ type: 'complaint', what: 'pendingChange' })],

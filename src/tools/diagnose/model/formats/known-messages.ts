@@ -25,7 +25,7 @@ type MessageRule = readonly [expression: RegExp, note: MessageHandler<LogFact | 
 type MessageHandler<Outcome> = (value: LogFieldGetter, notes: LogObservationCollector, text: string) => Outcome;
 
 const STOP_REQUESTED: LogFact = { type: 'stopped', ordered: true };
-const SIGN_OF_LIFE: LogFact = { type: 'stateTold' };
+const SIGN_OF_LIFE: LogFact = { type: 'stateReported' };
 const complaint = (what: LoggedErrorKind) => (): LogFact => ({ type: 'complaint', what });
 const complaintAbout: MessageHandler<LogFact | false> = (value, _, text) =>
   parseKnownError(`${text} ${value('error')}`);

@@ -39,7 +39,7 @@ export function recordVaultSealed(notes: LogObservationCollector): void {
 /** A server that belongs to no cluster yet is not missing from one, so its seal is withdrawn. */
 export function recordVaultUninitialized(notes: LogObservationCollector): void {
   const { seal: draft } = getVault(notes);
-  if (draft?.fact.type === 'sealed') draft.fact = { type: 'stateTold' };
+  if (draft?.fact.type === 'sealed') draft.fact = { type: 'stateReported' };
 }
 
 /** `vault operator init` runs a temporary Raft that serves no client, so its election and its end are discarded. */

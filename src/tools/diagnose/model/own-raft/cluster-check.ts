@@ -212,14 +212,14 @@ export class ClusterTraceChecker {
   private checkOrDefer(server: TracedServerTracker, line: ParsedTraceLine): void {
     const { applied, request } = line;
     const isDue =
-      applied !== null && applied.index <= server.now.commitIndex && !server.waiting.some((one) => one.applied);
+      applied !== null && applied.index <= server.now.commitIndex && !server.waiting.some((waiting) => waiting.applied);
     if (isDue) this.record(server.apply(applied), createNoOpStep(line, server.now));
     else if (request !== null) {
       // This line logs the sending of a response, which may have waited for the disk since the request was handled. It
       // is a deviation only if the promised state is still not persisted now.
       const isOwed =
         isPositiveResponse(line.message) &&
-        [...server.unsavedRequests].some((one) => getRpcMatchKey(one) === getRpcMatchKey(request));
+        [...server.unsavedRequests].some((unsaved) => getRpcMatchKey(unsaved) === getRpcMatchKey(request));
       this.unsaved.clear();
       if (isOwed && this.calls.seen.has('WriteCompleted'))
         this.record(
@@ -306,7 +306,8 @@ export class ClusterTraceChecker {
     if (wins && rights.mayLead && (currentTerm < own.currentTerm || votedFor !== own.id))
       this.record(['ownVoteUnsaved', server.savedValues()], server.election ?? step);
     if (!commits || own.commitIndex > rights.mayCommit || own.commitIndex <= log.lastIndex) return;
-    if ([before, own].some((one) => getConfirmedMajorityIndex(one, rights, log.lastIndex) >= own.commitIndex)) return;
+    if ([before, own].some((state) => getConfirmedMajorityIndex(state, rights, log.lastIndex) >= own.commitIndex))
+      return;
     const raft = Object.assign(cloneServer(own), { commitIndex: before.commitIndex });
     this.record(['commitsUnsaved', server.savedValues()], { ...step, raft });
   }
@@ -330,7 +331,9 @@ export class ClusterTraceChecker {
       const found = step && compareStepWithRaft(withResponse(step, answer));
       return found === null || isHarmlessDeviation(found);
     };
-    const handled = this.answers.find(line, (one) => !one.isResponseSeen && fits(one)) ?? this.answers.find(line, fits);
+    const handled =
+      this.answers.find(line, (candidate) => !candidate.isResponseSeen && fits(candidate)) ??
+      this.answers.find(line, fits);
     if (handled === undefined) return this.handleUnmatchedResponse(line, answer, request);
     handled.isResponseSeen = true;
     if (peer === undefined || handled.step === null || handled.line.run !== peer.run || !isPositiveResponse(answer))

@@ -223,10 +223,10 @@ export interface ClusterTraceResult {
 }
 
 export function compareByTraceLocation(
-  one: { readonly place: TraceLineLocation },
-  other: { readonly place: TraceLineLocation },
+  a: { readonly place: TraceLineLocation },
+  b: { readonly place: TraceLineLocation },
 ): number {
-  return one.place.nth - other.place.nth;
+  return a.place.nth - b.place.nth;
 }
 
 /** Adds a deviation to the counts by kind, keeping the earliest occurrence as the example. */
@@ -241,8 +241,8 @@ export function countDeviation(
 }
 
 /** Orders clusters with a dangerous deviation first, then those with trace defects, then those that stall. */
-export function compareResultsBySeverity(one: ClusterTraceResult, other: ClusterTraceResult): number {
+export function compareResultsBySeverity(a: ClusterTraceResult, b: ClusterTraceResult): number {
   const rank = ({ dangers, mistakes, stalls }: ClusterTraceResult): number =>
     [dangers, mistakes, stalls, [null]].findIndex(({ length }) => length > 0);
-  return rank(one) - rank(other);
+  return rank(a) - rank(b);
 }

@@ -54,7 +54,8 @@ export class HandledRequestLog {
   ) {
     const key = request && getRpcMatchKey(request);
     return this.handled.findLast(
-      (one) => one.line.server === peer && one.line.peer === server && one.key === key && predicate(one),
+      (handled) =>
+        handled.line.server === peer && handled.line.peer === server && handled.key === key && predicate(handled),
     );
   }
 
@@ -68,7 +69,7 @@ export class HandledRequestLog {
     { line, before, own, had, rights }: TraceStepComparison,
   ): () => TraceLoggerCall | null {
     const open = this.handled
-      .filter((one) => one.line.peer === own.id && !one.isResponseSeen)
+      .filter((handled) => handled.line.peer === own.id && !handled.isResponseSeen)
       .slice(-RETAINED_REQUESTS / 10);
     return () => {
       const hasLeft = own.currentTerm > before.currentTerm && own.role !== 'leader';

@@ -70,7 +70,7 @@ export interface ParsedTraceLine {
 /** The array in which the traced implementation stores its log. `first` is the log index of its first item. */
 interface TracedLog {
   readonly items: Entry[];
-  firstTold: number | null;
+  firstReported: number | null;
   first: number;
   log: Log;
   changedFrom: number;
@@ -102,7 +102,7 @@ function createAppendResponse(
 /** Returns the log index of the array's first item, and the index and term at which the snapshot ends. */
 function parseLogStart(
   json: UnknownJsonObject,
-  { items, firstTold }: TracedLog,
+  { items, firstReported }: TracedLog,
   { shift, hasPlaceholder, placeholderIndex }: TraceIndexConventions,
 ) {
   const snapshotTerm = 'snapshotterm' in json ? readIntegerField(json, 'snapshotTerm') : 0;
@@ -112,7 +112,7 @@ function parseLogStart(
   const first =
     'firstindex' in json
       ? readIntegerField(json, 'firstIndex', shift)
-      : (firstTold ?? (snapshotIndex || placeholderIndex) + after);
+      : (firstReported ?? (snapshotIndex || placeholderIndex) + after);
   const base = snapshotIndex || (hasPlaceholder ? first : 0);
   const baseTerm = snapshotTerm || (items[base - first]?.term ?? 0);
   if (first > base + 1 || (base === 0 && baseTerm > 0 && !('snapshotindex' in json)))
@@ -137,8 +137,8 @@ export class TraceLineParser {
     this.size = named.length || readIntegerField(cluster, 'servers');
     if (this.size < 1 || this.size > MAX_SERVERS) throwInvalidField('servers');
     const all = Array.from({ length: this.size }, (_, index) => index + 1);
-    const told = named.length === 0 ? counting.servers : named;
-    const first = [0, 1].find((number) => told.includes(number));
+    const listed = named.length === 0 ? counting.servers : named;
+    const first = [0, 1].find((number) => listed.includes(number));
     const areNumbered =
       first !== undefined && (named.length === 0 || all.every((id) => named.includes(id - 1 + first)));
     // Internal IDs are 1-based. If the trace numbers its servers from 0, server 0 gets the last ID, so that the others
@@ -269,7 +269,7 @@ export class TraceLineParser {
       .toLowerCase()
       .replace(/pre.?c/, 'pre-c');
     const known = json['type'] === 'Started' && !json['run'] ? undefined : this.logs.get(owner);
-    const held = known ?? { items: [], firstTold: null, first: 1, log: Log.empty, changedFrom: 1 };
+    const held = known ?? { items: [], firstReported: null, first: 1, log: Log.empty, changedFrom: 1 };
     this.logs.set(owner, held);
     this.readLog(json, held);
     const { log, changedFrom } = held;
@@ -297,7 +297,7 @@ export class TraceLineParser {
     const added = toArrayOrEmpty(json['log']);
     items.length = from;
     for (const entry of added) items.push(this.parseEntry(entry));
-    if (from === 0) held.firstTold = Number(normalizeTraceFieldNames(added[0])['index']) + shift || null;
+    if (from === 0) held.firstReported = Number(normalizeTraceFieldNames(added[0])['index']) + shift || null;
     const { first, base, baseTerm } = parseLogStart(json, held, this.counting);
     const isMoved = first !== held.first || base !== held.log.baseIndex || baseTerm !== held.log.baseTerm;
     const changed = Math.max(base + 1, isMoved ? 0 : first + from);

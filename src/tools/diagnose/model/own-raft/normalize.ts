@@ -96,7 +96,8 @@ export function detectIndexConventions(lines: readonly UnknownJsonObject[]) {
   const entries = lines.flatMap((line) => toArrayOrEmpty(line['log']).slice(0, 1).map(normalizeTraceFieldNames));
   const hasPlaceholder = entries.some((entry) => Number(entry['term']) <= 0);
   const commitsFromZero = !hasPlaceholder && lines.some((line) => line['commitindex'] === -1);
-  const ofEmptyLog = (index: string, term: string): unknown => messages.find((one) => Number(one[term]) <= 0)?.[index];
+  const ofEmptyLog = (index: string, term: string): unknown =>
+    messages.find((message) => Number(message[term]) <= 0)?.[index];
   const lastOfEmpty = ofEmptyLog('lastlogindex', 'lastlogterm');
   const prevOfEmpty = ofEmptyLog('prevlogindex', 'prevlogterm');
   const isFromZero = (prevOfEmpty ?? lastOfEmpty) === -1;

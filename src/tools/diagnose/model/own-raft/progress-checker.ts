@@ -58,7 +58,7 @@ class Streak {
 
   /** Reports the most frequent kind at its first sighting, or nothing if the streak is too short. */
   toStalls(startUs: number, hasHeartbeats: boolean): Stall[] {
-    const [most] = [...this.kinds.values()].sort((one, other) => other.count - one.count);
+    const [most] = [...this.kinds.values()].sort((a, b) => b.count - a.count);
     const forUs = this.last.line.atUs - this.first.line.atUs;
     if (most === undefined) return [];
     const { kind, line, server, peer, value } = most.first;
@@ -186,7 +186,9 @@ export class TraceProgressChecker {
   /** A server was blocked if it handles a request after a pause, although the request was sent long before its end. */
   private onVoteRequest({ line }: TraceStepComparison, term: number): void {
     const pause = this.pauses.get(line.server);
-    const sent = this.recentElections.findLast((one) => one.server === line.peer && one.state?.currentTerm === term);
+    const sent = this.recentElections.findLast(
+      (election) => election.server === line.peer && election.state?.currentTerm === term,
+    );
     if (pause === undefined || sent === undefined || sent.atUs < pause.from.atUs) return;
     if (pause.toUs - sent.atUs < MAX_DELAY_US) return;
     this.pauses.delete(line.server);
@@ -305,7 +307,7 @@ export class TraceProgressChecker {
   private findWaitingServers(quiet: readonly Stall[]): RunEnding['waiting'] {
     if (this.hasUnloggedStops) return [];
     return [...this.lastLines.values()].flatMap(({ server, place, state }) => {
-      const isRunning = this.servers.get(server)?.stoppedUs === null && !quiet.some((one) => one.server === server);
+      const isRunning = this.servers.get(server)?.stoppedUs === null && !quiet.some((stall) => stall.server === server);
       return isRunning && state?.role !== 'leader' ? [{ server, place }] : [];
     });
   }
@@ -328,9 +330,10 @@ export class TraceProgressChecker {
       .filter(isBestExplanation)
       .sort(compareByTraceLocation)
       .filter(
-        (stall, nth, all) => all.findIndex((one) => one.kind === stall.kind && one.server === stall.server) === nth,
+        (stall, nth, all) =>
+          all.findIndex((earlier) => earlier.kind === stall.kind && earlier.server === stall.server) === nth,
       );
-    const [[candidate, elections] = [0, 0]] = [...this.elections].sort((one, other) => other[1] - one[1]);
+    const [[candidate, elections] = [0, 0]] = [...this.elections].sort((a, b) => b[1] - a[1]);
     const ending = {
       atUs: lastLine.atUs - startUs,
       led: led && { server: led.leader, atUs: led.atUs - startUs },
@@ -354,5 +357,8 @@ function isBestExplanation(stall: Stall, _: number, all: readonly Stall[]): bool
   const isRepair = ({ kind, count, value, lastValue }: Stall): boolean =>
     kind === 'stuckRepair' || (kind === 'slowRepair' && value - lastValue < SLOW_REPAIR_STRIDE * count);
   if (stall.kind !== 'slowRepair' && stall.kind !== 'stuckRepair') return true;
-  return isRepair(stall) && !all.some((one) => isRepair(one) && one.peer === stall.peer && one.forUs > stall.forUs);
+  return (
+    isRepair(stall) &&
+    !all.some((candidate) => isRepair(candidate) && candidate.peer === stall.peer && candidate.forUs > stall.forUs)
+  );
 }

@@ -136,7 +136,7 @@ export async function* checkTraces(
   visit?: TraceLineVisitor,
 ): AsyncWork<readonly ClusterTraceResult[]> {
   const singleServerFiles = sources.filter((source) => source.getSingleServer() !== null);
-  singleServerFiles.sort((one, other) => getTimeUs(one.head) - getTimeUs(other.head));
+  singleServerFiles.sort((a, b) => getTimeUs(a.head) - getTimeUs(b.head));
   const testFiles = sources.filter((source) => singleServerFiles.length > 0 && source.getClusterLines().length > 0);
   const reading = new TraceCheckSession(visit);
   for (const source of sources)
@@ -167,7 +167,7 @@ interface FileGroup {
 function groupByTest(files: readonly TraceFileReader[], testFiles: readonly TraceFileReader[]): FileGroup[] {
   const groups: FileGroup[] = testFiles
     .flatMap((source) => source.getClusterLines().map((line) => ({ files: [], test: { ...line, file: source.name } })))
-    .sort((one, other) => getTimeUs(one.test) - getTimeUs(other.test));
+    .sort((a, b) => getTimeUs(a.test) - getTimeUs(b.test));
   for (const file of files)
     (groups.findLast(({ test }) => getTimeUs(test) <= getTimeUs(file.head)) ?? groups[0])?.files.push(file);
   return groups.filter((group) => group.files.length > 0);
@@ -178,7 +178,8 @@ function groupByFreshStart(files: readonly TraceFileReader[]): FileGroup[] {
   const findStart = ({ sample }: TraceFileReader) => sample.find((json) => json['type'] === 'Started');
   const describeDisk = (file: TraceFileReader | undefined): string =>
     JSON.stringify(['currentterm', 'votedfor', 'log'].map((name) => file && findStart(file)?.[name]));
-  const countServers = (some: readonly TraceFileReader[]) => new Set(some.map((one) => one.getSingleServer())).size;
+  const countServers = (some: readonly TraceFileReader[]) =>
+    new Set(some.map((reader) => reader.getSingleServer())).size;
   const getSize = (file: TraceFileReader | undefined): number => {
     const servers = file?.sample[0]?.['servers'];
     return Array.isArray(servers) ? servers.length : Number(servers);
@@ -186,7 +187,9 @@ function groupByFreshStart(files: readonly TraceFileReader[]): FileGroup[] {
   const groups: FileGroup[] = [];
   for (const [nth, file] of files.entries()) {
     const open = groups.at(-1)?.files;
-    const fresh = files.slice(nth, nth + getSize(file)).filter((one) => describeDisk(one) === describeDisk(files[0]));
+    const fresh = files
+      .slice(nth, nth + getSize(file))
+      .filter((reader) => describeDisk(reader) === describeDisk(files[0]));
     if (open === undefined || (countServers(fresh) === getSize(file) && countServers(open) >= getSize(open[0])))
       groups.push({ files: [file] });
     else open.push(file);
@@ -280,7 +283,7 @@ class TraceCheckSession {
   private pickNextStream(streams: readonly Stream[]): Stream | undefined {
     const dueUs = ({ files: [source], offsetUs }: Stream): number => getTimeUs(source?.head) + offsetUs;
     const ready = streams.filter(({ files }) => this.beginsCluster(files[0]?.head?.json) === (this.open === null));
-    const [first = streams[0]] = ready.sort((one, other) => dueUs(one) - dueUs(other));
+    const [first = streams[0]] = ready.sort((a, b) => dueUs(a) - dueUs(b));
     const chain: Stream[] = [];
     for (let next = first; next !== undefined; next = this.findLaggingSender(next, ready)) {
       // If the streams all wait for each other's sends, a line is missing. Continue with one whose next line receives a

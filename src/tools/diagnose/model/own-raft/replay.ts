@@ -110,7 +110,7 @@ export function* buildTraceReplayEvents(
   const losses = played.flatMap((event) =>
     event.sends.filter(({ doomed }) => doomed).map((ends) => ({ ...event, atUs: ends.dueAtUs, sends: [], ends })),
   );
-  return [...played, ...losses].sort((one, other) => one.atUs - other.atUs);
+  return [...played, ...losses].sort((a, b) => a.atUs - b.atUs);
 }
 
 function needsEvent({ type, place }: TraceLineWithState['line'], marked: readonly number[]): boolean {
@@ -187,7 +187,8 @@ export class TraceReplaySimulation extends Simulation<ClusterMember, Disk, WireM
     const { line, server, atUs, ends } = event;
     const { id } = server;
     const [envelope] = this.queue.removeWhere(
-      (one) => one.kind === 'envelope' && one.from === ends?.from && one.to === ends.to && one.ordinal === ends.ordinal,
+      (item) =>
+        item.kind === 'envelope' && item.from === ends?.from && item.to === ends.to && item.ordinal === ends.ordinal,
     );
     if (envelope !== undefined && ends?.doomed) return this.takeItem(envelope, atUs);
     const kind = ['TimerFired', 'MessageSent'].includes(line.type) ? StepKind.timer : StepKind.action;

@@ -222,18 +222,19 @@ export function replayTraceLine(
       : { type: 'MessageReceived', from: line.peer, message, localUs: 0 };
   const config = role === 'pre-candidate' ? PRE_VOTE_CONFIG : BASE_CONFIG;
   const { server: raft, effects } = step(timesOut ? new MutableFollower(before) : before, input, config);
-  const sent = effects.filter((effect) => effect.type === 'Send').find((one) => one.message.type.endsWith('Response'));
+  const sent = effects
+    .filter((effect) => effect.type === 'Send')
+    .find((send) => send.message.type.endsWith('Response'));
   const rights = entitlementsAfter({ line, message, before, raft, had }, traced, role);
   traced.leaderId = raft.leaderId === traced.id ? null : raft.leaderId;
   const own = withServerRole(traced, role, rights);
   return { line, message, before, own, raft, raftAnswer: sent?.message ?? null, had, rights };
 }
 
-export function areLogEntriesEqual(one: Entry | undefined, other: Entry | undefined): boolean {
-  if (one === undefined || other === undefined) return one === other;
+export function areLogEntriesEqual(a: Entry | undefined, b: Entry | undefined): boolean {
+  if (a === undefined || b === undefined) return a === b;
   return (
-    one.term === other.term &&
-    (one.command === other.command || formatCommandLabel(one.command) === formatCommandLabel(other.command))
+    a.term === b.term && (a.command === b.command || formatCommandLabel(a.command) === formatCommandLabel(b.command))
   );
 }
 
@@ -241,10 +242,10 @@ export function areLogEntriesEqual(one: Entry | undefined, other: Entry | undefi
  * Returns the first index at or after `from` where two logs differ, ignoring their snapshots. Infinity if there is
  * none.
  */
-export function findFirstLogDifference(one: Log, other: Log, from = 1): number {
-  const last = one === other ? 0 : Math.max(one.lastIndex, other.lastIndex);
-  for (let index = Math.max(from, one.baseIndex + 1, other.baseIndex + 1); index <= last; index++) {
-    if (!areLogEntriesEqual(one.entryAt(index), other.entryAt(index))) return index;
+export function findFirstLogDifference(a: Log, b: Log, from = 1): number {
+  const last = a === b ? 0 : Math.max(a.lastIndex, b.lastIndex);
+  for (let index = Math.max(from, a.baseIndex + 1, b.baseIndex + 1); index <= last; index++) {
+    if (!areLogEntriesEqual(a.entryAt(index), b.entryAt(index))) return index;
   }
   return Infinity;
 }

@@ -11,9 +11,9 @@ export type PersistedRaftState = Pick<Durable, 'currentTerm' | 'votedFor' | 'log
 const STOPPING_US = 20_000;
 const MAX_RECENT_WRITES = 64;
 
-export function hasSameTermVoteAndLastEntry(one: PersistedRaftState, other: PersistedRaftState): boolean {
-  const isSameEnd = one.log.lastIndex === other.log.lastIndex && one.log.lastTerm === other.log.lastTerm;
-  return isSameEnd && one.currentTerm === other.currentTerm && one.votedFor === other.votedFor;
+export function hasSameTermVoteAndLastEntry(a: PersistedRaftState, b: PersistedRaftState): boolean {
+  const isSameEnd = a.log.lastIndex === b.log.lastIndex && a.log.lastTerm === b.log.lastTerm;
+  return isSameEnd && a.currentTerm === b.currentTerm && a.votedFor === b.votedFor;
 }
 
 /**

@@ -157,10 +157,10 @@ function readCString(bytes: Uint8Array, from: number, to: number): string {
   return text.trim();
 }
 
-function concatBytes(one: Uint8Array, other: Uint8Array): Uint8Array {
-  const all = new Uint8Array(one.length + other.length);
-  all.set(one);
-  all.set(other, one.length);
+function concatBytes(head: Uint8Array, tail: Uint8Array): Uint8Array {
+  const all = new Uint8Array(head.length + tail.length);
+  all.set(head);
+  all.set(tail, head.length);
   return all;
 }
 

@@ -226,13 +226,16 @@ export function attributeInterleavedLines(
   for (const [nth, { fact, atUs, signature, process }] of [...drafts.entries()].reverse()) {
     const other = 'peer' in fact && fact.peer && !MAY_BE_ITSELF.includes(fact.type) && names.resolveKey(fact.peer);
     const endUs = fact.type === 'stopped' && !fact.ordered ? Number(atUs) + US_PER_SECOND : Infinity;
-    const possible = writers.filter((one) => names.resolveKey(one) !== other && (lastUs.get(one) ?? 0) < endUs);
+    const possible = writers.filter(
+      (candidate) => names.resolveKey(candidate) !== other && (lastUs.get(candidate) ?? 0) < endUs,
+    );
     const isNamed = fact.type === 'stopped' ? process.server === null : ['started', 'timeoutSet'].includes(fact.type);
     const near =
       isNamed && process.name
         ? [names.guessServerFromOrigin(process.name)]
         : findSameStepIndexes(drafts, nth).map((at) => signers[at]);
-    const [writer = null, second] = possible.length === 1 ? possible : possible.filter((one) => near.includes(one));
+    const [writer = null, second] =
+      possible.length === 1 ? possible : possible.filter((candidate) => near.includes(candidate));
     if (second === undefined) signature.server ??= writer;
     getOrCreate(lastUs, signature.server, () => atUs);
     if (fact.type === 'started') lastUs.delete(signature.server);

@@ -53,7 +53,8 @@ export class ServerNameResolver {
     const toWords = (text: string): string => ` ${text.replace(/[\W_]+/g, ' ')} `;
     const isIn = (name: string): boolean => !origin.includes(' ') && toWords(origin).includes(toWords(name));
     const server =
-      this.origins.get(origin) ?? [...this.known].find(([key, one]) => isIn(one.name ?? this.getLabel(key, one)))?.[0];
+      this.origins.get(origin) ??
+      [...this.known].find(([key, identity]) => isIn(identity.name ?? this.getLabel(key, identity)))?.[0];
     return server ?? origin;
   }
 

@@ -126,7 +126,9 @@ export class LogObservationCollector {
     const isTerm = /term[ =]\d+$/.test(text.slice(-30));
     const before = this.drafts.slice(Math.max(0, first - 200), first).filter((draft) => draft.file === file);
     const terms = before.flatMap(({ fact }) => ('term' in fact && fact.term !== null ? [String(fact.term)] : []));
-    const known = isTerm ? terms.slice(-1) : [...wordsOf(before), ...this.names.list().flatMap((one) => one.addresses)];
+    const known = isTerm
+      ? terms.slice(-1)
+      : [...wordsOf(before), ...this.names.list().flatMap((identity) => identity.addresses)];
     const isBehind =
       isTerm &&
       this.stream.writers.size < 2 &&

@@ -68,8 +68,8 @@ function deduplicateViolations(violations: readonly LoggedViolation[]): readonly
   return [...first.values()];
 }
 
-function compareByLocation(one: LoggedViolation, other: LoggedViolation): number {
-  const a = one.evidence.at(-1);
-  const b = other.evidence.at(-1);
+function compareByLocation(first: LoggedViolation, second: LoggedViolation): number {
+  const a = first.evidence.at(-1);
+  const b = second.evidence.at(-1);
   return (a?.file ?? 0) - (b?.file ?? 0) || (a?.line ?? 0) - (b?.line ?? 0);
 }

@@ -135,8 +135,8 @@ function collectLeaders(observations: readonly LogObservation[], clusters: Serve
     const names = getOrCreate(used, server, () => new Set());
     if (fact.type === 'configuration' && fact.voters.length > 0) {
       // A joint configuration implies the final one that follows it, whose own line may be missing, so record both.
-      for (const one of [fact, { ...fact, outgoing: [] }])
-        getOrCreate(all, clusters.getCluster(server), () => new Map()).set(getConfigurationKey(one), one);
+      for (const variant of [fact, { ...fact, outgoing: [] }])
+        getOrCreate(all, clusters.getCluster(server), () => new Map()).set(getConfigurationKey(variant), variant);
       names.delete(getConfigurationKey(fact));
       names.add(getConfigurationKey(fact));
     }
@@ -148,7 +148,11 @@ function collectLeaders(observations: readonly LogObservation[], clusters: Serve
     // If the leader logged no configuration before its election, its log starts too late to tell which majority it
     // needed.
     const known = names.length === 0 ? [] : [...(all.get(clusters.getCluster(by.server))?.values() ?? [])];
-    return { by, term, possible: known.filter((one) => !names.slice(0, -1).includes(getConfigurationKey(one))) };
+    return {
+      by,
+      term,
+      possible: known.filter((configuration) => !names.slice(0, -1).includes(getConfigurationKey(configuration))),
+    };
   });
 }
 

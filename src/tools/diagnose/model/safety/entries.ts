@@ -59,8 +59,8 @@ export function* checkCommittedEntriesKept(
   }
 }
 
-function differ<T>(one: T | undefined, other: T | undefined): boolean {
-  return one !== undefined && other !== undefined && one !== other;
+function differ<T>(a: T | undefined, b: T | undefined): boolean {
+  return a !== undefined && b !== undefined && a !== b;
 }
 
 /**

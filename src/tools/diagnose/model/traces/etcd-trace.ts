@@ -83,7 +83,7 @@ export class EtcdRaftTraceParser {
       default:
         if (before !== undefined && own.commitIndex > before.own.commitIndex)
           notes.record({ type: 'committed', index: own.commitIndex }, own);
-        else notes.record({ type: 'stateTold' }, own);
+        else notes.record({ type: 'stateReported' }, own);
     }
     this.rememberState(server, own);
   }
@@ -113,7 +113,7 @@ export class EtcdRaftTraceParser {
     const change = isRecord(event['prop']) ? event['prop']['cc'] : null;
     const voters = isRecord(change) ? parseIds(change['newconf']) : [];
     const isSame = this.before.get(server)?.voters === voters.join();
-    if (isSame || voters.length === 0) this.notes.record({ type: 'stateTold' }, own);
+    if (isSame || voters.length === 0) this.notes.record({ type: 'stateReported' }, own);
     else this.notes.record({ type: 'configuration', voters, learners: [], outgoing: [] }, own);
     this.before.set(server, { own, announced: 0, line: '', voters: voters.join() });
   }

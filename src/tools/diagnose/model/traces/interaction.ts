@@ -162,7 +162,7 @@ export class EtcdInteractionTestParser {
     if (term === undefined || this.server === null) return false;
     this.notes.setWriter(this.server);
     const votedFor = vote === undefined || vote === '0' ? null : vote;
-    this.notes.record({ type: 'stateTold' }, { term: Number(term), votedFor, commitIndex: Number(commit) });
+    this.notes.record({ type: 'stateReported' }, { term: Number(term), votedFor, commitIndex: Number(commit) });
     return true;
   }
 

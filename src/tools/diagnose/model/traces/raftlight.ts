@@ -94,7 +94,7 @@ const EVENT_HANDLERS: {
     const term = asNumber(event['to']);
     if (term === null) return;
     before.term = term;
-    record({ type: 'stateTold' }, { term });
+    record({ type: 'stateReported' }, { term });
   },
   RoleChanged: (event, before, record) => {
     const term = asNumber(event['term']);
@@ -128,19 +128,19 @@ const EVENT_HANDLERS: {
     const index = asNumber(event['to']);
     const own = toOwnState(before);
     if (from === null || index === null || from === index) return;
-    record({ type: 'stateTold' }, { ...own, commitIndex: from });
-    record(index > from ? { type: 'committed', index } : { type: 'stateTold' }, { ...own, commitIndex: index });
+    record({ type: 'stateReported' }, { ...own, commitIndex: from });
+    record(index > from ? { type: 'committed', index } : { type: 'stateReported' }, { ...own, commitIndex: index });
   },
   Applied: (event, _, record) => {
     const index = asNumber(event['index']);
     const term = asNumber(event['term']);
     if (index !== null && term !== null) record({ type: 'committed', index, term });
   },
-  SnapshotTaken: (_, __, record) => record({ type: 'stateTold' }),
+  SnapshotTaken: (_, __, record) => record({ type: 'stateReported' }),
   SnapshotSendingStarted: (event, _, record) => record({ type: 'snapshotSent', peer: String(event['follower']) }),
   SnapshotInstalled: (_, __, record) => record({ type: 'snapshotReceived', peer: null }),
   TransferStarted: (event, _, record) => record({ type: 'transferStarted', peer: String(event['to']) }),
-  TransferAborted: (_, __, record) => record({ type: 'stateTold' }),
+  TransferAborted: (_, __, record) => record({ type: 'stateReported' }),
   ConfigurationAdopted: recordConfiguration,
   ConfigurationRestored: recordConfiguration,
   MessageSent: (event, _, record) => {

@@ -113,7 +113,7 @@ function recordRun(
     const { role, term = null } = own;
     const isNews = role !== undefined && roles.get(host) !== `${role} ${term}`;
     if (isNews) roles.set(host, `${role} ${term}`);
-    notes.record(isNews ? { type: 'role', role, term } : { type: 'stateTold' }, own);
+    notes.record(isNews ? { type: 'role', role, term } : { type: 'stateReported' }, own);
   }
 }
 

@@ -420,7 +420,7 @@ export const ownRaft = {
   call: 'Call it wherever a server has handled something.',
   run: 'Run your test, and drop my.jsonl on this page.',
   byHand: 'Copy it by hand',
-  untold: 'A trace tells neither timeouts nor cut connections, so in its run no timer runs and nothing is cut.',
+  traceLimits: 'A trace tells neither timeouts nor cut connections, so in its run no timer runs and nothing is cut.',
   takesOver: 'Raft takes over from here.',
   copy: 'Copy',
   copied: 'Copied',

@@ -14,7 +14,7 @@ export const speaker = {
   pen: 'Pen',
   wipe: 'Wipe the pen',
   back: 'Back to the last stop',
-  beat: (number: number, all: number) => `Stop ${number} of ${all}`,
+  stopPosition: (number: number, all: number) => `Stop ${number} of ${all}`,
   notes: 'Notes',
   resting: 'The scene rests during this what-if. R leads back to where you left it.',
   noNotes: 'No notes here.',

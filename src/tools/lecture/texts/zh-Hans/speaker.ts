@@ -15,7 +15,7 @@ export const speaker: typeof english = {
   pen: '画笔',
   wipe: '擦除笔迹',
   back: '回到这一站',
-  beat: (number, all) => `第 ${number} 站，共 ${all} 站`,
+  stopPosition: (number, all) => `第 ${number} 站，共 ${all} 站`,
   notes: '讲稿',
   resting: '“假如”期间场景暂停。按 R 回到离开的地方。',
   noNotes: '这里没有讲稿。',

@@ -200,6 +200,6 @@ function mutateLog(dice: RandomStream, log: LogEntryTerms, term: number): LogEnt
   return log.toSpliced(
     position,
     1,
-    ...dice.pick([[other], [other], [], [entry, entry]]).map((one) => Math.min(one, term + 1)),
+    ...dice.pick([[other], [other], [], [entry, entry]]).map((entryTerm) => Math.min(entryTerm, term + 1)),
   );
 }

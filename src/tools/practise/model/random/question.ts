@@ -104,7 +104,7 @@ export function buildRandomQuestionScenario(
     Object.fromEntries(
       Object.entries(texts).map(([language, text]) => [language, selectText(text)]),
     ) as TranslatedTextJson;
-  const beat = {
+  const stop = {
     text: inAllLanguages(({ text }) => text),
     question: inAllLanguages(({ question }) => question),
     because: inAllLanguages(({ because }) => because),
@@ -128,7 +128,7 @@ export function buildRandomQuestionScenario(
       cells: 'neutral',
       hides: 'logs',
     };
-    return { ...common, ...run, beats: [{ afterStep, ...beat, focus, choices }] };
+    return { ...common, ...run, beats: [{ afterStep, ...stop, focus, choices }] };
   }
   const server = formatAddress(question.candidate);
   const leads = { when: { type: 'RoleChanged', server, to: 'leader' }, text: inAllLanguages(({ after }) => after) };
@@ -136,7 +136,7 @@ export function buildRandomQuestionScenario(
     ...common,
     servers: buildServerStates(question.moment, question.kind === 'safeIndex'),
     actions: [{ at: ELECTION_AT_MS, do: 'fireTimer', server, timer: 'election' }],
-    beats: [{ at: QUESTION_AT_MS, ...beat, tap: buildTapAnswer(question, reply) }, leads],
+    beats: [{ at: QUESTION_AT_MS, ...stop, tap: buildTapAnswer(question, reply) }, leads],
     view: { speed: 0.02 },
   };
 }
