@@ -27,3 +27,15 @@ export function lowerBound(low: number, high: number, isBefore: (index: number) 
   }
   return first;
 }
+
+/** Groups items by a key, in the order in which the keys first occur. Some supported engines lack Map.groupBy. */
+export function groupBy<T>(items: readonly T[], getKey: (item: T) => unknown): (readonly [T, ...T[]])[] {
+  const groups = new Map<unknown, [T, ...T[]]>();
+  for (const item of items) {
+    const key = getKey(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
+}

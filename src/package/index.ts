@@ -2,6 +2,7 @@ import { formatScenario } from '../run/scenario/format.ts';
 import { loadLesson } from '../run/scenario/lessons.ts';
 import { parseScenarioFile, parseScenarioText } from '../run/scenario/parse.ts';
 import { loadSceneScenario } from '../run/scenario/scene.ts';
+import { loadLessonTexts } from '../texts/lessons.ts';
 import { createPlayedRun } from './played-run.ts';
 import { type PlayedRun, type Problem, type Scenario, ScenarioError } from './run.ts';
 
@@ -16,6 +17,7 @@ export type {
   Problem,
   RunAction as Action,
   RunEvent as Event,
+  RunStoryRow as StoryRow,
   RunViolation as Violation,
   Scenario,
   ServerState,
@@ -59,5 +61,6 @@ export async function openRun(source: ScenarioSource): Promise<PlayedRun> {
 
 async function openScenario(scenario: Scenario): Promise<PlayedRun> {
   await loadLesson(scenario);
+  if (scenario.lesson !== undefined) await loadLessonTexts('en');
   return createPlayedRun(scenario);
 }

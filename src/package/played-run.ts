@@ -8,8 +8,12 @@ import { scenarioToSpec } from '../run/scenario/spec.ts';
 import { messagesToJson, serversToJson } from '../run/scenario/state-json.ts';
 import { traceEventToJson } from '../run/scenario/trace-json.ts';
 import type { Scenario, ScheduledActionJson } from '../run/scenario/types.ts';
+import { listStoryRows } from '../run/story/rows.ts';
 import { Timeline } from '../run/timeline/timeline.ts';
+import { createHostNamer } from '../texts/host-namer.ts';
+import { getMessages } from '../texts/index.ts';
 import { type ClusterState, type PlayedMoment, type PlayedRun, type RunEvent, ScenarioError } from './run.ts';
+import { storyRowToJson } from './story-rows.ts';
 
 export function createPlayedRun(
   scenario: Scenario,
@@ -56,6 +60,10 @@ export function createPlayedRun(
     },
     events: (step = timeline.steps) =>
       timeline.eventsOf(step).map((event) => traceEventToJson(event) as unknown as RunEvent),
+    story({ from = 1, until = timeline.steps } = {}) {
+      const context = { timeline, name: createHostNamer(scenario), texts: getMessages('en') };
+      return { rows: listStoryRows(timeline, from, until).map((row) => storyRowToJson(row, context)) };
+    },
     act(action) {
       const place = passedUs > timeline.endUs ? { at: usToMs(passedUs) } : { afterStep: timeline.steps };
       const placed = { ...action, ...place } as ScheduledActionJson;

@@ -97,6 +97,17 @@ export interface RunViolation {
   readonly values: { readonly [name: string]: unknown };
 }
 
+/** One row of a run's story: an exchange of messages, or a fault or repair (docs/story.md). */
+export interface RunStoryRow {
+  readonly kind: string;
+  /** The virtual time of its first event. */
+  readonly ms: number;
+  /** What happened, and what of it goes against Raft. */
+  readonly text: string;
+  /** The numbers of its events. */
+  readonly steps: readonly number[];
+}
+
 /** A run of a cluster. It can be extended at its end, and any earlier moment can be inspected. */
 export interface PlayedRun {
   /** The last simulated moment. */
@@ -111,6 +122,8 @@ export interface PlayedRun {
   state(step?: number): ClusterState;
   /** Returns the events of a step, by default the last one. */
   events(step?: number): readonly RunEvent[];
+  /** Returns the rows of the story between two event numbers, by default from the start to the last event. */
+  story(steps?: { readonly from?: number; readonly until?: number }): { readonly rows: readonly RunStoryRow[] };
   /**
    * Returns a new run that shares this one's past and applies the action at the point up to which this one was played.
    */

@@ -9,6 +9,7 @@ import { runInNewContext } from 'node:vm';
 import { List } from '../../src/base/list.ts';
 import { openClusterRun } from '../../src/engine/cluster/cluster.ts';
 import { diffWorlds } from '../../src/engine/cluster/differences.ts';
+import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../src/engine/cluster/types.ts';
 import { INVARIANTS_IN_CHECK_ORDER } from '../../src/engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../src/engine/safety/monitor.ts';
@@ -19,8 +20,11 @@ import { parseScenario } from '../../src/run/scenario/parse.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
 import { scenarioToSpec } from '../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../src/run/scenario/types.ts';
+import { buildStory } from '../../src/run/story/story.ts';
 import { findDivergenceStep, replaceActionsInRun } from '../../src/run/timeline/edit.ts';
 import { Timeline } from '../../src/run/timeline/timeline.ts';
+import { describeStoryItem } from '../../src/texts/describe/story/story.ts';
+import { en } from '../../src/texts/en/index.ts';
 
 const SECOND = 1_000_000;
 
@@ -287,6 +291,34 @@ function benchBranches(): void {
   print('edit at the start of 20,000 events, median / worst (ms)', figure(editing));
 }
 
+/** Measures telling windows of a run with a million events: the rows with their sentences, from a cold cache. */
+function benchStory(): void {
+  for (const [name, spec] of Object.entries({ idle: toValidSpec(RAFTSCOPE), load: specUnderLoad(600, 200) })) {
+    const timeline = Timeline.of(spec);
+    timeline.extendTo({ steps: 1_000_000 });
+    const context = { timeline, name: formatAddress, texts: en };
+    const tell = (firstStep: number, steps: number) => {
+      const story = buildStory(timeline, { firstStep, lastStep: firstStep + steps });
+      return [story, story.items.map((item) => describeStoryItem(item, context))];
+    };
+    // Each window crosses the boundary of a block, and is far from the others.
+    const times = Array.from({ length: 31 }, (_, nth) => timed(() => tell(30_000 * nth + 10_750, 500)).ms);
+    const figure = `${median(times).toFixed(1)} / ${percentile(times, 1).toFixed(1)}`;
+    print(`story, ${name}: 500 events around the cursor, median / worst (ms)`, figure);
+    const retained: unknown[] = [];
+    for (const steps of [10_000, 100_000]) {
+      const before = heapBytes();
+      const { ms, value } = timed(() => tell(5 * steps, steps));
+      retained.push(value);
+      const bytes = (heapBytes() - before) / steps;
+      print(
+        `story, ${name}: ${steps} events, µs / bytes per event`,
+        `${((1000 * ms) / steps).toFixed(1)} / ${bytes.toFixed(0)}`,
+      );
+    }
+  }
+}
+
 console.log(`node ${process.version}, one core, switches: ${preset.title}`);
 benchIdle();
 benchIdleMemory();
@@ -296,3 +328,4 @@ benchBranches();
 benchLoadMemory();
 benchScans();
 benchMillionSteps();
+benchStory();

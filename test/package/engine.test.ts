@@ -51,3 +51,19 @@ it('parses a scenario inside a Markdown code block, and reports positions in the
     expect(parseScenario(text).scenario).toEqual(THREE);
   expect(() => parseScenario('Mine:\n```\n{ "raftlight": 1,\n  "servers": 30 }\n```')).toThrow(/line 4/);
 });
+
+it('tells the story of a run, or of a part of it', async () => {
+  const run = await openRun({ ...THREE, timers: { scriptMs: { S1: [10] } }, actions: [{ at: 100, ...CRASH }] });
+  run.play({ ms: 120 });
+  const [election, crash] = run.story().rows;
+  expect(election).toMatchObject({ kind: 'election', ms: 10, text: 'S1 wins term 1.' });
+  expect(crash).toMatchObject({ kind: 'fault', ms: 100, text: 'S1 crashes.' });
+  expect(run.story({ from: crash?.steps[0] ?? 0 }).rows).toEqual([crash]);
+  expect(run.story({ until: 1 }).rows.map(({ text }) => text)).toEqual(['S1 starts an election for term 1.']);
+});
+
+it('tells the story of a small protocol', async () => {
+  const run = await openRun('scene:happens-before');
+  run.play({ ms: 10 });
+  expect(run.story().rows.map(({ text }) => text)).toEqual(['Event a happens at p1.']);
+});

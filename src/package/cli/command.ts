@@ -6,6 +6,7 @@ import { type CliIo, ExitCode, printDiagnostics, type ServePageOptions } from '.
 import { isLink, loadLinkArgument, type TaskLoader } from './link-argument.ts';
 import { runSubcommand } from './run-command.ts';
 import { loadScenarioArgument } from './source.ts';
+import { storySubcommand } from './story-command.ts';
 import {
   type CliInvocation,
   getFileArgument,
@@ -51,7 +52,7 @@ function buildVerbHelpText({ help }: Subcommand): string {
 
 /** Returns the built-in subcommands followed by those of the tools. */
 function listSubcommands(toolSubcommands: readonly Subcommand[]): readonly Subcommand[] {
-  return [runSubcommand, checkSubcommand, whySubcommand, ...toolSubcommands];
+  return [runSubcommand, checkSubcommand, storySubcommand, whySubcommand, ...toolSubcommands];
 }
 
 /** Runs a command line and returns the exit code (docs/cli.md). Bad input prints a message, never a stack trace. */

@@ -1,5 +1,6 @@
 import { weakMemoize } from '../../base/memoize.ts';
-import { getHostLabel, type Scenario, type TranslatedTextJson } from '../../run/scenario/types.ts';
+import type { TranslatedTextJson } from '../../run/scenario/types.ts';
+import { createHostNamer } from '../../texts/host-namer.ts';
 import { getMessages, type Language, type Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { useAppState } from './hooks.ts';
@@ -37,10 +38,7 @@ export function useScenarioTitle(): string {
 }
 
 /** Returns a function that maps an address to its display name. Memoized per scenario. */
-export const getHostNamer = weakMemoize((scenario: Scenario): HostNamer => {
-  const isLesson = scenario.lesson !== undefined;
-  return Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });
-});
+export const getHostNamer = weakMemoize(createHostNamer);
 
 export function useHostNamer(): HostNamer {
   return getHostNamer(useAppState((state) => state.scenario));

@@ -4,7 +4,7 @@ import type { Messages } from '../../texts/index.ts';
 import { CAPTION_LINE_HEIGHT, COUNT_LINE_HEIGHT, getLogCellBox, type LogGrid } from '../layout/log-grid.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 import { type CommittedPrefix, findCommittedTerm, findNewestLeaderRow, type LogRowData } from './log-facts.ts';
-import { type FigureMark, groupAt } from './mark.ts';
+import { type ColourToken, type FigureMark, groupAt } from './mark.ts';
 import { captionAt } from './subject.ts';
 
 /** How many voters have the newest leader's entry at an index on disk, and whether that entry is committed. */
@@ -46,10 +46,10 @@ export function countStoredEntries(
 const LOCK_WIDTH = 13;
 
 /** Draws the lock of a committed entry, centred on a point. */
-export function drawLock(x: number, y: number): FigureMark {
+export function drawLock(x: number, y: number, ink: ColourToken = 'text'): FigureMark {
   const marks: FigureMark[] = [
-    { kind: 'path', d: 'M-2.6 -1v-2a2.6 2.6 0 0 1 5.2 0v2', stroke: 'text', thickness: 1.5 },
-    { kind: 'rect', x: -4.6, y: -1.4, width: 9.2, height: 7, radius: 1.3, fill: 'text' },
+    { kind: 'path', d: 'M-2.6 -1v-2a2.6 2.6 0 0 1 5.2 0v2', stroke: ink, thickness: 1.5 },
+    { kind: 'rect', x: -4.6, y: -1.4, width: 9.2, height: 7, radius: 1.3, fill: ink },
   ];
   return groupAt({ x, y }, marks, { className: 'lock' });
 }

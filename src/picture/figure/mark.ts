@@ -103,6 +103,8 @@ export type FigureMark = TextMark | RectMark | CircleMark | LineMark | PathMark 
 export interface Figure extends Size {
   /** A text description of the picture. */
   readonly title: string;
+  /** The picture in words, for those who cannot see an exported file. */
+  readonly description?: string;
   readonly marks: readonly FigureMark[];
 }
 

@@ -4,12 +4,26 @@ import { findFirstManualEditStep, listOverruledSteps } from '../../run/timeline/
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 
-/** Lists why a run is not correct Raft at a step: rules broken on purpose, and values or decisions set by hand. */
-export function listNotRaftReasons(scenario: Scenario, timeline: Timeline, step: number, text: Messages): string[] {
-  const rules = getVisibleBrokenRules(scenario).map((name) => text.ruleTitle(getBrokenRule(name).breaks));
+/**
+ * Lists why a run is not correct Raft at a step: rules broken on purpose, and values or decisions set by hand. With
+ * `inFull`, it says what each rule does instead of naming it.
+ */
+export function listNotRaftReasons(
+  scenario: Scenario,
+  timeline: Timeline,
+  step: number,
+  text: Messages,
+  inFull = false,
+): string[] {
+  const rules = getVisibleBrokenRules(scenario).map((name) =>
+    inFull ? text.brokenRules[name] : text.ruleTitle(getBrokenRule(name).breaks),
+  );
+  const custom = Object.entries(scenario.rules ?? {}).map(
+    ([name, source]) => text.edits.customRule(name) + (inFull ? text.common.signs.colon + source : ''),
+  );
   return [
     ...new Set(rules),
-    ...Object.keys(scenario.rules ?? {}).map((name) => text.edits.customRule(name)),
+    ...custom,
     ...(scenario.secret === true ? [text.secretBrokenRule] : []),
     ...(findFirstManualEditStep(timeline, step) === null ? [] : [text.edits.byHand]),
     ...(listOverruledSteps(timeline, step).length === 0 ? [] : [text.edits.forced]),

@@ -1,4 +1,5 @@
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
+import { buildStoryFigure } from '../story/export.ts';
 import { buildClusterFigure } from './cluster.ts';
 import { buildSpaceTimeFigure } from './diagram.ts';
 import { buildLogsFigure } from './logs.ts';
@@ -10,7 +11,7 @@ import type { FigureInput } from './subject.ts';
 import { figureToSvg } from './svg.ts';
 import { figureToTikz } from './tikz.ts';
 
-/** The builder for each kind of figure. */
+/** The builder for each figure of a moment. */
 export const FIGURE_BUILDERS = {
   cluster: withNotRaftWarning((subject) => withMargins(buildClusterFigure(subject))),
   /** Lessons have no logs, so the state of their processes is shown instead. */
@@ -20,6 +21,10 @@ export const FIGURE_BUILDERS = {
   diagram: withNotRaftWarning(buildSpaceTimeFigure),
 };
 export type FigureName = keyof typeof FIGURE_BUILDERS;
+
+/** What can be saved as a picture. A story grows with its run, so recordings and the stops of a handout have none. */
+export const EXPORT_VIEWS = { ...FIGURE_BUILDERS, story: buildStoryFigure };
+export type ExportViewName = keyof typeof EXPORT_VIEWS;
 
 /** Adds side margins, because labels can reach the edge and a viewer's font may be wider than the page's. */
 function withMargins(figure: Figure): Figure {
@@ -50,14 +55,14 @@ export function getSpanStartUs(atUs: number, spanUs = DEFAULT_FIGURE_SPAN_US): n
 }
 
 interface ExportOptions {
-  readonly view: FigureName;
+  readonly view: ExportViewName;
   readonly theme: FigureTheme;
 }
 
 /** The text-based export formats, by file extension. `mmd` and `md` describe a time range and ignore the view. */
 export const FIGURE_EXPORTERS = {
-  svg: (subject, { view, theme }) => figureToSvg(FIGURE_BUILDERS[view](subject), theme),
-  tex: (subject, { view }) => figureToTikz(FIGURE_BUILDERS[view](subject)),
+  svg: (subject, { view, theme }) => figureToSvg(EXPORT_VIEWS[view](subject), theme),
+  tex: (subject, { view }) => figureToTikz(EXPORT_VIEWS[view](subject)),
   mmd: toMermaidSequenceDiagram,
   md: toMarkdownEventTable,
 } satisfies { readonly [ending: string]: (subject: FigureInput, options: ExportOptions) => string };

@@ -1,6 +1,7 @@
 import { isClient } from '../../engine/simulation/types.ts';
-import { type FocusJson, getHostLabel, type LogicalClockKind, type Scenario } from '../../run/scenario/types.ts';
+import type { FocusJson, LogicalClockKind, Scenario } from '../../run/scenario/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { createHostNamer } from '../../texts/host-namer.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { FigureMark, ShapeStyle, TextMark } from './mark.ts';
@@ -21,7 +22,7 @@ export interface FigureInput {
    */
   readonly recording?: { readonly last: RunPosition; readonly longest: RunPosition };
   /**
-   * Maximum width in px of the logs or of a diagram's time axis. A smaller width gives larger text when printed small.
+   * Maximum width in px of the logs, a story, or a diagram's time axis. Less gives larger text when printed small.
    */
   readonly room?: number;
   /** True while a question is open, in which case the logs do not reveal which entries are committed. */
@@ -35,6 +36,8 @@ export interface FigureInput {
   readonly stamps: LogicalClockKind;
   /** The reasons why the run is not correct Raft. Empty if it is. */
   readonly notRaft: readonly string[];
+  /** The same reasons, with what each rule does instead of Raft's. */
+  readonly notRaftInFull: readonly string[];
   readonly text: Messages;
 }
 
@@ -52,8 +55,7 @@ export function createFigureInput(
   fromUs: number,
   text: Messages,
 ): FigureInput {
-  const isLesson = scenario.lesson !== undefined;
-  const name = Object.assign((address: number) => getHostLabel(scenario, address), { isLesson });
+  const name = createHostNamer(scenario);
   const notRaft = listNotRaftReasons(scenario, timeline, moment.step, text);
   const stamps = scenario.view?.stamps ?? 'none';
   return {
@@ -64,6 +66,7 @@ export function createFigureInput(
     name,
     stamps,
     notRaft,
+    notRaftInFull: listNotRaftReasons(scenario, timeline, moment.step, text, true),
     text,
     table: scenario.view ?? {},
   };

@@ -23,3 +23,17 @@ export function estimateTextWidth(text: string, size: number): number {
 export function estimateMaxTextWidth(text: string, size: number): number {
   return countDisplayColumns(text) * size * 0.58;
 }
+
+/** Breaks a text into lines of at most `width`, at spaces and between Chinese characters. A longer word is split. */
+export function wrapText(text: string, size: number, width: number): string[] {
+  const fits = (line: string): boolean => estimateTextWidth(line.trimEnd(), size) <= width;
+  // Closing punctuation stays with the character before it.
+  const words = text.match(/(?:[\u2e80-\uffe0]|[^\s\u2e80-\uffe0]+)[，。：；、）”]*\s*/g) ?? [];
+  const lines: string[] = [];
+  for (const piece of words.flatMap((word) => (fits(word) ? word : Array.from(word)))) {
+    const last = lines.at(-1);
+    if (last !== undefined && fits(last + piece)) lines[lines.length - 1] = last + piece;
+    else lines.push(piece);
+  }
+  return lines.map((line) => line.trimEnd());
+}

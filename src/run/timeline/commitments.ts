@@ -90,7 +90,10 @@ export class CommitHistory {
    * leader has crashed. Copies made in a later term do not count (figure 3.7). This holds only for correct Raft, and
    * cannot be computed for a recorded run, which has no disk state.
    */
-  getActualCommitPoint({ broken, rules, recorded }: ClusterSpec, { step, hosts }: World): CommitPoint | null {
+  getActualCommitPoint(
+    { broken, rules, recorded }: ClusterSpec,
+    { step, hosts }: Pick<World, 'step' | 'hosts'>,
+  ): CommitPoint | null {
     const known = this.at(step);
     if (recorded !== undefined || rules !== undefined || broken.some((name) => getBrokenRule(name).falls !== undefined))
       return known;

@@ -2,6 +2,7 @@ import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.t
 import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
 import { encodeWorldLazily } from '../../engine/cluster/encode.ts';
+import type { World } from '../../engine/cluster/types.ts';
 import { traceEventToJson } from '../scenario/trace-json.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { listRevealedBrokenRules } from './deviations.ts';
@@ -24,6 +25,11 @@ export function findBrokenRulesAffectingStep(timeline: Timeline, step: number): 
     const without = replayWith(named.filter((other) => other !== name));
     return !isEqualAtTail(toComparable(without, real), toComparable(real, without));
   });
+}
+
+/** Returns whether two outcomes of one step are the same state. */
+export function haveSameState(world: World, other: World): boolean {
+  return isEqualAtTail(encodeWorldLazily(world, other), encodeWorldLazily(other, world));
 }
 
 /** Only this many items at the end of a log are compared. Changes to the others show in the step's events. */

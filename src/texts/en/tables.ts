@@ -18,6 +18,7 @@ export * from './questions.ts';
 export * from './rules.ts';
 export * from './scenes.ts';
 export * from './server-table.ts';
+export * from './story.ts';
 export * from './summary.ts';
 export * from './words.ts';
 export * from './workbench.ts';

@@ -10,10 +10,10 @@ import {
 } from '../../package/cli/subcommand.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
+  EXPORT_VIEWS,
   type ExportFormatName,
-  FIGURE_BUILDERS,
+  type ExportViewName,
   FIGURE_EXPORTERS,
-  type FigureName,
   getSpanStartUs,
 } from '../../picture/figure/picture.ts';
 import { createFigureInput } from '../../picture/figure/subject.ts';
@@ -33,8 +33,8 @@ export const pictureCliCommand: Subcommand = {
   name: 'picture',
   help: `raftlight picture FILE --at 2s -o OUT  draws a moment as SVG (.svg) or TikZ (.tex), or lists messages as Mermaid (.mmd)
                                        or Markdown (.md): the ending of OUT chooses
-    --view logs      draws the logs; or cluster, or diagram, which shows who told whom what, and when
-    --from 1.5s      where diagrams and messages begin; without it, half a second earlier
+    --view logs      draws the logs; or cluster; or story, which tells the run; or diagram, which shows every message
+    --from 1.5s      where a story, a diagram or the messages begin; without it, at the start for a story, else 500ms earlier
     --theme dark     draws an SVG in light colours on a dark ground
     --language TAG   writes the words in a language of the page, such as zh-Hans`,
   parse: (argv, note) => {
@@ -59,7 +59,8 @@ export const pictureCliCommand: Subcommand = {
     const isList = format === 'mmd' || format === 'md';
     if (isList && view !== null) note(`--view is not used for .${format}, which lists messages`);
     if (format !== 'svg' && values.theme !== undefined) note('--theme is used for .svg only');
-    if (!isList && view !== 'diagram' && fromUs !== null) note('--from is used for --view diagram, .mmd and .md only');
+    if (!isList && view !== 'diagram' && view !== 'story' && fromUs !== null)
+      note('--from is used for --view story, --view diagram, .mmd and .md only');
     const usesLink = {
       moment: atUs === null,
       language: values.language === undefined,
@@ -103,7 +104,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
     scenario,
     timeline,
     moment,
-    args.fromUs ?? getSpanStartUs(atUs),
+    args.fromUs ?? (view === 'story' && format !== 'mmd' && format !== 'md' ? 0 : getSpanStartUs(atUs)),
     getMessages(language),
   );
   return writeOutputFile(FIGURE_EXPORTERS[format](subject, { view, theme }), out, io) ? ExitCode.ok : ExitCode.badInput;
@@ -112,7 +113,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
 /** What an exported picture shows, its style, and where it is written. */
 interface PictureOutputOptions {
   /** Null selects the logs, or the cluster for protocols that have no logs. */
-  readonly view: FigureName | null;
+  readonly view: ExportViewName | null;
   readonly theme: FigureTheme;
   readonly language: Language;
   readonly format: ExportFormatName;
@@ -134,8 +135,8 @@ function parseOutputOptions({
   language: tag = 'en',
   out = '-',
 }: RawOutputOptions): PictureOutputOptions {
-  if (view !== undefined && !isKeyOf(FIGURE_BUILDERS, view)) {
-    throw new UsageError(`--view: expected ${Object.keys(FIGURE_BUILDERS).join(', ')}, found "${view}"`);
+  if (view !== undefined && !isKeyOf(EXPORT_VIEWS, view)) {
+    throw new UsageError(`--view: expected ${Object.keys(EXPORT_VIEWS).join(', ')}, found "${view}"`);
   }
   if (theme !== 'light' && theme !== 'dark') throw new UsageError(`--theme: expected light or dark, found "${theme}"`);
   const language = matchLanguageTag(tag);

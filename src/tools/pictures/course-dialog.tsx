@@ -29,18 +29,18 @@ import { formatSceneLink, type LinkViewOptions } from '../../run/scenario/scene-
 import { runWork } from '../../runner/run-work.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { type PrintJob, PrintJobView } from './handout.tsx';
-import { buildPrintedStops, type PrintedStop } from './printed-stops.ts';
+import { buildPrintedStops, buildPrintedStory, type PrintedScene } from './printed-stops.ts';
 import { getPicturesTexts, type PicturesTexts } from './texts/index.ts';
 
 type CourseRequest = Extract<DialogRequest, { readonly kind: 'course' }>;
 
-interface PlannedScene {
+type SimulatedScene = Omit<PrintedScene, 'title'>;
+
+interface PlannedScene extends PrintedScene {
   readonly ref: SceneRef;
-  readonly title: string;
   /** The scene's time slot in minutes from the start, such as `4–9`. */
   readonly minutes: string;
   readonly embedHash: string;
-  readonly stops: readonly PrintedStop[];
 }
 
 const getQuizItems = ({ stops }: PlannedScene) => stops.flatMap(({ item }) => item ?? []);
@@ -51,12 +51,20 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
   const { course, handout } = text.figures;
   const { quiz, embed } = text;
   const getTitle = useSceneTitle();
-  const stops = usePrintedStops(list);
+  const simulated = useSimulatedScenes(list);
   const links = useCourseLinks(list);
   const [paper, setPaper] = useState<PrintJob | null>(null);
   const scenes = buildPlaylistSchedule(list).map(({ ref, from, to }, index): PlannedScene => {
     const embedHash = links?.embeds[index] ?? '';
-    return { ref, title: getTitle(ref), minutes: `${from}–${to}`, embedHash, stops: stops?.[index] ?? [] };
+    return {
+      ref,
+      title: getTitle(ref),
+      minutes: `${from}–${to}`,
+      embedHash,
+      stops: [],
+      story: [],
+      ...simulated?.[index],
+    };
   });
   const { url } = getPageBaseUrl();
   const hash = links?.hash ?? '';
@@ -93,7 +101,7 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
       </CopyField>
       <h3>{course.questions}</h3>
       <p className="window-note" role="status">
-        {stops === null ? course.coming : scenesWithQuestions.length === 0 ? quiz.none : course.aboutQuestions}
+        {simulated === null ? course.coming : scenesWithQuestions.length === 0 ? quiz.none : course.aboutQuestions}
       </p>
       <div className="share-row">
         {exportActions.map(([label, onClick]) => (
@@ -103,7 +111,7 @@ export default function CourseExportDialog({ request: { name, list } }: { readon
         ))}
       </div>
       <h3>{course.plan}</h3>
-      <SchedulePlan scenes={scenes} isCounted={stops !== null} />
+      <SchedulePlan scenes={scenes} isCounted={simulated !== null} />
       {paper !== null && <PrintJobView paper={paper} />}
     </ModalDialog>
   );
@@ -180,25 +188,26 @@ function CopyField(props: {
   );
 }
 
-/** Returns each scene's stops with their questions and answers, or null until all scenes have been simulated. */
-function usePrintedStops(list: Playlist): readonly (readonly PrintedStop[])[] | null {
+/** Returns each scene's stops, questions and story, or null until all scenes have been simulated. */
+function useSimulatedScenes(list: Playlist): readonly SimulatedScene[] | null {
   const [words] = useState(useTextContext());
-  const [stops, setStops] = useState<readonly (readonly PrintedStop[])[] | null>(null);
+  const [scenes, setScenes] = useState<readonly SimulatedScene[] | null>(null);
   useEffect(() => {
-    void loadWithRetry('scene', () => runWork(simulateScenes(list, words))).then(setStops);
+    void loadWithRetry('scene', () => runWork(simulateScenes(list, words))).then(setScenes);
   }, [list, words]);
-  return stops;
+  return scenes;
 }
 
-async function* simulateScenes(list: Playlist, words: TextContext): AsyncWork<readonly (readonly PrintedStop[])[]> {
-  const all: (readonly PrintedStop[])[] = [];
+async function* simulateScenes(list: Playlist, words: TextContext): AsyncWork<readonly SimulatedScene[]> {
+  const all: SimulatedScene[] = [];
   for (const ref of list) {
     const scene = await loadPlaylistScene(ref);
     if (!scene.ok) throw new Error(`the library has no scene ${formatSceneRef(ref)}`);
     const state = appStore.getState();
     if (scene.value.lesson !== undefined) await loadLessonTexts(state.language);
     const alone = { ...withReplacedScenario(state, scene.value), source: toSceneOrigin(ref), timestamps: null };
-    all.push(await buildPrintedStops(alone, { ...words, name: getHostNamer(scene.value) }, null, false));
+    const named = { ...words, name: getHostNamer(scene.value) };
+    all.push({ stops: await buildPrintedStops(alone, named, null, false), story: buildPrintedStory(alone, named) });
     yield;
   }
   return all;

@@ -15,6 +15,7 @@ import { formatSceneLink } from '../../run/scenario/scene-link.ts';
 import { getFigureDisplayNames } from './picture-settings.tsx';
 import {
   buildPrintedStops,
+  buildPrintedStory,
   type PrintedQuestion,
   type PrintedScene,
   type PrintedStop,
@@ -50,7 +51,13 @@ export function HandoutSection({ onPrint }: { readonly onPrint: (paper: PrintJob
       kind,
       title,
       hash,
-      scenes: [{ title, stops: await buildPrintedStops(state, words, view, kind === 'strip') }],
+      scenes: [
+        {
+          title,
+          stops: await buildPrintedStops(state, words, view, kind === 'strip'),
+          story: kind === 'key' ? buildPrintedStory(state, words) : [],
+        },
+      ],
     });
   };
   return (
@@ -94,6 +101,7 @@ export function PrintJobView({ paper }: { readonly paper: PrintJob }) {
       <PrintHeader {...paper} />
       {paper.kind === 'strip' && <StopStrip stops={paper.scenes.flatMap(({ stops }) => stops)} />}
       {paper.kind === 'key' && parts.flat().map((question) => <AnswerKeyEntry key={question.number} {...question} />)}
+      {paper.kind === 'key' && paper.scenes.map((scene) => <SceneStory key={scene.title} {...scene} />)}
       {paper.kind === 'handout' &&
         parts.map((part, nth) => <QuestionSheet key={part[0]?.number} questions={part} nth={nth} isList={isList} />)}
     </PrintOnlyContent>
@@ -209,4 +217,14 @@ function AnswerKeyEntry({ number, item: { question, right, because, key } }: Pri
       <p>{because}</p>
     </div>
   );
+}
+
+function SceneStory({ title, story: parts }: PrintedScene) {
+  const { story, common } = useToolTexts(getPicturesTexts);
+  return parts.map((svg, nth) => (
+    <section key={svg} className="printed-story">
+      {nth === 0 && <h2>{story.name + common.signs.colon + title}</h2>}
+      <InlineSvg className="printed-story-picture" svg={svg} />
+    </section>
+  ));
 }

@@ -44,7 +44,7 @@ export default function PictureExportDialog() {
           {svg !== null && (
             <StillPictureSection settings={settings} svg={svg} onProblem={setProblem} onPrint={setPaper} />
           )}
-          {typeof source === 'string' && cursor.atUs > 0 && (
+          {typeof source === 'string' && source !== 'story' && cursor.atUs > 0 && (
             <AnimationExportSection settings={settings} view={source} onProblem={setProblem} />
           )}
           {(scenario.beats ?? []).length > 0 && <HandoutSection onPrint={setPaper} />}

@@ -5,7 +5,8 @@ import { SelectField } from '../../page/api/ui.ts';
 import type { FigureTheme } from '../../picture/figure/mark.ts';
 import {
   DEFAULT_FIGURE_SPAN_US,
-  FIGURE_BUILDERS,
+  EXPORT_VIEWS,
+  type ExportViewName,
   FIGURE_EXPORTERS,
   type FigureName,
   getSpanStartUs,
@@ -21,7 +22,7 @@ const findScenePicture = () => document.querySelector<HTMLElement>('.picture:has
 /** Something that can be exported: a figure, or a scene's own picture. */
 interface ExportSource {
   readonly name: string;
-  readonly source: FigureName | typeof SCENE_PICTURE;
+  readonly source: ExportViewName | typeof SCENE_PICTURE;
 }
 
 /** What an exported picture or recording shows. */
@@ -32,6 +33,7 @@ export interface PictureExportSettings extends ExportSource {
 }
 
 const THEMES: readonly FigureTheme[] = ['light', 'dark'];
+const WHOLE_RUN_US = Number.MAX_SAFE_INTEGER;
 const SPANS_US = [100_000, DEFAULT_FIGURE_SPAN_US, 2_000_000, 10_000_000, 60_000_000];
 
 /** Returns the settings shared by all pictures and recordings, and the form fields that edit them. */
@@ -41,10 +43,11 @@ export function usePictureExportSettings() {
   const [choices] = useState(() => listExportSources(text));
   const [selectedIndex, setSelectedIndex] = useState(0);
   const [theme, setTheme] = useState<FigureTheme>('light');
-  const [spanUs, setSpan] = useState(DEFAULT_FIGURE_SPAN_US);
+  const [chosenSpanUs, setSpan] = useState<number | null>(null);
   const shorter = SPANS_US.filter((span) => span < appStore.getState().cursor.atUs);
   const spans = shorter.map((span) => ({ value: String(span), label: picture.ms(span / 1000) }));
   const choice = choices[selectedIndex] ?? { name: '', source: 'cluster' };
+  const spanUs = chosenSpanUs ?? (choice.source === 'story' ? WHOLE_RUN_US : DEFAULT_FIGURE_SPAN_US);
   const fields = (
     <>
       <SelectField
@@ -66,7 +69,7 @@ export function usePictureExportSettings() {
           label={picture.stretch}
           value={shorter.includes(spanUs) ? String(spanUs) : 'all'}
           options={[...spans, { value: 'all', label: picture.all }]}
-          onChange={(value) => setSpan(value === 'all' ? Number.MAX_SAFE_INTEGER : Number(value))}
+          onChange={(value) => setSpan(value === 'all' ? WHOLE_RUN_US : Number(value))}
           about={picture.aboutStretch}
         />
       )}
@@ -84,14 +87,17 @@ export function getFigureDisplayNames(
 }
 
 function listExportSources(text: PicturesTexts): readonly ExportSource[] {
-  const names = getFigureDisplayNames(text, appStore.getState().scenario.lesson !== undefined);
+  const names = {
+    ...getFigureDisplayNames(text, appStore.getState().scenario.lesson !== undefined),
+    story: text.story.name,
+  };
   const picture = getSceneDiagram(appStore.getState());
   const parts: ExportSource[] =
     findScenePicture() === null || picture === 'none'
       ? []
       : [{ name: text.pictures.names[picture], source: SCENE_PICTURE }];
   return [
-    ...(Object.keys(FIGURE_BUILDERS) as FigureName[]).map((source) => ({ name: names[source], source })),
+    ...(Object.keys(EXPORT_VIEWS) as ExportViewName[]).map((source) => ({ name: names[source], source })),
     ...parts,
   ];
 }

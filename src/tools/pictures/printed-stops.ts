@@ -7,7 +7,9 @@ import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from '../../picture/figure/picture.ts';
 import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
 import { figureToSvg } from '../../picture/figure/svg.ts';
+import { buildStoryPages } from '../../picture/story/export.ts';
 import type { QuizItem } from '../../run/questions/answer.ts';
+import { findSceneEnd, simulateToLastStop } from '../../run/questions/locate-stops.ts';
 import type { StopJson } from '../../run/scenario/types.ts';
 import { listMessageTransits } from '../../run/timeline/message-transits.ts';
 
@@ -67,6 +69,18 @@ export async function buildPrintedStops(
   });
 }
 
+/** The width in pixels of a story, which gives its sentences about 10 pt on paper. */
+const STORY_WIDTH = 760;
+
+/** Returns the story of the current scene's original run up to its last stop, as one SVG for each part. */
+export function buildPrintedStory(state: AppState, { text }: TextContext): readonly string[] {
+  const scene = withUnmodifiedScene(state);
+  const timeline = currentTimeline(scene);
+  const end = findSceneEnd(simulateToLastStop(timeline, scene.scenario.beats ?? []));
+  const input = { ...createFigureInput(scene.scenario, timeline, end, 0, text), room: STORY_WIDTH };
+  return buildStoryPages(input).map((figure) => figureToSvg(figure, 'light'));
+}
+
 function hidesCommitment({ question, focus }: StopJson): boolean {
   return question !== undefined && (focus?.hides ?? 'commitment') === 'commitment';
 }
@@ -101,6 +115,8 @@ function chooseLessonFigure(subject: FigureInput): FigureName {
 export interface PrintedScene {
   readonly title: string;
   readonly stops: readonly PrintedStop[];
+  /** The SVGs of its story, for the key. */
+  readonly story: readonly string[];
 }
 
 /** A question on a handout, with the texts of the stops that lead up to it. */
@@ -115,7 +131,9 @@ export interface PrintedQuestion extends PrintedStop {
  * Splits the scenes' questions into sheets that are handed out in turn. What follows a question reveals its answer, so
  * each sheet has at most one question per scene, and stops after the last question are omitted.
  */
-export function splitQuestionsIntoSheets(scenes: readonly PrintedScene[]): readonly (readonly PrintedQuestion[])[] {
+export function splitQuestionsIntoSheets(
+  scenes: readonly Omit<PrintedScene, 'story'>[],
+): readonly (readonly PrintedQuestion[])[] {
   const sheets: Omit<PrintedQuestion, 'number'>[][] = [];
   for (const { title, stops } of scenes) {
     let lead: string[] = [];

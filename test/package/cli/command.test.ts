@@ -4,8 +4,8 @@ import { runCliInMemory } from './memory-io.ts';
 
 describe('bad input', () => {
   it.each([
-    ['', 'a verb is missing: run, check, why, '],
-    ['walk a', 'there is no verb "walk": expected run, check, why, '],
+    ['', 'a verb is missing: run, check, story, why, '],
+    ['walk a', 'there is no verb "walk": expected run, check, story, why, '],
     ['run', 'FILE is missing'],
     ['run a b', 'expected one FILE, found also "b"'],
     ['run nothing.json', 'nothing.json: there is no such file'],

@@ -142,6 +142,19 @@ test.describe('without the engine', () => {
   });
 });
 
+test('a scene’s page keeps its story collapsed, and opens it as a list that fits the screen', async ({ page }) => {
+  for (const width of [390, 1366]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.goto('./scene/two-leaders/');
+    const row = page.getByRole('listitem', { name: 'S3 wins term 2.' });
+    await expect(row).toHaveCount(0);
+    await page.getByText('Show the whole story').click();
+    await expect(row).toBeVisible();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
+    expect(await findAxeViolationsInBothThemes(page, `story at ${width} px`)).toEqual([]);
+  }
+});
+
 test('every link of every static page is relative and leads to a file of the build', () => {
   const pages = ['article/', ...readdirSync('dist/scene').map((name) => `scene/${name}/`)];
   const broken = pages.flatMap((path) => {

@@ -32,7 +32,7 @@ describe('picture', () => {
 
   it.each([
     ['-o a.png', 'expected a name that ends with .svg, .tex, .mmd or .md, found "a.png"'],
-    ['--view ring', '--view: expected cluster, logs, diagram, found "ring"'],
+    ['--view ring', '--view: expected cluster, logs, diagram, story, found "ring"'],
     ['--at 1s --from 2s', '--from: expected a time before that of --at'],
     ['--theme red', '--theme: expected light or dark, found "red"'],
     ['--language xx', `--language: expected ${listLanguages().join(' or ')}, found "xx"`],
@@ -53,7 +53,7 @@ it('takes the theme and the language of a link', async () => {
 it.each([
   ['--theme dark -o a.tex', '--theme is used for .svg only'],
   ['--view cluster -o a.md', '--view is not used for .md'],
-  ['--from 100ms -o a.svg', '--from is used for --view diagram'],
+  ['--from 100ms -o a.svg', '--from is used for --view story, --view diagram'],
 ])('notes that %s has no effect', async (flags, note) => {
   expect((await runCliInMemory(`picture a.json --at 1s ${flags}`, { 'a.json': {} })).errors).toContain(`note: ${note}`);
 });

@@ -40,6 +40,21 @@ test('the page saves a moment with the same bytes as the exporter in Node, and a
   expect(png.readUInt32BE(16)).toBe(1280);
 });
 
+test('the page saves the story of the whole run, with the same bytes as the exporter in Node', async ({ page }) => {
+  await page.goto('/#/scene/two-leaders?at=700ms');
+  await openDialog(page);
+  await page.getByLabel('Picture of').selectOption(en.story.name);
+  const input = { ...createFigureInputAt(await loadTestScene('two-leaders'), 700), fromUs: 0 };
+  for (const [label, format] of [
+    ['SVG', 'svg'],
+    ['TikZ', 'tex'],
+  ] as const) {
+    const { name, bytes } = await save(page, label);
+    expect(name).toBe(`raftlight-story.${format}`);
+    expect(String(bytes)).toBe(FIGURE_EXPORTERS[format](input, { view: 'story', theme: 'light' }));
+  }
+});
+
 test('a picture that only the page can draw is saved as displayed', async ({ page }) => {
   await page.goto('/#/scene/figure-3-8');
   await expect(page.locator('.log-table')).toBeVisible();
@@ -77,9 +92,11 @@ test(
     expect(await findAxeViolations(page)).toEqual([]);
     await page.getByRole('button', { name: figures.handout.print.key }).click();
     await expect(page.locator('.printed-key')).toHaveCount(questions);
+    await expect(page.locator('.printed-story h2').first()).toContainText(en.story.name);
     const reasons = await page.locator('.printed-key > :last-child').allTextContents();
     await page.getByRole('button', { name: figures.handout.print.handout }).click();
     await expect(page.locator('.printed-stops > li')).toHaveCount(questions);
+    await expect(page.locator('.printed-story')).toHaveCount(0);
     const handout = (await page.locator('.paper').textContent()) ?? '';
     expect(reasons.filter((reason) => reason !== '' && handout.includes(reason))).toEqual([]);
     expect(handout, 'a link that others cannot open').not.toContain('127.0.0.1');

@@ -1,13 +1,15 @@
 import { LIBRARY, type ListedScene } from 'virtual:library';
-import { US_PER_SECOND } from '../../../base/time.ts';
 import type { Figure } from '../../../picture/figure/mark.ts';
 import { createFigureInput, type FigureInput } from '../../../picture/figure/subject.ts';
+import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
+import { buildStoryFigure } from '../../../picture/story/export.ts';
 import { evaluateQuestion } from '../../../run/questions/answer.ts';
-import { locateStops, type StopPositions } from '../../../run/questions/locate-stops.ts';
+import { findSceneEnd, type StopPositions, simulateToLastStop } from '../../../run/questions/locate-stops.ts';
 import { parseQuestionOfStop } from '../../../run/questions/question.ts';
 import { loadSceneScenario } from '../../../run/scenario/scene.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
+import { listStoryRows } from '../../../run/story/rows.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { formatGuess, toCorrectGuess } from '../../../texts/describe/guess.ts';
 import { getMessages } from '../../../texts/index.ts';
@@ -16,19 +18,8 @@ import { Panels, renderBody, type StaticPage } from './layout.tsx';
 import { drawPreview } from './preview.ts';
 
 const ROOT = '../../';
-/** Every scene ends within this time. */
-const MAX_SCENE_US = 64 * US_PER_SECOND;
 
 type Stop = StopJson & StopPositions;
-
-function simulateToLastStop(timeline: Timeline, stops: readonly StopJson[]): Stop[] {
-  for (let atUs = US_PER_SECOND; ; atUs *= 4) {
-    timeline.extendTo({ atUs });
-    const positions = locateStops(timeline, stops);
-    if (atUs >= MAX_SCENE_US || positions.every(({ asked, decided }) => asked && decided))
-      return positions.map((position, stopIndex) => ({ ...(stops[stopIndex] as StopJson), ...position }));
-  }
-}
 
 function drawScene(input: FigureInput): Figure[] {
   const { hosts } = input.timeline.worldAt(input.step);
@@ -42,7 +33,9 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
   if (!parsed.ok) throw new Error(`The scene "${id}" is invalid: ${parsed.error[0]?.message ?? ''}`);
   const { beats: stopsJson = [], about } = parsed.value;
   const timeline = Timeline.of(scenarioToSpec(parsed.value));
-  const stops = simulateToLastStop(timeline, stopsJson);
+  const stops = simulateToLastStop(timeline, stopsJson).map(
+    (position, nth): Stop => ({ ...(stopsJson[nth] as StopJson), ...position }),
+  );
   // The picture shows the moment of the first question, without what would answer it.
   const shown = stops.find(({ question }) => question !== undefined) ?? stops.at(-1);
   const input = {
@@ -72,6 +65,7 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
           </li>
         ))}
       </ol>
+      <SceneStory input={createFigureInput(parsed.value, timeline, findSceneEnd(stops), 0, input.text)} />
       {about !== undefined && (
         <>
           <h2>In short</h2>
@@ -97,6 +91,27 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
     </main>,
   );
   return { path: `scene/${id}/`, title, description: goal, body, isLive: false, preview: drawPreview(title, panels) };
+}
+
+/** The page has no script that could lay the story out again, so a media query chooses one of two widths. */
+const STORY_WIDTHS = { wide: 900, narrow: 366 };
+
+/** The story gives the answers away, so it is collapsed like them. */
+function SceneStory({ input }: { readonly input: FigureInput }) {
+  if (listStoryRows(input.timeline, 1, input.step).length === 0) return null;
+  return (
+    <details className="scene-story">
+      <summary>Show the whole story</summary>
+      {Object.entries(STORY_WIDTHS).map(([name, room]) => {
+        const { title, width, height, marks } = buildStoryFigure({ ...input, room });
+        return (
+          <SvgCanvas key={name} className={name} viewBox={`0 0 ${width} ${height}`} role="group" aria-label={title}>
+            <SvgMarks marks={marks} />
+          </SvgCanvas>
+        );
+      })}
+    </details>
+  );
 }
 
 function NeighbourLink({ scene, label }: { readonly scene: ListedScene | undefined; readonly label: string }) {

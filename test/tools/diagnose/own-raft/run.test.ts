@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { runToCompletionAsync } from '../../../../src/base/work.ts';
+import { formatAddress } from '../../../../src/engine/cluster/names.ts';
+import { listStoryRows } from '../../../../src/run/story/rows.ts';
+import { listStepNumbers } from '../../../../src/run/story/story.ts';
 import { Timeline } from '../../../../src/run/timeline/timeline.ts';
+import { describeStoryItem } from '../../../../src/texts/describe/story/story.ts';
 import {
   buildRunFromTrace,
   findStepOfTraceLine,
   getRaftTakeoverAction,
 } from '../../../../src/tools/diagnose/model/own-raft/recorded-run.ts';
+import { findRowProblems, traceSteps } from '../../../run/story/check-rows.ts';
 import { en } from '../texts.ts';
 import { runLogsCommand } from './logs-command.ts';
 import { createSampleTrace } from './samples.ts';
@@ -55,6 +60,18 @@ describe('a recorded run', () => {
     timeline.extendTo({ steps: 10_000 });
     return { timeline, events: run.played, step: findStepOfTraceLine(run.played, nth) };
   }
+
+  it.each([
+    ['correct', right],
+    ['wrong', wrong],
+  ])('of a %s Raft has a story that agrees with it', async (kind, lines) => {
+    const { timeline } = await played(lines);
+    const rows = listStoryRows(timeline, 1, timeline.steps);
+    expect(findRowProblems(traceSteps(timeline), rows.map(listStepNumbers))).toEqual([]);
+    const told = rows.map((row) => describeStoryItem(row, { timeline, name: formatAddress, texts: en }));
+    expect(told.map(({ sentence }) => sentence).join(' ')).toMatch(/S\d wins term 1\..* copies .* crashes\./);
+    expect(told.some(({ note }) => note !== '')).toBe(kind === 'wrong');
+  });
 
   it('has the traced states, explains every step, and breaks no safety rule', async () => {
     const { timeline, events } = await played(right);

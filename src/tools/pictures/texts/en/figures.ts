@@ -19,7 +19,7 @@ export const figures = {
     stretch: 'Time before this moment',
     ms: (ms: number) => (ms < 1000 ? `${ms} ms` : `${ms / 1000} s`),
     all: 'all since the start',
-    aboutStretch: 'Diagrams, recordings and the lists of messages (Mermaid and Markdown) show this time.',
+    aboutStretch: 'Stories, diagrams, recordings and the lists of messages (Mermaid and Markdown) show this time.',
   },
   /** Texts for exporting the time before a moment as an animation. */
   recording: {

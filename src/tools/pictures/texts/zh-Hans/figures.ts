@@ -19,7 +19,7 @@ export const figures: typeof english = {
     stretch: '此刻之前的时间',
     ms: (ms) => (ms < 1000 ? `${ms} 毫秒` : `${ms / 1000} 秒`),
     all: '从头开始',
-    aboutStretch: '时空图、录像和消息列表（Mermaid 与 Markdown）显示这段时间。',
+    aboutStretch: '故事、时空图、录像和消息列表（Mermaid 与 Markdown）显示这段时间。',
   },
   /** The time before a moment as an animation. */
   recording: {

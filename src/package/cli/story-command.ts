@@ -1,0 +1,141 @@
+import { joinLines } from '../../base/escape-controls.ts';
+import { fail, ok, type Result } from '../../base/result.ts';
+import { formatMs, US_PER_SECOND } from '../../base/time.ts';
+import { formatAddress } from '../../engine/cluster/names.ts';
+import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
+import { getFirstStepFrom, listStoryHeadings } from '../../picture/story/export.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
+import { listStoryRows } from '../../run/story/rows.ts';
+import { buildStory } from '../../run/story/story.ts';
+import { getRaftState } from '../../run/story/story-step.ts';
+import { createRelevanceTest, type StorySubject } from '../../run/story/subject.ts';
+import { Timeline } from '../../run/timeline/timeline.ts';
+import { formatTranscript } from '../../texts/describe/story/transcript.ts';
+import { getMessages } from '../../texts/index.ts';
+import { loadLessonTexts } from '../../texts/lessons.ts';
+import { storyRowToJson } from '../story-rows.ts';
+import { type CliIo, ExitCode, extendWithProgress, printDiagnostics } from './io.ts';
+import { chooseMoment, type RunLimit } from './link-argument.ts';
+import { DEFAULT_UNTIL_US, getFileArgument, parseArguments, parseTimeOption, type Subcommand } from './subcommand.ts';
+
+interface StoryArguments {
+  /** Null plays until a second after the last action, and at least for the default length. */
+  readonly until: RunLimit | null;
+  readonly fromUs: number;
+  readonly about: string | null;
+  readonly json: boolean;
+}
+
+/** A story keeps its rows in memory, which takes up to a few kilobytes for each event. */
+const MAX_STORY_STEPS = 200_000;
+
+export const storySubcommand: Subcommand = {
+  name: 'story',
+  help: `raftlight story FILE                   tells what happened in a run, one line for each exchange or fault
+    --until 5s       tells it until this virtual time
+    --from 1.5s      begins at this time
+    --about violation  folds what did not lead to the first violation; or e68 for an event, 3 for an entry, S1 for a server
+    --json           prints every row with its events, as one JSON object`,
+  parse: (argv, note) => {
+    const { values, positionals } = parseArguments(
+      argv,
+      {
+        until: { type: 'string' },
+        from: { type: 'string' },
+        about: { type: 'string' },
+        json: { type: 'boolean' },
+        strict: { type: 'boolean' },
+      },
+      note,
+    );
+    const untilUs = parseTimeOption('--until', values.until, null);
+    const fromUs = parseTimeOption('--from', values.from, 0);
+    const { about = null, json = false, strict = false } = values;
+    return {
+      file: getFileArgument(positionals),
+      strict,
+      linkParts: untilUs === null ? ['moment'] : [],
+      execute: (io, scenario, link) => {
+        const until = untilUs === null && !link?.moment ? null : chooseMoment(untilUs, link);
+        return executeStory(scenario, { until, fromUs, about, json }, io);
+      },
+    };
+  },
+};
+
+async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo): Promise<ExitCode> {
+  const timeline = Timeline.of(scenarioToSpec(scenario));
+  const limit = args.until ?? { atUs: getDefaultEndUs(timeline) };
+  extendWithProgress(timeline, limit, io);
+  if (scenario.lesson !== undefined) await loadLessonTexts('en');
+  const input = createFigureInput(
+    scenario,
+    timeline,
+    { step: timeline.steps, atUs: limit.atUs },
+    args.fromUs,
+    getMessages('en'),
+  );
+  const firstStep = getFirstStepFrom(input);
+  const problem = findWindowProblem(input, firstStep);
+  const subject = problem === null ? parseSubject(args.about, input) : fail(problem);
+  if (!subject.ok) {
+    printDiagnostics([subject.error], io);
+    return ExitCode.badInput;
+  }
+  const context = { timeline, name: input.name, texts: input.text };
+  if (args.json) {
+    const isRelevant = subject.value === null ? () => true : createRelevanceTest(timeline, subject.value);
+    const rows = listStoryRows(timeline, firstStep, timeline.steps).filter(isRelevant);
+    io.out(`${JSON.stringify({ rows: rows.map((row) => storyRowToJson(row, context)) }, null, 2)}\n`);
+    return ExitCode.ok;
+  }
+  const story = buildStory(timeline, { firstStep, lastStep: timeline.steps, subject: subject.value });
+  const headings = listStoryHeadings(input, story).map(({ text }) => text);
+  io.out(`${joinLines([...headings, ...formatTranscript(story, context)])}\n`);
+  return ExitCode.ok;
+}
+
+function getDefaultEndUs({ spec }: Timeline): number {
+  const lastActionUs = spec.actions.reduce(
+    (latest, { place }) => Math.max(latest, 'atUs' in place ? place.atUs : 0),
+    0,
+  );
+  return Math.max(DEFAULT_UNTIL_US, lastActionUs + US_PER_SECOND);
+}
+
+function findWindowProblem({ timeline, fromUs, atUs }: FigureInput, firstStep: number): string | null {
+  if (timeline.isFull)
+    return `--until: the run has become too large at ${formatMs(timeline.endUs)} ms; expected an earlier time`;
+  if (fromUs > atUs) return `--from: expected a time before the end of the story, which is at ${formatMs(atUs)} ms`;
+  if (timeline.steps - firstStep < MAX_STORY_STEPS) return null;
+  const earliestMs = Math.ceil(timeline.index.atUs(timeline.steps - MAX_STORY_STEPS) / 1000) + 1;
+  return `a story tells at most ${MAX_STORY_STEPS.toLocaleString('en')} events; give an earlier --until, or --from ${earliestMs}ms`;
+}
+
+function parseSubject(about: string | null, { timeline, name }: FigureInput): Result<StorySubject | null, string> {
+  if (about === null) return ok(null);
+  const { hosts } = timeline.worldAt(timeline.steps);
+  const host = hosts.find(({ address }) => formatAddress(address) === about || name(address) === about);
+  if (host !== undefined) return ok({ kind: 'host', address: host.address });
+  if (about === 'violation') {
+    const step = timeline.violations[0]?.step;
+    return step === undefined
+      ? fail(`--about: no safety rule is violated until ${formatMs(timeline.endUs)} ms; give a later --until`)
+      : ok({ kind: 'event', step });
+  }
+  const [, isEvent, digits] = /^(e?)(\d+)$/.exec(about) ?? [];
+  if (digits === undefined)
+    return fail(
+      `--about: expected violation, an event such as e68, an index such as 3, or a name such as S1, found "${about}"`,
+    );
+  const number = Number(digits);
+  if (isEvent === 'e')
+    return number <= timeline.steps
+      ? ok({ kind: 'event', step: number })
+      : fail(`--about: the story ends at event ${timeline.steps}; give a later --until`);
+  const lastIndex = Math.max(...hosts.map((server) => getRaftState(server)?.log.lastIndex ?? 0));
+  return number >= 1 && number <= lastIndex
+    ? ok({ kind: 'entry', index: number })
+    : fail(`--about: no server has an entry at index ${number} when the story ends`);
+}

@@ -1,0 +1,162 @@
+import { groupBy } from '../../base/arrays.ts';
+import { type Address, isClient } from '../../engine/simulation/types.ts';
+import { getExchangeKind, getVerdict, isReply, type Verdict } from '../../run/story/exchanges.ts';
+import { listUnexplainedLosses } from '../../run/story/network.ts';
+import { isRefusal } from '../../run/story/reasons.ts';
+import type { StoryRow } from '../../run/story/rows.ts';
+import { isSignificant } from '../../run/story/significance.ts';
+import {
+  getRaftState,
+  getReceived,
+  type StoryStep,
+  startsElection,
+  startsPreVote,
+} from '../../run/story/story-step.ts';
+import {
+  type ColourToken,
+  circleMark,
+  type FigureMark,
+  groupAt,
+  labelAt,
+  roundToTenth,
+  strokedPathMark,
+} from '../figure/mark.ts';
+import type { Point } from '../layout/point.ts';
+import { getLaneX, type StoryLayout } from './layout.ts';
+
+/** A request between two servers, or a lost message. Replies are not drawn. */
+export interface Arrow {
+  readonly from: Address;
+  readonly to: Address;
+  readonly outcome: Verdict | 'lost';
+  readonly isWrong: boolean;
+  /** The step that sent the message, if it is late. */
+  readonly lateSince: number | null;
+}
+
+export function listArrows(row: StoryRow): Arrow[] {
+  const received = row.steps.flatMap((step): Arrow[] => {
+    const envelope = getReceived(step);
+    if (envelope === null || !isDrawn(step, row)) return [];
+    const outcome = isRefusal(step) ? 'refused' : (getVerdict(step) ?? 'unanswered');
+    const lateSince = step.transit?.isLate === true ? envelope.sentStep : null;
+    return [{ from: envelope.from, to: envelope.to, outcome, isWrong: step.isDeviation, lateSince }];
+  });
+  const lost = listUnexplainedLosses(row).flatMap(({ transit }): Arrow[] =>
+    transit === null ? [] : [{ ...transit.envelope, outcome: 'lost', isWrong: false, lateSince: null }],
+  );
+  // A lane has room for one outcome: the wrong one, or else the last.
+  return groupBy([...lost, ...received], ({ from, to }) => `${from}>${to}`)
+    .map((arrows) => arrows.find(({ isWrong }) => isWrong) ?? arrows.at(-1) ?? arrows[0])
+    .filter(({ from, to }) => from !== to && !isClient(from) && !isClient(to));
+}
+
+function isDrawn(step: StoryStep, { kind }: StoryRow): boolean {
+  const message = getReceived(step)?.message;
+  if (message === undefined || (message.type === 'Telling' && message.isQuiet)) return false;
+  // A reply is drawn only if its lateness is the point.
+  if (isReply(message)) return step.transit?.isLate === true && isSignificant(step) && !startsElection(step);
+  // In an election, a tick means a vote.
+  return kind === 'election' ? getExchangeKind(message) === kind : kind === 'read' || isSignificant(step);
+}
+
+const RADIUS = 9;
+const DIAMOND_RADIUS = 13;
+
+function getRise({ from, to }: Arrow, { servers }: StoryLayout): number {
+  return 8 + 4 * Math.min(6, Math.abs(servers.indexOf(from) - servers.indexOf(to)));
+}
+
+/** Returns how far the marks of a row reach above its line. */
+export function getHeadroom(arrows: readonly Arrow[], layout: StoryLayout): number {
+  return arrows.reduce((highest, arrow) => Math.max(highest, 0.75 * getRise(arrow, layout) + 3), DIAMOND_RADIUS);
+}
+
+function formatPoints(...points: readonly Point[]): string {
+  return points.map(({ x, y }) => `${roundToTenth(x)} ${roundToTenth(y)}`).join(' ');
+}
+
+/** Draws an arrow of a flat fan. A lost message ends in a cross before its lane. */
+export function drawArrow(arrow: Arrow, y: number, layout: StoryLayout): FigureMark[] {
+  const from = getLaneX(layout, arrow.from);
+  const to = getLaneX(layout, arrow.to);
+  const sign = Math.sign(to - from);
+  const isLost = arrow.outcome === 'lost';
+  const top = y - getRise(arrow, layout);
+  const end = { x: to - sign * (RADIUS + (isLost ? 8 : 1)), y: y - 3 };
+  const bend = Math.min(24, Math.abs(end.x - from) / 3);
+  const curve = formatPoints({ x: from + sign * bend, y: top }, { x: end.x - sign * 1.5 * bend, y: top }, end);
+  const d = `M${formatPoints({ x: from, y })}C${curve}`;
+  const line = { kind: 'path', d, stroke: 'text-2', thickness: 1.2, ...(isLost && { dash: [3, 3] }) } as const;
+  if (isLost) return [line, groupAt(end, [strokedPathMark('M-4 -4L4 4M4 -4L-4 4', { thickness: 2 })])];
+  return [line, drawHead(end, sign > 0 ? 22 : 158, 'text-2')];
+}
+
+/** Draws a late message as a curve from where it was sent. */
+export function drawLateArrow(arrow: Arrow, sentY: number, y: number, layout: StoryLayout): FigureMark[] {
+  const start = { x: getLaneX(layout, arrow.from), y: sentY };
+  const to = getLaneX(layout, arrow.to);
+  const sign = Math.sign(to - start.x);
+  const end = { x: to - sign * (RADIUS + 1), y };
+  const between = to - (sign * layout.laneWidth) / 2;
+  const reach = sign * layout.laneWidth * 0.3;
+  const d = `M${formatPoints(start)}C${formatPoints({ x: between + reach, y: sentY }, { x: between - reach, y }, end)}`;
+  return [
+    { kind: 'path', d, stroke: 'accent', thickness: 1.8 },
+    { kind: 'circle', ...start, radius: 4, fill: 'accent' },
+    drawHead(end, sign > 0 ? 0 : 180, 'accent'),
+  ];
+}
+
+function drawHead(tip: Point, turn: number, fill: ColourToken): FigureMark {
+  return groupAt(tip, [{ kind: 'path', d: 'M0 0L-8 -3.2L-8 3.2Z', fill }], { turn });
+}
+
+const SIGNS = { accepted: 'M-4 0L-1 3.2L4.2 -3', refused: 'M-3.3 -3.3L3.3 3.3M3.3 -3.3L-3.3 3.3' } as const;
+const EXCLAMATION = 'M0 -4.5V1M0 4.3V4.5';
+
+/**
+ * Draws one sign on each lane that takes part: a diamond where an election starts, the outcome at each receiver, and a
+ * dot at the sender. A server that goes against Raft is red.
+ */
+export function drawSigns({ steps }: StoryRow, arrows: readonly Arrow[], y: number, layout: StoryLayout): FigureMark[] {
+  return layout.servers.flatMap((server) => {
+    const own = steps.filter(({ host }) => host === server);
+    const isWrong = own.some(({ isDeviation }) => isDeviation);
+    const start = own.find((step) => startsElection(step) || startsPreVote(step));
+    const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');
+    const sends = arrows.some(
+      ({ from, outcome, lateSince }) => from === server && (lateSince === null || outcome === 'lost'),
+    );
+    const position = { x: getLaneX(layout, server), y };
+    if (start !== undefined) return groupAt(position, drawDiamond(start, isWrong));
+    if (arrival !== undefined) return groupAt(position, drawOutcome(arrival.outcome, isWrong));
+    if (isWrong) return groupAt(position, drawOutcome('unanswered', true));
+    return sends ? groupAt(position, [circleMark(6, { fill: 'text', stroke: 'paper', thickness: 2 })]) : [];
+  });
+}
+
+/** The diamond of a pre-vote is pale, because nobody is in that term yet. */
+function drawDiamond(start: StoryStep, isWrong: boolean): FigureMark[] {
+  const isReal = startsElection(start);
+  const term = (getRaftState(start.after)?.currentTerm ?? 0) + (isReal ? 0 : 1);
+  const half = DIAMOND_RADIUS + 3 * (String(term).length - 1);
+  const d = `M0 ${-DIAMOND_RADIUS}L${half} 0L0 ${DIAMOND_RADIUS}L${-half} 0Z`;
+  const outline = isWrong ? ({ stroke: 'violation', thickness: 2.5 } as const) : ({ stroke: 'text' } as const);
+  return [
+    { kind: 'path', d, fill: isReal ? `term-${term}` : `tint-${term}`, ...outline },
+    labelAt({ x: 0, y: 0 }, String(term), 12, { ink: isReal ? `on-term-${term}` : 'text' }),
+  ];
+}
+
+function drawOutcome(outcome: Arrow['outcome'], isWrong: boolean): FigureMark[] {
+  const sign = outcome === 'accepted' || outcome === 'refused' ? SIGNS[outcome] : isWrong ? EXCLAMATION : null;
+  const disc = isWrong
+    ? ({ fill: 'violation-surface' } as const)
+    : ({ fill: 'paper', stroke: 'text', thickness: 1.3 } as const);
+  if (sign === null) return [circleMark(RADIUS - 2, disc)];
+  return [
+    circleMark(RADIUS, disc),
+    strokedPathMark(sign, { stroke: isWrong ? 'on-violation' : 'text', thickness: 1.8 }),
+  ];
+}

@@ -1,0 +1,63 @@
+import { getFirstStep } from '../../run/story/rows.ts';
+import { buildStory, listRowsOf, type Story, sliceStory } from '../../run/story/story.ts';
+import { formatRoughDuration } from '../../texts/describe/story/story.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import type { Figure } from '../figure/mark.ts';
+import { formatNotRaftWarning } from '../figure/not-raft.ts';
+import type { FigureInput } from '../figure/subject.ts';
+import { drawStory, type StoryHeading } from './story-figure.ts';
+
+/** A picture is built at once, so it tells at most this many steps, and shows at most this many items. */
+const MAX_STEPS = 20_000;
+const MAX_ITEMS = 200;
+
+/** Returns the first step at or after the start of the input's time range. */
+export function getFirstStepFrom({ timeline, fromUs }: Pick<FigureInput, 'timeline' | 'fromUs'>): number {
+  return timeline.index.stepAt(fromUs - 1) + 1;
+}
+
+/** Of a time range that is too long, only the end is told. The headings say where it begins. */
+function tellTimeRange(input: FigureInput): Story {
+  const { timeline, step: lastStep } = input;
+  const story = buildStory(timeline, {
+    firstStep: Math.max(getFirstStepFrom(input), lastStep - MAX_STEPS + 1),
+    lastStep,
+  });
+  return sliceStory(story, Math.max(0, story.items.length - MAX_ITEMS));
+}
+
+function draw(input: FigureInput, story: Story): Figure {
+  const { name, text, atUs, room } = input;
+  const title = fillTemplate(text.story.title, { time: formatRoughDuration(atUs) });
+  return drawStory(story, { name, texts: text, title, width: room, headings: listStoryHeadings(input, story) });
+}
+
+/** Draws the story of the input's time range. */
+export function buildStoryFigure(input: FigureInput): Figure {
+  return draw(input, tellTimeRange(input));
+}
+
+/** So many items fit on a sheet of paper, even if most of them show logs. */
+const ITEMS_PER_PAGE = 10;
+
+/** Draws the story in parts, each with its own lanes, so that no page break cuts through a row. */
+export function buildStoryPages(input: FigureInput): Figure[] {
+  const story = tellTimeRange(input);
+  return Array.from({ length: Math.ceil(story.items.length / ITEMS_PER_PAGE) }, (_, page) =>
+    draw(input, sliceStory(story, page * ITEMS_PER_PAGE, (page + 1) * ITEMS_PER_PAGE)),
+  );
+}
+
+/** Returns the lines above a story: the rules in which it is not Raft, and where it begins if that is not the start. */
+export function listStoryHeadings({ notRaftInFull, text, timeline }: FigureInput, story: Story): StoryHeading[] {
+  const warning = formatNotRaftWarning({ notRaft: notRaftInFull, text });
+  const [firstRow] = story.items.flatMap(listRowsOf);
+  const beginUs = timeline.index.atUs(
+    Math.min(story.firstStep, firstRow ? getFirstStep(firstRow).step : timeline.steps),
+  );
+  return [
+    ...(warning === '' ? [] : [{ text: warning, isWarning: true }]),
+    ...(story.firstStep > 1 ? [{ text: fillTemplate(text.story.since, { time: formatRoughDuration(beginUs) }) }] : []),
+    ...(story.items.length === 0 ? [{ text: text.story.nothing }] : []),
+  ];
+}

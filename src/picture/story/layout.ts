@@ -1,0 +1,118 @@
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { type Address, isClient } from '../../engine/simulation/types.ts';
+import type { Log } from '../../raft/log.ts';
+import { listRowsOf, type Story } from '../../run/story/story.ts';
+import { getRaftState } from '../../run/story/story-step.ts';
+import { MONO_LETTER_WIDTH } from '../layout/log-grid.ts';
+import { countDisplayColumns } from '../layout/text-metrics.ts';
+
+/** The horizontal layout of a story. */
+export interface StoryLayout {
+  readonly width: number;
+  /** If true, each sentence stands above its row instead of beside it. */
+  readonly isStacked: boolean;
+  /** The times are right-aligned here. */
+  readonly timeRight: number;
+  readonly textLeft: number;
+  readonly textWidth: number;
+  readonly servers: readonly Address[];
+  readonly lanesLeft: number;
+  readonly laneWidth: number;
+  readonly cellWidth: number;
+  /** How many cells of a log fit into a lane. */
+  readonly cells: number;
+  /** If false, cells show only their term. */
+  readonly showsCommands: boolean;
+}
+
+export const MARGIN = 8;
+const TEXT_WIDTH = 340;
+const MIN_TEXT_WIDTH = 240;
+const MAX_TEXT_WIDTH = 480;
+const MIN_LANE_WIDTH = 72;
+const ROOMY_LANE_WIDTH = 104;
+/** Even a single lane has room for the longest tag. */
+const MIN_LANES_WIDTH = 140;
+/** The space between the logs of neighbouring lanes. */
+const LOG_GAP = 6;
+const MAX_CELLS = 4;
+const MIN_CELLS = 2;
+/** Longer commands are not worth the width of their cells. */
+const MAX_COMMAND_LETTERS = 6;
+/** The width of a story that is given none, unless it has too many lanes for that. */
+const DEFAULT_WIDTH = 1100;
+
+/** Lays out stories with the same lanes. Without `maxWidth`, they take what their logs need. */
+export function computeStoryLayout(stories: readonly Story[], maxWidth?: number): StoryLayout {
+  const steps = stories.flatMap(({ items }) => items.flatMap(listRowsOf)).flatMap((row) => row.steps);
+  const hosts = [...stories.flatMap(({ start }) => start.hosts), ...steps.flatMap(({ after }) => after ?? [])];
+  const servers = [...new Set(hosts.map(({ address }) => address))].filter((id) => !isClient(id)).sort((a, b) => a - b);
+  const { length, narrowCell, wideCell } = measureLogs([
+    ...new Set(hosts.flatMap((host) => getRaftState(host)?.log ?? [])),
+  ]);
+  const lastMs = steps.reduce((latest, { atUs }) => Math.max(latest, Math.round(atUs / 1000)), 0);
+  const timeRight = MARGIN + Math.max(3, String(lastMs).length) * 7.4;
+  const textLeft = timeRight + 8;
+
+  const wantedLane = Math.max(ROOMY_LANE_WIDTH, Math.min(length, MAX_CELLS) * wideCell + 2 * LOG_GAP);
+  const getWidth = (text: number, lane: number): number =>
+    textLeft + text + LOG_GAP + Math.max(MIN_LANES_WIDTH, servers.length * lane) + MARGIN;
+  const width =
+    maxWidth ??
+    Math.min(getWidth(TEXT_WIDTH, wantedLane), Math.max(DEFAULT_WIDTH, getWidth(TEXT_WIDTH, MIN_LANE_WIDTH)));
+  const isStacked = width < getWidth(MIN_TEXT_WIDTH, MIN_LANE_WIDTH);
+  // The sentences give way to the commands in the cells, if that is enough to show them.
+  const commandLane = Math.max(MIN_LANE_WIDTH, Math.min(length, MIN_CELLS) * wideCell + LOG_GAP);
+  const neededLane = width >= getWidth(MIN_TEXT_WIDTH, commandLane) ? commandLane : MIN_LANE_WIDTH;
+  const besideWidth = Math.max(
+    Math.min(TEXT_WIDTH, width - getWidth(0, neededLane)),
+    Math.min(MAX_TEXT_WIDTH, width - getWidth(0, wantedLane)),
+  );
+  const lanesLeft = isStacked ? MARGIN : textLeft + besideWidth + LOG_GAP;
+  const laneWidth = (width - MARGIN - lanesLeft) / servers.length;
+
+  // The tolerance is for rounding errors, where the lanes have exactly the width that their cells need.
+  const room = laneWidth - LOG_GAP + 0.01;
+  const showsCommands = wideCell > narrowCell && room >= Math.min(length, MIN_CELLS) * wideCell;
+  const cellWidth = showsCommands ? wideCell : narrowCell;
+  return {
+    width,
+    isStacked,
+    timeRight,
+    textLeft,
+    textWidth: isStacked ? width - textLeft - MARGIN : besideWidth,
+    servers,
+    lanesLeft,
+    laneWidth,
+    cellWidth,
+    cells: Math.max(1, Math.floor(room / cellWidth)),
+    showsCommands,
+  };
+}
+
+/** Returns the most cells that a log has, and the width of a cell without its command and with it. */
+function measureLogs(logs: readonly Log[]): {
+  readonly length: number;
+  readonly narrowCell: number;
+  readonly wideCell: number;
+} {
+  let length = 0;
+  let digits = 1;
+  let letters = 0;
+  for (const log of logs) {
+    length = Math.max(length, log.lastIndex - log.baseIndex + Math.sign(log.baseIndex));
+    digits = Math.max(digits, String(log.lastTerm).length);
+    for (let index = log.lastIndex; index > Math.max(log.baseIndex, log.lastIndex - MAX_CELLS); index--) {
+      const command = log.entryAt(index)?.command;
+      if (command !== undefined && command.kind !== 'noop')
+        letters = Math.max(letters, countDisplayColumns(formatCommandLabel(command)));
+    }
+  }
+  const narrowCell = Math.ceil(digits * MONO_LETTER_WIDTH) + 10;
+  const wideCell = Math.ceil((digits + Math.min(letters, MAX_COMMAND_LETTERS)) * MONO_LETTER_WIDTH) + 11;
+  return { length, narrowCell, wideCell: letters === 0 ? narrowCell : wideCell };
+}
+
+export function getLaneX({ lanesLeft, laneWidth, servers }: StoryLayout, server: Address): number {
+  return lanesLeft + (servers.indexOf(server) + 0.5) * laneWidth;
+}

@@ -1,0 +1,104 @@
+import { groupBy } from '../../base/arrays.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import { isClientOrder } from '../../engine/cluster/types.ts';
+import { type Address, isClient } from '../../engine/simulation/types.ts';
+import { getFirstStep, type StoryRow } from '../../run/story/rows.ts';
+import { isUserAction } from '../../run/story/significance.ts';
+import { findFact, findFault, getReceived, type StoryStep } from '../../run/story/story-step.ts';
+import type { StoryTextContext } from '../../texts/describe/story/context.ts';
+import { listLinkFans } from '../../texts/describe/story/faults.ts';
+import { fillTemplate } from '../../texts/text.ts';
+import { type FigureMark, labelAt } from '../figure/mark.ts';
+import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
+import { getLaneX, MARGIN, type StoryLayout } from './layout.ts';
+
+/** An action or a client's request. `server` is null for one that concerns the whole network. */
+export interface Tag {
+  readonly server: Address | null;
+  readonly label: string;
+}
+
+export function listTags(row: StoryRow, context: StoryTextContext): Tag[] {
+  const { pins, story } = context.texts;
+  const type = findFault(getFirstStep(row))?.type;
+  if (type === 'LinkCut' || type === 'LinkHealed') {
+    return listLinkFans(row).map(({ host, others }) => ({
+      server: isClient(host) ? null : host,
+      label: type === 'LinkHealed' ? pins.labels.heal : others.length > 1 ? story.tags.cutOff : pins.labels.cut,
+    }));
+  }
+  const actions = row.steps.flatMap((step) => {
+    const label = getActionLabel(step, context);
+    return label === null || (step.host !== null && isClient(step.host)) ? [] : { server: step.host, label };
+  });
+  return [...actions, ...listRequestTags(row, context)];
+}
+
+function getActionLabel(step: StoryStep, { texts: { pins, story } }: StoryTextContext): string | null {
+  const { action } = step;
+  // A recorded trace has crashes and restarts, but no actions.
+  if (action === null) return findFault(step) === undefined ? null : pins.labels[step.after?.up ? 'restart' : 'crash'];
+  if (!isUserAction(step) || step.transit !== null || findFact(step, 'ActionIgnored') !== undefined) return null;
+  if (action.do !== 'tell') return pins.labels[action.do];
+  const { order } = action;
+  if (isClientOrder(order)) return null;
+  if (order.type === 'Act') return order.what;
+  return order.type === 'Decide' ? pins.labels.decide : story.tags[order.type === 'Edit' ? 'edit' : order.type];
+}
+
+/** Clients have no lanes. Their requests are tags at the server that receives them last, or that they are sent to. */
+function listRequestTags({ steps }: StoryRow, { name, texts }: StoryTextContext): Tag[] {
+  const requests = steps.flatMap((step) => {
+    const received = getReceived(step);
+    const sent = step.sent.map((send) => ({ ...send, from: step.host }));
+    return (received === null ? sent : [received]).flatMap(({ from, to, message }) =>
+      message.type === 'ClientRequest' && from !== null ? { client: from, server: to, message } : [],
+    );
+  });
+  const latest = groupBy(requests, ({ client, message }) => `${client} ${message.request}`).map(
+    (attempts) => attempts.at(-1) ?? attempts[0],
+  );
+  return groupBy(latest, ({ server }) => server).map(({ 0: { client, server, message }, length: size }) => {
+    const command = formatCommandLabel({ kind: 'client', operation: message.operation });
+    return {
+      server,
+      label: size > 1 ? fillTemplate(texts.story.clients.several, { size }) : `${name(client)}: ${command}`,
+    };
+  });
+}
+
+export const TAG_HEIGHT = 20;
+const MAX_TAG_LETTERS = 16;
+
+interface TagBox {
+  label: string;
+  left: number;
+  right: number;
+}
+
+/** Draws tags on one line. Those that would overlap become one. `networkX` is for tags without a server. */
+export function drawTags(tags: readonly Tag[], y: number, networkX: number, layout: StoryLayout): FigureMark[] {
+  const boxes = tags.map(({ server, label: whole }): TagBox => {
+    const label = truncateWithEllipsis(whole, MAX_TAG_LETTERS);
+    const width = estimateTextWidth(label, 12) + 12;
+    const middle = server === null || !layout.servers.includes(server) ? networkX : getLaneX(layout, server);
+    const left = Math.max(layout.lanesLeft - MARGIN + 1, Math.min(middle - width / 2, layout.width - 1 - width));
+    return { label, left, right: left + width };
+  });
+  const merged: TagBox[] = [];
+  for (const box of boxes.sort((a, b) => a.left - b.left)) {
+    const last = merged.at(-1);
+    if (last === undefined || last.right + 2 < box.left) merged.push(box);
+    else {
+      last.right = Math.max(last.right, box.right);
+      if (last.label !== box.label) last.label = `${last.label.slice(0, -1)}…`;
+    }
+  }
+  return merged.flatMap(({ label, left, right }): FigureMark[] => {
+    const box = { x: left, y: y - TAG_HEIGHT / 2, width: right - left, height: TAG_HEIGHT, radius: 5 };
+    return [
+      { kind: 'rect', ...box, fill: 'paper', stroke: 'accent', thickness: 1.3 },
+      labelAt({ x: (left + right) / 2, y }, label, 12, { ink: 'accent-text', isStrong: false }),
+    ];
+  });
+}

@@ -1,0 +1,192 @@
+import { at } from '../../base/assert.ts';
+import type { Fact } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { isLogMismatch, isRefusal } from './reasons.ts';
+import type { StoryRow } from './rows.ts';
+import { isCommitRefused, isUserAction } from './significance.ts';
+import {
+  changesLog,
+  changesTermOrRole,
+  findFact,
+  getLeaderCommit,
+  getLogChange,
+  getReceived,
+  getServerStates,
+  type StoryStep,
+  startsElection,
+  startsPreVote,
+  stepsDown,
+  winsElection,
+} from './story-step.ts';
+
+/** Consecutive rows that are shown as one line. */
+export interface StoryFold {
+  readonly kind: 'fold';
+  readonly reason: 'retries' | 'elections' | 'routine' | 'unrelated';
+  readonly rows: readonly StoryRow[];
+}
+
+interface FoldRule {
+  readonly reason: StoryFold['reason'];
+  readonly matches: (row: StoryRow) => boolean;
+  /** Returns the part of a stretch of matching rows that folds, as a range for `slice`. */
+  readonly select: (rows: readonly StoryRow[]) => readonly [start: number, end: number];
+}
+
+const NOTHING = [0, 0] as const;
+/** A summary must replace enough rows to be worth the detail that it hides. */
+const MIN_SUMMARIZED_ROWS = 6;
+/** The first rows of a routine show how it goes. */
+const ROUTINE_EXAMPLE_ROWS = 2;
+/** In a small protocol every row may be the point, so only a long stretch folds. */
+const LESSON_EXAMPLE_ROWS = 12;
+
+/** Earlier rules take precedence. */
+const FOLD_RULES: readonly FoldRule[] = [
+  { reason: 'routine', matches: isRoutine, select: selectRoutine },
+  { reason: 'elections', matches: isAboutLeadership, select: selectChurn },
+  { reason: 'elections', matches: isFruitlessElection, select: selectRepeatedElections },
+  { reason: 'retries', matches: isRetry, select: ({ length }) => [0, length] },
+];
+
+/** Folds repetition. A row with a deviation or a violation is never folded. */
+export function foldRepetition(rows: readonly StoryRow[]): (StoryRow | StoryFold)[] {
+  return applyFoldRules(rows, FOLD_RULES);
+}
+
+/** Folds the rows that do not concern a subject, and repetition among the others. */
+export function foldAround(
+  rows: readonly StoryRow[],
+  isRelevant: (row: StoryRow) => boolean,
+): (StoryRow | StoryFold)[] {
+  return splitIntoStretches(rows, isRelevant).flatMap(([matches, stretch]) =>
+    matches
+      ? applyFoldRules(
+          stretch,
+          FOLD_RULES.filter(({ reason }) => reason !== 'routine'),
+        )
+      : [{ kind: 'fold', reason: 'unrelated', rows: stretch }],
+  );
+}
+
+function applyFoldRules(rows: readonly StoryRow[], [rule, ...others]: readonly FoldRule[]): (StoryRow | StoryFold)[] {
+  if (rule === undefined) return [...rows];
+  const isFoldable = (row: StoryRow): boolean => !isAgainstRaft(row) && rule.matches(row);
+  return splitIntoStretches(rows, isFoldable).flatMap(([matches, stretch]) => {
+    const [start, end] = matches ? rule.select(stretch) : NOTHING;
+    if (end <= start) return applyFoldRules(stretch, others);
+    const fold = { kind: 'fold', reason: rule.reason, rows: stretch.slice(start, end) } as const;
+    return [...applyFoldRules(stretch.slice(0, start), others), fold, ...applyFoldRules(stretch.slice(end), others)];
+  });
+}
+
+/** Splits rows into maximal stretches on which a predicate has the same value. */
+function splitIntoStretches(
+  rows: readonly StoryRow[],
+  predicate: (row: StoryRow) => boolean,
+): (readonly [boolean, StoryRow[]])[] {
+  const stretches: (readonly [boolean, StoryRow[]])[] = [];
+  for (const row of rows) {
+    const value = predicate(row);
+    const last = stretches.at(-1);
+    if (last?.[0] === value) last[1].push(row);
+    else stretches.push([value, [row]]);
+  }
+  return stretches;
+}
+
+export function isAgainstRaft({ steps }: StoryRow): boolean {
+  return steps.some(({ isDeviation, violations }) => isDeviation || violations.length > 0);
+}
+
+function changesRole(step: StoryStep): boolean {
+  const states = getServerStates(step);
+  return states !== null && states.was.role !== states.is.role;
+}
+
+/** Followers reject a request because their logs differ, and nothing else happens. */
+function isRetry({ kind, steps }: StoryRow): boolean {
+  const hasEffect = (step: StoryStep): boolean =>
+    changesRole(step) ||
+    changesLog(step) ||
+    isUserAction(step) ||
+    getLeaderCommit(step) !== null ||
+    isCommitRefused(step);
+  const goesBack = steps.some((step) => findFact(step, 'NextIndexLowered') !== undefined);
+  return kind === 'append' && goesBack && !steps.some(hasEffect) && steps.filter(isRefusal).every(isLogMismatch);
+}
+
+/** Returns the leaders whose requests are rejected in these rows. */
+export function listRetryingLeaders(rows: readonly StoryRow[]): Address[] {
+  const steps = rows.flatMap((row) => row.steps).filter((step) => findFact(step, 'NextIndexLowered') !== undefined);
+  return [...new Set(steps.flatMap((step) => getReceived(step)?.to ?? []))];
+}
+
+function isFruitlessElection({ kind, steps }: StoryRow): boolean {
+  const hasResult = (step: StoryStep): boolean => winsElection(step) || stepsDown(step) || isUserAction(step);
+  return (kind === 'election' || kind === 'preVote') && !steps.some(hasResult);
+}
+
+function startsAttempt({ steps }: StoryRow): boolean {
+  return steps.some((step) => startsElection(step) || startsPreVote(step));
+}
+
+/**
+ * Keeps the attempts for the first term, which show why nobody wins, and those for the last, which may still be won
+ * in a later row.
+ */
+function selectRepeatedElections(rows: readonly StoryRow[]): readonly [number, number] {
+  const attempts = rows.flatMap((row, position) => {
+    const step = at(row.steps, 0);
+    const term = getServerStates(step)?.is.currentTerm;
+    if (!startsAttempt(row)) return [];
+    // Pre-votes stay in their term, so each is a round of its own.
+    return [{ position, round: row.kind === 'preVote' ? `step ${step.step}` : `term ${term}` }];
+  });
+  const start = attempts.findIndex(({ round }) => round !== attempts[0]?.round);
+  const end = attempts.findIndex(({ round }) => round === attempts.at(-1)?.round);
+  return start < 0 || end - start < 2 ? NOTHING : [at(attempts, start).position, at(attempts, end).position];
+}
+
+/** Elections, and the heartbeats that depose their winners, with nothing that changes a log. */
+function isAboutLeadership({ kind, steps }: StoryRow): boolean {
+  const hasEffect = (step: StoryStep): boolean =>
+    changesLog(step) || isUserAction(step) || getLeaderCommit(step) !== null;
+  return (kind === 'election' || kind === 'preVote' || kind === 'append') && !steps.some(hasEffect);
+}
+
+/** Where leaders keep replacing each other, folds what lies between the second win and the last one. */
+function selectChurn(rows: readonly StoryRow[]): readonly [number, number] {
+  const wins = rows.flatMap(({ steps }, position) => (steps.some(winsElection) ? position : []));
+  const start = (wins[1] ?? Infinity) + 1;
+  // The fold ends before the last winner's election starts, so that it holds whole elections only.
+  const lastWin = rows[wins.at(-1) ?? 0]?.steps.find(winsElection);
+  const startsIt = (step: StoryStep): boolean =>
+    step.host === lastWin?.host && step.step <= lastWin.step && startsElection(step);
+  const end = rows.findLastIndex(({ steps }) => steps.some(startsIt));
+  return wins.length < 4 || end - start < MIN_SUMMARIZED_ROWS ? NOTHING : [start, end];
+}
+
+const REMARKABLE_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
+  ...(['ConfigurationAdopted', 'ChangeAnswered', 'CatchUpStarted'] as const),
+  ...(['SessionExpired', 'CommandExpired', 'CopyFiltered', 'CopyFound'] as const),
+]);
+
+const ROUTINE_KINDS: ReadonlySet<StoryRow['kind']> = new Set(['command', 'read', 'session', 'append', 'lesson']);
+
+/** Commands and their replication, as long as no term or role changes and nothing is erased. */
+function isRoutine({ kind, steps }: StoryRow): boolean {
+  const isRemarkable = (step: StoryStep): boolean =>
+    changesTermOrRole(step) ||
+    getLogChange(step).removed !== null ||
+    step.facts.some(({ type }) => REMARKABLE_FACTS.has(type));
+  const isClientTimeout = steps.every(({ after }) => after?.state.kind === 'client');
+  return (ROUTINE_KINDS.has(kind) || (kind === 'local' && isClientTimeout)) && !steps.some(isRemarkable);
+}
+
+/** Keeps the first rows as an example, and the last one as the result. */
+function selectRoutine(rows: readonly StoryRow[]): readonly [number, number] {
+  const start = rows[0]?.kind === 'lesson' ? LESSON_EXAMPLE_ROWS : ROUTINE_EXAMPLE_ROWS;
+  const end = rows.length - 1;
+  return end - start < MIN_SUMMARIZED_ROWS ? NOTHING : [start, end];
+}

@@ -1,0 +1,96 @@
+import type { Address } from '../../engine/simulation/types.ts';
+import { isQuorum, votersOf } from '../../raft/configuration.ts';
+import type { AppendEntriesRequest, PreVoteRequest, RequestVoteRequest } from '../../raft/messages.ts';
+import type { Server } from '../../raft/server.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+import { getVerdict } from './exchanges.ts';
+import { type EntrySpan, findFact, getRaftState, getReceived, type StoryStep } from './story-step.ts';
+
+/** What speaks against a request, with the values compared. `theirs` is the sender's value, `own` the receiver's. */
+export type Objection =
+  | { readonly kind: 'olderTerm' | 'olderLog' | 'shorterLog'; readonly theirs: number; readonly own: number }
+  | { readonly kind: 'otherEntry'; readonly index: number; readonly theirs: number; readonly own: number }
+  | { readonly kind: 'missingEntry'; readonly index: number }
+  | { readonly kind: 'voted'; readonly votedFor: Address }
+  | { readonly kind: 'votedForItself' | 'hearsLeader' | 'lostDisk' };
+
+/**
+ * Returns the first of Raft's objections to the request that a step received, whether or not the server heeded it.
+ * Null if there is none.
+ */
+export function findObjection(step: StoryStep): Objection | null {
+  const message = getReceived(step)?.message;
+  const server = getRaftState(step.before);
+  if (message === undefined || server === null || !message.type.endsWith('Request') || !('term' in message))
+    return null;
+  if (findFact(step, 'CandidateIgnored') !== undefined) return { kind: 'hearsLeader' };
+  if (message.term < server.currentTerm) return { kind: 'olderTerm', theirs: message.term, own: server.currentTerm };
+  if (message.type === 'AppendEntriesRequest') return findLogMismatch(message, server);
+  if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return null;
+  if (findFact(step, 'VoteWithheld') !== undefined) return { kind: 'lostDisk' };
+  // The only other clause of the pre-vote rule is that the leader is silent.
+  const hearsLeader = findFact(step, 'PreVoteDecided')?.granted === false && !step.isDeviation;
+  return findVoteObjection(message, server) ?? (hearsLeader ? { kind: 'hearsLeader' } : null);
+}
+
+function findVoteObjection(request: RequestVoteRequest | PreVoteRequest, voter: Server): Objection | null {
+  const { id, currentTerm, votedFor, log } = voter;
+  const { term, candidateId, lastLogTerm, lastLogIndex } = request;
+  if (term === currentTerm && votedFor !== null && votedFor !== candidateId)
+    return votedFor === id ? { kind: 'votedForItself' } : { kind: 'voted', votedFor };
+  if (lastLogTerm < log.lastTerm) return { kind: 'olderLog', theirs: lastLogTerm, own: log.lastTerm };
+  const isShorter = lastLogTerm === log.lastTerm && lastLogIndex < log.lastIndex;
+  return isShorter ? { kind: 'shorterLog', theirs: lastLogIndex, own: log.lastIndex } : null;
+}
+
+function findLogMismatch(
+  { prevLogIndex: index, prevLogTerm }: AppendEntriesRequest,
+  { log }: Server,
+): Objection | null {
+  if (index > log.lastIndex) return { kind: 'missingEntry', index };
+  const own = log.termAt(index) ?? prevLogTerm;
+  return own === prevLogTerm ? null : { kind: 'otherEntry', index, theirs: prevLogTerm, own };
+}
+
+export function isLogMismatch(step: StoryStep): boolean {
+  const kind = findObjection(step)?.kind;
+  return kind === 'missingEntry' || kind === 'otherEntry';
+}
+
+/** Returns whether a server refuses a request, or ignores a candidate. */
+export function isRefusal(step: StoryStep): boolean {
+  return getVerdict(step) === 'refused' || findFact(step, 'CandidateIgnored') !== undefined;
+}
+
+/** Returns whether the term has several candidates, and none can win even with all votes that are still free. */
+export function isSplitVote({ hosts }: StoryStep, term: number): boolean {
+  const servers = hosts.flatMap((host) => {
+    const raft = getRaftState(host);
+    return raft === null ? [] : [{ up: host.up, raft }];
+  });
+  const inTerm = servers.map(({ raft }) => raft).filter(({ currentTerm }) => currentTerm === term);
+  const candidates = inTerm.filter(({ role }) => role === 'candidate');
+  // A server that has moved on may have voted in this term, and nothing says for whom.
+  const mayVoteFor = (candidate: Address): Address[] =>
+    servers
+      .filter(({ up, raft: { currentTerm, votedFor } }) =>
+        currentTerm === term && votedFor !== null ? votedFor === candidate : up || currentTerm > term,
+      )
+      .map(({ raft }) => raft.id);
+  const canWin = ({ id, configuration }: Server): boolean =>
+    votersOf(configuration).length === 0 || isQuorum(configuration, mayVoteFor(id));
+  return candidates.length > 1 && !inTerm.some(({ role }) => role === 'leader') && !candidates.some(canWin);
+}
+
+/** Returns the entries at the start of a span that were committed before a step, or null if there are none. */
+export function findCommittedPart({ commitments }: Timeline, step: number, span: EntrySpan): EntrySpan | null {
+  const latest = commitments.at(step - 1);
+  const isCommitted = (index: number): boolean => {
+    let point = latest;
+    while (point !== null && index < point.log.baseIndex) point = point.before;
+    return point !== null && index <= point.index && point.log.termAt(index) === span.log.termAt(index);
+  };
+  let last = span.first - 1;
+  while (last < span.last && isCommitted(last + 1)) last++;
+  return last < span.first ? null : { ...span, last };
+}

@@ -1,0 +1,177 @@
+import { at } from '../../base/assert.ts';
+import { weakMemoize } from '../../base/memoize.ts';
+import type { ClusterRun } from '../../engine/cluster/types.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+import { type Exchange, type ExchangeKind, type ExchangeOrigin, identifyExchange } from './exchanges.ts';
+import { isSignificant } from './significance.ts';
+import { isQuietStep, StepReader } from './step-reader.ts';
+import { findFault, getReceived, type StoryStep } from './story-step.ts';
+
+/**
+ * One exchange, or one fault or repair. Rows are ordered by their first step and may overlap in time, but they respect
+ * happens-before: no step is in an earlier row than a step that precedes it on its host or causes it.
+ */
+export interface StoryRow {
+  readonly kind: ExchangeKind | 'fault';
+  /** In ascending order, and never empty. */
+  readonly steps: readonly StoryStep[];
+  /** Further messages of the exchange that were lost. They may precede the row, so they are not among its steps. */
+  readonly losses: readonly StoryStep[];
+}
+
+/** No row spans a multiple of this, so the rows of a block depend on no other block. */
+export const BLOCK_STEPS = 1000;
+const MAX_CACHED_BLOCKS = 8;
+/** The row number that precedes every row. */
+const NO_ROW = -1;
+
+interface OpenRow extends StoryRow {
+  readonly steps: StoryStep[];
+  readonly losses: StoryStep[];
+}
+
+/** Groups the steps of one block. It never moves a step once placed, so the rows of a prefix are a prefix of the rows. */
+class RowGrouper {
+  readonly rows: OpenRow[] = [];
+  private readonly timeline: Timeline;
+  private readonly reader: StepReader;
+  private nextStep: number;
+  /** For each step, its exchange and the latest row that happens before it or contains it. */
+  private readonly placed = new Map<number, ExchangeOrigin & { readonly row: number }>();
+  private readonly latestRowOfHost = new Map<Address | null, number>();
+  private readonly latestRowOfExchange = new Map<string, number>();
+  /** The exchange of the AppendEntries requests that each step sent. */
+  private readonly broadcasts = new Map<number, Exchange>();
+  private latestFault = NO_ROW;
+  /** Losses whose exchange has no row yet, by the step that sent the message. */
+  private readonly earlyLosses = new Map<string, StoryStep[]>();
+
+  constructor(timeline: Timeline, block: number) {
+    this.timeline = timeline;
+    this.nextStep = block * BLOCK_STEPS + 1;
+    this.reader = new StepReader(timeline, this.nextStep);
+  }
+
+  extendTo(lastStep: number): void {
+    const { timeline, reader } = this;
+    const explains = (step: number): boolean => !isQuietStep(timeline, step);
+    const visit = (run: ClusterRun): undefined => {
+      this.add(reader.read(run));
+    };
+    timeline.visitRuns(this.nextStep, lastStep, visit, explains);
+    this.nextStep = Math.max(this.nextStep, lastStep + 1);
+  }
+
+  private add(step: StoryStep): void {
+    const origin = this.placed.get(this.getOriginStep(step));
+    const earliest = Math.max(origin?.row ?? NO_ROW, this.latestRowOfHost.get(step.host) ?? NO_ROW);
+    const exchange = this.preferBroadcast(step, identifyExchange(step, origin), earliest);
+    const row = findFault(step) === undefined ? this.addToExchange(step, exchange, earliest) : this.addFault(step);
+    this.placed.set(step.step, { exchange, trigger: getReceived(step)?.from ?? null, row });
+    if (step.host !== null) this.latestRowOfHost.set(step.host, row);
+  }
+
+  /** Returns the step that sent this step's message or started its disk write, or 0 if there is none. */
+  private getOriginStep({ step, transit, before }: StoryStep): number {
+    if (transit !== null) return transit.envelope.sentStep;
+    return this.timeline.index.kind(step) === StepKind.write ? (before?.writes[0]?.startedStep ?? 0) : 0;
+  }
+
+  /** A leader sends each follower what it lacks, so the requests of one broadcast may differ. They still share a row. */
+  private preferBroadcast(step: StoryStep, exchange: Exchange, earliest: number): Exchange {
+    const sentStep = step.transit?.envelope.sentStep;
+    if (sentStep === undefined || step.transit?.envelope.message.type !== 'AppendEntriesRequest') return exchange;
+    if (exchange.kind !== 'append' || !isSignificant(step)) return exchange;
+    const sibling = this.broadcasts.get(sentStep) ?? exchange;
+    const isOwnOpen = this.findJoinableRow(step, exchange, earliest) !== NO_ROW;
+    const chosen = isOwnOpen || this.findJoinableRow(step, sibling, earliest) === NO_ROW ? exchange : sibling;
+    this.broadcasts.set(sentStep, chosen);
+    return chosen;
+  }
+
+  /** Faults of one type at one instant share a row, such as the two directions of a cut. */
+  private addFault(step: StoryStep): number {
+    const last = this.rows.at(-1);
+    const previous = last?.kind === 'fault' ? last.steps.at(-1) : undefined;
+    const isSame = previous?.step === step.step - 1 && previous.atUs === step.atUs;
+    if (isSame && findFault(previous)?.type === findFault(step)?.type) last?.steps.push(step);
+    else this.latestFault = this.rows.push({ kind: 'fault', steps: [step], losses: [] }) - 1;
+    return this.latestFault;
+  }
+
+  /** Returns the step's row, or `earliest` if it gets none. */
+  private addToExchange(step: StoryStep, exchange: Exchange, earliest: number): number {
+    const position = this.findJoinableRow(step, exchange, earliest);
+    const row = this.rows[position] ?? null;
+    const lossKey = `${exchange.key}@${step.transit?.envelope.sentStep}`;
+    if (isSignificant(step)) {
+      if (row === null) return this.open(step, exchange, this.earlyLosses.get(lossKey) ?? []);
+    } else if (step.transit?.fate === 'lost') {
+      if (row === null) this.earlyLosses.set(lossKey, [...(this.earlyLosses.get(lossKey) ?? []), step]);
+      else row.losses.push(step);
+      return earliest;
+    } else if (row === null || (isQuietStep(this.timeline, step.step) && exchange.kind !== 'read')) return earliest;
+    row.steps.push(step);
+    return position;
+  }
+
+  private findJoinableRow(step: StoryStep, { kind, key }: Exchange, earliest: number): number {
+    const position = this.latestRowOfExchange.get(key) ?? NO_ROW;
+    if (position < earliest || position <= this.latestFault) return NO_ROW;
+    // A timer or an action starts a new attempt, except for the next command of a burst.
+    const isNewAttempt = step.transit === null && this.getOriginStep(step) === 0;
+    if (isNewAttempt && kind !== 'command') return NO_ROW;
+    // Causality would often allow an earlier row, but a reader takes rows for the order of time. That must hold where
+    // it matters: after a long pause, and for a new command, a violation or a late message.
+    if (step.atUs - getLastStep(at(this.rows, position)).atUs > this.timeline.spec.electionTimeout.highUs)
+      return NO_ROW;
+    const mustBeLast = isNewAttempt || step.violations.length > 0 || step.transit?.isLate === true;
+    return mustBeLast && position < this.rows.length - 1 ? NO_ROW : position;
+  }
+
+  private open(step: StoryStep, { kind, key }: Exchange, losses: StoryStep[]): number {
+    const position = this.rows.push({ kind, steps: [step], losses: losses.splice(0) }) - 1;
+    this.latestRowOfExchange.set(key, position);
+    return position;
+  }
+}
+
+const getBlockCache = weakMemoize((_: Timeline) => new Map<number, RowGrouper>());
+
+/** Returns the rows of a block as they stand after `lastStep`. Recent blocks are cached and resume where they ended. */
+function listBlockRows(timeline: Timeline, block: number, lastStep: number): StoryRow[] {
+  const cache = getBlockCache(timeline);
+  const grouper = cache.get(block) ?? new RowGrouper(timeline, block);
+  cache.delete(block);
+  cache.set(block, grouper);
+  const [oldest] = cache.keys();
+  if (cache.size > MAX_CACHED_BLOCKS && oldest !== undefined) cache.delete(oldest);
+  grouper.extendTo(Math.min(lastStep, (block + 1) * BLOCK_STEPS));
+  const hasHappened = ({ step }: StoryStep): boolean => step <= lastStep;
+  return grouper.rows
+    .map(({ kind, steps, losses }) => ({ kind, steps: steps.filter(hasHappened), losses: losses.filter(hasHappened) }))
+    .filter(({ steps }) => steps.length > 0);
+}
+
+/**
+ * Returns the rows from the first one that reaches `firstStep`, as they stand after `lastStep`. They are the same
+ * wherever the window starts, and the cost depends only on its length.
+ */
+export function listStoryRows(timeline: Timeline, firstStep: number, lastStep: number): StoryRow[] {
+  const end = Math.min(lastStep, timeline.steps);
+  const rows: StoryRow[] = [];
+  for (let block = Math.floor((Math.max(1, firstStep) - 1) / BLOCK_STEPS); block * BLOCK_STEPS < end; block++)
+    rows.push(...listBlockRows(timeline, block, end));
+  const first = rows.findIndex((row) => getLastStep(row).step >= firstStep);
+  return first < 0 ? [] : rows.slice(first);
+}
+
+export function getFirstStep({ steps }: StoryRow): StoryStep {
+  return at(steps, 0);
+}
+
+export function getLastStep({ steps }: StoryRow): StoryStep {
+  return at(steps, steps.length - 1);
+}

@@ -1,0 +1,95 @@
+import { lowerBound } from '../../base/arrays.ts';
+import { at } from '../../base/assert.ts';
+import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '../../engine/cluster/types.ts';
+import type { Violation } from '../../engine/safety/invariants.ts';
+import { StepKind } from '../../engine/simulation/simulation-core.ts';
+import { StepMark } from '../timeline/step-index.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+import { RaftTwin } from './raft-twin.ts';
+import type { StoryStep, Transit } from './story-step.ts';
+
+/** A message is late if it takes this many times as long as the slowest one on its link. */
+const LATE_FACTOR = 3;
+
+/** Returns whether the index shows that a step only carries a heartbeat, so that it need not be explained. */
+export function isQuietStep({ index }: Timeline, step: number): boolean {
+  return (index.marks(step) & (StepMark.heartbeat | StepMark.action | StepMark.violation)) === StepMark.heartbeat;
+}
+
+/** Turns consecutive steps of a replay into story steps. */
+export class StepReader {
+  private readonly timeline: Timeline;
+  private readonly twin: RaftTwin | null;
+  /** The highest ordinal that has arrived on each link. */
+  private readonly arrived = new Map<string, number>();
+
+  constructor(timeline: Timeline, firstStep: number) {
+    this.timeline = timeline;
+    this.twin = RaftTwin.of(timeline.spec, () => timeline.worldAt(firstStep - 1));
+  }
+
+  /** Reads the step that the run has just taken. */
+  read(run: ClusterRun): StoryStep {
+    const { timeline } = this;
+    const { step, atUs, address: host, before, after, action } = run.record;
+    const differs = this.twin?.differsAfter(run) === true || usesForcedDecision(run.record);
+    const events = !isQuietStep(timeline, step) ? run.events : differs ? timeline.eventsOf(step) : [];
+    const facts = events.map(({ fact }) => fact);
+    const isOverruled = facts.some((fact) => 'decision' in fact && fact.decision.brokenBy !== undefined);
+    return {
+      step,
+      atUs,
+      host,
+      before,
+      after,
+      hosts: run.hosts.slice(),
+      links: run.links,
+      action,
+      transit: this.readTransit(run, facts),
+      sent: [...run.record.sent, ...listNewlyHeldSends(run.record)],
+      facts,
+      isDeviation: differs || isOverruled,
+      violations: [...selectByStep(timeline.violations, step), ...selectByStep(timeline.staleReads, step)],
+    };
+  }
+
+  private readTransit(run: ClusterRun, facts: readonly Fact[]): Transit | null {
+    const { envelope, kind, action, before } = run.record;
+    const [first] = facts;
+    if (first?.type === 'MessageDuplicated') return { envelope: first.envelope, fate: 'duplicated', isLate: false };
+    // A cut also loses messages, but the step is about the cut.
+    if (envelope === null || (action !== null && !('message' in action))) return null;
+    if (kind === StepKind.loss || action?.do === 'drop') return { envelope, fate: 'lost', isLate: false };
+    // A frozen server only queues the message. It is delivered again when the server resumes.
+    return before?.paused === true ? null : { envelope, fate: 'received', isLate: this.recordArrival(run, envelope) };
+  }
+
+  /** Returns whether the message is late. */
+  private recordArrival(run: ClusterRun, { from, to, ordinal, sentAtUs }: ClusterEnvelope): boolean {
+    const link = `${from}>${to}`;
+    const highest = this.arrived.get(link) ?? 0;
+    this.arrived.set(link, Math.max(highest, ordinal));
+    if (ordinal < highest) return true;
+    // The links of a recorded run are defaults that say nothing about its network.
+    const { highUs } = at(run.links, run.linkIndex(from, to));
+    return this.timeline.spec.recorded === undefined && highUs > 0 && run.nowUs - sentAtUs > LATE_FACTOR * highUs;
+  }
+}
+
+/** A crash also discards the forced decisions, without making them. */
+function usesForcedDecision({ before, after }: ClusterStep): boolean {
+  if (before?.state.kind !== 'server' || after?.state.kind !== 'server' || !after.up) return false;
+  return (after.state.forced?.length ?? 0) < (before.state.forced?.length ?? 0);
+}
+
+function listNewlyHeldSends({ before, after }: ClusterStep): StoryStep['sent'] {
+  if (after === null || after.writes === before?.writes) return [];
+  const known = new Set(before?.writes.flatMap(({ sends }) => sends));
+  return after.writes.flatMap(({ sends }) => sends.filter((send) => !known.has(send)));
+}
+
+function selectByStep(violations: readonly Violation[], step: number): readonly Violation[] {
+  const findFirst = (from: number): number =>
+    lowerBound(0, violations.length, (nth) => at(violations, nth).step < from);
+  return violations.slice(findFirst(step), findFirst(step + 1));
+}

@@ -1,0 +1,52 @@
+import type { Address } from '../../../engine/simulation/types.ts';
+import { listUnexplainedLosses } from '../../../run/story/network.ts';
+import type { StoryRow } from '../../../run/story/rows.ts';
+import { isSignificant } from '../../../run/story/significance.ts';
+import { findFact, type StoryStep } from '../../../run/story/story-step.ts';
+import { fillTemplate } from '../../text.ts';
+import { getMessageNoun } from '../phrases.ts';
+import { describeTogether, type StoryTextContext } from './context.ts';
+
+type MessageTemplate = Exclude<keyof StoryTextContext['texts']['story']['messages'], 'likewise'>;
+
+/** Describes the messages of these steps with the template that `choose` picks, once for all their receivers. */
+export function describeMessages(
+  steps: readonly StoryStep[],
+  context: StoryTextContext,
+  choose: (step: StoryStep) => MessageTemplate | false,
+): string[] {
+  const { name, texts } = context;
+  const read = (step: StoryStep) => {
+    const template = choose(step);
+    if (step.transit === null || template === false) return null;
+    const { from, message } = step.transit.envelope;
+    return { template, from: name(from), message: getMessageNoun(message, texts) };
+  };
+  const getReceiver = ({ transit }: StoryStep): Address | null => transit?.envelope.to ?? null;
+  return describeTogether(
+    steps,
+    context,
+    read,
+    ({ template, ...values }, who) => fillTemplate(texts.story.messages[template], { ...values, ...who }),
+    getReceiver,
+  );
+}
+
+/** Describes the late and duplicate messages that have an effect. */
+export function describeLateMessages({ steps }: StoryRow, context: StoryTextContext): string[] {
+  return describeMessages(steps, context, (step) => {
+    const { transit } = step;
+    if (transit?.fate === 'duplicated') return 'duplicated';
+    if (transit?.fate !== 'received' || !isSignificant(step)) return false;
+    return transit.envelope.copy > 0 ? 'again' : transit.isLate && 'late';
+  });
+}
+
+/** Describes lost messages. Once an exchange has succeeded, only those that the user dropped or a client misses count. */
+export function describeLosses(row: StoryRow, hasSucceeded: boolean, context: StoryTextContext): string[] {
+  return describeMessages(listUnexplainedLosses(row), context, (step) => {
+    const reason = findFact(step, 'MessageLost')?.reason;
+    if (hasSucceeded && reason !== 'dropped' && step.transit?.envelope.message.type !== 'ClientResponse') return false;
+    return reason === 'down' ? 'lostByCrash' : 'lost';
+  });
+}

@@ -1,0 +1,117 @@
+import { SCENES } from 'virtual:scenes';
+import { describe, expect, it } from 'vitest';
+import { FIGURE_EXPORTERS } from '../../../src/picture/figure/picture.ts';
+import { createFigureInput, type FigureInput } from '../../../src/picture/figure/subject.ts';
+import { buildStoryFigure, buildStoryPages } from '../../../src/picture/story/export.ts';
+import { drawStoryComparison } from '../../../src/picture/story/story-figure.ts';
+import { findSceneEnd, simulateToLastStop } from '../../../src/run/questions/locate-stops.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { buildStory } from '../../../src/run/story/story.ts';
+import { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { getMessages, listLanguages } from '../../../src/texts/index.ts';
+import { loadLessonTexts } from '../../../src/texts/lessons.ts';
+import { sampleCases } from '../../full-suite.ts';
+import { playForStory, SAMPLE_RUNS } from '../../run/story/samples.ts';
+import { loadTestScene } from '../figure/moments.ts';
+import { findGroups, findOverlaps } from './marks.ts';
+
+await Promise.all(listLanguages().map(loadLessonTexts));
+
+const WIDTHS = [390, 1366];
+
+function listSentences({ marks }: ReturnType<typeof buildStoryFigure>): unknown[] {
+  return findGroups(marks, 'role', 'listitem').map(({ attributes }) => attributes?.['aria-label']);
+}
+
+function expectNoOverlaps(input: FigureInput): void {
+  for (const language of listLanguages())
+    for (const room of WIDTHS)
+      expect(
+        findOverlaps(buildStoryFigure({ ...input, room, text: getMessages(language) })),
+        `${language} at ${room}`,
+      ).toEqual([]);
+}
+
+/** After a deliberate change to the drawing, update the files with `npx vitest run story -u` and look at them. One is in the manual. */
+it.each(Object.entries(SAMPLE_RUNS))('draws %s as in its snapshot', async (name, { scenario, untilMs }) => {
+  const svg = FIGURE_EXPORTERS.svg(playForStory(scenario, untilMs), { view: 'story', theme: 'light' });
+  await expect(svg).toMatchFileSnapshot(name === 'figure-8' ? '../../../docs/story.svg' : `snapshots/${name}.svg`);
+});
+
+describe('nothing overlaps', () => {
+  it.each(
+    sampleCases(
+      SCENES.map(({ id }) => id),
+      15,
+    ),
+  )('in the scene %s', async (id) => {
+    const scenario = await loadTestScene(id);
+    const timeline = Timeline.of(scenarioToSpec(scenario));
+    const end = findSceneEnd(simulateToLastStop(timeline, scenario.beats ?? []));
+    expectNoOverlaps(createFigureInput(scenario, timeline, end, 0, getMessages('en')));
+  });
+
+  it.each([1, 9])('with %i servers', (servers) => {
+    const names = Array.from({ length: servers }, (_, nth) => `S${nth + 1}`);
+    const groups = [names.filter((_, nth) => nth % 2 === 0), names.filter((_, nth) => nth % 2 === 1)];
+    const actions = [
+      { at: 400, every: 100, until: 1500, do: 'submit', client: 'C1', command: 'set counter 12345', server: 'leader' },
+      ...(servers > 1 ? [{ at: 650, do: 'partition', groups }] : []),
+      ...names.flatMap((server) => [
+        { at: 1200, do: 'crash', server },
+        { at: 1250, do: 'restart', server },
+      ]),
+      { at: 1300, do: 'healAll' },
+    ];
+    expectNoOverlaps(playForStory({ servers, actions }, 2500));
+  });
+
+  it('but the check notices a figure that is too narrow', () => {
+    const figure = buildStoryFigure(playForStory(SAMPLE_RUNS['figure-8'].scenario, 460));
+    expect(findOverlaps({ ...figure, width: 300 })).not.toEqual([]);
+    expect(findOverlaps({ ...figure, marks: [...figure.marks, ...figure.marks] })).not.toEqual([]);
+  });
+});
+
+it('is a list of its sentences, which name entries by index where the cells have no commands', () => {
+  const input = playForStory(SAMPLE_RUNS['two-leaders'].scenario, 100);
+  const tooFew = 'That is 2 of 5, too few to commit.';
+  expect(listSentences(buildStoryFigure(input)).at(-1)).toBe(`S1 copies x=8 to S2. ${tooFew}`);
+  expect(listSentences(buildStoryFigure({ ...input, room: 390 })).at(-1)).toBe(`S1 copies entry 2 to S2. ${tooFew}`);
+});
+
+it('splits a long story into pages without losing a row', () => {
+  const actions = [{ at: 500, every: 400, until: 4000, do: 'crash', server: 'leader' }];
+  const input = playForStory({ servers: 9, actions }, 4000);
+  const pages = buildStoryPages(input);
+  expect(pages.length).toBeGreaterThan(1);
+  expect(pages.flatMap(listSentences)).toEqual(listSentences(buildStoryFigure(input)));
+});
+
+it('draws the end of a run that is too long, and says where it begins', () => {
+  const actions = [
+    { at: 10, every: 10, until: 3000, do: 'crash', server: 'S1' },
+    { at: 15, every: 10, until: 3000, do: 'restart', server: 'S1' },
+  ];
+  const figure = buildStoryFigure(playForStory({ servers: 1, actions }, 3000));
+  expect(listSentences(figure)).toHaveLength(200);
+  expect(figure.description).toMatch(/^From 2005 ms on /);
+});
+
+it.each(WIDTHS)('draws the common beginning of two runs once, at %i px', (width) => {
+  const { scenario, untilMs } = SAMPLE_RUNS['figure-8'];
+  const compare = (broken: readonly string[], text: string) => {
+    const { timeline, step } = playForStory({ ...scenario, broken }, untilMs);
+    return { story: buildStory(timeline, { lastStep: step }), headings: [{ text }] };
+  };
+  const { name, text } = playForStory(scenario, 0);
+  const figure = drawStoryComparison([compare(scenario.broken, 'Wrong'), compare([], 'Raft')], {
+    name,
+    texts: text,
+    title: '',
+    width,
+  });
+  const count = (sentence: string): number => listSentences(figure).filter((label) => label === sentence).length;
+  expect([count('S1 wins term 4.'), count('S1 crashes.')]).toEqual([1, 2]);
+  expect(findOverlaps(figure)).toEqual([]);
+});

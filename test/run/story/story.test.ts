@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
+import { BLOCK_STEPS, listStoryRows } from '../../../src/run/story/rows.ts';
+import {
+  buildStory,
+  listStepNumbers,
+  type Story,
+  type StoryOptions,
+  splitAtFirstDifference,
+} from '../../../src/run/story/story.ts';
+import { formatTranscript } from '../../../src/texts/describe/story/transcript.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import { messages as zhHans } from '../../../src/texts/zh-Hans/index.ts';
+import { playForStory, SAMPLE_RUNS } from './samples.ts';
+
+function tell(scenario: object, untilMs: number, options: Partial<StoryOptions> = {}): Story {
+  const { timeline, step } = playForStory(scenario, untilMs);
+  return buildStory(timeline, { lastStep: step, ...options });
+}
+
+function transcribe(story: Story, texts = en): string {
+  return `${formatTranscript(story, { timeline: story.timeline, name: formatAddress, texts }).join('\n')}\n`;
+}
+
+const THREE = { servers: 3, network: { latencyMs: 10 }, timers: { scriptMs: { S1: [10] } } };
+const submit = (at: number, command: string, more = {}) => ({
+  at,
+  do: 'submit',
+  client: 'C1',
+  server: 'S1',
+  command,
+  ...more,
+});
+
+describe.each(Object.entries(SAMPLE_RUNS))('%s', (name, { scenario, untilMs }) => {
+  const story = tell(scenario, untilMs);
+
+  it('takes at most ten rows, with only retries folded', () => {
+    expect(story.items.filter(({ kind }) => kind !== 'quiet').length).toBeLessThanOrEqual(10);
+    expect(story.items.filter((item) => item.kind === 'fold' && item.reason !== 'retries')).toEqual([]);
+  });
+
+  it('reads as in its transcript', async () => {
+    await expect(`${transcribe(story)}\n${transcribe(story, zhHans)}`).toMatchFileSnapshot(`transcripts/${name}.txt`);
+  });
+});
+
+it('says how far a row has come', () => {
+  const scenario = { ...THREE, actions: [submit(50, 'set x 1')] };
+  const lastLine = (ms: number) => transcribe(tell(scenario, ms)).trim().split('\n').at(-1)?.trim();
+  expect([10, 20, 30, 70, 80, 90].map(lastLine)).toEqual([
+    '10 ms  S1 starts an election for term 1.',
+    '10 ms  S1 starts an election for term 1. S2 and S3 vote for S1.',
+    '10 ms  S1 wins term 1.',
+    '70 ms  S1 copies x=1 to S2 and S3.',
+    '70 ms  S1 copies x=1 to S2 and S3, and commits it.',
+    '70 ms  S1 copies x=1 to S2 and S3, and commits it. C1 is told that x=1 is done.',
+  ]);
+});
+
+it('cuts one of two crossing elections in two, and names the split vote', () => {
+  const scenario = { servers: 2, network: { latencyMs: 10 }, timers: { scriptMs: { S1: [10], S2: [10] } } };
+  expect(transcribe(tell(scenario, 35))).toBe(
+    [
+      '10 ms  S1 starts an election for term 1.',
+      '10 ms  S2 starts an election for term 1. S1 refuses S2: it has voted for itself.',
+      '20 ms  S2 refuses S1: it has voted for itself. Split vote: nobody has 2 votes.\n',
+    ].join('\n'),
+  );
+});
+
+it('tells a read with its round of heartbeats, and a snapshot with its chunks, in one row each', () => {
+  const raft = { reads: 'readIndex', snapshotEntries: 3, snapshotChunk: 1 };
+  const writes = ['a', 'b', 'c'].map((key, nth) => submit(50 + 50 * nth, `set ${key} 1`));
+  const actions = [
+    { at: 45, do: 'crash', server: 'S3' },
+    ...writes,
+    submit(250, 'get a'),
+    { at: 300, do: 'restart', server: 'S3' },
+  ];
+  const text = transcribe(tell({ ...THREE, raft, actions }, 600));
+  expect(text).toContain(
+    'ms  C1 sends a read of a to S1. S2 confirms that S1 leads. S1 answers the read. C1 reads a=1.\n',
+  );
+  expect(text.match(/.*S3.*snapshot.*/g)).toEqual([
+    expect.stringContaining('S3 installs S1’s snapshot up to index 3.'),
+  ]);
+});
+
+describe('a step that goes against Raft', () => {
+  it('is found although it changes only a reply', () => {
+    const late = { ...SAMPLE_RUNS['late-heartbeat'].scenario, broken: ['dropStaleAppends', 'answerOwnLength'] };
+    expect(transcribe(tell(late, 135))).toContain('Not Raft at S2: A follower acknowledges its whole log');
+  });
+
+  it('is found although a custom rule says no and leaves no event', () => {
+    const text = transcribe(tell({ ...THREE, rules: { stepDown: 'false' } }, 25));
+    expect(text).toContain('S2 and S3 decide against “newer term rule”.');
+  });
+
+  it('does not name a secret rule', () => {
+    const scenario = { ...SAMPLE_RUNS['late-heartbeat'].scenario, broken: ['answerOwnLength'], secret: true };
+    const text = transcribe(tell(scenario, 135));
+    expect(text).toContain('Under Raft, S2 would act differently here.');
+    expect(text).not.toContain('whole log');
+  });
+});
+
+describe('folds and quiet stretches', () => {
+  it('fold elections that nobody wins', () => {
+    const actions = ['S2', 'S3'].map((server) => ({ at: 0, do: 'crash', server }));
+    const story = tell({ ...THREE, actions }, 3000);
+    const elections = story.timeline.termChanges.length - 1;
+    expect(story.items.map(({ kind }) => kind)).toEqual(['fault', 'election', 'fold', 'election']);
+    expect(transcribe(story)).toContain(`+  ${elections - 2} more elections without a winner`);
+  });
+
+  it('fold many commands, and count the heartbeats after them', () => {
+    const text = transcribe(tell({ ...THREE, actions: [submit(100, 'add n 1', { every: 100, until: 2000 })] }, 3000));
+    expect(text).toContain('+  19 more commands; committed up to index 19');
+    expect(text).toMatch(/\(9\d\d ms, 3\d heartbeats\)\n$/);
+  });
+
+  it('fold what does not concern the subject', () => {
+    const { scenario, untilMs } = SAMPLE_RUNS['two-leaders'];
+    const whole = tell(scenario, untilMs);
+    const [win = 0] = whole.items.filter(({ kind }) => kind === 'election').flatMap(listStepNumbers);
+    const kinds = (options: Partial<StoryOptions>) =>
+      tell(scenario, untilMs, options)
+        .items.map(({ kind }) => kind)
+        .join(' ');
+    expect(kinds({ subject: { kind: 'event', step: win } })).toBe('fault fold election fold');
+    expect(kinds({ subject: { kind: 'host', address: 2 } })).toBe('fault fold append fold fault append');
+    expect(kinds({ subject: { kind: 'entry', index: 1 } })).toBe('fault fold election fold fault fold');
+  });
+});
+
+it('explains no quiet step, and replays only the blocks of its window', () => {
+  const { timeline } = playForStory(THREE, 60_000);
+  const visited: boolean[] = [];
+  const visitRuns = timeline.visitRuns.bind(timeline);
+  timeline.visitRuns = (from, to, visit, explains) =>
+    visitRuns(from, to, (run) => visited.push(run.explaining) > 0 && visit(run), explains);
+  expect(listStoryRows(timeline, 3 * BLOCK_STEPS + 200, 3 * BLOCK_STEPS + 500)).toEqual([]);
+  expect(visited).toEqual(Array(500).fill(false));
+});
+
+it('shares the rows of two runs up to their first difference', () => {
+  const { scenario, untilMs } = SAMPLE_RUNS['late-heartbeat'];
+  const parts = splitAtFirstDifference(tell(scenario, untilMs), tell({ ...scenario, broken: [] }, untilMs));
+  const [shared, wrong, right] = parts.map((story) => transcribe(story));
+  expect(shared).toMatch(/S1 wins term 1.*S1 crashes/s);
+  expect(wrong).toMatch(/^129 ms {2}A late heartbeat from S1 reaches S2\. S2 erases x=1\./);
+  expect(right).not.toContain('erases');
+  expect(parts[1].start.hosts[0]?.up).toBe(false);
+});
