@@ -151,7 +151,7 @@ test('a scene’s page keeps its story collapsed, and opens it as a list that fi
     await page.getByText('Show the whole story').click();
     await expect(row).toBeVisible();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
-    expect(await findAxeViolationsInBothThemes(page, `story at ${width} px`)).toEqual([]);
+    expect(await findAxeViolationsInBothThemes(page, '.scene-story')).toEqual([]);
   }
 });
 
