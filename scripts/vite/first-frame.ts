@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { build, type Plugin, type PluginOption, type Rolldown } from 'vite';
 import { BROWSER_CHECK } from './browsers.ts';
 import { buildLanguageMatcher } from './html-texts.ts';
-import { THEME_SCRIPT } from './theme-script.ts';
+import { buildThemeScript } from './theme-script.ts';
 
 type Size = readonly [width: number, height: number];
 
@@ -62,7 +62,7 @@ const SCREENS: readonly Screen[] = [
  * the app. ES5, as it ships with the browser check.
  */
 const EARLY_SCRIPT = `(function () {
-  ${THEME_SCRIPT}
+  ${buildThemeScript('./')}
   var tags = [(/[?&]l=([\\w-]+)/.exec(location.href) || [])[1], stored.language].concat(navigator.languages);
   var language = tags.reduce(function (found, tag) {
     return found || (typeof tag === 'string' && ${buildLanguageMatcher('tag', null)});

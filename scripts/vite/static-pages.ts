@@ -9,7 +9,7 @@ import { BUILD_TARGET } from './browsers.ts';
 import { toBaseUrl } from './hosting.ts';
 import { staticPagePolicy } from './policy.ts';
 import { createRasterizer } from './rasterize.ts';
-import { THEME_SCRIPT } from './theme-script.ts';
+import { buildThemeScript } from './theme-script.ts';
 
 const TOOL = 'src/tools/article';
 
@@ -32,7 +32,7 @@ interface Assets {
 function buildInlineScript(root: string): string {
   return `(function () {
   if (location.hash.slice(0, 2) === '#/') location.replace('${root}' + location.hash);
-  ${THEME_SCRIPT}
+  ${buildThemeScript(root)}
 })();`;
 }
 

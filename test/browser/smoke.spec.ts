@@ -1,4 +1,6 @@
+import { en } from '../../src/texts/en/index.ts';
 import { expect, test } from './fixture.ts';
+import { runPaletteCommand } from './palette.ts';
 import { serveStaticFiles } from './serve.ts';
 
 test('the same build works from a sub-path of a host, as a separate app', async ({ page, context, baseURL }) => {
@@ -15,6 +17,11 @@ test('the same build works from a sub-path of a host, as a separate app', async 
   await expect(page.locator('#root main')).toBeVisible();
   const browser = await context.newCDPSession(page);
   expect(await browser.send('Page.getAppId')).toMatchObject({ appId: elsewhere });
+  // The article and the first frame read the theme that this copy of the app has stored.
+  await runPaletteCommand(page, en.menus.theme);
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await page.goto(`${elsewhere}article/`);
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   // The page keeps preloading in the background, so leave it before its files stop being served.
   await page.goto('about:blank');
   await page.unrouteAll({ behavior: 'ignoreErrors' });

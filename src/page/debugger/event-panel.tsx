@@ -25,7 +25,7 @@ import { appStore, isRunLong } from '../store/store.ts';
 import { useHostNamer, useText, useTextContext } from '../store/text.ts';
 import { type ChangedValue, formatPersistentState, formatVolatileState, listServerChanges } from './changes.ts';
 import { ConsistencyViolationNote } from './client-panel.tsx';
-import { citeRule, findReceivedMessage, HandlerView } from './handler-view.tsx';
+import { findReceivedMessage, HandlerView } from './handler-view.tsx';
 import {
   DiskAndMemoryState,
   EventLinkList,
@@ -159,7 +159,7 @@ function RuleLink({ rule }: { readonly rule: RuleName }) {
   return (
     <span className="text-buttons">
       <Button title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
-        {text.workbench.rule(text.ruleTitle(rule), citeRule(rule, text))}
+        {text.workbench.rule(text.ruleTitle(rule), text.ruleSource(rule))}
       </Button>
     </span>
   );

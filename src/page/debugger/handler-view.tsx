@@ -2,7 +2,6 @@ import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
 import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
 import { getMessageName } from '../../picture/figure/message-appearance.ts';
-import { getPaperSection, type RuleName } from '../../raft/rules/catalog.ts';
 import { flipDecision, isAgainstRaft, type StepDecision } from '../../run/timeline/decisions.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
@@ -18,12 +17,6 @@ import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { formatComparedValues, type HandlerLine, listHandlerLines } from './handler-steps.ts';
-
-/** Cites the paper, or the rule's first source where the paper has nothing. */
-export function citeRule(rule: RuleName, { workbench, ruleSource }: Messages): string {
-  const source = ruleSource(rule);
-  return getPaperSection(rule) ?? (/\d\.\d/.test(source) ? workbench.dissertation(source) : source);
-}
 
 export function findReceivedMessage(events: readonly TraceEvent[]): ClusterEnvelope | undefined {
   return events.flatMap(({ fact }) => (fact.type === 'MessageReceived' ? fact.envelope : []))[0];
@@ -134,7 +127,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
         <span>
           {statement}{' '}
           <Button className="handler-source" title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
-            {citeRule(rule, text)}
+            {text.ruleSource(rule)}
           </Button>{' '}
           {isWrong && <strong>{workbench.againstRaft}</strong>}
         </span>

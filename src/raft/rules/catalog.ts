@@ -248,18 +248,17 @@ export function getRuleCode(rule: RuleName): string {
   return RULES[rule][0];
 }
 
-/** Returns all citations for a rule. */
+/** Returns all citations for a rule. For readers a bare § is the paper, so the dissertation is named. */
 export function getRuleSources(rule: RuleName): string {
-  return RULES[rule][1];
-}
-
-/** Returns the rule's first citation, which is shown next to its title. */
-export function getPrimaryRuleSource(rule: RuleName): string {
-  return getRuleSources(rule).replace(/[,;].*/, '');
+  const others = RULES[rule][1].replace(/^(?=§|figure|chapter|appendix|errata)/, 'dissertation ');
+  const paper = PAPER_SECTIONS[rule];
+  return paper === undefined ? others : `${paper}; ${others}`;
 }
 
 /** Where the Raft paper (extended version) states a rule. Most readers know it better than the dissertation. */
 const PAPER_SECTIONS: { readonly [R in RuleName]?: string } = {
+  termInEveryMessage: '§5.1',
+  termWithoutLeader: '§5.1',
   newerTermRule: '§5.1',
   staleRequestRule: '§5.1',
   leaderOnlyRule: '§5.1',
@@ -268,6 +267,10 @@ const PAPER_SECTIONS: { readonly [R in RuleName]?: string } = {
   startElection: '§5.2',
   randomTimeouts: '§5.2',
   voteRule: '§5.2, §5.4.1',
+  oneVotePerTerm: '§5.2',
+  lastEntryInVoteRequest: '§5.4.1',
+  splitVote: '§5.2',
+  heartbeat: '§5.2',
   electionRule: '§5.2',
   currentLeaderRule: '§5.2',
   newCommand: '§5.3',
@@ -276,22 +279,41 @@ const PAPER_SECTIONS: { readonly [R in RuleName]?: string } = {
   followerCommitRule: '§5.3',
   matchIndexRule: '§5.3',
   rejectionRule: '§5.3',
+  conflictHint: '§5.3',
+  repeatAppendRequests: '§5.3',
+  leaderAppendOnly: '§5.3',
+  commitReachesFollowers: '§5.3',
   applyInOrder: '§5.3',
   commitRule: '§5.3, §5.4.2',
   olderTermEntries: '§5.4.2',
   crashAndRestart: '§5.5',
+  crashedFollower: '§5.5',
+  repeatedRequest: '§5.5',
+  heartbeatInterval: '§5.6',
   latestConfiguration: '§6',
+  jointConsensus: '§6',
+  finishJointChange: '§6',
+  overlappingMajorities: '§6',
+  learners: '§6',
+  disruptiveServers: '§6',
   removedLeaderRule: '§6',
   stickinessRule: '§6',
+  snapshotRule: '§7',
+  snapshotConfiguration: '§7',
+  snapshotBeforeDiscard: '§7',
+  snapshotAsPreviousEntry: '§7',
+  snapshotChunkRule: '§7',
   snapshotNeededRule: '§7',
   installSnapshot: '§7',
   retainedEntriesRule: '§7',
   clientRetry: '§8',
+  commandRunsTwice: '§8',
+  readIndexRule: '§8',
 };
 
-/** Returns the sections of the Raft paper that state a rule, or null if the paper has nothing on it. */
-export function getPaperSection(rule: RuleName): string | null {
-  return PAPER_SECTIONS[rule] ?? null;
+/** Returns the citation that is shown next to a rule's title: the paper or, if that has nothing, its first source. */
+export function getPrimaryRuleSource(rule: RuleName): string {
+  return PAPER_SECTIONS[rule] ?? getRuleSources(rule).replace(/[,;].*/, '');
 }
 
 /** Returns the rule with this name or code, or null if there is none. */

@@ -10,8 +10,11 @@ export interface ClauseOccurrence {
   readonly i: number;
 }
 
-/** An occurrence is packed into one number as `step * EVENTS_PER_STEP + i`. */
-const EVENTS_PER_STEP = 4096;
+/**
+ * An occurrence is packed into one number as `step * EVENTS_PER_STEP + i`. One step can apply a whole log, so this is
+ * far above the number of entries that fit into memory, and still exact for 2 ** 26 steps.
+ */
+const EVENTS_PER_STEP = 2 ** 27;
 
 /** Incrementally records the events of a run in which each clause applied. */
 export class ClauseTally {

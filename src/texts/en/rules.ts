@@ -21,7 +21,7 @@ export function ruleTitle(rule: RuleName): string {
 
 export { getPrimaryRuleSource as ruleSource };
 
-/** Formats a rule's title and source, such as `Vote rule, §3.6.1`. */
+/** Formats a rule's title and source, such as `Election rule, §5.2`. */
 export function ruleAndSource(rule: RuleName): string {
   const title = ruleTitle(rule);
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}, ${getPrimaryRuleSource(rule)}`;

@@ -49,7 +49,6 @@ export const workbench = {
   routine: (count: number) => fillTemplate('{count} routine {count:check|checks}', { count }),
   sends: (kind: string, receivers: string) => `Sends “${kind}” to ${receivers}.`,
   waitsForDisk: 'Sending waits for the disk.',
-  dissertation: (source: string) => `dissertation ${source}`,
   rule: (title: string, source: string) => `${title.charAt(0).toUpperCase()}${title.slice(1)}, ${source}`,
   againstRaft: 'against Raft',
   flip: 'Decide otherwise',

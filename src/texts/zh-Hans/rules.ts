@@ -157,6 +157,7 @@ export function ruleTitle(rule: RuleName): string {
 
 export function ruleSource(rule: RuleName): string {
   return getPrimaryRuleSource(rule)
+    .replace('dissertation', '博士论文')
     .replace('figure', '图')
     .replace(/chapter (\d+)/, '第 $1 章')
     .replace('appendix', '附录')

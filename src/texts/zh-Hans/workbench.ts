@@ -45,7 +45,6 @@ export const workbench: Messages['workbench'] = {
   routine: (count) => `${count} 项例行检查`,
   sends: (kind, receivers) => `向 ${receivers} 发送“${kind}”。`,
   waitsForDisk: '写入磁盘后才发送。',
-  dissertation: (source) => `博士论文 ${source}`,
   rule: (title, source) => `${title}，${source}`,
   againstRaft: '违反 Raft',
   flip: '作相反的决定',

@@ -13,6 +13,7 @@ import { ClauseTally } from '../../../src/run/timeline/clause-tally.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { summary } from '../../../src/texts/en/summary.ts';
 import { COVERAGE_STEP_EVENTS } from '../../every-step.ts';
+import { runTimeline } from '../../run-timeline.ts';
 import { loadScene, simulateScene } from '../../scenes/support.ts';
 
 /** Advances the tally to the end of the timeline, `steps` steps at a time. */
@@ -102,4 +103,31 @@ describe('the clause counts of a run', () => {
     expect(counts(slices)).toEqual(counts(whole));
     expect(Math.max(...counts(whole))).toBeGreaterThan(50);
   });
+});
+
+it('finds each use of a clause in a step with thousands of events', () => {
+  const log = Array<number>(5000).fill(2);
+  const leader = {
+    currentTerm: 2,
+    role: 'leader',
+    votedFor: 'S1',
+    votes: ['S1', 'S3'],
+    log,
+    matchIndex: { S3: 5000 },
+  } as const;
+  const servers = [
+    { id: 'S1', state: leader },
+    { id: 'S2' },
+    { id: 'S3', state: { currentTerm: 2, votedFor: 'S1', log } },
+  ];
+  const timeline = runTimeline({ raftlight: 1, servers }, { steps: 1 });
+  const tally = new ClauseTally(timeline);
+  finish(tally, 1);
+  const clause = CLAUSE_IDS.find((id) => tally.count(id) >= log.length) ?? 'leaderCommit';
+  const uses = tally.slice(clause, log.length - 3, log.length);
+  expect(uses.map(({ step, i }) => timeline.eventsOf(step)[i]?.fact)).toMatchObject([
+    { index: 4998 },
+    { index: 4999 },
+    { index: 5000 },
+  ]);
 });

@@ -118,3 +118,14 @@ test(
     expect(Math.max(...heights)).toBeLessThan(940);
   },
 );
+
+test.describe('in a browser whose language has a decimal comma', () => {
+  test.use({ locale: 'fr-FR' });
+
+  test('the questions of a course are separated by semicolons', async ({ page }) => {
+    await page.goto('/#/learn');
+    await page.getByRole('button', { name: `${en.figures.course.title}: ${playlistCards.shortLecture}` }).click();
+    const [head] = String((await save(page, en.quiz.saveCsv)).bytes).split(/\r?\n/);
+    expect(head).toMatch(/^[^,]+;[^,]+$/);
+  });
+});

@@ -324,7 +324,7 @@ export function describeOutageCause(
       if (cause.peers.length === 0) break;
       return fillTemplate(causes.endedTogether, { leader, peers: names(cause.peers) });
     case 'slow':
-      return fillTemplate(causes[SLOW_LEADER_TEXT_KEYS[cause.what]], { leader });
+      return fillTemplate(causes[cause.isSilent ? 'pausedOrHung' : SLOW_LEADER_TEXT_KEYS[cause.what]], { leader });
     case 'returned':
     case 'timeouts':
     case 'unheard':
@@ -378,10 +378,11 @@ function describeLostElections(
 }
 
 function describeSlowness(
-  { what, server, count, worstUs }: FindingOfType<'slow'>,
+  { what, server, count, worstUs, isSilent }: FindingOfType<'slow'>,
   { texts, name }: ReportFormatContext,
 ): string {
   const { slow } = texts.clusterLogs;
+  if (isSilent) return fillTemplate(slow.silent, { server: name(server), worst: formatReportDuration(worstUs ?? 0) });
   const head = fillTemplate(slow[what], { server: name(server), count });
   if (worstUs === null) return head;
   const worst = what === 'heartbeat' ? slow.latest : slow.worst;

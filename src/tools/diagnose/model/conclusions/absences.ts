@@ -469,6 +469,20 @@ export function isAbruptStepDown(
   return !followersLogLeader && isDown && missing.noGapsNear(fromUs, fromUs);
 }
 
+/** A write is long if it takes this many election timeouts. A server that still runs has something to log by then. */
+const LONG_WRITE_TIMEOUTS = 3;
+
+/**
+ * Whether the line reports a long write during which its server logged nothing. A process that is paused in the middle
+ * of a write reports the same, so the log cannot tell a pause from a disk that hung.
+ */
+export function isSilentWrite({ fact, server, us }: ClusterLogEvent, { logs, timeoutUs }: LogEvidence): boolean {
+  const tookUs = fact.type === 'slow' && fact.what === 'disk' ? (fact.worstUs ?? 0) : 0;
+  // Lines that were written on resuming can be dated up to a second earlier, because etcd 3.4 truncates some times.
+  const during = sliceByTime(logs.get(server) ?? [], us - tookUs + 1, us - US_PER_SECOND);
+  return tookUs >= LONG_WRITE_TIMEOUTS * timeoutUs && during.length === 0;
+}
+
 const isSlowDisk = (event: ClusterLogEvent): boolean => isEventType(event, 'slow') && event.fact.what === 'disk';
 const showsStart = (event: ClusterLogEvent): boolean =>
   isEventType(event, 'timeoutSet', 'stateRead') ||

@@ -11,7 +11,7 @@ import {
 } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type LogLineLocation, type ServerKey, toUniqueLineLocations } from '../recording.ts';
-import { isAbruptStepDown, SHUTDOWN_GRACE_US } from './absences.ts';
+import { isAbruptStepDown, isSilentWrite, SHUTDOWN_GRACE_US } from './absences.ts';
 import type { LoggedLeaderPeriod } from './leader-periods.ts';
 import type { LeaderSearchInterval, TimeIntervalUs } from './leaderless.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
@@ -238,15 +238,17 @@ function findEndByPartition(
 function findEndBySlowness(
   { leader, fromUs }: LoggedLeaderPeriod,
   endUs: number,
-  { logs }: DiagnosisContext,
+  context: DiagnosisContext,
 ): LeadershipEnd | null {
+  const { logs } = context;
   const sinceUs = Math.max(fromUs, endUs - US_PER_SECOND);
   for (const event of sliceByTime(logs.get(leader) ?? [], sinceUs, endUs + MAX_SLOW_US)) {
     const { fact } = event;
     if (fact.type !== 'slow' || fact.what === 'apply' || (fact.worstUs ?? SLOW_US) < SLOW_US) continue;
     const us = event.us - (fact.worstUs ?? 0);
-    if (us <= endUs)
-      return { us, earliestUs: us, cause: { kind: 'slow', what: fact.what }, evidence: toUniqueLineLocations(event) };
+    if (us > endUs) continue;
+    const cause = { kind: 'slow', what: fact.what, ...(isSilentWrite(event, context) && { isSilent: true as const }) } as const;
+    return { us, earliestUs: us, cause, evidence: toUniqueLineLocations(event) };
   }
   return null;
 }

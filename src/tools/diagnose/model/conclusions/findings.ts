@@ -2,6 +2,7 @@ import { getClockSkewBound, NEGLIGIBLE_CLOCK_SKEW_US } from '../evidence/clocks.
 import { type ClusterLogEvent, isEventType, sliceByTime } from '../evidence/events.ts';
 import type { LogEvidence } from '../evidence/evidence.ts';
 import { type ServerKey, sumElectionLineCounts, toUniqueLineLocations } from '../recording.ts';
+import { isSilentWrite } from './absences.ts';
 import type { LostElectionStreak } from './lost-elections.ts';
 import type { LogFinding, LogFindingDetail } from './report.ts';
 import { isBriefSeal, isProcessExit, type ServerFault } from './server-faults.ts';
@@ -168,7 +169,8 @@ function findCountedRanges({ events }: LogEvidence): LogFinding[] {
 }
 
 /** Summarises slow disks, late heartbeats and similar lines into one finding per server and kind. */
-function findSlowness({ logs, missing }: LogEvidence): LogFinding[] {
+function findSlowness(evidence: LogEvidence): LogFinding[] {
+  const { logs, missing } = evidence;
   return [...logs].flatMap(([server, log]) =>
     groupByKind(log.filter((event) => isEventType(event, 'slow'))).map(([what, lines]): LogFinding => {
       const worst = lines.reduce((a, b) => ((b.fact.worstUs ?? 0) > (a.fact.worstUs ?? 0) ? b : a));
@@ -184,6 +186,7 @@ function findSlowness({ logs, missing }: LogEvidence): LogFinding[] {
         count,
         fromUs,
         toUs,
+        ...(count === 1 && isSilentWrite(worst, evidence) && ({ isSilent: true } as const)),
         evidence: toUniqueLineLocations(first, worst),
       };
       return missing.noGapsNear(fromUs, toUs) ? finding : { ...finding, isAtLeast: true };

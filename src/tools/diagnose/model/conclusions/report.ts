@@ -122,6 +122,8 @@ export type LogFindingDetail =
       /** The number of reported occurrences, and the duration of the worst one. */
       readonly count: number;
       readonly worstUs: number | null;
+      /** Set if it is one long write during which the server logged nothing, so that it may have been paused. */
+      readonly isSilent?: true;
       /** Set if lines are missing, so there may have been more or worse occurrences. */
       readonly isAtLeast?: true;
     }
@@ -154,8 +156,8 @@ export type LeadershipEndCause =
       readonly peers: readonly ServerKey[];
       readonly isHearsay?: true;
     }
-  /** The leader was so slow that its heartbeats arrived too late. */
-  | { readonly kind: 'slow'; readonly what: Exclude<SlownessFact['what'], 'apply'> }
+  /** The leader was so slow that its heartbeats arrived too late. With `isSilent`, it may have been paused. */
+  | { readonly kind: 'slow'; readonly what: Exclude<SlownessFact['what'], 'apply'>; readonly isSilent?: true }
   /** Too many other servers were unavailable. `ended` lists those whose processes had exited. */
   | { readonly kind: 'majorityGone'; readonly peers: readonly ServerKey[]; readonly ended: readonly ServerKey[] }
   /** So many servers were stopped deliberately that no majority was left. */
@@ -241,10 +243,10 @@ export function getMaxOutageUs({ earliestUs, latestUs, truncationUs }: LeaderCha
  * Whether a leader change lasted long enough to report. For a failed leader, the longest possible duration counts,
  * however little of it the logs prove.
  */
-export function isReportableOutage(
-  { fromUs, earliestUs, latestUs, cause }: LeaderChangeFinding,
-  toUs: number,
-): boolean {
+export function isReportableOutage(change: LeaderChangeFinding, toUs: number): boolean {
+  const { fromUs, earliestUs, latestUs, cause } = change;
+  // Its followers had to wait for their election timeout, even if a truncated time puts the election right after it.
+  if ('isSilent' in cause) return getMaxOutageUs(change) >= MIN_OUTAGE_US;
   const hasFailed = ('peers' in cause || cause.kind === 'unknown') && cause.kind !== 'stopped';
   return (
     (hasFailed ? (latestUs ?? toUs) - earliestUs : toUs - fromUs) >=

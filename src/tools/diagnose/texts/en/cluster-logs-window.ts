@@ -6,7 +6,8 @@ export const logsWindow = {
   about: 'Open the logs of a cluster, or the trace of your own Raft. The files stay in your browser.',
   ofCluster: 'The logs of a cluster',
   drop: 'Drop or paste the logs of all servers here',
-  formats: 'Raftlight knows the logs of etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft), plain or as .gz.',
+  formats:
+    'Raftlight knows the logs of etcd, Consul, Nomad, Vault, rqlite and Kafka (KRaft), plain or as .gz. It was tried on real clusters of etcd, Consul, Nomad and Vault. For Kafka it has seen only one lone controller, and for rqlite no real log. It misses outages that the opened logs do not witness.',
   getLogs: 'Take the logs of all servers, from a few minutes before the trouble on. On each machine, for example:',
   choose: 'Choose files',
   other: 'Open other logs',

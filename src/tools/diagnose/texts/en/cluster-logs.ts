@@ -122,6 +122,7 @@ const causes = {
   timeouts: '{leader} had to step down, because {peer} has a much shorter election timeout, and started an election.',
   nobodyKnown: 'The logs do not show who had led before.',
   slowDisk: 'The disk of {leader}, the leader, was so slow that its heartbeats came too late.',
+  pausedOrHung: '{leader}, the leader, was paused, or its disk hung.',
   fullDisk: 'The disk of {leader}, the leader, was full, so it could not write new entries.',
   failedDisk: '{leader}, the leader, could not write new entries to its disk.',
   slowProcess: '{leader}, the leader, did not get enough time of its processor, so its heartbeats came too late.',
@@ -192,6 +193,7 @@ const slow = {
   process: '{server} did not get enough time of its processor: the log reports {count} {count:delay|delays}.',
   heartbeat:
     'The log of {server} reports {count} {count:heartbeat that was|heartbeats that were} sent too late. The disk or the processor of {server} may be overloaded.',
+  silent: '{server} logged nothing during one write that took {worst}. It was paused, or its disk hung.',
   worst: 'The longest took {worst}.',
   latest: 'The longest time without one was {worst}.',
 } as const;

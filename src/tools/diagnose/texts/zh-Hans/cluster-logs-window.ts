@@ -4,7 +4,8 @@ export const logsWindow = {
   about: '打开集群的日志，或您自己的 Raft 的跟踪记录。文件不会离开您的浏览器。',
   ofCluster: '集群的日志',
   drop: '把所有服务器的日志拖放或粘贴到这里',
-  formats: '可以读取 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志，普通文件或 .gz 均可。',
+  formats:
+    '可以读取 etcd、Consul、Nomad、Vault、rqlite 和 Kafka (KRaft) 的日志，普通文件或 .gz 均可。已在 etcd、Consul、Nomad 和 Vault 的真实集群上试过；Kafka 只试过一个孤立的控制器，rqlite 还没有试过真实日志。所打开的日志没有记录到的中断无法发现。',
   getLogs: '请取所有服务器的日志，从出问题前几分钟开始。例如在每台机器上运行：',
   choose: '选择文件',
   other: '打开其他日志',

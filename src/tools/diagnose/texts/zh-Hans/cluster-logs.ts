@@ -112,6 +112,7 @@ const causes = {
   timeouts: '{leader} 不得不退位，因为 {peer} 的选举超时短得多，并发起了选举。',
   nobodyKnown: '日志没有显示此前谁是领导者。',
   slowDisk: '领导者 {leader} 的磁盘太慢，心跳发得太迟。',
+  pausedOrHung: '领导者 {leader} 被暂停，或者它的磁盘卡住了。',
   fullDisk: '领导者 {leader} 的磁盘已满，无法写入新条目。',
   failedDisk: '领导者 {leader} 无法把新条目写入磁盘。',
   slowProcess: '领导者 {leader} 没有得到足够的处理器时间，心跳发得太迟。',
@@ -176,6 +177,7 @@ const slow = {
   apply: '{server} 很慢：日志记录了 {count} 个耗时过长的请求。',
   process: '{server} 没有得到足够的处理器时间：日志记录了 {count} 次延误。',
   heartbeat: '{server} 的日志记录了 {count} 次发得太迟的心跳。它的磁盘或处理器可能负载过高。',
+  silent: '{server} 的一次写入耗时 {worst}，期间没有任何日志。它被暂停，或者它的磁盘卡住了。',
   worst: '最长的一次耗时 {worst}。',
   latest: '最长有 {worst} 没有发出心跳。',
 } as const;
