@@ -33,6 +33,7 @@ import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
 import { deflateCompression } from '../../runner/compression.ts';
 import { runWork } from '../../runner/run-work.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
+import { listLanguages } from '../../texts/languages.ts';
 import { loadTextsForLanguage } from '../../texts/lessons.ts';
 import { getPageBaseUrl } from '../controls/page-url.ts';
 import { getPlaylistLinkView, getPlaylistPosition, openPlaylist } from '../scene/playlist.ts';
@@ -238,9 +239,12 @@ async function* openLink(link: PageLink, navigation: Navigation): AsyncWork<Open
 }
 
 async function* openHandwrittenLink(
-  { opens, moment, request, slips }: HandwrittenLink,
+  { opens, moment, request, view, slips: parsed }: HandwrittenLink,
   navigation: Navigation,
 ): AsyncWork<OpenLinkResult> {
+  const slips = [...parsed];
+  if (view.language !== undefined && matchLanguageTag(view.language) === null)
+    slips.push({ kind: 'oneOf', written: `language=${view.language}`, known: listLanguages() });
   const opened = { kind: 'written', slips, request } as const;
   if (opens === null) return opened;
   if ('kind' in opens) {

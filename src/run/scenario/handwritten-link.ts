@@ -166,6 +166,7 @@ function parseSceneUnlessGenerated(hash: string, path: string, query: string, pa
 }
 
 function getName(path: string, params: LinkParams): string {
+  if (path !== '' && params.text('name') !== undefined) params.slips.push({ kind: 'twice', written: path });
   const name = (params.text('name') ?? path).replace(/\/$/, '').trim();
   return name.toLowerCase().replace(/[\s_+]+/g, '-');
 }
@@ -204,6 +205,8 @@ function buildSceneLink(name: string, params: LinkParams): Result<HandwrittenLin
   if (!link.ok) return link;
   const view = { ...link.value.view, ...parseView(params) };
   const moment = parseMoment(params);
+  if (moment !== null && link.value.position !== null)
+    params.slips.push({ kind: 'twice', written: `s=${params.text('s') ?? ''}` });
   return ok({ kind: 'written', opens: { ...link.value, view }, moment, view, request: null, slips: params.slips });
 }
 

@@ -14,6 +14,7 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
   const problems = new ProblemCollector();
   const { actions = [], beats: stops = [] } = scenario;
   const prerequisites = new ActionPrerequisites(scenario);
+  checkLessonMembers(scenario, problems);
   actions.forEach((action, index) => {
     const path = ['actions', index];
     checkWhen(action, path, scenario, problems);
@@ -26,6 +27,22 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
     if (stop.reveal !== undefined) checkWhen(stop.reveal, ['beats', index, 'reveal'], scenario, problems);
   });
   return [...findRuleWarnings(scenario), ...problems.list];
+}
+
+const ONLY_FOR_RAFT = 'this is not used, because the servers run a small protocol instead of Raft';
+
+function checkLessonMembers(scenario: Scenario, problems: ProblemCollector): void {
+  const { lesson, servers, timers } = scenario;
+  if (lesson === undefined) return;
+  for (const name of ['configuration', 'raft', 'broken', 'messages'] as const)
+    if (Object.keys(scenario[name] ?? {}).length > 0) problems.add([name], ONLY_FOR_RAFT);
+  if (Object.keys(timers?.scriptMs ?? {}).length > 0) problems.add(['timers', 'scriptMs'], ONLY_FOR_RAFT);
+  if (typeof servers === 'number') return;
+  for (const [index, { state = {}, raft = {} }] of servers.entries()) {
+    const isAboutRaft = Object.keys({ ...state, ...raft }).some((name) => name !== 'down');
+    if (isAboutRaft)
+      problems.add(['servers', index], `only "id", "label" and "down" count; otherwise ${ONLY_FOR_RAFT}`);
+  }
 }
 
 /** The events that can only occur if a particular switch is on. */
@@ -69,8 +86,15 @@ function isOn({ raft = {}, servers }: Scenario, name: SwitchName): boolean {
   return isSet(raft) || (typeof servers !== 'number' && servers.some((server) => isSet(server.raft)));
 }
 
-/** Returns why every server would refuse this order, or null. */
+/** Returns why the action is refused or changes nothing in any run, or null. */
 function findRefusalReason(action: ScheduledActionJson, scenario: Scenario): string | null {
+  if (scenario.lesson !== undefined && (action.do === 'edit' || action.do === 'setSwitches')) return ONLY_FOR_RAFT;
+  if (
+    action.do === 'setLink' &&
+    (action.latencyMs ?? action.lossPercent ?? action.duplicatePercent ?? action.scriptMs) === undefined
+  ) {
+    return 'this changes nothing; expected "latencyMs", "lossPercent", "duplicatePercent" or "scriptMs"';
+  }
   if (MEMBERSHIP_ACTION_NAMES.includes(action.do) && !isOn(scenario, 'membership')) {
     return 'the servers refuse this, because raft.membership is off; expected "single" or "joint"';
   }

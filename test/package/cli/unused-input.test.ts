@@ -118,3 +118,34 @@ it('run names the actions that never happen', async () => {
   const { output } = await cli('run a.json --json', { 'a.json': { actions } });
   expect(JSON.parse(output)).toMatchObject({ unreachedActions: [1] });
 });
+
+describe('a member of a scenario that has no effect', () => {
+  const lesson = { lesson: { protocol: 'bully' }, clients: 0 };
+
+  it.each([
+    ['broken', { ...lesson, broken: ['voteTwice'] }],
+    ['raft', { ...lesson, raft: { heartbeatMs: 20 } }],
+    [
+      'servers[1]',
+      {
+        ...lesson,
+        servers: [
+          { id: 'S1', state: { down: true } },
+          { id: 'S2', state: { currentTerm: 2 } },
+        ],
+      },
+    ],
+    ['actions[0]', { ...lesson, actions: [{ at: 1, do: 'edit', server: 'S1', currentTerm: 2 }] }],
+    ['actions[0]', { actions: [{ at: 1, do: 'setLink', from: 'S1', to: 'S2' }] }],
+  ])('gets a warning: %s', async (path, scenario) => {
+    const { errors, exit } = await cli('run a --steps 3', { a: scenario });
+    expect([exit, errors.trimEnd().split('\n')]).toEqual([0, [expect.stringContaining(`: ${path}: `)]]);
+  });
+});
+
+it.each([
+  ['#/scene/split-vote?s=3&stop=1', 's=3'],
+  ['#/scene/lease?name=split-vote', 'lease'],
+])('%s says which of two parts is left out', async (link, part) => {
+  expect((await cli(['run', link, '--steps', '1'])).errors).toContain(`The part “${part}” of this link`);
+});

@@ -24,3 +24,9 @@ it.each([
   const { scenario, view } = appStore.getState();
   expect([scenario.servers, view.list]).toEqual([4, undefined]);
 });
+
+it('names a language that a handwritten link asks for and the page lacks', async () => {
+  expect(await openUrlHash('#/run?servers=3&event=0&language=fi')).toMatchObject({
+    slips: [{ written: 'language=fi' }],
+  });
+});

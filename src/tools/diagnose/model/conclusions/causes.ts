@@ -247,7 +247,11 @@ function findEndBySlowness(
     if (fact.type !== 'slow' || fact.what === 'apply' || (fact.worstUs ?? SLOW_US) < SLOW_US) continue;
     const us = event.us - (fact.worstUs ?? 0);
     if (us > endUs) continue;
-    const cause = { kind: 'slow', what: fact.what, ...(isSilentWrite(event, context) && { isSilent: true as const }) } as const;
+    const cause = {
+      kind: 'slow',
+      what: fact.what,
+      ...(isSilentWrite(event, context) && { isSilent: true as const }),
+    } as const;
     return { us, earliestUs: us, cause, evidence: toUniqueLineLocations(event) };
   }
   return null;
