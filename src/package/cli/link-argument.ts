@@ -105,22 +105,23 @@ export async function loadLinkArgument(
   if (link.kind === 'home') return fail(NO_SCENARIO);
   const opened = await openFirstRun(link, loadTask);
   if (!opened.ok) return opened;
-  const { task } = opened.value;
-  const slips = [...(link.kind === 'written' ? link.slips : []), ...(task?.slips ?? [])];
-  const warnings = slips.length === 0 ? [] : [describeLinkMistakes(slips, texts)];
-  const usesMoment = used !== 'all' && used.includes('moment');
-  const first = opened.value.scenario;
-  const { scenario, moment, notes } =
-    used === 'all'
-      ? { scenario: first, moment: null, notes: [] }
-      : await chooseCurrentRun(link, first, usesMoment ? locateMoment(link, first, warnings, io) : null, warnings);
-  if (used !== 'all') warnings.push(...findRuleWarnings(scenario).map(formatScenarioProblem));
-  const unused = used === 'all' ? [] : listParts(link, task).filter((part) => !used.includes(part));
+  const { task, scenario: first } = opened.value;
+  const warnings = describeSlips(link, task);
+  const request = link.kind === 'written' ? link.request : null;
+  const parts = { hash, view: link.view, request, question: getScreen(link).whyNot ?? null, task };
+  if (used === 'all') return ok({ scenario: first, link: { ...parts, moment: null }, warnings, notes: [] });
+  const located = used.includes('moment') ? locateMoment(link, first, warnings, io) : null;
+  const { scenario, moment, notes } = await chooseCurrentRun(link, first, located, warnings);
+  warnings.push(...findRuleWarnings(scenario).map(formatScenarioProblem));
+  const unused = listParts(link, task).filter((part) => !used.includes(part));
   if (unused.length > 0)
     notes.push(`not used from this link: its ${unused.map((part) => LINK_PARTS[part]).join(', its ')}`);
-  const request = link.kind === 'written' ? link.request : null;
-  const question = getScreen(link).whyNot ?? null;
-  return ok({ scenario, link: { hash, moment, view: link.view, request, question, task }, warnings, notes });
+  return ok({ scenario, link: { ...parts, moment }, warnings, notes });
+}
+
+function describeSlips(link: OpenableLink, task: LinkedTask | null): string[] {
+  const slips = [...(link.kind === 'written' ? link.slips : []), ...(task?.slips ?? [])];
+  return slips.length === 0 ? [] : [describeLinkMistakes(slips, texts)];
 }
 
 function getScreen({ screen }: OpenableLink): LinkScreen {

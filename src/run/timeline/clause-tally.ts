@@ -12,9 +12,9 @@ export interface ClauseOccurrence {
 
 /**
  * An occurrence is packed into one number as `step * EVENTS_PER_STEP + i`. One step can apply a whole log, so this is
- * far above the number of entries that fit into memory, and still exact for 2 ** 26 steps.
+ * far above the number of entries that fit into memory, and still exact for 90 million steps.
  */
-const EVENTS_PER_STEP = 2 ** 27;
+const EVENTS_PER_STEP = 100_000_000;
 
 /** Incrementally records the events of a run in which each clause applied. */
 export class ClauseTally {

@@ -223,6 +223,23 @@ async function runSearchCommand(
     if (!json && out !== '-') io.out(text);
     else if (io.progress !== undefined) io.err(text);
   });
+  return printOutcome(scenario, args, { task, reports, firstText }, io);
+}
+
+interface FinishedSearch {
+  readonly task: SearchTask;
+  readonly reports: ReportsBySearchStrategy;
+  /** The run that was printed while the search went on, if any. */
+  readonly firstText: string | null;
+}
+
+/** Prints and saves the best run of a search or, if it found none, a violation in the scenario's own run. */
+function printOutcome(
+  scenario: Scenario,
+  { goal, json, out }: SearchArguments,
+  { task, reports, firstText }: FinishedSearch,
+  io: CliIo,
+): ExitCode {
   const searched = findBestFoundScenario(reports);
   const best = searched ?? (task.breaking === null ? findOwnRun(task.scenario, goal, io) : null);
   const found = best && formatFoundRun(task, best, goal);

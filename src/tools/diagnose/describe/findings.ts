@@ -294,6 +294,10 @@ const SLOW_LEADER_TEXT_KEYS = {
   heartbeat: 'slowHeartbeat',
 } as const;
 
+function getSlowLeaderTextKey({ what, isSilent }: Extract<LeaderChangeFinding['cause'], { readonly kind: 'slow' }>) {
+  return isSilent ? 'pausedOrHung' : SLOW_LEADER_TEXT_KEYS[what];
+}
+
 export function describeOutageCause(
   { cause, before, absent }: LeaderChangeFinding,
   { texts, name, names }: ReportFormatContext,
@@ -324,7 +328,7 @@ export function describeOutageCause(
       if (cause.peers.length === 0) break;
       return fillTemplate(causes.endedTogether, { leader, peers: names(cause.peers) });
     case 'slow':
-      return fillTemplate(causes[cause.isSilent ? 'pausedOrHung' : SLOW_LEADER_TEXT_KEYS[cause.what]], { leader });
+      return fillTemplate(causes[getSlowLeaderTextKey(cause)], { leader });
     case 'returned':
     case 'timeouts':
     case 'unheard':
