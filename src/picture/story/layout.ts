@@ -36,6 +36,7 @@ const MIN_LANES_WIDTH = 140;
 /** The space between the logs of neighbouring lanes. */
 const LOG_GAP = 6;
 const MAX_CELLS = 4;
+/** Commands are shown only if this many cells fit with them, and one more where logs are long. */
 const MIN_CELLS = 2;
 /** Longer commands are not worth the width of their cells. */
 const MAX_COMMAND_LETTERS = 6;
@@ -62,7 +63,8 @@ export function computeStoryLayout(stories: readonly Story[], maxWidth?: number)
     Math.min(getWidth(TEXT_WIDTH, wantedLane), Math.max(DEFAULT_WIDTH, getWidth(TEXT_WIDTH, MIN_LANE_WIDTH)));
   const isStacked = width < getWidth(MIN_TEXT_WIDTH, MIN_LANE_WIDTH);
   // The sentences give way to the commands in the cells, if that is enough to show them.
-  const commandLane = Math.max(MIN_LANE_WIDTH, Math.min(length, MIN_CELLS) * wideCell + LOG_GAP);
+  const neededCells = length > MAX_CELLS ? MIN_CELLS + 1 : Math.min(length, MIN_CELLS);
+  const commandLane = Math.max(MIN_LANE_WIDTH, neededCells * wideCell + LOG_GAP);
   const neededLane = width >= getWidth(MIN_TEXT_WIDTH, commandLane) ? commandLane : MIN_LANE_WIDTH;
   const besideWidth = Math.max(
     Math.min(TEXT_WIDTH, width - getWidth(0, neededLane)),
@@ -73,7 +75,7 @@ export function computeStoryLayout(stories: readonly Story[], maxWidth?: number)
 
   // The tolerance is for rounding errors, where the lanes have exactly the width that their cells need.
   const room = laneWidth - LOG_GAP + 0.01;
-  const showsCommands = wideCell > narrowCell && room >= Math.min(length, MIN_CELLS) * wideCell;
+  const showsCommands = wideCell > narrowCell && room >= neededCells * wideCell;
   const cellWidth = showsCommands ? wideCell : narrowCell;
   return {
     width,

@@ -42,7 +42,7 @@ function findLogProblems(story: Story, marks: readonly FigureMark[], steps: read
   });
 }
 
-describe.each(testSeeds([4, 7, 65], Number(process.env['N'] ?? 16)))('the story of random run %i', (seed) => {
+describe.each(testSeeds([4, 7, 65], 96))('the story of random run %i', (seed) => {
   it('agrees with the run, in rows, windows, sentences and picture', () => {
     const timeline = playRandomRun(seed);
     const lastStep = timeline.steps;
