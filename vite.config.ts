@@ -121,10 +121,6 @@ export default defineConfig(({ mode }) => ({
       output: mode === 'single' ? { codeSplitting: false } : served,
       treeshake: { moduleSideEffects: [{ test: PAGE_API, sideEffects: false }] },
       checks: { bundlerTimings: false }, // rendering the first frame is expected to take a few seconds
-      // The import of a language's texts by its name also matches English, which is imported statically.
-      onLog: (level, log, report) => {
-        if (log.code !== 'INEFFECTIVE_DYNAMIC_IMPORT' || !log.message.includes('texts/en/index.ts')) report(level, log);
-      },
     },
   },
   // In a frame with an opaque origin, every request of the page is cross-origin (docs/embedding.md).

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, vi } from 'vitest';
 import { appStore } from '../src/page/store/store.ts';
 import { registerTools } from '../src/page/store/tool.ts';
 import { createViewState } from '../src/page/store/view.ts';
+import { loadMessages } from '../src/texts/index.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
 // Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.
@@ -17,6 +18,7 @@ vi.hoisted(() => {
   });
 });
 
+await loadMessages('en');
 registerTools(TOOLS);
 
 // A generous timeout, because a panel loads when it is first shown and the machine may be busy.

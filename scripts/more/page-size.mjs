@@ -1,7 +1,10 @@
 // Prints the gzipped size of the JavaScript needed for the first render: the page's entry and its static imports, as
-// listed in Vite's manifest. Dynamic imports load later and do not count.
+// listed in Vite's manifest. Dynamic imports load later and do not count. Fails above the recorded size.
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+
+/** A tripwire, a little above the present size. Raise it in a commit that says why. */
+const MAX_BYTES = 303_000;
 
 const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));
 const first = new Set();
@@ -19,3 +22,9 @@ for (const { file } of [...first].map((name) => manifest[name])) {
   console.log(`${(bytes / 1000).toFixed(1).padStart(7)} kB  ${file}`);
 }
 console.log(`${(total / 1000).toFixed(1).padStart(7)} kB before the controls work`);
+if (total > MAX_BYTES) {
+  console.error(
+    `That is more than ${MAX_BYTES / 1000} kB. Load the new code later, or raise MAX_BYTES in scripts/more/page-size.mjs.`,
+  );
+  process.exitCode = 1;
+}

@@ -29,8 +29,8 @@ function startFirstVisit(): void {
 }
 
 /**
- * Loads what the first render does not need: the tools, shortcuts, link and file handling, and the console API.
- * `hash` is the URL's hash at the time of that render.
+ * Loads what the first render does not need: the tools, shortcuts, link and file handling, the console API and the
+ * remaining texts. `hash` is the URL's hash at the time of that render.
  */
 async function loadDeferredModules(isHome: boolean, hash: string): Promise<void> {
   // Read from the URL, because a link that fails to open loses its view settings and the host page must still be told.
@@ -39,6 +39,7 @@ async function loadDeferredModules(isHome: boolean, hash: string): Promise<void>
   const [deferred, { TOOLS }] = await Promise.all([
     loadWithRetry('rest', () => import('./shell/deferred.ts')),
     loadWithRetry('rest', () => import('../tools/list.ts')),
+    loadWithRetry('rest', () => loadMessages('en')),
   ]);
   registerTools(TOOLS);
   deferred.installKeyboardShortcuts();
@@ -62,7 +63,8 @@ function fallBackToEnglish(): void {
 
 /** Must not be awaited at the top level: the language chunks import this module, which would deadlock. */
 async function start(container: HTMLElement): Promise<void> {
-  await loadMessages(appStore.getState().language).catch(fallBackToEnglish);
+  const { language } = appStore.getState();
+  if (language !== 'en') await loadMessages(language).catch(fallBackToEnglish);
   const { hash } = location;
   const isHome = ['', '#', '#/'].includes(hash) && history.state === null;
   appStore.setState({ route: parseRouteHash(hash) });

@@ -7,7 +7,7 @@ import { getCursorPosition, getCursorStep, openPage } from './raftlight.ts';
 
 const { summary, inspector } = en;
 
-const summaryPanel = (page: Page) => page.getByRole('region', { name: summary.title });
+const summaryPanel = (page: Page) => page.getByRole('region', { name: en.shell.rules });
 const clause = (page: Page, label: string) => summaryPanel(page).getByRole('button', { name: label });
 const commits = summary.clauses.leaderCommit;
 
@@ -111,11 +111,11 @@ test.describe('on a phone', () => {
   test('it has its own tab', async ({ page }) => {
     await openCommit(page);
     await page.keyboard.press('p');
-    await page.getByRole('tab', { name: summary.tab }).click();
+    await page.getByRole('tab', { name: en.shell.rulesTab }).click();
     await expect(summaryPanel(page)).toBeVisible();
     await page.getByRole('tab', { name: en.shell.details }).click();
     await page.getByRole('button', { name: 'Commit rule, §5.3, §5.4.2' }).click();
-    await expect(page.getByRole('tab', { name: summary.tab })).toHaveAttribute('aria-selected', 'true');
+    await expect(page.getByRole('tab', { name: en.shell.rulesTab })).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('Shift+ArrowRight');
     const places = summaryPanel(page).getByRole('region', { name: summary.where });
     await places.getByRole('button', { name: summary.toInspector }).click();

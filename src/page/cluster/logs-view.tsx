@@ -25,7 +25,6 @@ import { getLogCellBox, type LogGrid } from '../../picture/layout/log-grid.ts';
 import { expandBox, type Size } from '../../picture/layout/point.ts';
 import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
 import { useSvgPatterns } from '../../picture/marks/patterns.ts';
-import { runToFirstLogDivergence } from '../commands/stepping.ts';
 import { Button } from '../controls/button.tsx';
 import { useCausalConeClassName } from '../controls/cones.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
@@ -53,6 +52,7 @@ import {
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
+import { withLoadError } from '../store/resource-loading.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { ColumnsMenu } from './columns-menu.tsx';
@@ -173,7 +173,7 @@ function Logs({ width, height }: Size) {
       {hasPaneControls && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
       {hasTools && (
         <div className="log-tools">
-          {table.isDetailed && <Button onClick={() => runToFirstLogDivergence()}>{text.toDifference}</Button>}
+          {table.isDetailed && <Button onClick={() => void goToDifference()}>{text.toDifference}</Button>}
           {lastFrom > 1 && (
             <input
               type="range"
@@ -332,4 +332,10 @@ function useCellKeys({ grid, rows, lastIndex }: LogsDrawing, setFrom: (index: nu
   };
   const chosen = rows[focused?.row ?? 0]?.cells.find(({ index }) => index === focused?.index);
   return { svg, focus: chosen ?? rows.find(({ cells }) => cells.length > 0)?.cells[0], onKeyDown };
+}
+
+/** Imports its code on demand, which keeps breakpoints out of the first script. */
+async function goToDifference(): Promise<void> {
+  const { runToFirstLogDivergence } = await withLoadError('rest', import('../commands/stepping.ts'));
+  runToFirstLogDivergence();
 }

@@ -1,10 +1,11 @@
 import { type ComponentType, createElement, type FunctionComponent, useEffect, useState } from 'react';
+import { loadMessages } from '../../texts/index.ts';
 import { type LoadableResource, loadWithRetry, useLoadFailures, withProgressBar } from '../store/resource-loading.ts';
 import { ErrorBoundary, LoadErrorNotice, LoadingPlaceholder } from './error-boundary.tsx';
 
 /**
- * Creates a component that loads its code on first render. If loading fails, a 'part' shows the error inline;
- * for other resources, src/page/shell/shell.tsx reports it.
+ * Creates a component that loads its code on first render, along with the texts that the first script lacks. If
+ * loading fails, a 'part' shows the error inline; for other resources, src/page/shell/shell.tsx reports it.
  *
  * React's `lazy` is not used because `Suspense` delays already loaded content by 300 ms.
  */
@@ -16,7 +17,8 @@ export function lazyComponent<P extends object>(
   let Loaded: ComponentType<P> | null = null;
   let loading: Promise<void> | null = null;
   const loadAll = async (): Promise<void> => {
-    Loaded = (await load()).default;
+    const [loaded] = await Promise.all([load(), loadMessages('en')]);
+    Loaded = loaded.default;
   };
   const isInline = resource === 'part';
   const Loading = ({ onLoaded }: { readonly onLoaded: () => void }) => {

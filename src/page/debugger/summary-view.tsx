@@ -65,7 +65,7 @@ export default function RaftSummaryView() {
   return (
     <section
       className="summary"
-      aria-label={labels.tab}
+      aria-label={text.shell.rulesTab}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || open === null) return;
         event.stopPropagation();

@@ -46,13 +46,12 @@ const PANES: { readonly [P in PaneId]: ComponentType } = {
 };
 
 function useTitles(areShort = false): { readonly [P in PaneId]: string } {
-  const { shell, lessons, pictures, summary } = useText();
+  const { shell, lessons, pictures } = useText();
   const picture = useAppState(getSceneDiagram);
   return {
     ...shell,
     ...(useAppState(isLesson) && { logs: lessons.processes }),
-    ...(areShort && { spaceTime: shell.time }),
-    rules: areShort ? summary.tab : summary.title,
+    ...(areShort && { spaceTime: shell.time, rules: shell.rulesTab }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
   };
 }

@@ -58,6 +58,8 @@ export const cluster = {
 
 /** Panel names and notices. */
 export const shell = {
+  rules: 'Raft on one page',
+  rulesTab: 'Rules',
   cluster: 'Cluster',
   logs: 'Logs',
   events: 'Events',

@@ -217,16 +217,6 @@ export const order = {
   arrives: (from: string, to: string) => `from ${from} to ${to}`,
 };
 
-/** The verdicts on a property, given the run so far. */
-export const verdicts = {
-  holds: 'holds so far',
-  broken: 'first broken at event {step}',
-  seen: 'first seen at event {step}',
-  notSeen: 'not seen yet',
-  reached: 'holds so far: the condition is true at event {step}',
-  awaited: 'awaited since event {step}',
-} as const;
-
 /** Texts for properties, which are claims about the whole run. */
 export const claims = {
   title: 'Properties',

@@ -365,3 +365,13 @@ export const whyNot = {
   },
   nothingOpen: 'There is no open question here: what could happen has happened.',
 };
+
+/** The verdicts on a property, given the run so far. */
+export const verdicts = {
+  holds: 'holds so far',
+  broken: 'first broken at event {step}',
+  seen: 'first seen at event {step}',
+  notSeen: 'not seen yet',
+  reached: 'holds so far: the condition is true at event {step}',
+  awaited: 'awaited since event {step}',
+} as const;

@@ -114,8 +114,6 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
 /** Texts for the one-page summary of Raft's rules. */
 export const summary = {
-  title: 'Raft on one page',
-  tab: 'Rules',
   about: 'The rules that this event used are highlighted. The numbers say how often this run used each rule.',
   counting: (percent: number) => `counting, ${percent} % of the run`,
   boxes,

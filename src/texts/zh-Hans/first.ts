@@ -49,6 +49,8 @@ export const cluster: Messages['cluster'] = {
 
 /** The names of the panels, and what a first visit says. */
 export const shell: Messages['shell'] = {
+  rules: '一页看懂 Raft',
+  rulesTab: '规则',
   cluster: '集群',
   logs: '日志',
   events: '事件',

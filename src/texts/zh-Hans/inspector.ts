@@ -209,16 +209,6 @@ export const order: Messages['order'] = {
   arrives: (from, to) => `从 ${from} 到 ${to}`,
 };
 
-/** 就已推演的部分，对性质能说什么。 */
-export const verdicts = {
-  holds: '至今成立',
-  broken: '在事件 {step} 首次被违反',
-  seen: '在事件 {step} 首次出现',
-  notSeen: '尚未出现',
-  reached: '至今成立：条件在事件 {step} 处成立',
-  awaited: '自事件 {step} 起等待中',
-} as const;
-
 /** Properties: claims about the whole run. */
 export const claims: Messages['claims'] = {
   title: '性质',

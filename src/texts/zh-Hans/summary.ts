@@ -104,8 +104,6 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
 /** Raft on one page. */
 export const summary: Messages['summary'] = {
-  title: '一页看懂 Raft',
-  tab: '规则',
   about: '此事件用到的规则会突出显示。每条规则旁边是它在本次运行中用到的次数。',
   counting: (percent) => `统计中，已到运行的 ${percent} %`,
   boxes,

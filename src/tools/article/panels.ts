@@ -2,7 +2,7 @@ import { buildClusterFigure } from '../../picture/figure/cluster.ts';
 import { drawLogs, flattenLogsDrawing, type LogViewOptions } from '../../picture/figure/logs.ts';
 import { type Figure, groupAt, omitMarks } from '../../picture/figure/mark.ts';
 import { createFigureInput, type FigureInput, type RunPosition } from '../../picture/figure/subject.ts';
-import { getMessages } from '../../texts/index.ts';
+import { en } from '../../texts/en/index.ts';
 import type { FigureFile, FigureRun } from './model/figure.ts';
 
 /**
@@ -34,7 +34,7 @@ const COMMIT_MARKS = /commitIndex|commit-bar/;
 /** Draws a moment of an article's figure, with only the marks that the text has introduced. */
 export function drawPanels({ figure }: FigureFile, { scenario, timeline }: FigureRun, moment: RunPosition): Figure[] {
   const { shows = [] } = figure;
-  const input = createFigureInput(scenario, timeline, moment, 0, getMessages('en'));
+  const input = createFigureInput(scenario, timeline, moment, 0, en);
   const omits = (['votes', 'terms'] as const).filter((mark) => !shows.includes(mark));
   const cluster = omitClasses(drawClusterPanel({ ...input, omits }), UNEXPLAINED_MARKS);
   if (!shows.includes('logs')) return [cluster];

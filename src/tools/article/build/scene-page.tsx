@@ -12,7 +12,7 @@ import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
 import { listStoryRows } from '../../../run/story/rows.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { formatGuess, toCorrectGuess } from '../../../texts/describe/guess.ts';
-import { getMessages } from '../../../texts/index.ts';
+import { en } from '../../../texts/en/index.ts';
 import { drawClusterPanel, drawTablePanel } from '../panels.ts';
 import { Panels, renderBody, type StaticPage } from './layout.tsx';
 import { drawPreview } from './preview.ts';
@@ -39,7 +39,7 @@ export async function renderScenePage(scene: ListedScene): Promise<StaticPage> {
   // The picture shows the moment of the first question, without what would answer it.
   const shown = stops.find(({ question }) => question !== undefined) ?? stops.at(-1);
   const input = {
-    ...createFigureInput(parsed.value, timeline, shown?.asked ?? { step: 0, atUs: 0 }, 0, getMessages('en')),
+    ...createFigureInput(parsed.value, timeline, shown?.asked ?? { step: 0, atUs: 0 }, 0, en),
     isCommitmentHidden: shown?.question !== undefined,
   };
   const panels = drawScene(input);

@@ -1,0 +1,45 @@
+import type { Messages } from '../table.ts';
+
+/** 手动设置了什么，以及为什么不能这样设置。 */
+export const editTexts = {
+  nobody: '无',
+  none: '无',
+  key: '键 {key}',
+  entry: '任期 {term} 的 {command}',
+  logCut: 'log，去掉索引 {index} 及其后的一切',
+  keyRemoved: '键 {key}，已移除',
+  problems: {
+    outside: '{who} 的 {place} 在这里只能是 {low} 至 {high}。',
+    outsideLog: '{who} 的 {place}：索引在这里只能是 {low} 至 {high}。',
+    committed: '{who} 的日志：只能移除索引 {low} 至 {high}。之前的条目已提交或应用。',
+    allCommitted: '{who} 的日志：什么也不能移除，因为整份日志都已提交或应用。请先减小 commitIndex 和 lastApplied。',
+    notLeader: '{who} 没有 {place}，因为它不是领导者。',
+    notFollowed: '{who} 没有 {place}，因为它不向那里发送任何内容。',
+    noVotes: '{who} 是跟随者，没有 {place}。请先让它成为候选人。',
+    noTerm: '{who} 的 {place}：任期 0 没有候选人，也没有领导者。请先增大 currentTerm。',
+  },
+} as const;
+
+/** The fields by which a value is set, in the inspector and in a window. */
+export const edits: Messages['edits'] = {
+  title: (who) => `手动设置 ${who} 的值`,
+  about: '没有服务器会自己这样做：此后不是 Raft。各项保证仍会检查。',
+  field: '值',
+  contents: '键',
+  edit: (field, value) => `编辑 ${field}：${value}`,
+  of: '针对',
+  index: '索引',
+  term: '任期',
+  command: '命令',
+  commandHint: 'set x 3，或 no-op',
+  key: '键',
+  keyValue: '值，留空则移除',
+  remove: '移除它及其后的一切',
+  apply: '设置',
+  customRule: (name) => `自定义规则“${name}”`,
+  byHand: '手动改动',
+  forced: '有服务器违反规则做了决定',
+  wrongNumber: '应为整数；任期至少为 1。',
+  wrongKey: '键以字母开头：x，或 k1。',
+  wrongValue: '应为整数或单词。',
+};

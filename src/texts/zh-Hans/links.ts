@@ -1,0 +1,37 @@
+import type { Messages } from '../table.ts';
+
+/** What there is to say about a link or a file that was opened. */
+export const links: Messages['links'] = {
+  differs: (step) =>
+    `这个链接由另一版本的引擎生成，那个引擎在事件 ${step} 处算出了不同的状态。您看到的是当前引擎的结果。`,
+  problems: {
+    foreign: '这不是 Raftlight 的链接。请重新索取链接。这里先给您一个集群。',
+    newer: '这个链接由更新版本的 Raftlight 生成。请在新版本中打开，或索取剧本文件。',
+    tooLarge: '这个链接太大，无法打开。请索取剧本文件。',
+    cutOff: '这个链接缺少末尾部分。请重新完整复制，或索取剧本文件。',
+    changed: '这个链接的一些字符在传递途中被改动。请从生成它的地方重新复制，或索取剧本文件。',
+    stopped: '您在链接打开之前停止了它。要查看它，请重新打开。',
+  },
+  badScreen: '运行已打开，但这个链接的末尾已损坏，因此缺少其中的比较、窗格或选中项。请重新完整复制链接。',
+  noScene: (name, meant) =>
+    `没有名为“${name}”的场景。${meant === null ? '请在“学习”中选择。' : `您是指“${meant}”吗？可在“学习”中找到。`}`,
+  leftOut: '链接中的“{written}”无法理解，已被略去。',
+  moreLeftOut: '另有 {count} 处也被略去。',
+  meant: '您是指“{meant}”吗？',
+  slips: {
+    name: '这种链接可以使用这些名称：{known}。',
+    oneOf: '请写以下之一：{known}。',
+    twice: '链接已经说明过这一点。',
+    number: '请写一个数，例如 5。',
+    time: '请写一小时以内的时间并带上单位，例如 300ms 或 2s。',
+    range: '请写一个时间或范围并带上单位，例如 150-300ms。',
+    onOrOff: '请写“on”或“off”。',
+    rule: '没有叫这个名字的被违反的规则。',
+    act: '请写一个操作，例如 crash-S1@1s、cut-off-S2@1s 或 set-x-5@1s。',
+    stop: '这个场景没有这一站。',
+    refused: '这里做不到：{reason}。',
+    find: '请写“any”“two-leaders”“lost-entry”、一条保证的名称，或一个条件。',
+  },
+  fileTooLarge: '文件超过 8 MB，没有打开。剧本文件要小得多。',
+  warnings: (file, found) => `${file} 已打开。其中有些内容可能不会起作用：${found}。`,
+};

@@ -1,0 +1,56 @@
+import { readFileSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import { serverFS } from 'typescript/fs';
+import { API } from 'typescript/sync';
+import { expect } from 'vitest';
+import { heavyTest } from '../full-suite.ts';
+
+/** Returns a module and everything that loads with it. Type imports and dynamic imports load nothing. */
+function collectStaticImports(file: string, found = new Set<string>()): Set<string> {
+  if (found.has(file)) return found;
+  found.add(file);
+  const imports = readFileSync(file, 'utf8').matchAll(
+    /^(?:import|export) (?!type )(?:[^;']*from )?'(\.[^']+\.tsx?)'/gm,
+  );
+  for (const [, path = ''] of imports) collectStaticImports(resolve(dirname(file), path), found);
+  return found;
+}
+
+/** A type such as `Messages['dialogs']` needs no text at run time. */
+const isIndexedAccessType = (file: string, position: number): boolean => readFileSync(file, 'utf8')[position] === "'";
+
+/** Type-checks files as if the English messages had only the tables of the first screen. */
+function findMissingTexts(files: readonly string[]): string[] {
+  const useOS: typeof serverFS.useOS = serverFS.useOS;
+  const readFile = (file: string): string | typeof useOS =>
+    file.endsWith('src/texts/en/tables.ts') ? "export * from './first-screen-tables.ts';" : useOS;
+  const compiler = new API({
+    fs: {
+      readFile,
+      directoryExists: useOS,
+      fileExists: useOS,
+      getAccessibleEntries: useOS,
+      realpath: useOS,
+      stat: useOS,
+      writeFile: useOS,
+      removeFile: useOS,
+    },
+  });
+  try {
+    const { options, fileNames } = compiler.parseConfigFile(resolve('tsconfig.json'));
+    const program = compiler.createProgram([...files, ...fileNames.filter((name) => name.endsWith('.d.ts'))], options);
+    return program
+      .getSemanticDiagnostics(files)
+      .filter(({ fileName = '', pos }) => !isIndexedAccessType(fileName, pos))
+      .map(({ fileName = '', text }) => `${relative('.', fileName)}: ${text.slice(0, 60)}`);
+  } finally {
+    compiler.close();
+  }
+}
+
+// If this fails, move the text to a file of src/texts/en/first-screen-tables.ts, or load its user later.
+heavyTest('the first script of the page uses only the texts that load with it', () => {
+  const first = [...collectStaticImports(resolve('src/page/main.tsx'))];
+  expect(first).not.toContain(resolve('src/texts/en/tables.ts'));
+  expect(findMissingTexts(first)).toEqual([]);
+});
