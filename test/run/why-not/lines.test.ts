@@ -8,7 +8,7 @@ import { getConditionId, type WhyNotCondition } from '../../../src/run/why-not/c
 import { ConditionLastChangeFinder } from '../../../src/run/why-not/condition-history.ts';
 import { answerWhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
 import { isEveryWay } from '../../every-way.ts';
-import { caseCount } from '../../full-suite.ts';
+import { caseCount, heavyTest } from '../../full-suite.ts';
 import { ALL_SCENES } from '../../scenes/answer-keys.ts';
 import { loadScene } from '../../scenes/support.ts';
 import { sampleReachableState } from './brute-force.ts';
@@ -47,7 +47,7 @@ function wrongLines(timeline: Timeline, step: number, withSince: boolean): { wro
   return { wrong, compared };
 }
 
-it('every line of every answer matches the state, at the stops of scenes', async () => {
+heavyTest('every line of every answer matches the state, at the stops of scenes', async () => {
   let compared = 0;
   for (const [place, { id, variant, name }] of ALL_SCENES.entries()) {
     if (!isEveryWay && place % 12 !== 0) continue;

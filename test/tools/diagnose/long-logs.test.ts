@@ -1,8 +1,9 @@
-import { expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { diagnoseClusterLogs } from '../../../src/tools/diagnose/model/conclusions/investigate.ts';
 import { listOutagesBySeverity } from '../../../src/tools/diagnose/model/conclusions/report.ts';
 import { DEFAULT_LOG_FACT_LIMITS } from '../../../src/tools/diagnose/model/read/long-log-sampler.ts';
 import { isEveryWay } from '../../every-way.ts';
+import { heavyTest } from '../../full-suite.ts';
 import { encodeUtf8, parseSampleLogs, toEnglishReportText } from './samples.ts';
 
 const IDS = ['aa01', 'bb02', 'cc03'];
@@ -48,7 +49,7 @@ function flappingLogs() {
   return lines.map((own, server) => ({ name: `n${server + 1}.log`, lines: own }));
 }
 
-it('for very long logs, the report covers the longest failure and rare events, and counts the rest', () => {
+heavyTest('for very long logs, the report covers the longest failure and rare events, and counts the rest', () => {
   const recording = parseSampleLogs(flappingLogs(), encodeUtf8, LIMITS);
   expect(recording.observations.length).toBeLessThan(LIMITS.maxUnsampled / 3);
   const report = diagnoseClusterLogs(recording);
