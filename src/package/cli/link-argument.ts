@@ -54,7 +54,7 @@ export interface LinkArgument {
 }
 
 /** An attempt at a task. */
-export interface LinkedTask {
+interface LinkedTask {
   /** The task's own cluster, with the link's actions. */
   readonly scenario: Scenario;
   readonly slips: readonly LinkParamWarning[];

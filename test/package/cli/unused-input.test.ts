@@ -98,7 +98,8 @@ describe('FILE', () => {
     ['{ "raftlightPlaylist": 1, "scenes": ["lease", "split-vote"] }', 'this is a playlist'],
     ['https://example.org/#/scene/lease\n', 'this file holds a link'],
   ])('is recognised if it holds %s', async (text, expected) => {
-    expect(await cli('run a', { a: text })).toMatchObject({ exit: 2, errors: expect.stringContaining(expected) });
+    const { exit, errors } = await cli('run a', { a: text });
+    expect([exit, errors]).toEqual([2, expect.stringContaining(expected)]);
   });
 });
 
@@ -107,7 +108,8 @@ it.each([
   ['check late.json --seeds 1', 'actions after 3000.000 ms are not played with every seed'],
 ])('%s notes what has no effect', async (line, note) => {
   const files = { 'a.json': {}, 'late.json': { actions: [{ at: 60_000, do: 'crash', server: 'S1' }] } };
-  expect(await cli(line, files)).toMatchObject({ exit: 0, errors: expect.stringContaining(`note: ${note}`) });
+  const { exit, errors } = await cli(line, files);
+  expect([exit, errors]).toEqual([0, expect.stringContaining(`note: ${note}`)]);
 });
 
 it('run names the actions that never happen', async () => {

@@ -11,7 +11,10 @@ const SLOW = {
 };
 const QUICK = {
   link: () => openUrlHash('#/run?servers=4&event=0'),
-  cluster: () => Promise.resolve(appStore.getState().openScenario({ raftlight: 1, servers: 4 }, { kind: 'custom' })),
+  cluster: () => {
+    appStore.getState().openScenario({ raftlight: 1, servers: 4 }, { kind: 'custom' });
+    return Promise.resolve();
+  },
 };
 
 it.each([

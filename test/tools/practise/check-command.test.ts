@@ -35,5 +35,6 @@ it.each([
   ['#/task/new-leeder', 'Did you mean "new-leader"?'],
   ['#/run?servers=3', '--seeds: expected A..B'],
 ])('refuses %s', async (link, message) => {
-  expect(await runCliInMemory(['check', link])).toMatchObject({ exit: 2, errors: expect.stringContaining(message) });
+  const { exit, errors } = await runCliInMemory(['check', link]);
+  expect([exit, errors]).toEqual([2, expect.stringContaining(message)]);
 });
