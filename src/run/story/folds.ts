@@ -3,7 +3,7 @@ import type { Fact } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { isLogMismatch, isRefusal } from './reasons.ts';
 import type { StoryRow } from './rows.ts';
-import { isCommitRefused, isUserAction } from './significance.ts';
+import { isCommitRefused, isSignificant, isUserAction } from './significance.ts';
 import {
   changesLog,
   changesTermOrRole,
@@ -22,7 +22,7 @@ import {
 /** Consecutive rows that are shown as one line. */
 export interface StoryFold {
   readonly kind: 'fold';
-  readonly reason: 'retries' | 'elections' | 'routine' | 'unrelated';
+  readonly reason: 'retries' | 'elections' | 'refusals' | 'routine' | 'unrelated';
   readonly rows: readonly StoryRow[];
 }
 
@@ -46,6 +46,7 @@ const FOLD_RULES: readonly FoldRule[] = [
   { reason: 'routine', matches: isRoutine, select: selectRoutine },
   { reason: 'elections', matches: isAboutLeadership, select: selectChurn },
   { reason: 'elections', matches: isFruitlessElection, select: selectRepeatedElections },
+  { reason: 'refusals', matches: isOnlyRefusals, select: ({ length }) => (length > 2 ? [1, length] : NOTHING) },
   { reason: 'retries', matches: isRetry, select: ({ length }) => [0, length] },
 ];
 
@@ -125,6 +126,14 @@ export function listRetryingLeaders(rows: readonly StoryRow[]): Address[] {
 function isFruitlessElection({ kind, steps }: StoryRow): boolean {
   const hasResult = (step: StoryStep): boolean => winsElection(step) || stepsDown(step) || isUserAction(step);
   return (kind === 'election' || kind === 'preVote') && !steps.some(hasResult);
+}
+
+/** Where many candidates cross, each pair of them cuts another row. */
+function isOnlyRefusals(row: StoryRow): boolean {
+  return (
+    isFruitlessElection(row) &&
+    row.steps.filter(isSignificant).every((step) => isRefusal(step) && !changesTermOrRole(step))
+  );
 }
 
 function startsAttempt({ steps }: StoryRow): boolean {

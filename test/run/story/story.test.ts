@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
+import { Log } from '../../../src/raft/log.ts';
 import { BLOCK_STEPS, listStoryRows } from '../../../src/run/story/rows.ts';
 import {
   buildStory,
@@ -8,6 +9,7 @@ import {
   type StoryOptions,
   splitAtFirstDifference,
 } from '../../../src/run/story/story.ts';
+import { nameEntries } from '../../../src/texts/describe/story/context.ts';
 import { formatTranscript } from '../../../src/texts/describe/story/transcript.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { messages as zhHans } from '../../../src/texts/zh-Hans/index.ts';
@@ -87,6 +89,15 @@ it('tells a read with its round of heartbeats, and a snapshot with its chunks, i
   ]);
 });
 
+it('names lost replies together, and quotes a command that is a bare number', () => {
+  const cuts = ['S2', 'S3'].map((from) => ({ at: 45, do: 'cut', from, to: 'S1' }));
+  const text = transcribe(tell({ ...THREE, actions: [...cuts, submit(50, 'set x 1')] }, 78));
+  expect(text).toContain('S1 copies x=1 to S2 and S3. The replies from S2 and S3 to S1 are lost.');
+  const context = { timeline: tell(THREE, 0).timeline, name: formatAddress, texts: en };
+  const log = Log.of([{ term: 1, command: { kind: 'client', operation: { kind: 'run', name: '7' } } }]);
+  expect(nameEntries({ log, first: 1, last: 1 }, context)).toBe('“7”');
+});
+
 describe('a step that goes against Raft', () => {
   it('is found although it changes only a reply', () => {
     const late = { ...SAMPLE_RUNS['late-heartbeat'].scenario, broken: ['dropStaleAppends', 'answerOwnLength'] };
@@ -96,6 +107,13 @@ describe('a step that goes against Raft', () => {
   it('is found although a custom rule says no and leaves no event', () => {
     const text = transcribe(tell({ ...THREE, rules: { stepDown: 'false' } }, 25));
     expect(text).toContain('S2 and S3 decide against “newer term rule”.');
+  });
+
+  it('says what Raft would do where a rule refuses to commit', () => {
+    const text = transcribe(
+      tell({ ...THREE, rules: { commit: 'copies == servers' }, actions: [submit(50, 'set x 1')] }, 100),
+    );
+    expect(text).toContain('Raft would commit x=1 with 2 of 3 copies.');
   });
 
   it('does not name a secret rule', () => {
@@ -113,6 +131,14 @@ describe('folds and quiet stretches', () => {
     const elections = story.timeline.termChanges.length - 1;
     expect(story.items.map(({ kind }) => kind)).toEqual(['fault', 'election', 'fold', 'election']);
     expect(transcribe(story)).toContain(`+  ${elections - 2} more elections without a winner`);
+  });
+
+  it('fold the refusals between many candidates', () => {
+    const text = transcribe(
+      tell({ servers: 4, network: { latencyMs: 10 }, raft: { electionTimeoutMs: [150, 150] } }, 200),
+    );
+    expect(text.match(/Split vote/g)).toHaveLength(1);
+    expect(text).toContain('+  6 more refusals to vote');
   });
 
   it('fold many commands, and count the heartbeats after them', () => {

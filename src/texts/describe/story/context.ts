@@ -2,6 +2,7 @@ import { groupBy } from '../../../base/arrays.ts';
 import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
 import type { TraceEvent } from '../../../engine/cluster/types.ts';
 import type { Address } from '../../../engine/simulation/types.ts';
+import type { Command } from '../../../raft/command.ts';
 import type { Configuration } from '../../../raft/configuration.ts';
 import type { Objection } from '../../../run/story/reasons.ts';
 import type { EntrySpan, StoryStep } from '../../../run/story/story-step.ts';
@@ -57,6 +58,12 @@ export function countEntries({ first, last }: EntrySpan): number {
   return last - first + 1;
 }
 
+/** Traces often use bare numbers as commands, which would read as indexes or counts. */
+function nameCommand(command: Command): string {
+  const label = formatCommandLabel(command);
+  return /^\p{L}\S*$/u.test(label) ? label : `“${label}”`;
+}
+
 /** More entries than this are named by their indexes. */
 const MAX_NAMED_ENTRIES = 2;
 
@@ -69,7 +76,7 @@ export function nameEntries(span: EntrySpan, context: StoryTextContext): string 
   const { newConfiguration, jointConfiguration } = context.texts.story.entries;
   if (size === 1 && only?.kind === 'configuration')
     return only.configuration.old === null ? newConfiguration : jointConfiguration;
-  const labels = commands.flatMap((command) => (command?.kind === 'client' ? formatCommandLabel(command) : []));
+  const labels = commands.flatMap((command) => (command?.kind === 'client' ? nameCommand(command) : []));
   const isUnclear = new Set(labels).size < size || context.namesByIndex === true;
   return isUnclear ? nameIndexes(span, context) : formatListWithAnd(labels, context.texts);
 }

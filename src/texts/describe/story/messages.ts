@@ -1,4 +1,5 @@
 import type { Address } from '../../../engine/simulation/types.ts';
+import { isReply } from '../../../run/story/exchanges.ts';
 import { listUnexplainedLosses } from '../../../run/story/network.ts';
 import type { StoryRow } from '../../../run/story/rows.ts';
 import { isSignificant } from '../../../run/story/significance.ts';
@@ -7,7 +8,7 @@ import { fillTemplate } from '../../text.ts';
 import { getMessageNoun } from '../phrases.ts';
 import { describeTogether, type StoryTextContext } from './context.ts';
 
-type MessageTemplate = Exclude<keyof StoryTextContext['texts']['story']['messages'], 'likewise'>;
+type MessageTemplate = Exclude<keyof StoryTextContext['texts']['story']['messages'], 'likewise' | 'repliesLost'>;
 
 /** Describes the messages of these steps with the template that `choose` picks, once for all their receivers. */
 export function describeMessages(
@@ -44,9 +45,26 @@ export function describeLateMessages({ steps }: StoryRow, context: StoryTextCont
 
 /** Describes lost messages. Once an exchange has succeeded, only those that the user dropped or a client misses count. */
 export function describeLosses(row: StoryRow, hasSucceeded: boolean, context: StoryTextContext): string[] {
-  return describeMessages(listUnexplainedLosses(row), context, (step) => {
-    const reason = findFact(step, 'MessageLost')?.reason;
-    if (hasSucceeded && reason !== 'dropped' && step.transit?.envelope.message.type !== 'ClientResponse') return false;
-    return reason === 'down' ? 'lostByCrash' : 'lost';
-  });
+  const losses = listUnexplainedLosses(row).filter(
+    (step) => !hasSucceeded || step.action?.do === 'drop' || step.transit?.envelope.message.type === 'ClientResponse',
+  );
+  const isCrashed = (step: StoryStep): boolean => findFact(step, 'MessageLost')?.reason === 'down';
+  // A request has many receivers, but replies have many senders.
+  const readReply = (step: StoryStep): string | false =>
+    step.transit !== null && isReply(step.transit.envelope.message) && context.name(step.transit.envelope.to);
+  const { repliesLost } = context.texts.story.messages;
+  return [
+    ...describeMessages(
+      losses,
+      context,
+      (step) => readReply(step) === false && (isCrashed(step) ? 'lostByCrash' : 'lost'),
+    ),
+    ...describeTogether(
+      losses,
+      context,
+      readReply,
+      (to, who) => fillTemplate(repliesLost, { ...who, to }),
+      ({ transit }) => transit?.envelope.from ?? null,
+    ),
+  ];
 }

@@ -147,12 +147,13 @@ function describeCommit(
 ): Describer | null {
   const { deviations } = context.texts.story;
   const leader = getRaftState(step.after);
-  if (leader === null || !outcome || evaluate(rule, values) || 'oldVoters' in values) return null;
+  if (leader === null || evaluate(rule, values) === outcome || 'oldVoters' in values) return null;
   const [index = 0, entryTerm = 0, stored = 0, voters = 0] = ['index', 'entryTerm', 'stored', 'voters'].map((field) =>
     Number(values[field]),
   );
   const { currentTerm, id, log } = leader;
   const entries = nameEntries({ log, first: index, last: index }, context);
-  const template = entryTerm === currentTerm ? deviations.fewCopies : deviations.oldTerm;
+  const objection = entryTerm === currentTerm ? deviations.fewCopies : deviations.oldTerm;
+  const template = outcome ? objection : deviations.commits;
   return () => fillTemplate(template, { entries, entryTerm, currentTerm, stored, voters, leader: context.name(id) });
 }

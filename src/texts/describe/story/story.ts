@@ -2,6 +2,7 @@ import { US_PER_MS, US_PER_SECOND } from '../../../base/time.ts';
 import type { Fact } from '../../../engine/cluster/types.ts';
 import { isClient } from '../../../engine/simulation/types.ts';
 import { listRetryingLeaders, type StoryFold } from '../../../run/story/folds.ts';
+import { isRefusal } from '../../../run/story/reasons.ts';
 import { getFirstStep, type StoryRow } from '../../../run/story/rows.ts';
 import { isUserAction } from '../../../run/story/significance.ts';
 import type { StoryItem } from '../../../run/story/story.ts';
@@ -9,6 +10,7 @@ import {
   getLeaderCommit,
   getRaftState,
   getReceived,
+  getServerStates,
   type StoryStep,
   startsElection,
   startsPreVote,
@@ -127,6 +129,14 @@ function describeFacts(
 
 /** For a row whose only point is its note, or an action without effect. */
 function describePlainly(step: StoryStep, context: StoryTextContext): string[] {
+  const states = getServerStates(step);
+  if (states !== null && states.is.commitIndex !== states.was.commitIndex) {
+    const values = { ...nameHosts([step.host], context), index: states.is.commitIndex };
+    return [
+      ...describeMessages([step], context, () => 'arrives'),
+      fillTemplate(context.texts.story.logs.setsCommitIndex, values),
+    ];
+  }
   const client = step.sent.find(({ to }) => isClient(to))?.to;
   if (client !== undefined) {
     const values = { server: nameHosts([step.host], context).who, client: context.name(client) };
@@ -169,6 +179,8 @@ function describeFold({ reason, rows }: StoryFold, context: StoryTextContext): s
       return fillTemplate(folds.retries, nameHosts(listRetryingLeaders(rows), context));
     case 'elections':
       return describeElections(rows, context);
+    case 'refusals':
+      return fillTemplate(folds.refusals, { size: rows.flatMap((row) => row.steps).filter(isRefusal).length });
     case 'routine':
       return describeRoutine(rows, context);
     case 'unrelated':
