@@ -41,10 +41,10 @@ export {
   useToolTexts,
 } from '../store/text.ts';
 export { notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/tool.ts';
-/** @public Tools augment these three with their own kinds of run, view fields and dialogs. */
+/** @public Tools add their kinds of run to `ScenarioOriginParams`. */
 export type { AppState, RunCursor, ScenarioOrigin, ScenarioOriginParams } from '../store/types.ts';
 export { openBesideVariant, openVariant, withRaftRules } from '../store/variants.ts';
-/** @public */
+/** @public Tools add their own view fields. */
 export type { ViewState } from '../store/view.ts';
-/** @public */
+/** @public Tools add their dialogs to `DialogParams`. */
 export type { DialogParams, DialogRequest, MenuTarget } from '../store/view-types.ts';

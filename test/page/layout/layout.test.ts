@@ -47,6 +47,13 @@ const CASES: readonly (readonly [string, Given, desk: string, phone: string, sid
   ['a low window', { isTall: false }, 'cluster | logs', ALL_TABS, ALL_TABS],
   ['a folded table', FOLDED, 'cluster', 'cluster', ALL_TABS],
   ['an unfolded table', { ...FOLDED, table: 'unfolded' }, 'cluster | logs', 'cluster | logs', ALL_TABS],
+  [
+    'a saved table',
+    { ...FOLDED, savedPanes: { isDebuggerOpen: false, sidePanes: ['logs'] } },
+    'cluster | logs×',
+    'cluster | logs×',
+    ALL_TABS,
+  ],
   ['a table that the user folds', { table: 'folded' }, 'cluster', 'cluster', ALL_TABS],
   ['a scene about logs', TABLE_ALONE, 'cluster | logs', 'logs', ALL_TABS],
   [
