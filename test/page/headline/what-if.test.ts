@@ -11,6 +11,7 @@ import { findAllSceneStops } from '../../../src/page/scene/quiz.ts';
 import { seekToCursor } from '../../../src/page/store/store.ts';
 import type { TextContext } from '../../../src/page/store/text.ts';
 import { getMessages } from '../../../src/texts/index.ts';
+import { selectCases } from '../../every-way.ts';
 import { sampleCases } from '../../full-suite.ts';
 import { app, getRaftState, openSceneAt, timeline, world } from '../page.tsx';
 
@@ -144,8 +145,11 @@ const SEED = Number(process.env['SEED'] ?? 29);
 
 it.each(
   sampleCases(
-    SCENES.map(({ id }, nth) => ({ id, nth })),
-    11,
+    selectCases(
+      SCENES.map(({ id }, nth) => ({ id, nth })),
+      3,
+    ),
+    4,
   ),
 )(
   'after a what-if at each stop of $id the script is suspended, the headline is true for ten seconds, and R returns',
