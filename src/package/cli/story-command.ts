@@ -12,7 +12,7 @@ import { getRaftState } from '../../run/story/story-step.ts';
 import { createRelevanceTest, type StorySubject } from '../../run/story/subject.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { formatTranscript } from '../../texts/describe/story/transcript.ts';
-import { getMessages } from '../../texts/index.ts';
+import { en } from '../../texts/en/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { storyRowToJson } from '../story-rows.ts';
 import { type CliIo, ExitCode, extendWithProgress, printDiagnostics } from './io.ts';
@@ -69,13 +69,7 @@ async function executeStory(scenario: Scenario, args: StoryArguments, io: CliIo)
   const limit = args.until ?? { atUs: getDefaultEndUs(timeline) };
   extendWithProgress(timeline, limit, io);
   if (scenario.lesson !== undefined) await loadLessonTexts('en');
-  const input = createFigureInput(
-    scenario,
-    timeline,
-    { step: timeline.steps, atUs: limit.atUs },
-    args.fromUs,
-    getMessages('en'),
-  );
+  const input = createFigureInput(scenario, timeline, { step: timeline.steps, atUs: limit.atUs }, args.fromUs, en);
   const firstStep = getFirstStepFrom(input);
   const problem = findWindowProblem(input, firstStep);
   const subject = problem === null ? parseSubject(args.about, input) : fail(problem);
