@@ -160,7 +160,14 @@ export function parseHandwrittenLink(hash: string): Result<HandwrittenLink, Link
  */
 function parseSceneUnlessGenerated(hash: string, path: string, query: string, params: LinkParams) {
   const generated = parseSceneLink(extractLinkPath('scene', decodeMangledLink(hash)) ?? '');
-  if (generated.ok && hasOnlyGeneratedParams(query)) return null;
+  const hasStrayOffset = params.text('u') !== undefined && generated.ok && generated.value.position === null;
+  if (generated.ok && hasOnlyGeneratedParams(query) && !hasStrayOffset) return null;
+  if (hasStrayOffset)
+    params.slips.push({
+      kind: 'refused',
+      written: `u=${params.text('u') ?? ''}`,
+      reason: 'it counts from an event, which s= must name',
+    });
   const link = buildSceneLink(getName(path, params), params);
   return link.ok || (!generated.ok && link.error.kind === 'noScene') ? link : null;
 }

@@ -15,6 +15,7 @@ export function findScenarioWarnings(scenario: Scenario): readonly ScenarioProbl
   const { actions = [], beats: stops = [] } = scenario;
   const prerequisites = new ActionPrerequisites(scenario);
   checkLessonMembers(scenario, problems);
+  checkDependentSwitches(scenario, problems);
   actions.forEach((action, index) => {
     const path = ['actions', index];
     checkWhen(action, path, scenario, problems);
@@ -42,6 +43,25 @@ function checkLessonMembers(scenario: Scenario, problems: ProblemCollector): voi
     const isAboutRaft = Object.keys({ ...state, ...raft }).some((name) => name !== 'down');
     if (isAboutRaft)
       problems.add(['servers', index], `only "id", "label" and "down" count; otherwise ${ONLY_FOR_RAFT}`);
+  }
+}
+
+/** The numeric switches that only tune a feature, with the switch that turns it on. */
+const FEATURE_BY_SWITCH = [
+  ['maxInFlight', 'pipelining'],
+  ['catchUpRounds', 'membership'],
+  ['snapshotFactor', 'snapshotEntries'],
+  ['sessionLimit', 'sessions'],
+  ['sessionTimeoutMs', 'sessions'],
+] as const satisfies readonly (readonly [SwitchName, SwitchName])[];
+
+function checkDependentSwitches(scenario: Scenario, problems: ProblemCollector): void {
+  const { lesson, actions = [] } = scenario;
+  if (lesson !== undefined) return;
+  for (const [name, feature] of FEATURE_BY_SWITCH) {
+    const isSetLater = actions.some((action) => action.do === 'setSwitches' && feature in action);
+    if (isOn(scenario, name) && !isOn(scenario, feature) && !isSetLater)
+      problems.add(['raft', name], `this is not used, because raft.${feature} is off`);
   }
 }
 

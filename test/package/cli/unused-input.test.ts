@@ -151,3 +151,17 @@ it.each([
 ])('%s says which of two parts is left out', async (link, part) => {
   expect((await cli(['run', link, '--steps', '1'])).errors).toContain(`The part “${part}” of this link`);
 });
+
+it('warns about a switch whose feature is off, unless an action turns that on', async () => {
+  const raft = { maxInFlight: 2 };
+  expect((await cli('run a.json', { 'a.json': { raft } })).errors).toContain(
+    'this is not used, because raft.pipelining is off',
+  );
+  const actions = [{ at: 1, do: 'setSwitches', server: 'S1', pipelining: true }];
+  expect((await cli('run a.json', { 'a.json': { raft, actions } })).errors).toBe('');
+});
+
+it('warns about an offset without the event that it counts from', async () => {
+  expect((await cli('run #/scene/first-election?u=500')).errors).toContain('it counts from an event');
+  expect((await cli('run #/scene/first-election?s=3&u=500')).errors).toBe('');
+});
