@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/arrays.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
-import { getExchangeKind, getVerdict, isReply, type Verdict } from '../../run/story/exchanges.ts';
+import { getVerdict, isReply, type Verdict } from '../../run/story/exchanges.ts';
 import { listUnexplainedLosses } from '../../run/story/network.ts';
 import { isRefusal } from '../../run/story/reasons.ts';
 import type { StoryRow } from '../../run/story/rows.ts';
@@ -51,13 +51,15 @@ export function listArrows(row: StoryRow): Arrow[] {
     .filter(({ from, to }) => from !== to && !isClient(from) && !isClient(to));
 }
 
-function isDrawn(step: StoryStep, { kind }: StoryRow): boolean {
+function isDrawn(step: StoryStep, { kind, steps }: StoryRow): boolean {
   const message = getReceived(step)?.message;
   if (message === undefined || (message.type === 'Telling' && message.isQuiet)) return false;
   // A reply is drawn only if its lateness is the point.
   if (isReply(message)) return step.transit?.isLate === true && isSignificant(step) && !startsElection(step);
-  // In an election, a tick means a vote.
-  return kind === 'election' ? getExchangeKind(message) === kind : kind === 'read' || isSignificant(step);
+  // Beside votes, the tick of a heartbeat would look like one.
+  const isVote = (other: StoryStep): boolean => getReceived(other)?.message.type === 'RequestVoteRequest';
+  if (kind === 'election' && !isVote(step) && steps.some(isVote)) return false;
+  return kind === 'read' || isSignificant(step);
 }
 
 const RADIUS = 9;
@@ -101,10 +103,12 @@ export function drawLateArrow(arrow: Arrow, sentY: number, y: number, layout: St
   const between = to - (sign * layout.laneWidth) / 2;
   const reach = sign * layout.laneWidth * 0.3;
   const d = `M${formatPoints(start)}C${formatPoints({ x: between + reach, y: sentY }, { x: between - reach, y }, end)}`;
+  // A late message that is rightly refused changes nothing, so it must not draw the eye.
+  const ink = arrow.outcome === 'refused' && !arrow.isWrong ? 'line-strong' : 'accent';
   return [
-    { kind: 'path', d, stroke: 'accent', thickness: 1.8 },
-    { kind: 'circle', ...start, radius: 4, fill: 'accent' },
-    drawHead(end, sign > 0 ? 0 : 180, 'accent'),
+    { kind: 'path', d, stroke: ink, thickness: ink === 'accent' ? 1.8 : 1 },
+    { kind: 'circle', ...start, radius: 4, fill: ink },
+    drawHead(end, sign > 0 ? 0 : 180, ink),
   ];
 }
 

@@ -1,5 +1,6 @@
 import { getFirstStep } from '../../run/story/rows.ts';
 import { buildStory, listRowsOf, type Story, sliceStory } from '../../run/story/story.ts';
+import { getRaftState } from '../../run/story/story-step.ts';
 import { formatRoughDuration } from '../../texts/describe/story/story.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { Figure } from '../figure/mark.ts';
@@ -29,7 +30,8 @@ function tellTimeRange(input: FigureInput): Story {
 function draw(input: FigureInput, story: Story): Figure {
   const { name, text, atUs, room } = input;
   const title = fillTemplate(text.story.title, { time: formatRoughDuration(atUs) });
-  return drawStory(story, { name, texts: text, title, width: room, headings: listStoryHeadings(input, story) });
+  const hasKey = input.timeline.worldAt(input.step).hosts.some((host) => (getRaftState(host)?.log.lastIndex ?? 0) > 0);
+  return drawStory(story, { name, texts: text, title, hasKey, width: room, headings: listStoryHeadings(input, story) });
 }
 
 /** Draws the story of the input's time range. */

@@ -87,7 +87,8 @@ export function computeStoryLayout(stories: readonly Story[], maxWidth?: number)
     lanesLeft,
     laneWidth,
     cellWidth,
-    cells: Math.max(1, Math.floor(room / cellWidth)),
+    // Beyond the cells that are needed, a wider gap keeps neighbouring logs apart.
+    cells: Math.max(1, Math.min(neededCells, Math.floor(room / cellWidth)), Math.floor((room - LOG_GAP) / cellWidth)),
     showsCommands,
   };
 }

@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/arrays.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import type { Log } from '../../raft/log.ts';
+import { entriesOf, type Log } from '../../raft/log.ts';
 import type { Server } from '../../raft/server.ts';
 import { findCommittedPart } from '../../run/story/reasons.ts';
 import {
@@ -9,13 +9,15 @@ import {
   type EntrySpan,
   getLeaderCommit,
   getRaftState,
+  isWrongStep,
   type StoryStep,
 } from '../../run/story/story-step.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import { drawEntryCell, type EntryLook } from '../figure/entry-cell.ts';
+import { drawEntryCell } from '../figure/entry-cell.ts';
 import { drawLock } from '../figure/log-counts.ts';
-import { type FigureMark, groupAt } from '../figure/mark.ts';
+import { type FigureMark, type GroupMark, groupAt } from '../figure/mark.ts';
 import { captionAt } from '../figure/subject.ts';
+import type { Point } from '../layout/point.ts';
 import { getLaneX, type StoryLayout } from './layout.ts';
 
 /** A server's log as a row shows it. */
@@ -23,10 +25,18 @@ export interface ShownLog {
   /** The server after its last step in the row. */
   readonly server: Server;
   readonly removed?: EntrySpan | null;
+  /** The server's commitIndex before the row, which decides the look of the removed entries. */
+  readonly formerCommitIndex?: number;
   /** The last removed index that had been committed, or 0. */
   readonly lostUpTo?: number;
   /** The entry that the row has committed. The lock is red if that was against Raft. */
   readonly lock?: { readonly index: number; readonly isWrong: boolean };
+}
+
+/** A follower's commit is routine, unless its step goes wrong. */
+function showsLog(step: StoryStep): boolean {
+  const movesCommit = getRaftState(step.before)?.commitIndex !== getRaftState(step.after)?.commitIndex;
+  return changesLog(step) || getLeaderCommit(step) !== null || (movesCommit && isWrongStep(step));
 }
 
 /** Returns the logs that these steps change or commit in. */
@@ -34,30 +44,31 @@ export function listShownLogs(timeline: Timeline, steps: readonly StoryStep[]): 
   const logs = groupBy(steps, ({ host }) => host).flatMap((own): ShownLog[] => {
     const was = getRaftState(own[0].before);
     const server = getRaftState(own.at(-1)?.after);
-    if (was === null || server === null || !own.some((step) => changesLog(step) || getLeaderCommit(step) !== null))
-      return [];
+    if (was === null || server === null || !own.some(showsLog)) return [];
     const { removed } = compareLogs(was.log, server.log);
     const change = own.find(changesLog);
     const lost =
       removed !== null && change?.after?.up === true ? findCommittedPart(timeline, change.step, removed) : null;
-    return [{ server, removed, lostUpTo: lost?.last ?? 0 }];
+    return [{ server, removed, formerCommitIndex: was.commitIndex, lostUpTo: lost?.last ?? 0 }];
   });
-  return addLock(logs, timeline, steps);
+  return addLocks(logs, timeline, steps);
 }
 
-/** The lock marks the last committed entry, whether a server knows of the commit or not. One log shows it. */
-function addLock(logs: readonly ShownLog[], { commitments, spec }: Timeline, steps: readonly StoryStep[]): ShownLog[] {
+/** Each leader that commits gets a lock. If none does, one log shows an entry that is committed without its knowing. */
+function addLocks(logs: readonly ShownLog[], { commitments, spec }: Timeline, steps: readonly StoryStep[]): ShownLog[] {
+  const commits = steps.filter((step) => getLeaderCommit(step) !== null);
+  if (commits.length > 0 || logs.length === 0)
+    return logs.map((log) => {
+      const own = commits.filter(({ host }) => host === log.server.id);
+      const isWrong = own.some(({ isDeviation }) => isDeviation);
+      return own.length === 0 ? log : { ...log, lock: { index: log.server.commitIndex, isWrong } };
+    });
   const last = steps.reduce((latest, step) => (step.step > latest.step ? step : latest));
-  const point = logs.length === 0 ? null : commitments.getActualCommitPoint(spec, last);
-  const commit = steps.findLast((step) => getLeaderCommit(step) !== null);
-  const isNew = (commitments.at((steps[0]?.step ?? 1) - 1)?.index ?? 0) < (point?.index ?? 0);
-  const index = (commit && getLeaderCommit(commit)?.last) ?? (isNew ? point?.index : undefined);
-  if (index === undefined) return [...logs];
-  const hasEntry = ({ server }: ShownLog): boolean =>
-    commit === undefined ? server.log.termAt(index) === point?.log.termAt(index) : server.id === commit.host;
-  const holder = logs.find(hasEntry);
-  const lock = { index, isWrong: commit?.isDeviation === true };
-  return logs.map((log) => (log === holder ? { ...log, lock } : log));
+  const point = commitments.getActualCommitPoint(spec, last);
+  if (point?.isUnknown !== true) return [...logs];
+  const { index } = point;
+  const holder = logs.find(({ server }) => server.log.termAt(index) === point.log.termAt(index));
+  return logs.map((log) => (log === holder ? { ...log, lock: { index, isWrong: false } } : log));
 }
 
 const CELL_HEIGHT = 18;
@@ -71,12 +82,16 @@ export interface Block {
   readonly height: number;
 }
 
-/** Draws logs side by side, each centred on its lane. A log that does not start at index 1 has indexes above it. */
+/** Draws logs side by side, each centred on its lane. They have indexes where a sentence may name entries by them. */
 export function drawLogs(logs: readonly ShownLog[], top: number, layout: StoryLayout): Block {
   const windows = logs
     .map((log) => ({ log, ...chooseWindow(log, layout.cells) }))
     .filter(({ first, last }) => last >= first);
-  const indexHeight = windows.some(({ first }) => first > 1) ? INDEX_HEIGHT : 0;
+  const needsIndexes = ({ log, first, last }: (typeof windows)[number]): boolean =>
+    first > 1 ||
+    !layout.showsCommands ||
+    entriesOf(log.server.log.range(first, last)).some(({ command }) => command.kind !== 'client');
+  const indexHeight = windows.some(needsIndexes) ? INDEX_HEIGHT : 0;
   const drawn = windows.map(({ log, first, last }) =>
     drawLog(log, first, last, top + indexHeight, indexHeight > 0, layout),
   );
@@ -103,23 +118,36 @@ function drawLog(
   hasIndexes: boolean,
   layout: StoryLayout,
 ): Block {
-  const { server, removed, lostUpTo = 0, lock } = shown;
+  const { server, removed, formerCommitIndex = 0, lostUpTo = 0, lock } = shown;
   const { log, commitIndex, id } = server;
   const { cellWidth } = layout;
   const left = getLaneX(layout, id) - ((last - first + 1) * cellWidth) / 2;
   const getMiddle = (index: number): number => left + (index - first + 0.5) * cellWidth;
   const marks: FigureMark[] = [];
+  // The lane would run through the indexes.
+  if (hasIndexes)
+    marks.push({
+      kind: 'rect',
+      x: getLaneX(layout, id) - 5,
+      y: top - INDEX_HEIGHT,
+      width: 10,
+      height: INDEX_HEIGHT,
+      fill: 'paper',
+    });
   let height = LINE_HEIGHT;
   for (let index = first; index <= last; index++) {
     const x = getMiddle(index);
     const isLegible = String(index).length * 7 < cellWidth || index === last;
     if (hasIndexes && isLegible)
-      marks.push(captionAt(x, top - INDEX_HEIGHT / 2, String(index), { anchor: 'middle', size: 11, hasHalo: true }));
-    if (index <= log.lastIndex)
-      marks.push(drawCell(log, index, index <= commitIndex ? 'committed' : 'uncommitted', x, top, layout));
+      marks.push(captionAt(x, top - INDEX_HEIGHT / 2, String(index), { anchor: 'middle', size: 11 }));
+    if (index <= log.lastIndex) marks.push(drawCell(log, index, commitIndex, { x, y: top }, layout));
     if (!removed || index < removed.first || index > removed.last) continue;
     const y = index <= log.lastIndex ? top + LINE_HEIGHT : top;
-    marks.push(drawCell(removed.log, index, 'removed', x, y, layout), drawStrike(x, y, index <= lostUpTo, cellWidth));
+    const cell = drawCell(removed.log, index, formerCommitIndex, { x, y }, layout);
+    marks.push(
+      { ...cell, attributes: { ...cell.attributes, 'data-look': 'removed' } },
+      drawStrike(x, y, index <= lostUpTo, cellWidth),
+    );
     height = Math.max(height, y - top + LINE_HEIGHT);
   }
   if (lock !== undefined && lock.index >= first && lock.index <= last) {
@@ -131,25 +159,20 @@ function drawLog(
   return { marks: [groupAt({ x: 0, y: 0 }, marks, { attributes: { 'data-log': id } })], height };
 }
 
-function drawCell(
-  log: Log,
-  index: number,
-  look: EntryLook,
-  middle: number,
-  top: number,
-  layout: StoryLayout,
-): FigureMark {
+/** `at` is the middle of the cell's top edge. */
+function drawCell(log: Log, index: number, commitIndex: number, at: Point, layout: StoryLayout): GroupMark {
+  const look = index <= commitIndex ? 'committed' : 'uncommitted';
   const size = { width: layout.cellWidth - 2, height: CELL_HEIGHT };
   const entry = log.entryAt(index);
   const box = { kind: 'rect', x: 0, y: 0, ...size, radius: 3 } as const;
-  const position = { x: middle - size.width / 2, y: top };
+  const position = { x: at.x - size.width / 2, y: at.y };
   const attributes = { 'data-index': index, 'data-look': look };
   // The snapshot that covers the log up to this index.
   if (entry === undefined)
     return groupAt(position, [{ ...box, fill: 'paper', pattern: 'hatch', stroke: 'line-strong' }], { attributes });
   const command = layout.showsCommands && entry.command.kind !== 'noop' ? formatCommandLabel(entry.command) : '';
-  // A removed entry keeps the colour of its term, and is struck out as a whole.
-  const cell = drawEntryCell({ ...size, term: entry.term, command, look: look === 'removed' ? 'uncommitted' : look });
+
+  const cell = drawEntryCell({ ...size, term: entry.term, command, look });
   return groupAt(position, [{ ...box, fill: 'paper' }, ...cell], { attributes });
 }
 
@@ -160,5 +183,5 @@ function drawStrike(middle: number, top: number, isLost: boolean, cellWidth: num
     { x: middle - reach, y: top + CELL_HEIGHT - 2 },
     { x: middle + reach, y: top + 2 },
   ];
-  return { kind: 'line', points, stroke: isLost ? 'violation' : 'text', thickness: isLost ? 1.8 : 1.2 };
+  return { kind: 'line', points, stroke: isLost ? 'violation' : 'text', thickness: isLost ? 2 : 1.2 };
 }

@@ -20,6 +20,8 @@ export interface StoryFigureOptions extends Pick<StoryTextContext, 'name' | 'tex
   /** The width in px. Without it, the story takes what it needs. */
   readonly width?: number | undefined;
   readonly headings?: readonly StoryHeading[];
+  /** Adds a line that explains the cells, for a picture that is shown without the page's legend. */
+  readonly hasKey?: boolean;
 }
 
 /** A line above the lanes. A warning is red. */
@@ -104,15 +106,20 @@ class StoryPainter {
   paint(): Figure {
     const items = this.story.items.map((item) => this.paintItem(item));
     const bottom = this.y;
+    const { hasKey = false, texts } = this.options;
+    const key = drawParagraph(hasKey ? texts.story.key : '', MARGIN, bottom + 4, this.layout.width - 2 * MARGIN, {
+      size: 12,
+      ink: 'text-2',
+    });
     const hidden = { attributes: { 'aria-hidden': true } };
     const origin = { x: 0, y: 0 };
     return {
       title: this.options.title,
       description: this.sentences.join(' '),
       width: this.layout.width,
-      height: bottom + MARGIN,
+      height: bottom + key.height + MARGIN,
       marks: [
-        groupAt(origin, [...this.lanes.finish(bottom), ...this.curves], hidden),
+        groupAt(origin, [...this.lanes.finish(bottom), ...this.curves, ...key.marks], hidden),
         groupAt(origin, this.header),
         groupAt(origin, items, { attributes: { role: 'list' } }),
       ],
@@ -184,14 +191,14 @@ class StoryPainter {
     return groupAt({ x: 0, y: 0 }, [drawing], { attributes: { role: 'listitem', 'aria-label': label } });
   }
 
-  private drawWords(item: StoryItem, { sentence, note }: StoryItemText, top: number): Block {
+  private drawWords(item: StoryItem, { sentence, notes }: StoryItemText, top: number): Block {
     const { textLeft, textWidth, timeRight, isStacked, width } = this.layout;
     const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
     const style = isRow
       ? ({ size: FONT_SIZE, ink: 'text' } as const)
       : ({ size: SMALL_FONT_SIZE, ink: 'text-2' } as const);
     const main = drawParagraph(sentence, textLeft, top, textWidth, style);
-    const red = drawParagraph(note, textLeft, top + main.height, textWidth, {
+    const red = drawParagraph(notes.join('\n'), textLeft, top + main.height, textWidth, {
       size: SMALL_FONT_SIZE,
       ink: 'violation',
       isStrong: true,
@@ -294,7 +301,8 @@ function drawParagraph(
   style: Pick<TextMark, 'size' | 'ink' | 'isStrong'>,
 ): Block {
   const lineHeight = style.size + 5;
-  const lines = wrapText(text, style.size * (style.isStrong === true ? 1.04 : 1), width);
+  const size = style.size * (style.isStrong === true ? 1.04 : 1);
+  const lines = text.split('\n').flatMap((paragraph) => wrapText(paragraph, size, width));
   const marks = lines.map((line, nth) => captionAt(x, top + (nth + 0.5) * lineHeight, line, style));
   return { marks, height: lines.length * lineHeight };
 }

@@ -61,7 +61,8 @@ const MESSAGE_ROLES: { readonly [Type in WireMessage['type']]: MessageRole<Extra
     // Heartbeats confirm a read, and a winner's first ones end the elections of its rivals.
     continues: ({ exchange: { kind } }, { entries }, step) =>
       entries.count === 0 &&
-      (kind === 'read' || (kind === 'election' && changesTermOrRole(step) && getVerdict(step) === 'accepted')),
+      (kind === 'read' ||
+        (kind === 'election' && changesTermOrRole(step) && getVerdict(step) === 'accepted' && !step.isDeviation)),
   },
   AppendEntriesResponse: { kind: 'append', isYes: ({ success }) => success },
 
@@ -98,7 +99,7 @@ export function isReply(message: WireMessage): boolean {
   return 'isYes' in getRole(message);
 }
 
-export function getExchangeKind(message: WireMessage): ExchangeKind {
+function getExchangeKind(message: WireMessage): ExchangeKind {
   const { kind } = getRole(message);
   return typeof kind === 'function' ? kind(message) : kind;
 }

@@ -12,6 +12,7 @@ import {
   getLogChange,
   getReceived,
   getServerStates,
+  isWrongStep,
   type StoryStep,
   startsElection,
   startsPreVote,
@@ -72,7 +73,7 @@ export function foldAround(
 
 function applyFoldRules(rows: readonly StoryRow[], [rule, ...others]: readonly FoldRule[]): (StoryRow | StoryFold)[] {
   if (rule === undefined) return [...rows];
-  const isFoldable = (row: StoryRow): boolean => !isAgainstRaft(row) && rule.matches(row);
+  const isFoldable = (row: StoryRow): boolean => !hasWrongStep(row) && rule.matches(row);
   return splitIntoStretches(rows, isFoldable).flatMap(([matches, stretch]) => {
     const [start, end] = matches ? rule.select(stretch) : NOTHING;
     if (end <= start) return applyFoldRules(stretch, others);
@@ -96,8 +97,8 @@ function splitIntoStretches(
   return stretches;
 }
 
-export function isAgainstRaft({ steps }: StoryRow): boolean {
-  return steps.some(({ isDeviation, violations }) => isDeviation || violations.length > 0);
+export function hasWrongStep({ steps }: StoryRow): boolean {
+  return steps.some(isWrongStep);
 }
 
 function changesRole(step: StoryStep): boolean {

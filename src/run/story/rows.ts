@@ -4,7 +4,7 @@ import type { ClusterRun } from '../../engine/cluster/types.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { type Exchange, type ExchangeKind, type ExchangeOrigin, identifyExchange } from './exchanges.ts';
+import { type Exchange, type ExchangeKind, type ExchangeOrigin, getVerdict, identifyExchange } from './exchanges.ts';
 import { isSignificant } from './significance.ts';
 import { isQuietStep, StepReader } from './step-reader.ts';
 import { findFault, getReceived, type StoryStep } from './story-step.ts';
@@ -127,6 +127,7 @@ class RowGrouper {
     // it matters: after a long pause, and for a new command, a violation or a late message.
     if (step.atUs - getLastStep(at(this.rows, position)).atUs > this.timeline.spec.electionTimeout.highUs)
       return NO_ROW;
+    if (isWrongAfterRight(step, at(this.rows, position))) return NO_ROW;
     const mustBeLast = isNewAttempt || step.violations.length > 0 || step.transit?.isLate === true;
     return mustBeLast && position < this.rows.length - 1 ? NO_ROW : position;
   }
@@ -136,6 +137,12 @@ class RowGrouper {
     this.latestRowOfExchange.set(key, position);
     return position;
   }
+}
+
+/** A row shows one outcome for each host. If a further request goes wrong there, the state before it must show too. */
+function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
+  const isOwnRequest = (other: StoryStep): boolean => other.host === step.host && getVerdict(other) !== null;
+  return step.isDeviation && isOwnRequest(step) && steps.some((other) => isOwnRequest(other) && !other.isDeviation);
 }
 
 const getBlockCache = weakMemoize((_: Timeline) => new Map<number, RowGrouper>());

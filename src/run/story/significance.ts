@@ -10,6 +10,7 @@ import {
   getLeaderCommit,
   getRaftState,
   getServerStates,
+  isWrongStep,
   type StoryStep,
 } from './story-step.ts';
 
@@ -34,7 +35,7 @@ const SIGNIFICANT_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
 
 /** Returns whether a step must have a row. Other steps join the row of their exchange if they can, or have none. */
 export function isSignificant(step: StoryStep): boolean {
-  if (step.isDeviation || step.violations.length > 0 || isUserAction(step)) return true;
+  if (isWrongStep(step) || isUserAction(step)) return true;
   if (findFault(step) !== undefined || step.facts.some(({ type }) => SIGNIFICANT_FACTS.has(type))) return true;
   return changesServer(step) || isCommitRefused(step) || involvesClient(step) || isSignificantTransit(step);
 }

@@ -62,6 +62,10 @@ export function getReceived({ transit }: StoryStep): ClusterEnvelope | null {
   return transit?.fate === 'received' ? transit.envelope : null;
 }
 
+export function isWrongStep({ isDeviation, violations }: StoryStep): boolean {
+  return isDeviation || violations.length > 0;
+}
+
 export function changesTermOrRole(step: StoryStep): boolean {
   const states = getServerStates(step);
   return states !== null && (states.was.currentTerm !== states.is.currentTerm || states.was.role !== states.is.role);
@@ -125,7 +129,7 @@ export function compareLogs(was: Log, is: Log): LogChange {
   };
 }
 
-function isSameEntry(entry: Entry | undefined, other: Entry | undefined): boolean {
+export function isSameEntry(entry: Entry | undefined, other: Entry | undefined): boolean {
   if (entry === undefined || other === undefined) return false;
   return entry.term === other.term && formatCommand(entry.command) === formatCommand(other.command);
 }

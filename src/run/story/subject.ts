@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/simulation/types.ts';
 import { computeCausalCones, getCausalSide } from '../timeline/cones.ts';
 import type { Timeline } from '../timeline/timeline.ts';
-import { isAgainstRaft } from './folds.ts';
+import { hasWrongStep } from './folds.ts';
 import { getFirstStep, type StoryRow } from './rows.ts';
 import { type EntrySpan, getLeaderCommit, getLogChange, type StoryStep, winsElection } from './story-step.ts';
 
@@ -19,7 +19,7 @@ export function createRelevanceTest(timeline: Timeline, subject: StorySubject): 
     case 'entry':
       return (row) =>
         row.kind === 'fault' ||
-        isAgainstRaft(row) ||
+        hasWrongStep(row) ||
         row.steps.some((step) => winsElection(step) || touchesIndex(step, subject.index));
     case 'host':
       return ({ kind, steps }) =>
@@ -40,7 +40,7 @@ function createEventTest(timeline: Timeline, event: number): (row: StoryRow) => 
     (cones !== null && getCausalSide(cones, timeline.index, step.step) === 'past') ||
     indexes.some((index) => touchesIndex(step, index));
   return (row) =>
-    getFirstStep(row).step <= event && (row.kind === 'fault' || isAgainstRaft(row) || row.steps.some(leadsToEvent));
+    getFirstStep(row).step <= event && (row.kind === 'fault' || hasWrongStep(row) || row.steps.some(leadsToEvent));
 }
 
 function touchesIndex(step: StoryStep, index: number): boolean {

@@ -43,6 +43,8 @@ function getFindingKey({
   switch (invariant) {
     case 'stateMachineSafety':
       return first === second ? 'appliedOther' : 'stateMachineSafety';
+    case 'logMatching':
+      return first === second ? 'ownLogDiffers' : 'logMatching';
     case 'termsAndVotes':
       if (values['currentTermBefore'] !== undefined) return 'termDecreased';
       return typeof values['votedFor'] === 'number' ? 'votedTwice' : 'voteForgotten';

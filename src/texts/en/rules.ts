@@ -151,7 +151,9 @@ export const invariants = Object.fromEntries(
 export const findings = {
   electionSafety: '{first} and {second} both lead term {term}.',
   leaderAppendOnly: '{first} is the leader and loses an entry of its own log at index {index}.',
-  logMatching: '{first} and {second} have different entries with index {index} and term {term}.',
+  logMatching:
+    '{first} and {second} both have an entry with index {index} and term {term}, but their logs differ up to there.',
+  ownLogDiffers: '{first} has an entry with index {index} and term {term} again, but its log up to there has changed.',
   leaderCompleteness: '{second} leads term {term} without the committed entry at index {index}.',
   stateMachineSafety: '{first} and {second} apply different entries at index {index}.',
   appliedOther: '{first} applies another entry than before at index {index}.',
@@ -182,7 +184,7 @@ export const findings = {
     '{first} answers {client}’s “{operation}” with “{answer}” at {answeredAtUs}, but no order of the commands leads to this answer.',
   sameTime: '{otherClient} got its answer at event {otherAnsweredStep}, and {client} asked at event {askedStep}.',
   durableBeforeReply: '{first} answers {second} before its disk has what the answer says.',
-  acknowledgedStays: '{second} leads term {term} without index {index}, which was confirmed to a client.',
+  acknowledgedStays: '{second} leads term {term} without the entry at index {index} that a client was told is done.',
   onlyVotersCount: '{first} commits index {index}, which is not on the disks of a majority of its voters.',
   otherConfiguration: '{first} uses a configuration that its log does not have.',
 } as const;

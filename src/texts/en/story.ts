@@ -90,8 +90,7 @@ export const story = {
     oldNeverCommitted: 'The old {removed} {size:was|were} never committed.',
     committedErased: '{who} {count:loses|lose} {entries}, which {size:was|were} committed.',
     commits: '{leader} commits {entries}.',
-    setsCommitIndex: '{who} sets its commitIndex to {index}.',
-    commitsWithCount: '{leader} commits {entries}: it knows of copies on {stored} of {voters} servers.',
+    commitsWithCount: '{leader} commits {entries}: it counts copies on {stored} of {voters} servers.',
     tooFew: 'That is {stored} of {voters}, too few to commit.',
     oldTerm: '{leader} knows of {stored} copies of {entries}, but may not commit it: it is from the older term {term}.',
     notCommitted: '{leader} knows of {stored} copies of {entries}, but does not commit it.',
@@ -108,6 +107,7 @@ export const story = {
 
   messages: {
     late: 'A late {message} from {from} reaches {who}.',
+    lateOfOldTerm: 'A late {message} of term {term} from {from} reaches {who}.',
     again: 'A duplicate {message} from {from} reaches {who}.',
     lost: '{from}’s {message} to {who} is lost.',
     repliesLost: 'The {count:reply|replies} from {who} to {to} {count:is|are} lost.',
@@ -126,24 +126,36 @@ export const story = {
     waits: '{client} needs a session before it can send {command}.',
     registers: '{client} asks {server} for a session.',
     keepsAlive: '{client} asks {server} to keep its session.',
-    redirect: '{server} points to {leader}.',
+    redirect: '{server} redirects the client to {leader}.',
     refused: '{server} knows no leader.',
     transferring: '{server} refuses, because it is handing over.',
     confirms: '{who} {count:confirms|confirm} that {leader} leads.',
     asksLeader: '{server} asks {leader} for a readIndex.',
     readIndex: '{server} answers the read.',
     lease: '{server} answers alone, by its lease.',
-    local: '{server} answers without asking the others.',
+    local: '{server} serves it as a local read, without asking the others.',
     answers: '{server} answers {client}.',
     done: '{client} is told that {command} {size:is|are} done.',
     result: '{client} gets {result} for {command}.',
     reads: '{client} reads {key}={result}.',
     readsNothing: '{client} reads that {key} has no value.',
-    read: 'a read of {key}',
+    read: '“get {key}”',
     failed: '{client} is told that {command} {size:has|have} failed.',
     unknown: '{client} does not know whether {command} took effect.',
     unanswered: '{client} gets no answer to {command}.',
   },
+
+  /** Changes that a story leaves out, unless they go against Raft or violate a safety rule. */
+  details: {
+    commitIndex: '{who} {count:moves its|move their} commitIndex from {before} to {index}.',
+    matchIndex: '{who} counts {follower} as having its log up to index {index}.',
+    acknowledges: '{who} {count:acknowledges|acknowledge} the log up to index {index}.',
+    accepts: '{who} {count:accepts|accept} a heartbeat from {leader}.',
+    forgetsVote: '{who} {count:forgets its|forget their} vote in term {term}.',
+    answers: '{who} tells {client} that the command is done.',
+    loses: '{who} {count:loses|lose} {entries}.',
+  },
+  key: 'A cell shows an entry’s term, and is solid if its server knows it to be committed. Small numbers are indexes. A lock marks a commit. Red goes against Raft.',
 
   /** What servers do against Raft. */
   deviations: {

@@ -321,7 +321,8 @@ export const invariants = {
 export const findings = {
   electionSafety: '{first} 与 {second} 同为任期 {term} 的领导者。',
   leaderAppendOnly: '{first} 是领导者，却在索引 {index} 处失去了自己日志中的条目。',
-  logMatching: '{first} 与 {second} 有索引 {index}、任期 {term} 都相同而内容不同的条目。',
+  logMatching: '{first} 和 {second} 都有索引 {index}、任期 {term} 的条目，但两份日志到那里为止并不相同。',
+  ownLogDiffers: '{first} 再次有了索引 {index}、任期 {term} 的条目，但它的日志到那里为止已经不同。',
   leaderCompleteness: '{second} 领导任期 {term}，却没有索引 {index} 处已提交的条目。',
   stateMachineSafety: '{first} 与 {second} 在索引 {index} 处应用了不同的条目。',
   appliedOther: '{first} 在索引 {index} 处应用的条目与以前不同。',

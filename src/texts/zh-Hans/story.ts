@@ -82,7 +82,6 @@ export const story = {
     oldNeverCommitted: '原来的 {removed} 从未提交。',
     committedErased: '{who} 丢失了已提交的 {entries}。',
     commits: '{leader} 提交 {entries}。',
-    setsCommitIndex: '{who} 把自己的 commitIndex 设为 {index}。',
     commitsWithCount: '{leader} 提交 {entries}：据它所知，{voters} 台服务器中有 {stored} 台存有副本。',
     tooFew: '{voters} 台中只有 {stored} 台存有副本，不够提交。',
     oldTerm: '{leader} 知道 {entries} 有 {stored} 个副本，但不能提交：该条目属于较旧的任期 {term}。',
@@ -100,6 +99,7 @@ export const story = {
 
   messages: {
     late: '{from} 的一条迟到的 {message} 到达 {who}。',
+    lateOfOldTerm: '{from} 在任期 {term} 发出的一条 {message} 迟到，到达 {who}。',
     again: '{from} 的一条重复的 {message} 到达 {who}。',
     lost: '{from} 发给 {who} 的 {message} 丢失。',
     repliesLost: '{who} 给 {to} 的应答丢失。',
@@ -125,17 +125,28 @@ export const story = {
     asksLeader: '{server} 向 {leader} 请求 readIndex。',
     readIndex: '{server} 应答这次读。',
     lease: '{server} 凭租约独自应答。',
-    local: '{server} 没有询问其他服务器就应答。',
+    local: '{server} 按本地读应答，没有询问其他服务器。',
     answers: '{server} 应答 {client}。',
     done: '{client} 得知 {command} 已完成。',
     result: '{client} 的 {command} 得到结果 {result}。',
     reads: '{client} 读到 {key}={result}。',
     readsNothing: '{client} 读到 {key} 没有值。',
-    read: '对 {key} 的读',
+    read: '读命令“get {key}”',
     failed: '{client} 得知 {command} 失败。',
     unknown: '{client} 不知道 {command} 是否生效。',
     unanswered: '{client} 的 {command} 没有得到应答。',
   },
+
+  details: {
+    commitIndex: '{who} 把自己的 commitIndex 从 {before} 改为 {index}。',
+    matchIndex: '{who} 认为 {follower} 存有它到索引 {index} 为止的日志。',
+    acknowledges: '{who} 确认到索引 {index} 为止的日志。',
+    accepts: '{who} 接受 {leader} 的心跳。',
+    forgetsVote: '{who} 忘记了自己在任期 {term} 的投票。',
+    answers: '{who} 告诉 {client} 命令已完成。',
+    loses: '{who} 丢失 {entries}。',
+  },
+  key: '格子显示条目的任期；服务器知道条目已提交时，格子为实心。小数字是索引。锁表示提交。红色表示不符合 Raft。',
 
   deviations: {
     votes: '按照 Raft，{who} 应当拒绝投票',

@@ -44,7 +44,8 @@ function listBoxes(marks: readonly FigureMark[], x = 0, y = 0): Box[] {
       return [box(`"${mark.text}"`, left, mark.y - 0.75 * mark.size, width, 0.9 * mark.size)];
     }
     if (mark.kind === 'rect' && mark.radius !== undefined) return [box('box', mark.x, mark.y, mark.width, mark.height)];
-    if (mark.kind !== 'circle' || mark.fill === 'accent') return [];
+    // The smallest circle is the start of a late message's line.
+    if (mark.kind !== 'circle' || mark.radius <= 4) return [];
     return [box('sign', mark.x - mark.radius, mark.y - mark.radius, 2 * mark.radius, 2 * mark.radius)];
   });
 }

@@ -66,7 +66,7 @@ describe.each(testSeeds([4, 7, 65], 96))('the story of random run %i', (seed) =>
       const isFaulty = (text: string): boolean =>
         /undefined|null|NaN|\[object|S0\b|\{\w+[:}]\w| {2}| [.,]|^ /.test(text);
       expect(
-        told.filter(({ sentence, note }) => !/[.。]$/.test(sentence) || isFaulty(sentence) || isFaulty(note)),
+        told.filter(({ sentence, notes }) => !/[.。]$/.test(sentence) || [sentence, ...notes].some(isFaulty)),
       ).toEqual([]);
     }
 

@@ -81,9 +81,7 @@ it('tells a read with its round of heartbeats, and a snapshot with its chunks, i
     { at: 300, do: 'restart', server: 'S3' },
   ];
   const text = transcribe(tell({ ...THREE, raft, actions }, 600));
-  expect(text).toContain(
-    'ms  C1 sends a read of a to S1. S2 confirms that S1 leads. S1 answers the read. C1 reads a=1.\n',
-  );
+  expect(text).toContain('ms  C1 sends “get a” to S1. S2 confirms that S1 leads. S1 answers the read. C1 reads a=1.\n');
   expect(text.match(/.*S3.*snapshot.*/g)).toEqual([
     expect.stringContaining('S3 installs S1’s snapshot up to index 3.'),
   ]);
@@ -114,6 +112,15 @@ describe('a step that goes against Raft', () => {
       tell({ ...THREE, rules: { commit: 'copies == servers' }, actions: [submit(50, 'set x 1')] }, 100),
     );
     expect(text).toContain('Raft would commit x=1 with 2 of 3 copies.');
+  });
+
+  it.each([
+    ['answerOnAppend', 'C1 sends x=1 and x=2 to S1. S1 tells C1 that the command is done.'],
+    ['matchWholeLog', 'S1 counts S2 as having its log up to index 2.'],
+    ['leaderOverwrites', 'S1 copies x=1 to S2 and S3. S1 commits x=2.'],
+  ])('says what %s changes', (rule, sentence) => {
+    const actions = [submit(50, 'set x 1'), submit(51, 'set x 2')];
+    expect(transcribe(tell({ ...THREE, broken: [rule], actions }, 85))).toContain(sentence);
   });
 
   it('does not name a secret rule', () => {

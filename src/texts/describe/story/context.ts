@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/arrays.ts';
-import { formatCommandLabel } from '../../../engine/cluster/command-text.ts';
+import { formatCommandLabel, formatOperation } from '../../../engine/cluster/command-text.ts';
 import type { TraceEvent } from '../../../engine/cluster/types.ts';
 import type { Address } from '../../../engine/simulation/types.ts';
 import type { Command } from '../../../raft/command.ts';
@@ -58,9 +58,10 @@ export function countEntries({ first, last }: EntrySpan): number {
   return last - first + 1;
 }
 
-/** Traces often use bare numbers as commands, which would read as indexes or counts. */
+/** Quotes what would not read as a command: a read, and the bare numbers that traces often use. */
 function nameCommand(command: Command): string {
-  const label = formatCommandLabel(command);
+  const isRead = command.kind === 'client' && command.operation.kind === 'get';
+  const label = isRead ? formatOperation(command.operation) : formatCommandLabel(command);
   return /^\p{L}\S*$/u.test(label) ? label : `“${label}”`;
 }
 

@@ -22,11 +22,14 @@ function getVoteRequest(step: StoryStep) {
   return message?.type === 'RequestVoteRequest' || message?.type === 'PreVoteRequest' ? message : null;
 }
 
-/** Describes how far an election or a pre-vote has come. Of one that is won, the win says enough. */
+/** Describes how far an election or a pre-vote has come. Of one that is won, only votes against Raft are news. */
 export function describeElection(row: StoryRow, context: StoryTextContext): string[] {
   const win = row.steps.find(winsElection);
   const start = row.steps.flatMap((step) => describeStart(step, win !== undefined, context));
-  if (win !== undefined) return [...start, describeWin(win, row, context)];
+  if (win !== undefined) {
+    const wrongVotes = describeVotes({ ...row, steps: row.steps.filter(({ isDeviation }) => isDeviation) }, context);
+    return [...start, ...wrongVotes, describeWin(win, row, context)];
+  }
   return [...start, ...describeVotes(row, context), ...describeStanding(row, context)];
 }
 

@@ -13,6 +13,7 @@ import {
   getRaftState,
   getReceived,
   getServerStates,
+  isSameEntry,
   type StoryStep,
   winsElection,
 } from '../../../run/story/story-step.ts';
@@ -35,16 +36,26 @@ function getAppendRequest(step: StoryStep) {
   return message?.type === 'AppendEntriesRequest' ? message : null;
 }
 
-/** Describes what a row does to logs: entries that are appended, copied, erased and committed. */
-export function describeReplication(row: StoryRow, context: StoryTextContext): string[] {
+/**
+ * Describes what a row does to logs: entries that are appended, copied, erased and committed. `details` lead to the
+ * commit, so they stand before it.
+ */
+export function describeReplication(row: StoryRow, details: readonly string[], context: StoryTextContext): string[] {
   const commits = listCommits(row, context);
   const copies = row.steps.filter((step) => getAppendRequest(step) !== null && getLogChange(step).added !== null);
   const [commit] = commits;
   const isSameAsCommit = (step: StoryStep): boolean => {
     const { added, removed } = getLogChange(step);
-    return removed === null && added?.first === commit?.span.first && added?.last === commit?.span.last;
+    if (added === null || commit === undefined || removed !== null || getReceived(step)?.from !== commit.step.host)
+      return false;
+    const { first, last, log } = commit.span;
+    return (
+      added.first === first &&
+      added.last === last &&
+      isSameEntry(added.log.entryAt(last), log.entryAt(last) ?? added.log.entryAt(last))
+    );
   };
-  const isJoined = commits.length === 1 && copies.length > 0 && copies.every(isSameAsCommit);
+  const isJoined = details.length === 0 && commits.length === 1 && copies.length > 0 && copies.every(isSameAsCommit);
   const ownAppends = row.steps.filter((step) => getAppendRequest(step) === null);
   // Committing a joint configuration appends the next one.
   const followsCommit = (step: StoryStep): boolean =>
@@ -56,8 +67,13 @@ export function describeReplication(row: StoryRow, context: StoryTextContext): s
     ),
     ...describeCopies(copies, isJoined, context),
     ...describeErasures(row, context),
+    ...details,
     ...(commit === undefined ? describeMissingCommit(row, copies, context) : []),
-    ...(isJoined ? [] : commits.map(({ step, span }) => describeCommit(step, span, copies.length === 0, context))),
+    ...(isJoined
+      ? []
+      : commits.map(({ step, span }) =>
+          describeCommit(step, span, !copies.some((copy) => getReceived(copy)?.from === step.host), context),
+        )),
     ...describeOwnAppends(ownAppends.filter(followsCommit), context),
     ...describeRejections(row, context),
   ];

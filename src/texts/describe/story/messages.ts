@@ -3,7 +3,7 @@ import { isReply } from '../../../run/story/exchanges.ts';
 import { listUnexplainedLosses } from '../../../run/story/network.ts';
 import type { StoryRow } from '../../../run/story/rows.ts';
 import { isSignificant } from '../../../run/story/significance.ts';
-import { findFact, type StoryStep } from '../../../run/story/story-step.ts';
+import { findFact, getRaftState, type StoryStep } from '../../../run/story/story-step.ts';
 import { fillTemplate } from '../../text.ts';
 import { getMessageNoun } from '../phrases.ts';
 import { describeTogether, type StoryTextContext } from './context.ts';
@@ -21,7 +21,8 @@ export function describeMessages(
     const template = choose(step);
     if (step.transit === null || template === false) return null;
     const { from, message } = step.transit.envelope;
-    return { template, from: name(from), message: getMessageNoun(message, texts) };
+    const term = template === 'lateOfOldTerm' && 'term' in message ? message.term : 0;
+    return { template, from: name(from), message: getMessageNoun(message, texts), term };
   };
   const getReceiver = ({ transit }: StoryStep): Address | null => transit?.envelope.to ?? null;
   return describeTogether(
@@ -39,7 +40,9 @@ export function describeLateMessages({ steps }: StoryRow, context: StoryTextCont
     const { transit } = step;
     if (transit?.fate === 'duplicated') return 'duplicated';
     if (transit?.fate !== 'received' || !isSignificant(step)) return false;
-    return transit.envelope.copy > 0 ? 'again' : transit.isLate && 'late';
+    const { copy, message } = transit.envelope;
+    const isOfOldTerm = 'term' in message && message.term < (getRaftState(step.before)?.currentTerm ?? 0);
+    return copy > 0 ? 'again' : transit.isLate && (isOfOldTerm ? 'lateOfOldTerm' : 'late');
   });
 }
 

@@ -62,7 +62,9 @@ const GUARANTEES: ReadonlySet<InvariantName> = new Set<InvariantName>([
 /** Describes the first violation of each invariant. */
 export function describeViolations(violations: readonly Violation[], { name, texts }: StoryTextContext): string[] {
   return groupBy(violations, ({ invariant }) => invariant).map(([violation]) => {
-    const finding = describeViolationDetails(violation, name, texts);
+    // A story has no event numbers to refer to.
+    const { askedStep: _, ...values } = violation.values;
+    const finding = describeViolationDetails({ ...violation, values }, name, texts);
     if (violation.allowedBy !== undefined)
       return finding + texts.betweenSentences + texts.allowances[violation.allowedBy];
     return fillTemplate(texts.story.deviations.violation, {

@@ -10,7 +10,6 @@ import {
   getLeaderCommit,
   getRaftState,
   getReceived,
-  getServerStates,
   type StoryStep,
   startsElection,
   startsPreVote,
@@ -20,6 +19,7 @@ import { fillTemplate } from '../../text.ts';
 import { describeEvent } from '../events.ts';
 import { describeAnswers, describeRequests } from './clients.ts';
 import { describeAlike, nameHosts, type StoryTextContext } from './context.ts';
+import { describeDetails } from './details.ts';
 import { describeElection, describeNewFollowers, describeStepDowns } from './elections.ts';
 import { describeFaults } from './faults.ts';
 import { describeReplication, describeSnapshots } from './logs.ts';
@@ -29,25 +29,25 @@ import { describeNotes } from './notes.ts';
 /** The words of a row, a fold or a quiet stretch. */
 export interface StoryItemText {
   readonly sentence: string;
-  /** What goes against Raft, and the harm that it does. Empty if nothing does. */
-  readonly note: string;
+  /** What goes against Raft, and the harm that it does. */
+  readonly notes: readonly string[];
 }
 
 /** Describes an item from its steps alone, so the text of a row that is under way says how far it has come. */
 export function describeStoryItem(item: StoryItem, context: StoryTextContext): StoryItemText {
   const { story, betweenSentences } = context.texts;
-  if (item.kind === 'fold') return { sentence: describeFold(item, context), note: '' };
+  if (item.kind === 'fold') return { sentence: describeFold(item, context), notes: [] };
   if (item.kind === 'quiet') {
     const values = { time: formatRoughDuration(item.toUs - item.fromUs), count: item.heartbeats };
-    return { sentence: fillTemplate(item.heartbeats === 0 ? story.silent : story.quiet, values), note: '' };
+    return { sentence: fillTemplate(item.heartbeats === 0 ? story.silent : story.quiet, values), notes: [] };
   }
-  const join = (sentences: readonly string[]): string => [...new Set(sentences)].join(betweenSentences);
-  return { sentence: join(describeRow(item, context)), note: join(describeNotes(item, context)) };
+  const sentence = [...new Set(describeRow(item, context))].join(betweenSentences);
+  return { sentence, notes: [...new Set(describeNotes(item, context))] };
 }
 
-/** Joins an item's sentence and note, for readers who get no colour. */
-export function toPlainText({ sentence, note }: StoryItemText, { texts }: Pick<StoryTextContext, 'texts'>): string {
-  return note === '' ? sentence : sentence + texts.betweenSentences + note;
+/** Joins an item's sentence and notes, for readers who get no colour. */
+export function toPlainText({ sentence, notes }: StoryItemText, { texts }: Pick<StoryTextContext, 'texts'>): string {
+  return [sentence, ...notes].join(texts.betweenSentences);
 }
 
 /** Formats a duration to the millisecond, or to a tenth of a second from ten seconds on. */
@@ -58,7 +58,8 @@ export function formatRoughDuration(us: number): string {
 }
 
 function describeRow(row: StoryRow, context: StoryTextContext): string[] {
-  if (row.kind === 'fault') return describeFaults(row, context);
+  const details = describeDetails(row, context);
+  if (row.kind === 'fault') return [...describeFaults(row, context), ...details];
   if (context.name.isLesson === true) return describeLessonRow(row, context);
   const { steps } = row;
   const hasSucceeded = steps.some((step) => winsElection(step) || getLeaderCommit(step) !== null);
@@ -66,17 +67,17 @@ function describeRow(row: StoryRow, context: StoryTextContext): string[] {
     ...describeFacts(steps, isOpeningFact, context),
     ...describeRequests(row, context),
     ...describeElection(row, context),
-    ...describeReplication(row, context),
+    ...describeReplication(row, details, context),
     ...describeSnapshots(row, context),
     ...describeFacts(steps, isClosingFact, context),
     ...describeStepDowns(row, context),
   ];
   // A vote or an entry implies the new term. Otherwise it is the news.
-  const followers = effects.length === 0 ? describeNewFollowers(steps, context) : [];
+  const followers = effects.length === details.length ? describeNewFollowers(steps, context) : [];
   const sentences = [
     ...describeLateMessages(row, context),
-    ...effects,
     ...followers,
+    ...effects,
     ...describeLosses(row, hasSucceeded, context),
     ...describeAnswers(row, context),
   ];
@@ -129,14 +130,6 @@ function describeFacts(
 
 /** For a row whose only point is its note, or an action without effect. */
 function describePlainly(step: StoryStep, context: StoryTextContext): string[] {
-  const states = getServerStates(step);
-  if (states !== null && states.is.commitIndex !== states.was.commitIndex) {
-    const values = { ...nameHosts([step.host], context), index: states.is.commitIndex };
-    return [
-      ...describeMessages([step], context, () => 'arrives'),
-      fillTemplate(context.texts.story.logs.setsCommitIndex, values),
-    ];
-  }
   const client = step.sent.find(({ to }) => isClient(to))?.to;
   if (client !== undefined) {
     const values = { server: nameHosts([step.host], context).who, client: context.name(client) };

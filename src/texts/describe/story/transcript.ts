@@ -8,11 +8,11 @@ import { describeStoryItem } from './story.ts';
 /** Returns a story as lines of plain text: each row after its time, `+` before a fold and `!` before a note. */
 export function formatTranscript(story: Story, context: StoryTextContext): string[] {
   const lines = story.items.flatMap((item): (readonly [margin: string, text: string])[] => {
-    const { sentence, note } = describeStoryItem(item, context);
+    const { sentence, notes } = describeStoryItem(item, context);
     if (item.kind === 'quiet') return [['', `(${sentence})`]];
     if (item.kind === 'fold') return [['+', sentence]];
     const row = [`${Math.round(getFirstStep(item).atUs / US_PER_MS)} ms`, sentence] as const;
-    return note === '' ? [row] : [row, ['!', note]];
+    return [row, ...notes.map((note) => ['!', note] as const)];
   });
   const initial = describeViolations(story.initialViolations, context).map((text) => ['!', text] as const);
   const width = lines.reduce((widest, [margin]) => Math.max(widest, margin.length), 1);

@@ -70,7 +70,7 @@ describe('a recorded run', () => {
     expect(findRowProblems(traceSteps(timeline), rows.map(listStepNumbers))).toEqual([]);
     const told = rows.map((row) => describeStoryItem(row, { timeline, name: formatAddress, texts: en }));
     expect(told.map(({ sentence }) => sentence).join(' ')).toMatch(/S\d wins term 1\..* copies .* crashes\./);
-    expect(told.some(({ note }) => note !== '')).toBe(kind === 'wrong');
+    expect(told.some(({ notes }) => notes.length > 0)).toBe(kind === 'wrong');
   });
 
   it('has the traced states, explains every step, and breaks no safety rule', async () => {
