@@ -110,6 +110,20 @@ function chooseWindow(
   return { first: Math.max(start, last - cells + 1), last };
 }
 
+/** `at` is the middle of the log's top edge. */
+function drawIndexes(first: number, last: number, at: Point, cellWidth: number): FigureMark[] {
+  // The lane would run through the indexes.
+  const marks: FigureMark[] = [
+    { kind: 'rect', x: at.x - 5, y: at.y - INDEX_HEIGHT, width: 10, height: INDEX_HEIGHT, fill: 'paper' },
+  ];
+  for (let index = first; index <= last; index++) {
+    const x = at.x + (index - (first + last) / 2) * cellWidth;
+    const isLegible = String(index).length * 7 < cellWidth || index === last;
+    if (isLegible) marks.push(captionAt(x, at.y - INDEX_HEIGHT / 2, String(index), { anchor: 'middle', size: 11 }));
+  }
+  return marks;
+}
+
 function drawLog(
   shown: ShownLog,
   first: number,
@@ -123,23 +137,10 @@ function drawLog(
   const { cellWidth } = layout;
   const left = getLaneX(layout, id) - ((last - first + 1) * cellWidth) / 2;
   const getMiddle = (index: number): number => left + (index - first + 0.5) * cellWidth;
-  const marks: FigureMark[] = [];
-  // The lane would run through the indexes.
-  if (hasIndexes)
-    marks.push({
-      kind: 'rect',
-      x: getLaneX(layout, id) - 5,
-      y: top - INDEX_HEIGHT,
-      width: 10,
-      height: INDEX_HEIGHT,
-      fill: 'paper',
-    });
+  const marks = hasIndexes ? drawIndexes(first, last, { x: getLaneX(layout, id), y: top }, cellWidth) : [];
   let height = LINE_HEIGHT;
   for (let index = first; index <= last; index++) {
     const x = getMiddle(index);
-    const isLegible = String(index).length * 7 < cellWidth || index === last;
-    if (hasIndexes && isLegible)
-      marks.push(captionAt(x, top - INDEX_HEIGHT / 2, String(index), { anchor: 'middle', size: 11 }));
     if (index <= log.lastIndex) marks.push(drawCell(log, index, commitIndex, { x, y: top }, layout));
     if (!removed || index < removed.first || index > removed.last) continue;
     const y = index <= log.lastIndex ? top + LINE_HEIGHT : top;
