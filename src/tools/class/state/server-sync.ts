@@ -8,7 +8,7 @@ import {
   getStopFinder,
   toScenarioWithActions,
 } from '../../../page/api/state.ts';
-import { encodeRunLink, isLinkTooLong } from '../../../run/scenario/link.ts';
+import { encodeRunLink } from '../../../run/scenario/link.ts';
 import type { Scenario, TranslatedTextJson } from '../../../run/scenario/types.ts';
 import { deflateCompression } from '../../../runner/compression.ts';
 import type { Language } from '../../../texts/index.ts';
@@ -31,6 +31,9 @@ import { getCorrectPollAnswer, getCurrentPoll } from './questions.ts';
 const REQUEST_TIMEOUT_MS = 4_000;
 /** After a server restart, phones need a few seconds to resend their answers. */
 const RECOVERY_MS = 10_000;
+
+/** Phones open the link with a tap, so it may be longer than one that is sent. It carries all texts of its scene. */
+const MAX_TAKE_HOME_LENGTH = 8_000;
 
 /**
  * Builds a link to the current position, without upcoming questions and the actions scheduled for them. Null for
@@ -58,7 +61,7 @@ async function buildTakeHomeLink(state: AppState): Promise<string | null> {
   const fingerprint = stateHash(timeline.worldAt(cursor.step));
   const link = { scenario, position, fingerprint, branch: null, view: {} };
   const hash = await encodeRunLink(link, deflateCompression);
-  if (isLinkTooLong(hash)) return null;
+  if (hash.length > MAX_TAKE_HOME_LENGTH) return null;
   if (state.language === 'en') return hash;
   return encodeRunLink({ ...link, scenario: withTranslations(scenario, state.language) }, deflateCompression);
 }
