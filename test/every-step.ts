@@ -22,6 +22,21 @@ const MANUAL_ACTIONS = scenarioToSpec({
   ],
 });
 
+/** A request loses one of its two entries, and another one both. */
+const SHORTENED_REQUESTS = scenarioToSpec({
+  raftlight: 1,
+  servers: [
+    { id: 'S1', state: { currentTerm: 1, votedFor: 'S1', role: 'leader', log: [1, 1], nextIndex: { S2: 1, S3: 1 } } },
+    { id: 'S2' },
+    { id: 'S3' },
+  ],
+  actions: [
+    { at: 1, do: 'fireTimer', server: 'S1', timer: 'heartbeat' },
+    { at: 2, do: 'shorten', message: 'S1>S2#1', keep: 1 },
+    { at: 2, do: 'shorten', message: 'S1>S3#1', keep: 0 },
+  ],
+});
+
 /** A server loses its disk, and catches up before it votes. */
 const WIPED_DISK = scenarioToSpec({
   raftlight: 1,
@@ -53,6 +68,7 @@ function collectStepEvents(spec: ClusterSpec, count: number): readonly TraceEven
 export const COVERAGE_STEP_EVENTS: readonly (readonly TraceEvent[])[] = [
   ...collectStepEvents(MANUAL_ACTIONS, 200),
   ...collectStepEvents(WIPED_DISK, 200),
+  ...collectStepEvents(SHORTENED_REQUESTS, 20),
   ...SEEDS.flatMap((seed) => {
     const { spec, faultySteps } = runSwarm(seed);
     return collectStepEvents(spec, faultySteps);

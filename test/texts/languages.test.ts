@@ -187,6 +187,7 @@ describe('manual actions, in Chinese', () => {
     { do: 'crash', server: 1 },
     { do: 'partition', groups: [[1, 2], [3]] },
     { do: 'delay', message, byUs: 5000 },
+    { do: 'shorten', message, keep: 1 },
     { do: 'takeMessage', message },
     { do: 'freezeTimer', server: 1, timer: 0 },
     { do: 'setClock', server: 1, ratePpm: 1_100_000 },

@@ -19,6 +19,7 @@ const DEFAULT_RULE_BY_FACT: { readonly [T in Exclude<FactType, DecidedType>]: Ru
   MessageReleased: null,
   MessageDelayed: null,
   MessageDuplicated: null,
+  MessageShortened: null,
   TimerSet: 'randomTimeouts',
   TimerFired: null,
   TimerFrozen: null,

@@ -75,6 +75,12 @@ function createSendCost({ commandUs, entryUs }: ServerWork): (message: WireMessa
   };
 }
 
+/** Raft lets a leader send any prefix of the entries that a follower lacks, so the result is still a run of Raft. */
+function shortenRequest(message: WireMessage, keep: number): WireMessage | null {
+  if (message.type !== 'AppendEntriesRequest' || message.entries.count <= keep) return null;
+  return { ...message, entries: { ...message.entries, count: keep } };
+}
+
 function selectProtocol(spec: ClusterSpec): ClusterProtocol {
   return spec.lesson ?? raftProtocol(spec);
 }
@@ -147,6 +153,7 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
     },
     resolveLeader: resolveLeaderPlaceholder,
     refuseOrder: (order) => (isDecideOrder(order) ? findDecideRefusal(order) : null),
+    shorten: shortenRequest,
     ...(spec.work !== undefined && { workUs: createSendCost(spec.work) }),
   };
 }

@@ -92,6 +92,7 @@ function takeAction<State, Disk, Message, Note, Order>(
     case 'decide':
     case 'duplicate':
     case 'delay':
+    case 'shorten':
       return takeMessageAction(sim, action);
     case 'fireTimer':
     case 'freezeTimer':
@@ -332,6 +333,8 @@ function takeMessageAction<State, Disk, Message, Note, Order>(
       return requeue(sim, delayed(envelope, action.byUs, sim.nowUs));
     case 'duplicate':
       return duplicate(sim, envelope);
+    case 'shorten':
+      return shorten(sim, envelope, action.keep);
     default:
       return assertNever(action);
   }
@@ -391,6 +394,21 @@ function duplicate<State, Disk, Message, Note, Order>(
   const twin: Envelope<Message> = { ...envelope, copy };
   sim.emit(null, { type: 'MessageDuplicated', envelope: twin }, []);
   requeue(sim, twin);
+}
+
+function shorten<State, Disk, Message, Note, Order>(
+  sim: SimulationCore<State, Disk, Message, Note, Order>,
+  envelope: Envelope<Message>,
+  keep: number,
+): void {
+  const message = sim.protocol.shorten?.(envelope.message, keep) ?? null;
+  if (message === null) {
+    requeue(sim, envelope);
+    return ignore(sim, null, 'shorten', 'it has no entries to leave out');
+  }
+  const shortened = { ...envelope, message };
+  sim.emit(null, { type: 'MessageShortened', envelope: shortened, keep }, []);
+  requeue(sim, shortened);
 }
 
 function takeTimerAction<State, Disk, Message, Note, Order>(

@@ -29,6 +29,8 @@ export const SIM_FACTS = {
   MessageReleased: { envelope },
   MessageDelayed: { envelope, byUs: numberField },
   MessageDuplicated: { envelope },
+  /** The request carries only its first `keep` entries. */
+  MessageShortened: { envelope, keep: numberField },
   /** `delayUs` is counted by the server's own clock. */
   TimerSet: { timer: timerField, dueAtUs: numberField, delayUs: numberField },
   /** `byHand`: an action let it run out early. */

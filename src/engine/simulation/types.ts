@@ -88,6 +88,8 @@ export interface SimProtocol<State, Disk, Message, Note, Order> {
   resolveLeader?(action: SimAction<Order>, hosts: readonly Host<State, Disk, Message>[]): SimAction<Order> | null;
   /** Returns why an order can have no effect, or null if the host should get it. */
   refuseOrder?(order: Order): string | null;
+  /** Returns a message with only the first `keep` items of its payload, or null if it has no more than that. */
+  shorten?(message: Message, keep: number): Message | null;
 }
 
 /** One direction of a network link. Loss and duplication rates are in parts per million. */
@@ -221,6 +223,8 @@ export type SimAction<Order> =
   /** Delivers the message now and forces its receiver to accept or reject it, regardless of its rules. */
   | { readonly do: 'decide'; readonly message: MessageRef; readonly answer: boolean }
   | { readonly do: 'delay'; readonly message: MessageRef; readonly byUs: number }
+  /** Leaves only the first `keep` entries in a request, as if its sender had chosen a smaller batch. */
+  | { readonly do: 'shorten'; readonly message: MessageRef; readonly keep: number }
   | { readonly do: 'fireTimer' | 'freezeTimer' | 'unfreezeTimer'; readonly server: Address; readonly timer: number }
   /** Changes the clock's rate, sets it forward or back by `jumpUs`, or both. */
   | { readonly do: 'setClock'; readonly server: Address; readonly ratePpm?: number; readonly jumpUs?: number }

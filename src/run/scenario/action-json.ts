@@ -66,6 +66,7 @@ const FIELD_CODECS: { readonly [name: string]: FieldCodec } = {
   jumpMs: fieldCodec('jumpUs', msToUsOrThrow, usToMs),
   ratePpm: fieldCodec('ratePpm', identity, identity),
   write: fieldCodec('write', identity, identity),
+  keep: fieldCodec('keep', identity, identity),
   answer: fieldCodec('answer', identity, identity),
 };
 

@@ -23,8 +23,11 @@ type FormParser = (parts: readonly string[], servers: readonly string[]) => Memb
 
 const SERVER = '(s\\d|leader)';
 const SERVERS = '((?:s\\d|leader)(?: (?:s\\d|leader))*)';
+const MESSAGE = '([sc]\\d) ([sc]\\d) (\\d+(?:\\.\\d+)?)';
 const normalizeName = (word = ''): string => (word.toLowerCase() === 'leader' ? 'leader' : word.toUpperCase());
 const normalizeNames = (words = ''): string[] => words.trim().split(' ').map(normalizeName);
+const nameMessage = ([from, to, number = '']: readonly string[]): string =>
+  `${normalizeName(from)}>${normalizeName(to)}#${number}`;
 
 /** The keyword of each action on a single server. */
 const SERVER_ACTIONS: { readonly [word: string]: Members } = {
@@ -38,7 +41,15 @@ const SERVER_ACTIONS: { readonly [word: string]: Members } = {
 };
 const MESSAGE_ACTIONS = ['drop', 'hold', 'release', 'deliver', 'duplicate'];
 const COMMANDS = ['set', 'get', 'add', 'delete', 'cas'];
-const FIRST_WORDS = [...Object.keys(SERVER_ACTIONS), 'cut', 'restore', 'partition', ...MESSAGE_ACTIONS, ...COMMANDS];
+const FIRST_WORDS = [
+  ...Object.keys(SERVER_ACTIONS),
+  'cut',
+  'restore',
+  'partition',
+  'shorten',
+  ...MESSAGE_ACTIONS,
+  ...COMMANDS,
+];
 
 /** The pattern and parser of each action form. Words are separated by single spaces. */
 const FORMS: readonly (readonly [string, FormParser])[] = [
@@ -68,12 +79,10 @@ const FORMS: readonly (readonly [string, FormParser])[] = [
     }),
   ],
   [
-    `(${MESSAGE_ACTIONS.join('|')}) ([sc]\\d) ([sc]\\d) (\\d+(?:\\.\\d+)?)`,
-    ([word = '', from, to, number = '']) => ({
-      do: word.toLowerCase(),
-      message: `${normalizeName(from)}>${normalizeName(to)}#${number}`,
-    }),
+    `(${MESSAGE_ACTIONS.join('|')}) ${MESSAGE}`,
+    ([word = '', ...message]) => ({ do: word.toLowerCase(), message: nameMessage(message) }),
   ],
+  [`shorten ${MESSAGE} to (\\d+)`, (parts) => ({ do: 'shorten', message: nameMessage(parts), keep: Number(parts[3]) })],
   [
     `(${COMMANDS.join('|')}) (.+?)(?: at (s\\d|leader|any))?(?: by (c\\d))?`,
     ([word = '', rest = '', server, client = 'C1']) => ({
@@ -149,7 +158,8 @@ function formatActionWords(action: ScheduledActionJson): string {
       return `${action.command.replaceAll(' ', '-')}${at}${action.client === 'C1' ? '' : `-by-${action.client}`}`;
     }
     default: {
-      if ('message' in action) return `${action.do}-${action.message.replace(/[>#]/g, '-')}`;
+      if ('message' in action)
+        return `${action.do}-${action.message.replace(/[>#]/g, '-')}${'keep' in action ? `-to-${action.keep}` : ''}`;
       const members: Members = action;
       const matches = ([, { do: what, timer }]: [string, Members]): boolean =>
         what === action.do && timer === members['timer'];

@@ -385,6 +385,8 @@ const action = taggedUnionSchema(
     },
     duplicate: { message: messageNameSchema },
     delay: { message: messageNameSchema, byMs: millisecondsSchema() },
+    /** Leaves only the first `keep` entries in an AppendEntries request. */
+    shorten: { message: messageNameSchema, keep: integerSchema(0, MAX_STEP) },
     fireTimer: { server: serverOrLeaderSchema, timer },
     freezeTimer: { server: serverOrLeaderSchema, timer },
     unfreezeTimer: { server: serverOrLeaderSchema, timer },

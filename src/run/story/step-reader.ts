@@ -57,6 +57,7 @@ export class StepReader {
     const { envelope, kind, action, before } = run.record;
     const [first] = facts;
     if (first?.type === 'MessageDuplicated') return { envelope: first.envelope, fate: 'duplicated', isLate: false };
+    if (first?.type === 'MessageShortened') return { envelope: first.envelope, fate: 'shortened', isLate: false };
     // A cut also loses messages, but the step is about the cut.
     if (envelope === null || (action !== null && !('message' in action))) return null;
     if (kind === StepKind.loss || action?.do === 'drop') return { envelope, fate: 'lost', isLate: false };

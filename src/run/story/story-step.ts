@@ -35,7 +35,7 @@ export interface StoryStep {
 /** What became of a message in a step. */
 export interface Transit {
   readonly envelope: ClusterEnvelope;
-  readonly fate: 'received' | 'lost' | 'duplicated';
+  readonly fate: 'received' | 'lost' | 'duplicated' | 'shortened';
   /** True if a later message on the same link arrived first, or the message took far longer than the link does. */
   readonly isLate: boolean;
 }

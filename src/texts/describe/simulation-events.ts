@@ -50,6 +50,10 @@ export const simulationEventDescribers = {
   MessageDelayed: (fact, context) =>
     chooseEventText('MessageDelayed', { ...getMessageValues(fact, context), duration: formatDurationMs(fact.byUs) }),
   MessageDuplicated: (fact, context) => chooseEventText('MessageDuplicated', getMessageValues(fact, context)),
+  MessageShortened: (fact, context) => {
+    const values = { ...getMessageValues(fact, context), keep: fact.keep };
+    return chooseEventText('MessageShortened', values, fact.keep === 0 ? 'shortenedToNothing' : 'MessageShortened');
+  },
 
   Started: (_, { self, name }) => {
     if (self !== null && isClient(self)) return chooseEventText('Started', {}, 'clientStarts');

@@ -21,6 +21,7 @@ export const actionTexts = {
   sayNo: 'make {server} say no to {message}',
   duplicate: 'duplicate {message}',
   delay: 'delay {message} by {byUs}',
+  shorten: 'shorten {message} to {keep} {keep:entry|entries}',
   fireTimer: 'let the {timer} of {server} run out',
   freezeTimer: 'freeze the {timer} of {server}',
   unfreezeTimer: 'let the {timer} of {server} run',

@@ -13,6 +13,10 @@ export const eventSentences = {
   MessageReleased: 'The {message} from {from} to {to} is on its way again.',
   MessageDelayed: 'The {message} from {from} to {to} takes {duration} longer.',
   MessageDuplicated: 'The {message} from {from} to {to} is now on its way twice.',
+  MessageShortened:
+    'The request from {from} to {to} now carries only its first {keep:entry|# entries}. Raft lets a leader send fewer entries than a follower lacks.',
+  shortenedToNothing:
+    'The request from {from} to {to} now carries no entries. Raft lets a leader send fewer entries than a follower lacks.',
 
   startsAsFollower: '{who} starts as a follower.',
   clientStarts: '{who} is ready to send commands.',

@@ -8,6 +8,7 @@ export const eventTitles = {
   MessageReleased: 'The {message} from {from} to {to} is released',
   MessageDelayed: 'The {message} from {from} to {to} is delayed',
   MessageDuplicated: 'The {message} from {from} to {to} is duplicated',
+  MessageShortened: 'The request from {from} to {to} is shortened',
 
   Started: '{who} starts',
   TimerSet: '{who} sets its {timer}',

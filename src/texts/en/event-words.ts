@@ -89,6 +89,7 @@ export const eventWords = {
     decide: 'decide',
     duplicate: 'duplicate',
     delay: 'delay',
+    shorten: 'shorten',
     fireTimer: 'let the timer run out',
     freezeTimer: 'freeze the timer',
     unfreezeTimer: 'let the timer run',

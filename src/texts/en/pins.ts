@@ -24,6 +24,7 @@ export const pins = {
     decide: 'decide',
     duplicate: 'duplicate',
     delay: 'delay',
+    shorten: 'shorten',
     fireTimer: 'timeout',
     freezeTimer: 'stop timer',
     unfreezeTimer: 'start timer',

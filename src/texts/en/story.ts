@@ -113,6 +113,8 @@ export const story = {
     repliesLost: 'The {count:reply|replies} from {who} to {to} {count:is|are} lost.',
     lostByCrash: '{from}’s {message} is lost: {who} {count:has|have} crashed.',
     duplicated: '{from}’s {message} to {who} is duplicated.',
+    shortened: '{from}’s request to {who} carries only {entries}.',
+    emptied: '{from}’s request to {who} carries no entries.',
     arrives: '{who} {count:receives|receive} {a message} from {from}.',
     likewise: '{sentence} The same goes for {who}.',
     sends: '{from} sends “{message}” to {who}.',

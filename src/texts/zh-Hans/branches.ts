@@ -22,6 +22,7 @@ export const actionTexts = {
   sayNo: '让 {server} 拒绝{message}',
   duplicate: '复制{message}',
   delay: '将{message}延迟 {byUs}',
+  shorten: '将{message}缩短为 {keep} 个条目',
   fireTimer: '让 {server} 的{timer}到期',
   freezeTimer: '冻结 {server} 的{timer}',
   unfreezeTimer: '放开 {server} 的{timer}',

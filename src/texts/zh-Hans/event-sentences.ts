@@ -13,6 +13,8 @@ export const eventSentences = {
   MessageReleased: '{from} 到 {to} 的{message}继续前进。',
   MessageDelayed: '{from} 到 {to} 的{message}将多花 {duration}。',
   MessageDuplicated: '{from} 到 {to} 的{message}现在有两份在途。',
+  MessageShortened: '{from} 到 {to} 的请求现在只携带前 {keep} 个条目。Raft 允许领导者只发送跟随者所缺条目的一部分。',
+  shortenedToNothing: '{from} 到 {to} 的请求现在不携带条目。Raft 允许领导者只发送跟随者所缺条目的一部分。',
 
   startsAsFollower: '{who} 以跟随者 (follower) 身份启动。',
   clientStarts: '{who} 可以发送命令了。',

@@ -8,6 +8,7 @@ export const eventTitles = {
   MessageReleased: '{from} 到 {to} 的{message}被放行',
   MessageDelayed: '{from} 到 {to} 的{message}被延迟',
   MessageDuplicated: '{from} 到 {to} 的{message}被复制',
+  MessageShortened: '{from} 到 {to} 的请求被缩短',
 
   Started: '{who} 启动',
   TimerSet: '{who} 设置{timer}',

@@ -83,6 +83,7 @@ export const eventWords = {
     decide: '代为决定',
     duplicate: '复制',
     delay: '延迟',
+    shorten: '缩短',
     fireTimer: '让定时器到期',
     freezeTimer: '冻结定时器',
     unfreezeTimer: '放开定时器',
@@ -111,6 +112,7 @@ export const eventWords = {
     'it is not cut': '没有切断',
     'it is held already': '已经扣住',
     'it is not held': '没有扣住',
+    'it has no entries to leave out': '没有可以去掉的条目',
     'a server asks this rule only where it says yes': '服务器只在这条规则成立时才询问它',
     'only a leader has the state for this work; set the role by hand instead':
       '只有领导者才有做这件事所需的状态，请改为手动设置角色',

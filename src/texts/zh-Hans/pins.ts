@@ -22,6 +22,7 @@ export const pins: Messages['pins'] = {
     decide: '决定',
     duplicate: '复制',
     delay: '延迟',
+    shorten: '缩短',
     fireTimer: '超时',
     freezeTimer: '停止计时',
     unfreezeTimer: '继续计时',

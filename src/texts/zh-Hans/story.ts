@@ -105,6 +105,8 @@ export const story = {
     repliesLost: '{who} 给 {to} 的应答丢失。',
     lostByCrash: '{from} 的 {message} 丢失：{who} 已崩溃。',
     duplicated: '{from} 发给 {who} 的 {message} 被复制。',
+    shortened: '{from} 发给 {who} 的请求只携带 {entries}。',
+    emptied: '{from} 发给 {who} 的请求不携带条目。',
     arrives: '{who} 收到 {from} 的 {message}。',
     likewise: '{sentence}{who} 也是如此。',
     sends: '{from} 把“{message}”发给 {who}。',

@@ -90,6 +90,7 @@ const action = fc.oneof(
   fc.record({ do: fc.constantFrom('drop', 'hold', 'release', 'deliver', 'duplicate'), message }),
   fc.record({ do: fc.constant('decide'), message, answer: fc.boolean() }),
   fc.record({ do: fc.constant('delay'), message, byMs: ms }),
+  fc.record({ do: fc.constant('shorten'), message, keep: fc.nat(5) }),
   fc.record({ do: fc.constantFrom('fireTimer', 'freezeTimer', 'unfreezeTimer'), server, timer }),
   fc.record(
     { do: fc.constant('setClock'), server, ratePpm, jumpMs: ms },

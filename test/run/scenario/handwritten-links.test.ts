@@ -115,6 +115,7 @@ it('formats every action as it is parsed', () => {
     'crash-S1@0ms,restart-S1@e12,freeze-leader@1.5ms,resume-S2@3ms,time-out-S3@4ms,heartbeat-S1@4ms',
     'cut-off-S1-S2@1ms,partition-S1/S2/S3-S4-S5@2ms,cut-S1-S2@3ms,cut-S3-to-S4@3ms,restore-S1-S2@4ms,restore-all@5ms',
     'set-x-5@1ms,get-x-at-S2-by-C2@2ms,add-y-1-at-any@3ms,drop-S1-C1-2@e7,hold-S1-S2-5.1@9ms',
+    'shorten-S1-S2-5-to-0@9ms,shorten-S1-S3-2.1-to-12@e8',
   ].join(',');
   const actions = acts.split(',').map((act) => parseActionShorthand(act, 5));
   expect(

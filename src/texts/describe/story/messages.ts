@@ -6,9 +6,14 @@ import { isSignificant } from '../../../run/story/significance.ts';
 import { findFact, getRaftState, type StoryStep } from '../../../run/story/story-step.ts';
 import { fillTemplate } from '../../text.ts';
 import { getMessageNoun } from '../phrases.ts';
-import { describeTogether, type StoryTextContext } from './context.ts';
+import { describeTogether, nameEntries, type StoryTextContext } from './context.ts';
 
-type MessageTemplate = Exclude<keyof StoryTextContext['texts']['story']['messages'], 'likewise' | 'repliesLost'>;
+type MessageTemplate = Exclude<
+  keyof StoryTextContext['texts']['story']['messages'],
+  'likewise' | 'repliesLost' | 'shortened' | 'emptied'
+>;
+
+const getReceiver = ({ transit }: StoryStep): Address | null => transit?.envelope.to ?? null;
 
 /** Describes the messages of these steps with the template that `choose` picks, once for all their receivers. */
 export function describeMessages(
@@ -24,7 +29,6 @@ export function describeMessages(
     const term = template === 'lateOfOldTerm' && 'term' in message ? message.term : 0;
     return { template, from: name(from), message: getMessageNoun(message, texts), term };
   };
-  const getReceiver = ({ transit }: StoryStep): Address | null => transit?.envelope.to ?? null;
   return describeTogether(
     steps,
     context,
@@ -44,6 +48,25 @@ export function describeLateMessages({ steps }: StoryRow, context: StoryTextCont
     const isOfOldTerm = 'term' in message && message.term < (getRaftState(step.before)?.currentTerm ?? 0);
     return copy > 0 ? 'again' : transit.isLate && (isOfOldTerm ? 'lateOfOldTerm' : 'late');
   });
+}
+
+/** Describes the requests from which an action has removed entries. */
+export function describeShortenedRequests({ steps }: StoryRow, context: StoryTextContext): string[] {
+  const { shortened, emptied } = context.texts.story.messages;
+  const read = ({ transit }: StoryStep) => {
+    const message = transit?.fate === 'shortened' ? transit.envelope.message : null;
+    if (message?.type !== 'AppendEntriesRequest') return null;
+    const { log, first, count } = message.entries;
+    const entries = count === 0 ? '' : nameEntries({ log, first, last: first + count - 1 }, context);
+    return { from: context.name(message.leaderId), entries };
+  };
+  return describeTogether(
+    steps,
+    context,
+    read,
+    (values, who) => fillTemplate(values.entries === '' ? emptied : shortened, { ...values, ...who }),
+    getReceiver,
+  );
 }
 
 /** Describes lost messages. Once an exchange has succeeded, only those that the user dropped or a client misses count. */

@@ -23,7 +23,7 @@ import { describeDetails } from './details.ts';
 import { describeElection, describeNewFollowers, describeStepDowns } from './elections.ts';
 import { describeFaults } from './faults.ts';
 import { describeReplication, describeSnapshots } from './logs.ts';
-import { describeLateMessages, describeLosses, describeMessages } from './messages.ts';
+import { describeLateMessages, describeLosses, describeMessages, describeShortenedRequests } from './messages.ts';
 import { describeNotes } from './notes.ts';
 
 /** The words of a row, a fold or a quiet stretch. */
@@ -75,6 +75,7 @@ function describeRow(row: StoryRow, context: StoryTextContext): string[] {
   // A vote or an entry implies the new term. Otherwise it is the news.
   const followers = effects.length === details.length ? describeNewFollowers(steps, context) : [];
   const sentences = [
+    ...describeShortenedRequests(row, context),
     ...describeLateMessages(row, context),
     ...followers,
     ...effects,

@@ -33,6 +33,7 @@ const MOVE_KIND_BY_ACTION: { readonly [D in ClusterAction['do']]?: TaskMoveKind 
   deliver: 'message',
   delay: 'message',
   duplicate: 'message',
+  shorten: 'message',
   takeMessage: 'message',
 };
 
