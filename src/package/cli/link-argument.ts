@@ -19,7 +19,9 @@ import { deflateCompression } from '../../runner/compression.ts';
 import { describeLinkMistakes } from '../../texts/describe/problems.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { type CliIo, type ExitCode, extendWithProgress } from './io.ts';
-import { DEFAULT_UNTIL_US } from './subcommand.ts';
+
+/** The length of a run if none of --until, --at and --steps is given. */
+export const DEFAULT_UNTIL_US = 5_000_000;
 
 /** What a link can carry besides its scenario, with the words for it in a note. */
 const LINK_PARTS = {

@@ -30,16 +30,10 @@ import { describeViolationDetails } from '../../texts/describe/violations.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { createTextFormatters } from '../../texts/formatters.ts';
 import { type CliIo, ExitCode, extendWithProgress, printResult, showRunProgress } from './io.ts';
+import { DEFAULT_UNTIL_US } from './link-argument.ts';
 import { openRecorders } from './recorders.ts';
 import { formatClusterState } from './state.ts';
-import {
-  DEFAULT_UNTIL_US,
-  getFileArgument,
-  parseArguments,
-  parseTimeOption,
-  type Subcommand,
-  UsageError,
-} from './subcommand.ts';
+import { getFileArgument, parseArguments, parseTimeOption, type Subcommand, UsageError } from './subcommand.ts';
 
 interface RunArguments {
   /** Infinity when only --steps limits the run. */

@@ -16,8 +16,8 @@ import { en } from '../../texts/en/index.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
 import { storyRowToJson } from '../story-rows.ts';
 import { type CliIo, ExitCode, extendWithProgress, printDiagnostics } from './io.ts';
-import { chooseMoment, type RunLimit } from './link-argument.ts';
-import { DEFAULT_UNTIL_US, getFileArgument, parseArguments, parseTimeOption, type Subcommand } from './subcommand.ts';
+import { chooseMoment, DEFAULT_UNTIL_US, type RunLimit } from './link-argument.ts';
+import { getFileArgument, parseArguments, parseTimeOption, type Subcommand } from './subcommand.ts';
 
 interface StoryArguments {
   /** Null plays until a second after the last action, and at least for the default length. */

@@ -35,9 +35,6 @@ export type CliInvocation =
       readonly execute: (io: CliIo, scenario: Scenario, link: LinkArgument | null) => ExitCode | Promise<ExitCode>;
     };
 
-/** The length of a run if none of --until, --at and --steps is given. */
-export const DEFAULT_UNTIL_US = 5_000_000;
-
 /** Like `parseArgs`, but notes an option that is repeated with another value, where only the last one counts. */
 export function parseArguments<const Options extends NonNullable<ParseArgsConfig['options']>>(
   args: string[],

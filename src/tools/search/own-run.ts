@@ -3,7 +3,7 @@ import type { Violation } from '../../engine/safety/invariants.ts';
 import { createInvariantMonitor } from '../../engine/safety/monitor.ts';
 import { getLastActionUs } from '../../engine/simulation/plan.ts';
 import { type CliIo, showRunProgress } from '../../package/cli/io.ts';
-import { DEFAULT_UNTIL_US } from '../../package/cli/subcommand.ts';
+import { DEFAULT_UNTIL_US } from '../../package/cli/link-argument.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 
