@@ -21,8 +21,8 @@ import {
   roundToTenth,
   strokedPathMark,
 } from '../figure/mark.ts';
-import type { Point } from '../layout/point.ts';
-import { getLaneX, type StoryLayout } from './layout.ts';
+import type { Box, Point } from '../layout/point.ts';
+import { getLaneX, type Handled, type StoryHandle, type StoryLayout } from './layout.ts';
 
 /** A request between two servers, or a lost message. Replies are not drawn. */
 export interface Arrow {
@@ -30,6 +30,8 @@ export interface Arrow {
   readonly to: Address;
   readonly outcome: Verdict | 'lost';
   readonly isWrong: boolean;
+  /** The step in which it arrives or is lost. */
+  readonly step: number;
   /** The step that sent the message, if it is late. */
   readonly lateSince: number | null;
 }
@@ -40,10 +42,10 @@ export function listArrows(row: StoryRow): Arrow[] {
     if (envelope === null || !isDrawn(step, row)) return [];
     const outcome = isRefusal(step) ? 'refused' : (getVerdict(step) ?? 'unanswered');
     const lateSince = step.transit?.isLate === true ? envelope.sentStep : null;
-    return [{ from: envelope.from, to: envelope.to, outcome, isWrong: step.isDeviation, lateSince }];
+    return [{ from: envelope.from, to: envelope.to, outcome, isWrong: step.isDeviation, step: step.step, lateSince }];
   });
-  const lost = listUnexplainedLosses(row).flatMap(({ transit }): Arrow[] =>
-    transit === null ? [] : [{ ...transit.envelope, outcome: 'lost', isWrong: false, lateSince: null }],
+  const lost = listUnexplainedLosses(row).flatMap(({ transit, step }): Arrow[] =>
+    transit === null ? [] : [{ ...transit.envelope, outcome: 'lost', isWrong: false, step, lateSince: null }],
   );
   // A lane has room for one outcome: the wrong one, or else the last.
   return groupBy([...lost, ...received], ({ from, to }) => `${from}>${to}`)
@@ -78,14 +80,20 @@ function formatPoints(...points: readonly Point[]): string {
   return points.map(({ x, y }) => `${roundToTenth(x)} ${roundToTenth(y)}`).join(' ');
 }
 
-/** Draws an arrow of a flat fan. A lost message ends in a cross before its lane. */
+/** A lost message ends before its lane. */
+function getEndX({ from, to, outcome }: Arrow, layout: StoryLayout): number {
+  const x = getLaneX(layout, to);
+  return x - Math.sign(x - getLaneX(layout, from)) * (RADIUS + (outcome === 'lost' ? 8 : 1));
+}
+
+/** Draws an arrow of a flat fan. A lost message ends in a cross. */
 export function drawArrow(arrow: Arrow, y: number, layout: StoryLayout): FigureMark[] {
   const from = getLaneX(layout, arrow.from);
   const to = getLaneX(layout, arrow.to);
   const sign = Math.sign(to - from);
   const isLost = arrow.outcome === 'lost';
   const top = y - getRise(arrow, layout);
-  const end = { x: to - sign * (RADIUS + (isLost ? 8 : 1)), y: y - 3 };
+  const end = { x: getEndX(arrow, layout), y: y - 3 };
   const bend = Math.min(24, Math.abs(end.x - from) / 3);
   const curve = formatPoints({ x: from + sign * bend, y: top }, { x: end.x - sign * 1.5 * bend, y: top }, end);
   const d = `M${formatPoints({ x: from, y })}C${curve}`;
@@ -123,21 +131,53 @@ const EXCLAMATION = 'M0 -4.5V1M0 4.3V4.5';
  * Draws one sign on each lane that takes part: a diamond where an election starts, the outcome at each receiver, and a
  * dot at the sender. A server that goes against Raft is red.
  */
-export function drawSigns({ steps }: StoryRow, arrows: readonly Arrow[], y: number, layout: StoryLayout): FigureMark[] {
-  return layout.servers.flatMap((server) => {
-    const own = steps.filter(({ host }) => host === server);
-    const isWrong = own.some(({ isDeviation }) => isDeviation);
-    const start = own.find((step) => startsElection(step) || startsPreVote(step));
-    const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');
-    const sends = arrows.some(
-      ({ from, outcome, lateSince }) => from === server && (lateSince === null || outcome === 'lost'),
-    );
-    const position = { x: getLaneX(layout, server), y };
-    if (start !== undefined) return groupAt(position, drawDiamond(start, isWrong));
-    if (arrival !== undefined) return groupAt(position, drawOutcome(arrival.outcome, isWrong));
-    if (isWrong) return groupAt(position, drawOutcome('unanswered', true));
-    return sends ? groupAt(position, [circleMark(6, { fill: 'text', stroke: 'paper', thickness: 2 })]) : [];
-  });
+export function drawSigns({ steps }: StoryRow, arrows: readonly Arrow[], y: number, layout: StoryLayout): Handled {
+  const signs = layout.servers.map((server) => ({
+    x: getLaneX(layout, server),
+    ...chooseSign(
+      server,
+      steps.filter(({ host }) => host === server),
+      arrows,
+    ),
+  }));
+  const toHandle = (x: number, step: number): StoryHandle => ({ kind: 'sign', step, ...getBoxAround({ x, y }) });
+  const losses = arrows.filter(({ outcome }) => outcome === 'lost');
+  return {
+    marks: signs.flatMap(({ x, marks }) => (marks.length === 0 ? [] : groupAt({ x, y }, marks))),
+    handles: [
+      ...losses.map((arrow) => toHandle(getEndX(arrow, layout), arrow.step)),
+      ...signs.flatMap(({ x, step }) => (step === undefined ? [] : toHandle(x, step))),
+    ],
+  };
+}
+
+function getBoxAround({ x, y }: Point): Box {
+  return { x: x - DIAMOND_RADIUS, y: y - DIAMOND_RADIUS, width: 2 * DIAMOND_RADIUS, height: 2 * DIAMOND_RADIUS };
+}
+
+/** Returns the sign of a server with its own steps, and the step that the sign stands for. */
+function chooseSign(
+  server: Address,
+  own: readonly StoryStep[],
+  arrows: readonly Arrow[],
+): { readonly marks: readonly FigureMark[]; readonly step?: number } {
+  const wrong = own.find(({ isDeviation }) => isDeviation);
+  const isWrong = wrong !== undefined;
+  const start = own.find((step) => startsElection(step) || startsPreVote(step));
+  if (start !== undefined) return { marks: drawDiamond(start, isWrong), step: (wrong ?? start).step };
+  const arrival = arrows.findLast(({ to, outcome }) => to === server && outcome !== 'lost');
+  if (arrival !== undefined) return { marks: drawOutcome(arrival.outcome, isWrong), step: (wrong ?? arrival).step };
+  if (isWrong) return { marks: drawOutcome('unanswered', true), step: wrong.step };
+  const sends = arrows.some(
+    ({ from, outcome, lateSince }) => from === server && (lateSince === null || outcome === 'lost'),
+  );
+  // The sender's own step in a row is the one in which it acts on the replies.
+  const result = own.findLast(isSignificant) ?? own.at(-1);
+  if (!sends) return { marks: [] };
+  return {
+    marks: [circleMark(6, { fill: 'text', stroke: 'paper', thickness: 2 })],
+    ...(result && { step: result.step }),
+  };
 }
 
 /** The diamond of a pre-vote is pale, because nobody is in that term yet. */

@@ -6,7 +6,8 @@ import { fillTemplate } from '../../texts/text.ts';
 import type { Figure } from '../figure/mark.ts';
 import { formatNotRaftWarning } from '../figure/not-raft.ts';
 import type { FigureInput } from '../figure/subject.ts';
-import { drawStory, type StoryHeading } from './story-figure.ts';
+import type { StoryHeading } from './painter.ts';
+import { drawStory } from './story-figure.ts';
 
 /** A picture is built at once, so it tells at most this many steps, and shows at most this many items. */
 const MAX_STEPS = 20_000;

@@ -3,7 +3,9 @@ import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Log } from '../../raft/log.ts';
 import { listRowsOf, type Story } from '../../run/story/story.ts';
 import { getRaftState } from '../../run/story/story-step.ts';
+import type { FigureMark } from '../figure/mark.ts';
 import { MONO_LETTER_WIDTH } from '../layout/log-grid.ts';
+import type { Box } from '../layout/point.ts';
 import { countDisplayColumns } from '../layout/text-metrics.ts';
 
 /** The horizontal layout of a story. */
@@ -23,6 +25,17 @@ export interface StoryLayout {
   readonly cells: number;
   /** If false, cells show only their term. */
   readonly showsCommands: boolean;
+}
+
+/** The place of a mark that stands for one step, for a page that lets the user point at it. */
+export interface StoryHandle extends Box {
+  readonly kind: 'sign' | 'tag' | 'log';
+  readonly step: number;
+}
+
+export interface Handled {
+  readonly marks: readonly FigureMark[];
+  readonly handles: readonly StoryHandle[];
 }
 
 export const MARGIN = 8;

@@ -34,7 +34,7 @@ export interface ShownLog {
 }
 
 /** A follower's commit is routine, unless its step goes wrong. */
-function showsLog(step: StoryStep): boolean {
+export function showsLog(step: StoryStep): boolean {
   const movesCommit = getRaftState(step.before)?.commitIndex !== getRaftState(step.after)?.commitIndex;
   return changesLog(step) || getLeaderCommit(step) !== null || (movesCommit && isWrongStep(step));
 }

@@ -9,13 +9,15 @@ import type { StoryTextContext } from '../../texts/describe/story/context.ts';
 import { listLinkFans } from '../../texts/describe/story/faults.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { type FigureMark, labelAt } from '../figure/mark.ts';
+import type { Box } from '../layout/point.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../layout/text-metrics.ts';
-import { getLaneX, MARGIN, type StoryLayout } from './layout.ts';
+import { getLaneX, type Handled, MARGIN, type StoryLayout } from './layout.ts';
 
 /** An action or a client's request. `server` is null for one that concerns the whole network. */
 export interface Tag {
   readonly server: Address | null;
   readonly label: string;
+  readonly step: number;
 }
 
 export function listTags(row: StoryRow, context: StoryTextContext): Tag[] {
@@ -24,12 +26,15 @@ export function listTags(row: StoryRow, context: StoryTextContext): Tag[] {
   if (type === 'LinkCut' || type === 'LinkHealed') {
     return listLinkFans(row).map(({ host, others }) => ({
       server: isClient(host) ? null : host,
+      step: getFirstStep(row).step,
       label: type === 'LinkHealed' ? pins.labels.heal : others.length > 1 ? story.tags.cutOff : pins.labels.cut,
     }));
   }
   const actions = row.steps.flatMap((step) => {
     const label = getActionLabel(step, context);
-    return label === null || (step.host !== null && isClient(step.host)) ? [] : { server: step.host, label };
+    return label === null || (step.host !== null && isClient(step.host))
+      ? []
+      : { server: step.host, label, step: step.step };
   });
   return [...actions, ...listRequestTags(row, context)];
 }
@@ -52,16 +57,17 @@ function listRequestTags({ steps }: StoryRow, { name, texts }: StoryTextContext)
     const received = getReceived(step);
     const sent = step.sent.map((send) => ({ ...send, from: step.host }));
     return (received === null ? sent : [received]).flatMap(({ from, to, message }) =>
-      message.type === 'ClientRequest' && from !== null ? { client: from, server: to, message } : [],
+      message.type === 'ClientRequest' && from !== null ? { client: from, server: to, message, step: step.step } : [],
     );
   });
   const latest = groupBy(requests, ({ client, message }) => `${client} ${message.request}`).map(
     (attempts) => attempts.at(-1) ?? attempts[0],
   );
-  return groupBy(latest, ({ server }) => server).map(({ 0: { client, server, message }, length: size }) => {
+  return groupBy(latest, ({ server }) => server).map(({ 0: { client, server, message, step }, length: size }) => {
     const command = formatCommandLabel({ kind: 'client', operation: message.operation });
     return {
       server,
+      step,
       label: size > 1 ? fillTemplate(texts.story.clients.several, { size }) : `${name(client)}: ${command}`,
     };
   });
@@ -74,16 +80,17 @@ interface TagBox {
   label: string;
   left: number;
   right: number;
+  readonly step: number;
 }
 
 /** Draws tags on one line. Those that would overlap become one. `networkX` is for tags without a server. */
-export function drawTags(tags: readonly Tag[], y: number, networkX: number, layout: StoryLayout): FigureMark[] {
-  const boxes = tags.map(({ server, label: whole }): TagBox => {
+export function drawTags(tags: readonly Tag[], y: number, networkX: number, layout: StoryLayout): Handled {
+  const boxes = tags.map(({ server, step, label: whole }): TagBox => {
     const label = truncateWithEllipsis(whole, MAX_TAG_LETTERS);
     const width = estimateTextWidth(label, 12) + 12;
     const middle = server === null || !layout.servers.includes(server) ? networkX : getLaneX(layout, server);
     const left = Math.max(layout.lanesLeft - MARGIN + 1, Math.min(middle - width / 2, layout.width - 1 - width));
-    return { label, left, right: left + width };
+    return { label, left, right: left + width, step };
   });
   const merged: TagBox[] = [];
   for (const box of boxes.sort((a, b) => a.left - b.left)) {
@@ -94,11 +101,17 @@ export function drawTags(tags: readonly Tag[], y: number, networkX: number, layo
       if (last.label !== box.label) last.label = `${last.label.slice(0, -1)}…`;
     }
   }
-  return merged.flatMap(({ label, left, right }): FigureMark[] => {
-    const box = { x: left, y: y - TAG_HEIGHT / 2, width: right - left, height: TAG_HEIGHT, radius: 5 };
-    return [
-      { kind: 'rect', ...box, fill: 'paper', stroke: 'accent', thickness: 1.3 },
-      labelAt({ x: (left + right) / 2, y }, label, 12, { ink: 'accent-text', isStrong: false }),
-    ];
+  const toBox = ({ left, right }: TagBox): Box => ({
+    x: left,
+    y: y - TAG_HEIGHT / 2,
+    width: right - left,
+    height: TAG_HEIGHT,
   });
+  return {
+    marks: merged.flatMap((tag): FigureMark[] => [
+      { kind: 'rect', ...toBox(tag), radius: 5, fill: 'paper', stroke: 'accent', thickness: 1.3 },
+      labelAt({ x: (tag.left + tag.right) / 2, y }, tag.label, 12, { ink: 'accent-text', isStrong: false }),
+    ]),
+    handles: merged.map((tag) => ({ kind: 'tag', step: tag.step, ...toBox(tag) })),
+  };
 }

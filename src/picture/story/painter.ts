@@ -1,0 +1,302 @@
+import type { ClusterHost } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
+import { getFirstStep, type StoryRow } from '../../run/story/rows.ts';
+import { listRowsOf, type Story, type StoryItem } from '../../run/story/story.ts';
+import { getRaftState, winsElection } from '../../run/story/story-step.ts';
+import type { StoryTextContext } from '../../texts/describe/story/context.ts';
+import { describeViolations } from '../../texts/describe/story/notes.ts';
+import { describeStoryItem, type StoryItemText, toPlainText } from '../../texts/describe/story/story.ts';
+import { type FigureMark, groupAt, labelAt, type TextMark } from '../figure/mark.ts';
+import { captionAt } from '../figure/subject.ts';
+import { estimateTextWidth, truncateWithEllipsis, wrapText } from '../layout/text-metrics.ts';
+import { drawArrow, drawLateArrow, drawSigns, getHeadroom, listArrows } from './arrows.ts';
+import { LanePainter } from './lanes.ts';
+import { getLaneX, type Handled, MARGIN, type StoryHandle, type StoryLayout } from './layout.ts';
+import { type Block, drawLogs, listShownLogs, showsLog } from './logs.ts';
+import { drawTags, listTags, TAG_HEIGHT } from './tags.ts';
+
+export interface StoryPaintOptions extends Pick<StoryTextContext, 'name' | 'texts'> {
+  readonly headings?: readonly StoryHeading[];
+  /** Returns the height to leave free below the item at a position, or above the first one for -1. */
+  readonly getGap?: (position: number) => number;
+}
+
+/** A line above the lanes. A warning is red. */
+export interface StoryHeading {
+  readonly text: string;
+  readonly isWarning?: boolean;
+}
+
+export interface DrawnItem extends Handled {
+  readonly item: StoryItem;
+  /** Its sentence and notes. */
+  readonly label: string;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** A story in layers, bottom-most first, so that a page can render and highlight single items. */
+export interface StoryDrawing {
+  readonly lanes: readonly FigureMark[];
+  readonly header: readonly FigureMark[];
+  readonly items: readonly DrawnItem[];
+  /** Where the header ends. */
+  readonly top: number;
+  /** Where the lanes end. */
+  readonly bottom: number;
+}
+
+const FONT_SIZE = 14;
+const SMALL_FONT_SIZE = 12.5;
+const ROW_GAP = 8;
+const PILL_HEIGHT = 17;
+
+export function paintStory(story: Story, layout: StoryLayout, options: StoryPaintOptions): StoryDrawing {
+  return new StoryPainter(story, layout, options).paint();
+}
+
+/** Returns the given headings, and those for the invariants that the run violates from the start. */
+export function listHeadings({ timeline, initialViolations }: Story, options: StoryPaintOptions): StoryHeading[] {
+  const violations = describeViolations(initialViolations, { ...options, timeline });
+  return [...(options.headings ?? []), ...violations.map((text) => ({ text, isWarning: true }))];
+}
+
+const NAMES_HEIGHT = 21;
+
+function drawNames(layout: StoryLayout, name: StoryTextContext['name'], top: number): FigureMark[] {
+  return layout.servers.map((server) => {
+    const label = truncateWithEllipsis(name(server), layout.laneWidth / 9.5);
+    return labelAt({ x: getLaneX(layout, server), y: top + 9 }, label, 15);
+  });
+}
+
+/** Draws the names and logs with which a story begins, for a header that stays in view. */
+export function drawStickyHeader({ start }: Story, layout: StoryLayout, name: StoryTextContext['name']): Block {
+  const servers = start.hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));
+  const logs = drawLogs(servers, NAMES_HEIGHT, layout);
+  return { marks: [...drawNames(layout, name, 2), ...logs.marks], height: NAMES_HEIGHT + logs.height + 2 };
+}
+
+/** Paints one story from the top down. */
+class StoryPainter {
+  private readonly story: Story;
+  private readonly layout: StoryLayout;
+  private readonly options: StoryPaintOptions;
+  private readonly context: StoryTextContext;
+  private readonly header: FigureMark[] = [];
+  private readonly lanes: LanePainter;
+  /** Late messages cross other rows, so they lie beneath all of them. */
+  private readonly curves: FigureMark[] = [];
+  /** Where each item ends, to find the height at which a late message was sent. */
+  private readonly ends: { readonly firstStep: number; readonly y: number }[] = [];
+  private y = MARGIN;
+
+  constructor(story: Story, layout: StoryLayout, options: StoryPaintOptions) {
+    const { name, texts } = options;
+    this.story = story;
+    this.layout = layout;
+    this.options = options;
+    this.context = { timeline: story.timeline, name, texts, namesByIndex: !layout.showsCommands };
+    this.paintHeadings();
+    this.paintNames();
+    this.lanes = new LanePainter(layout, story.start, this.y);
+    this.paintInitialState();
+  }
+
+  paint(): StoryDrawing {
+    const { getGap = () => 0 } = this.options;
+    const top = this.y;
+    this.y += getGap(-1);
+    const items = this.story.items.map((item, position) => {
+      const drawn = this.paintItem(item);
+      this.y += getGap(position);
+      return drawn;
+    });
+    return { lanes: [...this.lanes.finish(this.y), ...this.curves], header: this.header, items, top, bottom: this.y };
+  }
+
+  private paintHeadings(): void {
+    for (const { text, isWarning } of listHeadings(this.story, this.options)) {
+      const style = { size: FONT_SIZE, ink: isWarning === true ? 'violation' : 'text', isStrong: true } as const;
+      const { marks, height } = drawParagraph(text, MARGIN, this.y, this.layout.width - 2 * MARGIN, style);
+      this.header.push(...marks);
+      this.y += height + 4;
+    }
+  }
+
+  private paintNames(): void {
+    const { layout, context, story } = this;
+    const terms = story.start.hosts.flatMap((host) => getRaftState(host) ?? []);
+    const labels = terms.map(({ id, currentTerm }) => ({ id, text: context.texts.cluster.term(currentTerm) }));
+    const hasTerms =
+      terms.some(({ currentTerm }) => currentTerm > 0) &&
+      labels.every(({ text }) => estimateTextWidth(text, 12) <= layout.laneWidth - 4);
+    const marks = drawNames(layout, context.name, this.y);
+    if (hasTerms)
+      marks.push(
+        ...labels.map(({ id, text }) => captionAt(getLaneX(layout, id), this.y + 27, text, { anchor: 'middle' })),
+      );
+    this.y += NAMES_HEIGHT + (hasTerms ? 16 : 0);
+    if (!layout.isStacked) marks.push(captionAt(layout.timeRight, this.y - 10, 'ms', { anchor: 'end' }));
+    this.header.push(groupAt({ x: 0, y: 0 }, marks, { attributes: { 'aria-hidden': true } }));
+  }
+
+  private paintInitialState(): void {
+    const { hosts } = this.story.start;
+    const leaders = this.drawLeaderPills(
+      hosts.filter((host) => host.up && getRaftState(host)?.role === 'leader'),
+      this.y + 4,
+    );
+    const servers = hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));
+    const logs = drawLogs(servers, this.y + 4 + leaders.height, this.layout);
+    this.header.push(
+      groupAt({ x: 0, y: 0 }, [...leaders.marks, ...logs.marks], { attributes: { 'aria-hidden': true } }),
+    );
+    this.y += leaders.height + logs.height + ROW_GAP + 2;
+    this.ends.push({ firstStep: -Infinity, y: this.y - ROW_GAP / 2 });
+  }
+
+  private paintItem(item: StoryItem): DrawnItem {
+    const { layout, context } = this;
+    const top = this.y;
+    const text = describeStoryItem(item, context);
+    const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
+    const words = this.drawWords(item, text, top + (isRow && !layout.isStacked ? 4 : 0));
+    const lanesTop = layout.isStacked ? top + words.height + 3 : top;
+    const lanes = isRow ? this.drawRow(item, lanesTop) : { ...this.drawFold(item, lanesTop), handles: [] };
+    this.y = Math.max(top + words.height + 4, lanesTop + lanes.height) + ROW_GAP;
+    const [first] = listRowsOf(item);
+    if (first !== undefined) this.ends.push({ firstStep: getFirstStep(first).step, y: this.y - ROW_GAP / 2 });
+    const marks = [...words.marks, ...lanes.marks];
+    return { item, label: toPlainText(text, context), top, bottom: this.y, marks, handles: lanes.handles };
+  }
+
+  private drawWords(item: StoryItem, { sentence, notes }: StoryItemText, top: number): Block {
+    const { textLeft, textWidth, timeRight, isStacked, width } = this.layout;
+    const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
+    const style = isRow
+      ? ({ size: FONT_SIZE, ink: 'text' } as const)
+      : ({ size: SMALL_FONT_SIZE, ink: 'text-2' } as const);
+    const main = drawParagraph(sentence, textLeft, top, textWidth, style);
+    const red = drawParagraph(notes.join('\n'), textLeft, top + main.height, textWidth, {
+      size: SMALL_FONT_SIZE,
+      ink: 'violation',
+      isStrong: true,
+    });
+    const height = main.height + red.height;
+    const marks: FigureMark[] = isStacked
+      ? [{ kind: 'rect', x: 0, y: top, width, height: height + 1, fill: 'paper' }]
+      : [];
+    if (isRow)
+      marks.push(captionAt(timeRight, top + 10, String(Math.round(getFirstStep(item).atUs / 1000)), { anchor: 'end' }));
+    if (item.kind === 'fold')
+      marks.push(groupAt({ x: timeRight - 3, y: top + 9 }, [{ kind: 'path', d: 'M-3 -4L3 0L-3 4Z', fill: 'text-2' }]));
+    return { marks: [...marks, ...main.marks, ...red.marks], height };
+  }
+
+  /** From the top: tags, arrows and their signs, new leaders, and logs. */
+  private drawRow(row: StoryRow, top: number): Block & Handled {
+    const { layout, context, lanes, story } = this;
+    const tags = listTags(row, context);
+    const arrows = listArrows(row);
+    const tagY = top + TAG_HEIGHT / 2 + 3;
+    const belowTags = tags.length > 0 ? tagY + TAG_HEIGHT / 2 + 2 : top;
+    const lineY = belowTags + getHeadroom(arrows, layout);
+    const signs = drawSigns(row, arrows, lineY, layout);
+    const hasLine = signs.marks.length + arrows.length > 0;
+    const changeY = hasLine && row.kind !== 'fault' ? lineY : tagY;
+
+    const oldWall = lanes.findWall();
+    this.continueLanes([row], changeY);
+    const networkX = lanes.findWall() ?? oldWall ?? (layout.lanesLeft + layout.width - MARGIN) / 2;
+    const fan = arrows.flatMap((arrow) => {
+      if (arrow.lateSince === null) return drawArrow(arrow, lineY, layout);
+      this.curves.push(...drawLateArrow(arrow, this.findSendY(arrow.lateSince), lineY, layout));
+      return [];
+    });
+    const bottom = hasLine ? lineY + 14 : Math.max(belowTags, top + 4);
+    const leaders = this.drawLeaderPills(
+      row.steps.filter(winsElection).flatMap(({ after }) => after ?? []),
+      bottom,
+    );
+    const shown = listShownLogs(story.timeline, row.steps);
+    const logsTop = bottom + leaders.height;
+    const logs = drawLogs(shown, logsTop, layout);
+    const logHandles = shown.flatMap(({ server: { id } }): StoryHandle[] => {
+      const box = {
+        x: getLaneX(layout, id) - layout.laneWidth / 2,
+        y: logsTop,
+        width: layout.laneWidth,
+        height: logs.height,
+      };
+      const change = row.steps.findLast((step) => step.host === id && showsLog(step));
+      return change === undefined ? [] : [{ kind: 'log', step: change.step, ...box }];
+    });
+    const drawnTags = drawTags(tags, tagY, networkX, layout);
+    return {
+      marks: [...fan, ...signs.marks, ...drawnTags.marks, ...leaders.marks, ...logs.marks],
+      handles: [...logHandles, ...drawnTags.handles, ...signs.handles],
+      height: Math.max(logsTop + logs.height, tagY) - top,
+    };
+  }
+
+  /** A fold shows only the logs as it leaves them. */
+  private drawFold(item: StoryItem, top: number): Block {
+    const rows = listRowsOf(item);
+    this.continueLanes(rows, top + 1);
+    const steps = rows.flatMap((row) => row.steps);
+    return drawLogs(steps.length === 0 ? [] : listShownLogs(this.story.timeline, steps), top + 2, this.layout);
+  }
+
+  private continueLanes(rows: readonly StoryRow[], y: number): void {
+    for (const { kind, steps } of rows) {
+      for (const step of steps) {
+        if (step.after !== null && !isClient(step.after.address)) this.lanes.setHost(step.after, y);
+        if (kind === 'fault') this.lanes.setNetwork(step, y);
+      }
+    }
+  }
+
+  private findSendY(sentStep: number): number {
+    return this.ends.findLast(({ firstStep }) => firstStep <= sentStep)?.y ?? this.y;
+  }
+
+  private drawLeaderPills(leaders: readonly ClusterHost[], top: number): Block {
+    const { layout } = this;
+    const label = this.context.texts.story.leader;
+    const width = estimateTextWidth(label, 12) + 10;
+    // The thick lane says the same, where the pills of neighbours would collide.
+    const shown = leaders.length > 1 && width > layout.laneWidth - 2 ? [] : leaders;
+    const marks = shown.flatMap((host): FigureMark[] => {
+      const term = getRaftState(host)?.currentTerm ?? 0;
+      const x = Math.max(width / 2, Math.min(layout.width - width / 2, getLaneX(layout, host.address)));
+      return [
+        {
+          kind: 'rect',
+          x: x - width / 2,
+          y: top,
+          width,
+          height: PILL_HEIGHT,
+          radius: PILL_HEIGHT / 2,
+          fill: `term-${term}`,
+        },
+        labelAt({ x, y: top + PILL_HEIGHT / 2 }, label, 12, { ink: `on-term-${term}` }),
+      ];
+    });
+    return { marks, height: shown.length === 0 ? 0 : PILL_HEIGHT + 3 };
+  }
+}
+
+export function drawParagraph(
+  text: string,
+  x: number,
+  top: number,
+  width: number,
+  style: Pick<TextMark, 'size' | 'ink' | 'isStrong'>,
+): Block {
+  const lineHeight = style.size + 5;
+  const size = style.size * (style.isStrong === true ? 1.04 : 1);
+  const lines = text.split('\n').flatMap((paragraph) => wrapText(paragraph, size, width));
+  const marks = lines.map((line, nth) => captionAt(x, top + (nth + 0.5) * lineHeight, line, style));
+  return { marks, height: lines.length * lineHeight };
+}
