@@ -14,10 +14,15 @@ export function usToMs(us: number): number {
 }
 
 /** `1318250` becomes `"1318.250"`: always three decimals, so that times align in a column. */
-export function formatMs(us: number): string {
+export function formatFixedMs(us: number): string {
   const whole = Math.floor(us / US_PER_MS);
   const rest = us - whole * US_PER_MS;
   return `${whole}.${String(rest).padStart(3, '0')}`;
+}
+
+/** `10000` becomes `"10"`, for the page, on which `10.000` reads like ten thousand. */
+export function formatMs(us: number): string {
+  return formatFixedMs(us).replace(/\.?0+$/, '');
 }
 
 const DURATION_UNITS = [

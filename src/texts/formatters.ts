@@ -10,18 +10,16 @@ import type { QueryProblem } from '../run/query/syntax.ts';
 import type { SceneProblem } from '../run/questions/check.ts';
 import type { LinkParamWarning } from '../run/scenario/handwritten-link.ts';
 import type { LapsedAction } from '../run/timeline/lapsed-actions.ts';
-import type { ConditionClaim } from '../run/why-not/condition.ts';
 import type { RaftGuaranteeCaveats } from '../run/why-not/deviations.ts';
 import type { LeadershipStatus } from '../run/why-not/stall.ts';
-import type { WhyNotQuestion } from '../run/why-not/why-not.ts';
 import { describeLapsedAction, describeUserAction, getShortActionLabel } from './describe/actions.ts';
 import { describeStepPreview } from './describe/choices.ts';
 import { describeEditProblem } from './describe/edits.ts';
 import { formatHostList } from './describe/event-context.ts';
 import { describeEvent } from './describe/events.ts';
+import { describeLeadership } from './describe/leadership.ts';
 import { getLessonFormatters } from './describe/lesson-formatters.ts';
 import { describeWireMessage, formatCommandResult } from './describe/message.ts';
-import { describeLeadership, describeWhyNotAnswer, getRepairLabel, type WhyNotFinding } from './describe/outlook.ts';
 import { describeClockRate, getMessageNoun } from './describe/phrases.ts';
 import {
   describeClaimVerdict,
@@ -30,7 +28,6 @@ import {
   describeSceneProblem,
 } from './describe/problems.ts';
 import { describeBrokenRuleCost, describeViolationDetails } from './describe/violations.ts';
-import { describeConditionClaim, describeWhyNotSubject } from './describe/why-not.ts';
 import type { TextTemplates } from './texts.ts';
 import type { EventText, HostNamer } from './types.ts';
 
@@ -56,13 +53,7 @@ export function createTextFormatters(texts: TextTemplates) {
     lapsedText: (lapsed: LapsedAction, name: HostNamer) => describeLapsedAction(lapsed, name, texts),
     outcomeText: (events: readonly TraceEvent[], name: HostNamer) => describeStepPreview(events, name, texts),
     findingOf: (violation: Violation, name: HostNamer) => describeViolationDetails(violation, name, texts),
-    questionText: (question: WhyNotQuestion, hasHappened: boolean, name: HostNamer) =>
-      describeWhyNotSubject(question, hasHappened, { name, texts }),
-    claimText: (claim: ConditionClaim, holds: boolean, name: HostNamer) =>
-      describeConditionClaim(claim, holds, { name, texts }),
-    answerText: (finding: WhyNotFinding, name: HostNamer) => describeWhyNotAnswer(finding, { name, texts }),
     leadershipText: (leadership: LeadershipStatus, name: HostNamer) => describeLeadership(leadership, { name, texts }),
-    repairText: (actions: readonly ClusterAction[], name: HostNamer) => getRepairLabel(actions, { name, texts }),
     verdictText: (verdict: ClaimVerdict) => describeClaimVerdict(verdict, texts),
     queryRoundsDown: texts.queryTexts.roundsDown,
     queryProblem: (problem: QueryProblem) => describeQueryError(problem, texts),

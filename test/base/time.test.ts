@@ -3,9 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { replacedAt } from '../../src/base/arrays.ts';
 import { assert, at } from '../../src/base/assert.ts';
 import { fail, ok } from '../../src/base/result.ts';
-import { formatMs, msToUs, parseDurationMs, usToMs } from '../../src/base/time.ts';
+import { formatFixedMs, formatMs, msToUs, parseDurationMs, usToMs } from '../../src/base/time.ts';
 
 describe('time', () => {
+  test('has no trailing zeros on the page', () => {
+    expect([0, 10_000, 100_000, 38_250, 1].map(formatMs)).toEqual(['0', '10', '100', '38.25', '0.001']);
+  });
+
   test('is milliseconds with at most three decimals externally, and integer microseconds internally', () => {
     expect([0, 1, 150, 0.001, 1318.25, 1e9].map(msToUs)).toEqual([0, 1000, 150_000, 1, 1_318_250, 1e12]);
     expect([0.0001, 1.00005, Number.NaN, Number.POSITIVE_INFINITY, 1e300].map(msToUs)).toEqual([
@@ -18,7 +22,7 @@ describe('time', () => {
     fc.assert(
       fc.property(fc.nat(1e12), (us) => {
         expect(msToUs(usToMs(us))).toBe(us);
-        expect(msToUs(Number(formatMs(us)))).toBe(us);
+        expect(msToUs(Number(formatFixedMs(us)))).toBe(us);
       }),
       { seed: 3, numRuns: 1000 },
     );
@@ -31,7 +35,7 @@ describe('time', () => {
   });
 
   test('is always formatted with three decimals', () => {
-    expect([0, 1, 1000, 1_318_250, 60_000_000].map(formatMs)).toEqual([
+    expect([0, 1, 1000, 1_318_250, 60_000_000].map(formatFixedMs)).toEqual([
       '0.000',
       '0.001',
       '1.000',

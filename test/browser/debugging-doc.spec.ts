@@ -66,7 +66,7 @@ async function cause(page: Page): Promise<void> {
 
 async function whatIf(page: Page): Promise<void> {
   await page.getByRole('tab', { name: quotedInDoc(en.workbench.whatIfs) }).click();
-  const crash = page.getByRole('listitem').filter({ hasText: '330.000 ms' });
+  const crash = page.getByRole('listitem').filter({ hasText: '330 ms' });
   await expect(crash).toContainText(quotedInDoc('crash S1'));
   await crash.getByRole('checkbox').uncheck();
   await expect(page.getByRole('tabpanel')).toContainText(branches.without('crash S1'));

@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
 import { formatAddress } from '../../src/engine/cluster/names.ts';
-import { INVARIANTS, type InvariantName, type Violation } from '../../src/engine/safety/invariants.ts';
+import {
+  describeViolation,
+  INVARIANTS,
+  type InvariantName,
+  type Violation,
+} from '../../src/engine/safety/invariants.ts';
 import { en } from '../../src/texts/en/index.ts';
 
 const violation = (invariant: InvariantName, more: Partial<Violation> = {}): Violation => ({
@@ -44,7 +49,7 @@ it('names the servers and the position involved', () => {
 });
 
 it('describes the response to a client, and what contradicts it', () => {
-  const describeViolation = (operation: string, answer: object, otherOperation?: string) => {
+  const describeAnswer = (operation: string, answer: object, otherOperation?: string) => {
     const other = {
       otherClient: 101,
       otherOperation: otherOperation ?? '',
@@ -54,14 +59,55 @@ it('describes the response to a client, and what contradicts it', () => {
     const values = { client: 102, operation, ...answer, answeredAtUs: 1_423_000, ...(otherOperation && other) };
     return en.findingOf(violation('linearizability', { servers: [1], values }), formatAddress);
   };
-  expect(describeViolation('get x', { answer: null }, 'set x 2')).toBe(
-    'S1 answers C2’s “get x” with nothing at 1423.000 ms, but C1’s “set x 2” had been acknowledged at 1005.000 ms.',
+  expect(describeAnswer('get x', { answer: null }, 'set x 2')).toBe(
+    'S1 answers C2’s “get x” with nothing at 1423 ms, but C1’s “set x 2” had been acknowledged at 1005 ms.',
   );
-  expect(describeViolation('get x', { answer: 1 }, 'get x')).toContain('but C1 had already read 2 at 1005.000 ms.');
-  expect(describeViolation('add x 1', { answer: 1 }, 'add x 1')).toContain(
+  expect(describeAnswer('get x', { answer: 1 }, 'get x')).toContain('but C1 had already read 2 at 1005 ms.');
+  expect(describeAnswer('add x 1', { answer: 1 }, 'add x 1')).toContain(
     'That does not fit the answer to C1’s “add x 1”',
   );
-  expect(describeViolation('cas x 1 2', { failure: 'compareFailed' })).toContain(
-    'with “the value differs” at 1423.000 ms, but no order',
+  expect(describeAnswer('cas x 1 2', { failure: 'compareFailed' })).toContain(
+    'with “the value differs” at 1423 ms, but no order',
   );
+});
+
+it.each([
+  [
+    'commitIndexOrder',
+    { commitIndexBefore: 0, commitIndex: 2, lastApplied: 1, lastLogIndex: 1 },
+    'its log ends at index 1',
+    'never goes past the end',
+  ],
+  [
+    'commitIndexOrder',
+    { commitIndexBefore: 3, commitIndex: 2, lastApplied: 3, lastLogIndex: 3 },
+    'goes back from 3 to 2',
+    'never decreases',
+  ],
+  [
+    'commitIndexOrder',
+    { commitIndexBefore: 2, commitIndex: 2, lastApplied: 3, lastLogIndex: 3 },
+    'has applied up to index 3',
+    'applies only what',
+  ],
+  ['logTermsOrder', { entryTerm: 3, prevTerm: 1, currentTerm: 2 }, 'is in term 2, but', 'newer term than currentTerm'],
+  ['logTermsOrder', { entryTerm: 3, prevTerm: 4, currentTerm: 4 }, 'out of order', 'in a log never decrease.'],
+  [
+    'majorityElects',
+    { voter: 5, candidate: 1, votedForOnDisk: null },
+    'not on the disk of S5',
+    'only votes that are on disk',
+  ],
+  ['matchIndexIsTrue', { matchIndex: 2, nextIndex: 2, lastLogIndex: 4 }, 'nextIndex for S5 is 2', 'nextIndex is above'],
+  ['logMatching', { lastTerm: 3, knownTerm: 2 }, 'S5 had term 2 there', 'A snapshot ends with'],
+  ['stateMachineSafety', { contents: 'a', knownContents: 'b' }, 'different contents', 'Snapshots that end'],
+  [
+    'termsAndVotes',
+    { currentTermBefore: 4, currentTerm: 3 },
+    'goes back from term 4',
+    'currentTerm never decreases. |',
+  ],
+] as const)('names the clause of %s that has failed with %o', (invariant, values, finding, statement) => {
+  expect(en.findingOf(violation(invariant, { values }), formatAddress)).toContain(finding);
+  expect(describeViolation(violation(invariant, { values }))).toContain(statement);
 });

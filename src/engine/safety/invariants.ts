@@ -1,4 +1,5 @@
 import { formatAddress } from '../cluster/names.ts';
+import { CLAUSE_STATEMENTS, findFailedClause } from './clauses.ts';
 import type { Counterexample, Invariant } from './invariant.ts';
 import { CLIENT_INVARIANTS } from './invariants/clients.ts';
 import { COMMIT_INVARIANTS } from './invariants/commits.ts';
@@ -79,10 +80,12 @@ function formatValue(name: string, value: Counterexample['values'][string]): str
   return typeof value === 'number' && /client$/i.test(name) ? formatAddress(value) : String(value);
 }
 
-/** Returns a one-line English description: the invariant, the time, the servers and the compared values. */
+/** Returns a one-line English description: the clause that failed, the time, the servers and the compared values. */
 export function describeViolation(violation: Violation): string {
   const { invariant, step, atUs, servers, values, index, term } = violation;
-  const { code, title, statement } = INVARIANTS[invariant];
+  const { code, title } = INVARIANTS[invariant];
+  const clause = findFailedClause(invariant, values);
+  const statement = clause === null ? INVARIANTS[invariant].statement : CLAUSE_STATEMENTS[clause];
   const where = [
     ...(index === undefined ? [] : [`index ${index}`]),
     ...(term === undefined ? [] : [`term ${term}`]),

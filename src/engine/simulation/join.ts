@@ -50,7 +50,7 @@ export function addServerToNetwork<State, Disk, Message, Note, Order>(
 }
 
 /** Returns a copy of a matrix indexed by `from * hosts + to`, with a new host inserted at `position`. */
-function insertHostIntoMatrix<T>(table: readonly T[], hosts: number, position: number, value: T): T[] {
+export function insertHostIntoMatrix<T>(table: readonly T[], hosts: number, position: number, value: T): T[] {
   const old = (index: number): number | null => (index === position ? null : index < position ? index : index - 1);
   const wider: T[] = [];
   for (let from = 0; from <= hosts; from++) {

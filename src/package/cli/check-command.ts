@@ -1,5 +1,5 @@
 import { joinLines } from '../../base/escape-controls.ts';
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterPlacedAction, ClusterSpec } from '../../engine/cluster/types.ts';
 import { healAndCheckRecovery, RECOVERY_LIMIT_IN_TIMEOUTS, type RecoveryResult } from '../../engine/safety/healing.ts';
@@ -85,7 +85,7 @@ function executeCheck(scenario: Scenario, args: CheckArguments, io: CliIo): Exit
   const failures: SeedOutcome[] = [];
   const shortestUs = MIN_FAULTY_TIMEOUTS * spec.electionTimeout.lowUs;
   if (args.faults && getLastActionUs(spec) > shortestUs) {
-    const late = `actions after ${formatMs(shortestUs)} ms are not played with every seed; --no-faults plays them all`;
+    const late = `actions after ${formatFixedMs(shortestUs)} ms are not played with every seed; --no-faults plays them all`;
     printDiagnostics([late], io, 'note');
   }
   for (let seed = args.firstSeed; seed <= args.lastSeed; seed++) {

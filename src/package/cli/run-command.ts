@@ -1,6 +1,6 @@
 import type { Json } from '../../base/canonical.ts';
 import { joinLines } from '../../base/escape-controls.ts';
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
@@ -207,7 +207,7 @@ function formatReport(
     ...(state ? formatClusterState(scenario, world) : []),
     ...violations.map((violation) => `VIOLATION ${describeViolation(violation)}`),
     ...formatStaleReads(staleReads),
-    `seed ${seed}, step ${world.step}, ${formatMs(world.nowUs)} ms, stateHash ${stateHash(world)}`,
+    `seed ${seed}, step ${world.step}, ${formatFixedMs(world.nowUs)} ms, stateHash ${stateHash(world)}`,
   ];
 }
 
@@ -276,7 +276,7 @@ class ActionTracker {
       if (!isIntervention && !isActionRefusal(event)) continue;
       const { sentence } = speech.describe(event, this.name);
       (isIntervention ? this.interventions : this.found).push(
-        `event ${record.step}, ${formatMs(record.atUs)} ms: ${sentence}`,
+        `event ${record.step}, ${formatFixedMs(record.atUs)} ms: ${sentence}`,
       );
     }
   }

@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import { formatCommand, formatConfiguration, formatOperation } from '../../engine/cluster/command-text.ts';
 import { encodeMessage } from '../../engine/cluster/encode.ts';
 import { machineFromSnapshotData } from '../../engine/cluster/machine.ts';
@@ -35,7 +35,7 @@ export function formatClusterState(scenario: Scenario, world: World): string[] {
   const messages = messagesInFlight(world).map((envelope) => {
     const when = envelope.held
       ? 'held'
-      : `${envelope.doomed ? 'lost at' : 'arrives at'} ${formatMs(envelope.dueAtUs)} ms`;
+      : `${envelope.doomed ? 'lost at' : 'arrives at'} ${formatFixedMs(envelope.dueAtUs)} ms`;
     const { message } = envelope;
     const type = message.type === 'Telling' ? message.name : message.type;
     return `  ${formatMessageRef(envelope)} ${type} (${messageFields(envelope)}) ${when}`;
@@ -96,7 +96,7 @@ function clientLines({ address, state }: ClusterHost): string[] {
   if (state.kind !== 'client') return [];
   const answered = state.finished.toArray().map(({ request, operation, outcome, result, finishedAtUs }) => {
     const value = result === null ? '' : ` ${JSON.stringify(result.ok ? result.value : result.error)}`;
-    return `  ${request}: ${formatOperation(operation)}, ${outcome}${value} at ${formatMs(finishedAtUs)} ms`;
+    return `  ${request}: ${formatOperation(operation)}, ${outcome}${value} at ${formatFixedMs(finishedAtUs)} ms`;
   });
   const waiting = [...state.pending, ...state.queued.map(({ request, order }) => ({ request, ...order }))];
   const unanswered = waiting.map(

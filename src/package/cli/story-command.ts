@@ -1,6 +1,6 @@
 import { joinLines } from '../../base/escape-controls.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
-import { formatMs, US_PER_SECOND } from '../../base/time.ts';
+import { formatFixedMs, US_PER_SECOND } from '../../base/time.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
 import { getFirstStepFrom, listStoryHeadings } from '../../picture/story/export.ts';
@@ -100,8 +100,9 @@ function getDefaultEndUs({ spec }: Timeline): number {
 
 function findWindowProblem({ timeline, fromUs, atUs }: FigureInput, firstStep: number): string | null {
   if (timeline.isFull)
-    return `--until: the run has become too large at ${formatMs(timeline.endUs)} ms; expected an earlier time`;
-  if (fromUs > atUs) return `--from: expected a time before the end of the story, which is at ${formatMs(atUs)} ms`;
+    return `--until: the run has become too large at ${formatFixedMs(timeline.endUs)} ms; expected an earlier time`;
+  if (fromUs > atUs)
+    return `--from: expected a time before the end of the story, which is at ${formatFixedMs(atUs)} ms`;
   if (timeline.steps - firstStep < MAX_STORY_STEPS) return null;
   const earliestMs = Math.ceil(timeline.index.atUs(timeline.steps - MAX_STORY_STEPS) / 1000) + 1;
   return `a story tells at most ${MAX_STORY_STEPS.toLocaleString('en')} events; give an earlier --until, or --from ${earliestMs}ms`;
@@ -115,7 +116,7 @@ function parseSubject(about: string | null, { timeline, name }: FigureInput): Re
   if (about === 'violation') {
     const step = timeline.violations[0]?.step;
     return step === undefined
-      ? fail(`--about: no safety rule is violated until ${formatMs(timeline.endUs)} ms; give a later --until`)
+      ? fail(`--about: no safety rule is violated until ${formatFixedMs(timeline.endUs)} ms; give a later --until`)
       : ok({ kind: 'event', step });
   }
   const [, isEvent, digits] = /^(e?)(\d+)$/.exec(about) ?? [];

@@ -1,7 +1,6 @@
 import { joinLines } from '../../base/escape-controls.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import { scheduledActionToJson } from '../../run/scenario/action-json.ts';
@@ -13,20 +12,23 @@ import { type AppliedRequest, listAppliedRequests } from '../../run/why-not/appl
 import type { WhyNotCondition } from '../../run/why-not/condition.ts';
 import {
   getConditionDisplayState,
-  getRepairsHeadingKey,
   getServersNeededForMajority,
   getVisibleSubconditions,
+  sortMissingFirst,
 } from '../../run/why-not/display.ts';
+import { getClusterFacts } from '../../run/why-not/facts.ts';
 import { WhyNotForecast } from '../../run/why-not/forecast.ts';
 import { answerWhyNotQuestion, createQuestionForLogIndex, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
+import { formatHostList } from '../../texts/describe/event-context.ts';
+import { describeWhyNotAnswer, type WhyNotFinding } from '../../texts/describe/outlook.ts';
+import { describeExperiment, type ExperimentReport } from '../../texts/describe/repairs.ts';
+import { describeCondition } from '../../texts/describe/why-not.ts';
 import { whyNot as words } from '../../texts/en/questions.ts';
 import { texts } from '../../texts/en/texts.ts';
-import { createTextFormatters } from '../../texts/formatters.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { type CliIo, ExitCode, printDiagnostics, showRunProgress } from './io.ts';
 import { chooseMoment, type RunLimit } from './link-argument.ts';
 import { getFileArgument, parseArguments, parseTimeOption, type Subcommand } from './subcommand.ts';
-
-const speech = createTextFormatters(texts);
 
 interface WhyArguments {
   readonly moment: RunLimit;
@@ -37,7 +39,7 @@ interface WhyArguments {
 
 export const whySubcommand: Subcommand = {
   name: 'why',
-  help: `raftlight why FILE --at 2s             says why no server leads at this time, and what would help
+  help: `raftlight why FILE --at 2s             says why the cluster does not work at this time, and what would help
     --about S1       asks why this server does not lead; C1 asks for its answer, 3 for the entry at index 3
     --json           prints one JSON object instead of text`,
   parse: (argv, note) => {
@@ -93,36 +95,53 @@ function executeWhy(scenario: Scenario, args: WhyArguments, io: CliIo): ExitCode
   const isAsked = ({ client, request }: AppliedRequest): boolean =>
     asked.kind === 'answer' && client === asked.client && request === asked.request;
   const answer = answerWhyNotQuestion(spec, world, asked, applied.find(isAsked));
-  const outlook = new WhyNotForecast(spec, world, question.value);
-  for (const _ of outlook.work) io.progress?.('Trying what would help');
-  const leader = findCurrentLeader(world)?.raft.id ?? null;
+  const outlook = new WhyNotForecast(spec, world, asked);
+  for (const _ of outlook.work) io.progress?.(words.outlook.searching(outlook.experiment?.trials ?? 0));
   const committed = commitments.getActualCommitPoint(spec, world);
-  const sentence = speech.answerText({ ...answer, outlook, leader, committed }, name);
-  // A leader may exist without reaching a majority, so still suggest repairs in that case.
-  const isOpen = !answer.happened || question.value.kind === 'anyLeader';
-  const repairs = !isOpen
-    ? []
-    : outlook.repairs.map(({ actions }) => ({
-        text: speech.repairText(actions, name),
-        actions: actions.map((action) => scheduledActionToJson({ place: { atUs: world.nowUs }, action })),
-      }));
-  const conditions = answer.conditions.map((condition) => describeCondition(condition, name));
-  if (args.json) {
-    const { causes, waiting } = outlook;
-    const found = { answer: sentence, cause: causes[0] ?? null, causes, waiting, repairs, conditions };
-    io.out(`${JSON.stringify({ step: world.step, atUs: world.nowUs, ...found }, null, 2)}\n`);
-    return ExitCode.ok;
-  }
-  const help = isOpen ? getRepairsHeadingKey(outlook) : null;
-  const lines = [
-    sentence,
-    ...(help === null ? [] : [words.outlook[help], ...repairs.map(({ text }) => `  ${text}`)]),
-    ...(args.about === null || conditions.length === 0
-      ? []
-      : [`${words.conditions}:`, ...formatConditions(conditions)]),
-  ];
-  io.out(`${joinLines(lines)}\n`);
+  const finding = { ...answer, outlook, facts: getClusterFacts(spec, world), committed };
+  io.out(`${args.json ? formatJson(finding, world, name) : formatText(finding, args.about !== null, name)}\n`);
   return ExitCode.ok;
+}
+
+function formatJson(finding: WhyNotFinding, { step, nowUs: atUs }: World, name: HostNamer): string {
+  const { causes = [], waiting = null, experiment = null } = finding.outlook ?? {};
+  const report = describeExperiment(finding, { name, texts });
+  const repairs = (report?.helping ?? []).flatMap(({ text, actions }) =>
+    actions === null
+      ? []
+      : [{ text, actions: actions.map((action) => scheduledActionToJson({ place: { atUs }, action })) }],
+  );
+  const json = {
+    step,
+    atUs,
+    answer: describeWhyNotAnswer(finding, { name, texts }).join(' '),
+    cause: causes[0] ?? null,
+    causes,
+    waiting,
+    repairs,
+    conditions: finding.conditions.map((condition) => describeWithParts(condition, name)),
+    experiment: report && {
+      helping: report.helping.map(({ text }) => text),
+      tried: report.tried,
+      trials: experiment?.trials,
+    },
+  };
+  return JSON.stringify(json, null, 2);
+}
+
+function formatText(finding: WhyNotFinding, listsConditions: boolean, name: HostNamer): string {
+  const report = describeExperiment(finding, { name, texts });
+  const conditions = sortMissingFirst(finding.conditions).map((condition) => describeWithParts(condition, name));
+  return joinLines([
+    ...describeWhyNotAnswer(finding, { name, texts }),
+    ...(report === null ? [] : formatReport(report)),
+    ...(listsConditions && conditions.length > 0 ? [`${words.conditions}:`, ...formatConditions(conditions)] : []),
+  ]);
+}
+
+function formatReport({ heading, helping, tried }: ExperimentReport): string[] {
+  const listed = helping.length > 0 ? helping.map(({ text }) => text) : tried;
+  return [heading, ...listed.map((text) => `  ${text}`)];
 }
 
 /** A condition with its text and subconditions, as the page lists it. */
@@ -132,12 +151,15 @@ interface DescribedCondition {
   readonly parts: readonly DescribedCondition[];
 }
 
-function describeCondition(condition: WhyNotCondition, name: (address: number) => string): DescribedCondition {
-  const { claim, holds } = condition;
+function describeWithParts(condition: WhyNotCondition, name: (address: number) => string): DescribedCondition {
   const chosen = getServersNeededForMajority(condition);
-  const enough = chosen.length === 0 ? '' : ` ${words.enough(speech.namesText(chosen, name))}`;
-  const parts = getVisibleSubconditions(condition).map((part) => describeCondition(part, name));
-  return { state: getConditionDisplayState(condition), text: speech.claimText(claim, holds, name) + enough, parts };
+  const enough = chosen.length === 0 ? '' : ` ${words.enough(formatHostList(chosen, { name, texts }))}`;
+  const parts = getVisibleSubconditions(condition).map((part) => describeWithParts(part, name));
+  return {
+    state: getConditionDisplayState(condition),
+    text: describeCondition(condition, { name, texts }) + enough,
+    parts,
+  };
 }
 
 function formatConditions(conditions: readonly DescribedCondition[]): string[] {

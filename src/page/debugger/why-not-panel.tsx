@@ -1,7 +1,6 @@
-import { useCallback, useEffect, useMemo, useRef } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { assertNever } from '../../base/assert.ts';
 import { formatMs } from '../../base/time.ts';
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import { type ClusterAction, HEARTBEAT_TIMER, type World } from '../../engine/cluster/types.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import {
@@ -14,13 +13,16 @@ import { ConditionLastChangeFinder } from '../../run/why-not/condition-history.t
 import {
   type ConditionDisplayState,
   getConditionDisplayState,
-  getRepairsHeadingKey,
   getServersNeededForMajority,
   getVisibleSubconditions,
   isOnlyAwaitingMessages,
+  sortMissingFirst,
 } from '../../run/why-not/display.ts';
-import type { WhyNotForecast } from '../../run/why-not/forecast.ts';
+import { getClusterFacts } from '../../run/why-not/facts.ts';
 import { answerWhyNotAt, type WhyNotAnswer, type WhyNotQuestion } from '../../run/why-not/why-not.ts';
+import { describeWhyNotAnswer, type WhyNotFinding } from '../../texts/describe/outlook.ts';
+import { describeExperiment, getActionsLabel } from '../../texts/describe/repairs.ts';
+import { describeCondition } from '../../texts/describe/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { findMessageInFlight } from '../commands/commands.ts';
@@ -35,7 +37,7 @@ import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import { InspectorSection } from './inspector-components.tsx';
 
-/** Explains why something has not happened at the cursor: a one-sentence answer, followed by the conditions. */
+/** Explains why something has not happened at the cursor: the facts at once, the cause as it is found, and the conditions. */
 export default function WhyNotPanel({ question }: { readonly question: WhyNotQuestion }) {
   const text = useText();
   const { whyNot } = text;
@@ -44,10 +46,16 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const heading = useRef<HTMLHeadingElement>(null);
   const answer = useMemo(() => answerWhyNotAt(timeline, step, question), [timeline, step, question]);
   const since = useSinceSteps(timeline, step, answer);
-  const outlook = useWhyNotForecast(timeline, step, question);
+  const [isStopped, setStopped] = useState(false);
+  const outlook = useWhyNotForecast(timeline, step, question, isStopped);
   const world = timeline.worldAt(step);
+  const facts = useMemo(() => getClusterFacts(timeline.spec, world), [timeline, world]);
+  const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
+  const finding = { ...answer, outlook, facts, committed };
   // Actions that are already offered as repairs are not repeated under the conditions.
-  const offered = outlook?.repairs.map(({ actions }) => JSON.stringify(actions)) ?? [];
+  const offered = (outlook?.experiment?.sets ?? []).map(({ members }) =>
+    JSON.stringify(members.flatMap(({ actions }) => actions)),
+  );
   // Hides steps that will not occur, such as a timeout that another server's heartbeats will reset.
   const isApplicable = (next: ConditionRemedy): boolean => {
     if (next.kind === 'act') return !offered.includes(JSON.stringify(next.actions));
@@ -60,33 +68,39 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
     heading.current?.focus();
   }, []);
   const { happened, conditions } = answer;
-  const leader = findCurrentLeader(world)?.raft.id ?? null;
-  const sentence = (): string => {
-    const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
-    if (outlook?.isKnown === true) return text.answerText({ ...answer, outlook, leader, committed }, name);
-    const head = text.questionText(question, happened, name);
-    return happened || outlook !== null ? head : `${head} ${describeFirstUnmetCondition(conditions, text, name)}`;
-  };
+  const isBusy = outlook?.isComplete === false;
   const holding = conditions.filter(({ holds }) => holds).length;
   return (
-    <section className="whynot" aria-label={whyNot.region} aria-busy={outlook?.isKnown === false}>
+    <section className="whynot" aria-label={whyNot.region} aria-busy={outlook?.isKnown === false && !isStopped}>
       <p className="text-buttons insp-back">
         <Button onClick={() => closeWhyNotPanel()}>{whyNot.close}</Button>
       </p>
       <h2 className="visually-hidden" ref={heading} tabIndex={-1}>
         {whyNot.title}
       </h2>
-      <p className="insp-why">{sentence()}</p>
-      {outlook?.isKnown === false && <p className="insp-note">{whyNot.outlook.playing}</p>}
-      {(!happened || question.kind === 'anyLeader') && outlook !== null && (
-        <OutlookSection outlook={outlook} nowUs={world.nowUs} />
+      {describeWhyNotAnswer(finding, { name, texts: text }).map((paragraph, index) => (
+        <p key={paragraph} className={index === 0 ? 'insp-why' : undefined}>
+          {paragraph}
+        </p>
+      ))}
+      {isBusy && (
+        <p className="looking">
+          <progress value={outlook.experiment?.spent ?? 0} aria-label={whyNot.outlook.playing} />{' '}
+          <span>
+            {outlook.isKnown ? whyNot.outlook.searching(outlook.experiment?.trials ?? 0) : whyNot.outlook.playing}
+          </span>{' '}
+          <Button className="button" onClick={() => setStopped(!isStopped)}>
+            {isStopped ? text.dialogs.breakpoints.goOnLooking : text.dialogs.breakpoints.stopLooking}
+          </Button>
+        </p>
       )}
+      <OutlookSection finding={finding} nowUs={world.nowUs} />
       {!happened && conditions.length > 0 && (
         <InspectorSection title={whyNot.conditions} end={whyNot.count(holding, conditions.length)}>
           <ol className="whynot-list">
-            {conditions.map((condition, index) => (
+            {sortMissingFirst(conditions).map((condition, index) => (
               <ConditionItem
-                // biome-ignore lint/suspicious/noArrayIndexKey: the conditions have a fixed order, in which they become true
+                // biome-ignore lint/suspicious/noArrayIndexKey: two conditions of a list can have the same ID
                 key={index}
                 condition={condition}
                 since={since}
@@ -101,37 +115,36 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   );
 }
 
-function describeFirstUnmetCondition(conditions: readonly WhyNotCondition[], text: Messages, name: HostNamer): string {
-  const first = filterUnmetConditions(conditions)[0];
-  return first === undefined ? text.whyNot.nothingMissing : text.claimText(first.claim, false, name);
-}
-
 interface OutlookProps {
-  readonly outlook: WhyNotForecast;
+  readonly finding: WhyNotFinding;
   readonly nowUs: number;
 }
 
-/** Shows when the event will happen without intervention, or which repairs would help. */
-function OutlookSection({ outlook, nowUs }: OutlookProps) {
-  const labels = useText().whyNot.outlook;
-  const { waiting, repairs } = outlook;
-  const help = getRepairsHeadingKey(outlook);
+/** Shows when the event will happen without intervention, and what helps or what has been tried. */
+function OutlookSection({ finding, nowUs }: OutlookProps) {
+  const texts = useText();
+  const report = describeExperiment(finding, { name: useHostNamer(), texts });
+  const waiting = finding.outlook?.waiting ?? null;
+  const isAwaited = !finding.happened || finding.question.kind === 'anyLeader';
   return (
     <>
-      {waiting !== null && waiting.leads !== 'now' && waiting.atUs > nowUs && (
+      {isAwaited && waiting !== null && waiting.leads !== 'now' && waiting.atUs > nowUs && (
         <p className="text-buttons">
-          <TimeButton text={labels.goThere(formatMs(waiting.atUs))} atUs={waiting.atUs} />
+          <TimeButton text={texts.whyNot.outlook.goThere(formatMs(waiting.atUs))} atUs={waiting.atUs} />
         </p>
       )}
-      {help !== null && <p>{labels[help]}</p>}
-      {repairs.length > 0 && (
-        <ul className="whynot-next">
-          {repairs.map(({ actions }) => (
-            <li key={JSON.stringify(actions)}>
-              <ActionButton actions={actions} />
-            </li>
-          ))}
-        </ul>
+      {report !== null && (
+        <>
+          <p>{report.heading}</p>
+          <ul className="whynot-next">
+            {report.helping.map(({ text, actions }) => (
+              <li key={text}>
+                {actions === null ? text : <Button onClick={() => appStore.getState().act(...actions)}>{text}</Button>}
+              </li>
+            ))}
+            {report.helping.length === 0 && report.tried.map((text) => <li key={text}>{text}</li>)}
+          </ul>
+        </>
       )}
     </>
   );
@@ -191,14 +204,15 @@ function ConditionItem({ condition, since, timeline, isApplicable }: Props) {
 
 /** Shows a condition's text, the servers that would suffice, and the rule that requires it. */
 function Sentence({ condition }: { readonly condition: WhyNotCondition }) {
-  const { whyNot, claimText, namesText, ruleAndSource } = useText();
+  const texts = useText();
+  const { whyNot, namesText, ruleAndSource } = texts;
   const name = useHostNamer();
-  const { claim, rule, holds } = condition;
+  const { rule } = condition;
   const chosen = getServersNeededForMajority(condition);
   return (
     <>
       <span className="visually-hidden">{whyNot[getConditionDisplayState(condition)]} </span>
-      {claimText(claim, holds, name)}
+      {describeCondition(condition, { name, texts })}
       {chosen.length > 0 && ` ${whyNot.enough(namesText(chosen, name))}`}{' '}
       {rule !== null && <span className="whynot-rule">{ruleAndSource(rule)}</span>}
     </>
@@ -304,7 +318,9 @@ function ActionButton({ actions }: { readonly actions: readonly ClusterAction[] 
   const { world } = useWorldAtCursor();
   const label = actions.map((action) => getSpecialActionLabel(action, text, name, world));
   return (
-    <Button onClick={() => appStore.getState().act(...actions)}>{label[0] ?? text.repairText(actions, name)}</Button>
+    <Button onClick={() => appStore.getState().act(...actions)}>
+      {label[0] ?? getActionsLabel(actions, { name, texts: text })}
+    </Button>
   );
 }
 

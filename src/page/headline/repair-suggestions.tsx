@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
+import { describeHelpingSets } from '../../texts/describe/repairs.ts';
 import { Button } from '../controls/button.tsx';
 import { useCurrentTimeline } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -9,19 +10,21 @@ import { useWhyNotForecast } from './use-why-not-forecast.ts';
 const ANY_LEADER = { kind: 'anyLeader' } as const;
 const MAX_SUGGESTED_REPAIRS = 3;
 
-/** Suggests repairs that restore a leader in a trial simulation. Renders nothing if waiting is enough. */
+/** Suggests repairs that end the outage in a trial run. Renders nothing if waiting is enough. */
 export default function RepairSuggestions() {
   const text = useText();
   const name = useHostNamer();
   const [step] = useState(() => appStore.getState().cursor.step);
-  const { repairs = [] } = useWhyNotForecast(useCurrentTimeline(), step, ANY_LEADER) ?? {};
+  const outlook = useWhyNotForecast(useCurrentTimeline(), step, ANY_LEADER);
+  const repairs = describeHelpingSets(outlook?.experiment?.sets ?? [], { name, texts: text });
   // Healing any one of several cut links may help, so they share a single "heal all" button.
   const offers = new Map(
-    repairs.map(({ actions }): [string, readonly ClusterAction[]] =>
-      actions.every((action) => action.do === 'heal')
-        ? [text.menus.healAll, [{ do: 'healAll' }]]
-        : [text.repairText(actions, name), actions],
-    ),
+    repairs.flatMap(({ text: label, actions }): [string, readonly ClusterAction[]][] => {
+      if (actions === null) return [];
+      return [
+        actions.every((action) => action.do === 'heal') ? [text.menus.healAll, [{ do: 'healAll' }]] : [label, actions],
+      ];
+    }),
   );
   const repair = (actions: readonly ClusterAction[]): void => {
     appStore.getState().act(...actions);

@@ -5,8 +5,14 @@ import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { SLICE_MS } from '../../runner/run-work.ts';
 import { useWork } from '../controls/use-work.ts';
 import { isRunLong } from '../store/store.ts';
+
 /** Forecasts, in time slices, what happens if nobody intervenes. Null for questions about votes and candidacy. */
-export function useWhyNotForecast(timeline: Timeline, step: number, question: WhyNotQuestion): WhyNotForecast | null {
+export function useWhyNotForecast(
+  timeline: Timeline,
+  step: number,
+  question: WhyNotQuestion,
+  isPaused = false,
+): WhyNotForecast | null {
   const outlook = useMemo(() => {
     if (question.kind === 'stand' || question.kind === 'vote') return null;
     return new WhyNotForecast(timeline.spec, timeline.worldAt(step), question);
@@ -14,6 +20,6 @@ export function useWhyNotForecast(timeline: Timeline, step: number, question: Wh
   const start = useMemo(() => (outlook === null ? null : () => outlook.work), [outlook]);
   // Run the first slice during render, which usually completes the forecast. Not in a long run, where computing the
   // answer has already used up the frame.
-  useWork(start, { renderSliceMs: isRunLong() ? 0 : SLICE_MS });
+  useWork(start, { isPaused, renderSliceMs: isRunLong() ? 0 : SLICE_MS });
   return outlook;
 }

@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import type { ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
 import { isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
 import type { Address } from '../../engine/simulation/types.ts';
@@ -83,7 +83,7 @@ export function buildClusterFigure(
     ...messages.map((message) => groupAt(message.at, drawPlacedMessage(message))),
   ];
   return {
-    title: `${text.cluster.ring}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`,
+    title: `${text.cluster.ring}${text.common.signs.part}${text.spacetime.now(formatFixedMs(atUs))}`,
     ...size,
     marks,
   };

@@ -1,5 +1,5 @@
 import { weakMemoize } from '../../base/memoize.ts';
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs, formatMs } from '../../base/time.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { WireMessage } from '../../engine/cluster/types.ts';
 import { getHostEventTimes } from '../../run/timeline/lane-times.ts';
@@ -124,7 +124,7 @@ export function buildSpaceTimeFigure(subject: FigureInput): Figure {
     ...addresses.map((address) => drawLaneLabel(frame, address, name(address))),
     ...notes.map((note, nth) => captionAt(left, frame.bottom + 36 + nth * 17, note)),
   ];
-  const title = `${text.shell.spaceTime}${text.common.signs.part}${text.spacetime.now(`${formatMs(fromUs)}–${formatMs(atUs)}`)}`;
+  const title = `${text.shell.spaceTime}${text.common.signs.part}${text.spacetime.now(`${formatFixedMs(fromUs)}–${formatFixedMs(atUs)}`)}`;
   return { title, width: frame.right + 8, height: frame.bottom + 30 + notes.length * 18, marks };
 }
 
@@ -152,7 +152,7 @@ function drawDensityBars(frame: SpaceTimeFrame, { timeline, atUs }: DiagramSourc
 function axisMarks(frame: SpaceTimeFrame, text: FigureInput['text']): FigureMark[] {
   return getTimeAxisTicks(frame).flatMap((us, nth) => {
     const x = timeToX(frame, us);
-    const label = text.spacetime.tick(formatMs(us).replace(/\.?0+$/, '') || '0', nth === 0);
+    const label = text.spacetime.tick(formatMs(us), nth === 0);
     const middle = Math.min(x, frame.right - estimateMaxTextWidth(label, 12) / 2);
     const tickLabel = captionAt(middle, frame.bottom + 12, label, { anchor: 'middle', className: 'st-tick' });
     return [verticalLine(x, frame.top, frame.bottom, { stroke: 'line' }), tickLabel];

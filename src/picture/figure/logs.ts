@@ -1,5 +1,5 @@
 import { weakMemoize } from '../../base/memoize.ts';
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { TraceEvent, World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
@@ -470,7 +470,7 @@ export function buildLogsFigure(subject: FigureInput): Figure {
   const isCommitFinal = subject.notRaft.length === 0;
   const picture = drawLogs({ ...subject, world, twins, isWhole: true, columns, isNeutral, isCommitFinal }, size);
   return {
-    title: `${text.logs.grid}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`,
+    title: `${text.logs.grid}${text.common.signs.part}${text.spacetime.now(formatFixedMs(atUs))}`,
     width: size.width + 2 * MARGIN,
     height: picture.grid.height + MARGIN,
     marks: [{ kind: 'group', x: MARGIN, y: MARGIN / 2, marks: flattenLogsDrawing(picture) }],

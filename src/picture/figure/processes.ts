@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { readClockAt } from '../../engine/simulation/clock.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -44,7 +44,7 @@ export function buildProcessTableFigure(subject: FigureInput): Figure {
     const points = [MARGIN, width - MARGIN].map((end) => ({ x: end, y: HEADER_HEIGHT + row * ROW_HEIGHT }));
     return { kind: 'line', points, stroke: row === 0 ? 'line-strong' : 'line', thickness: 1 };
   });
-  const title = `${text.lessons.processes}${text.common.signs.part}${text.spacetime.now(formatMs(atUs))}`;
+  const title = `${text.lessons.processes}${text.common.signs.part}${text.spacetime.now(formatFixedMs(atUs))}`;
   return { title, width, height, marks: [...lines, ...marks] };
 }
 
@@ -63,7 +63,7 @@ export function buildProcessTable({
     const state = up ? leads && lessons.coordinates : lessons.down;
     return state === false ? name(address) : `${name(address)}${common.signs.part}${state}`;
   });
-  const times = clocks.map((us) => lessons.time(formatMs(us)));
+  const times = clocks.map((us) => lessons.time(formatFixedMs(us)));
   const columns: Column[] = [
     { head: lessons.process, cells: names },
     ...(clocks.length > 0 ? [{ head: lessons.clock, cells: times }] : []),

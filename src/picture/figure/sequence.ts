@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { LaneChange } from '../../run/timeline/changes.ts';
@@ -92,7 +92,7 @@ export function toMarkdownEventTable(subject: FigureInput): string {
       line.kind === 'note' ? name(line.who) : `${name(line.passage.envelope.from)} → ${name(line.passage.envelope.to)}`;
     const what = line.kind === 'note' ? line.text : text.thingOf(line.passage.envelope.message);
     const isLost = line.kind === 'message' && line.passage.fate === 'lost';
-    const cells = [formatMs(line.atUs), who, isLost ? `${what} (${cluster.lost})` : what];
+    const cells = [formatFixedMs(line.atUs), who, isLost ? `${what} (${cluster.lost})` : what];
     return `| ${cells.map(escapeMarkdown).join(' | ')} |`;
   });
   const warning = formatNotRaftWarning(subject);

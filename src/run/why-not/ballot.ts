@@ -1,24 +1,26 @@
 import { ELECTION_TIMER, HEARTBEAT_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
 import { localToVirtualTime } from '../../engine/simulation/clock.ts';
 import { countVotes } from '../../raft/basic/candidate.ts';
-import { type Configuration, isVoter, type ServerId, votersOf } from '../../raft/configuration.ts';
+import { type Configuration, isVoter, majorityOf, type ServerId, votersOf } from '../../raft/configuration.ts';
 import { countPreVotes } from '../../raft/extensions/pre-vote.ts';
 import type { Message, PreVoteRequest, RequestVoteRequest } from '../../raft/messages.ts';
 import { logIsUpToDate, type VoteValues, voteIsFree } from '../../raft/rules/basic.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import { leaderIsSilent, type PreVoteValues, requestIsNotOlder, voteWouldBeFree } from '../../raft/rules/extensions.ts';
-import { type Decision, decide } from '../../raft/rules.ts';
-import type { Candidate, PreCandidate } from '../../raft/server.ts';
+import type { Decision } from '../../raft/rules.ts';
+import { type Candidate, cloneServer, type PreCandidate, type Server } from '../../raft/server.ts';
 import { type ClusterView, dryRunRaftStep, findDecisionByRule, getServerAsIfRunning } from './cluster-view.ts';
 import {
   bidirectionalLinkConditions,
   type ConditionClaim,
   type ConditionRemedy,
   chooseCheapestSufficientSet,
+  countNeeded,
   createCondition,
   estimateEffortToSatisfy,
   findInFlightMessageRemedy,
   findPendingWriteRemedy,
+  overruledCondition,
   serverRunningCondition,
   type WhyNotCondition,
 } from './condition.ts';
@@ -43,22 +45,22 @@ export function buildVoteCondition(
   if (given.includes(voter) || refused) {
     return createCondition({ ...about, would: false }, getVoteRuleName(of), given.includes(voter));
   }
-  const conditions = isVoteRequest(request) ? listVoterObjections(view, asker, voter, request) : [];
-  // An outdated log outlasts every other obstacle, so it comes first.
-  const outdated = conditions.filter(isOutdatedLog);
+  const conditions = isVoteRequest(request) ? listVoterConditions(view, asker, voter, request) : [];
+  // An outdated log or a rule that says no outlasts every other obstacle, so it comes first.
+  const lasting = conditions.filter(isLastingRefusal);
   const parts = [
-    ...outdated,
+    ...lasting,
     serverRunningCondition(view, voter),
     ...bidirectionalLinkConditions(view, asker.id, voter),
-    ...conditions.filter((condition) => !isOutdatedLog(condition)),
+    ...conditions.filter((condition) => !isLastingRefusal(condition)),
     voteArrivedCondition(view, asker, voter, of),
   ];
   const would = parts.every(({ claim, holds }) => holds || claim.key === 'voteArrived');
   return createCondition({ ...about, would }, getVoteRuleName(of), false, { parts });
 }
 
-export function isOutdatedLog({ claim, holds }: WhyNotCondition): boolean {
-  return claim.key === 'upToDate' && !holds;
+export function isLastingRefusal({ claim, holds }: WhyNotCondition): boolean {
+  return (claim.key === 'upToDate' || claim.key === 'allowed') && !holds;
 }
 
 function isVoteRequest(message: Message | null): message is VoteRequest {
@@ -67,6 +69,25 @@ function isVoteRequest(message: Message | null): message is VoteRequest {
 
 function getVoteRuleName(of: VoteKind): RuleName {
   return of === 'votes' ? 'voteRule' : 'preVoteRule';
+}
+
+/** Whatever the objections that Raft knows, the voter's own answer decides whether it would give its vote. */
+function listVoterConditions(
+  view: ClusterView,
+  asker: Asker,
+  voter: ServerId,
+  message: VoteRequest,
+): WhyNotCondition[] {
+  const conditions = listVoterObjections(view, asker, voter, message);
+  const server = getServerAsIfRunning(view, voter);
+  if (server === null || conditions.some(({ holds }) => !holds)) return conditions;
+  const { sends, notes } = dryRunRaftStep(view, server, { type: 'MessageReceived', from: asker.id, message });
+  if (sends.some((send) => 'voteGranted' in send.message && send.message.voteGranted)) return conditions;
+  const withheld = findDecisionByRule(notes, 'emptiedServerRule');
+  if (withheld !== null)
+    return [createCondition({ key: 'hasDisk', voter }, withheld.rule, false, { decision: withheld })];
+  const decision = findDecisionByRule(notes, 'voteRule') ?? findDecisionByRule(notes, 'preVoteRule');
+  return [...conditions, overruledCondition(view, { server: voter, other: asker.id, decides: 'vote' }, decision)];
 }
 
 /**
@@ -96,24 +117,26 @@ function listVoterObjections(
   if (ignored !== null) parts.push(noLeaderContactCondition(view, voter, from, ignored));
   const heard = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message }, { stickiness: false });
   const vote = findDecisionByRule(heard.notes, 'voteRule');
-  return vote === null ? parts : [...parts, ...buildVoteRuleConditions(view, from, voter, vote)];
+  return vote === null ? parts : [...parts, ...buildVoteRuleConditions(view, from, server, vote)];
 }
 
 /**
- * Builds two conditions: the voter has not voted for another server, and the candidate's log is up to date. A broken
- * rule can grant the vote regardless of both.
+ * Builds Raft's two conditions: the voter has not voted for another server, and the candidate's log is up to date. One
+ * that is false is left out if the rule in use does not ask for it.
  */
 function buildVoteRuleConditions(
   view: ClusterView,
   candidate: ServerId,
-  voter: ServerId,
+  voter: Server,
   decision: Decision,
 ): WhyNotCondition[] {
   const values = decision.values as unknown as VoteValues;
-  const { outcome } = decision;
+  const isFree = voteIsFree(values);
+  const isUpToDate = logIsUpToDate(values);
+  const refusesAnyway = !decision.outcome && !view.decide(voter, 'voteRule', { ...values, votedFor: null }).outcome;
   return [
-    voteFreeCondition(view, candidate, voter, values, outcome || voteIsFree(values), decision),
-    logUpToDateCondition(candidate, voter, values, outcome || logIsUpToDate(values), decision),
+    ...(isFree || !decision.outcome ? [voteFreeCondition(view, candidate, voter.id, values, isFree, decision)] : []),
+    ...(isUpToDate || refusesAnyway ? [logUpToDateCondition(candidate, voter.id, values, isUpToDate, decision)] : []),
   ];
 }
 
@@ -127,9 +150,9 @@ function buildPreVoteRuleConditions(
   const values = decision.values as unknown as PreVoteValues;
   const { outcome } = decision;
   const { id: candidate } = asker;
-  const contact = noLeaderContactCondition(view, voter, candidate, decision, outcome || leaderIsSilent(values));
-  const log = logUpToDateCondition(candidate, voter, values, outcome || logIsUpToDate(values), decision);
-  if (outcome) return [contact, log];
+  const contact = noLeaderContactCondition(view, voter, candidate, decision, leaderIsSilent(values));
+  const log = logUpToDateCondition(candidate, voter, values, logIsUpToDate(values), decision);
+  if (outcome) return [contact, log].filter(({ holds }) => holds);
   if (!requestIsNotOlder(values)) {
     const { requestTerm, currentTerm } = values;
     return [termNotOlderCondition(view, candidate, voter, requestTerm, currentTerm, decision), contact, log];
@@ -254,11 +277,20 @@ export interface VoteMajorityAnalysis {
   readonly requests: ReadonlyMap<ServerId, Message>;
 }
 
-/** Decides whether these votes or pre-votes form a majority. */
-function decideMajority({ role }: Asker, configuration: Configuration, votes: readonly ServerId[]): Decision {
-  return role === 'candidate'
-    ? decide('electionRule', countVotes(configuration, votes))
-    : decide('preVoteMajorityRule', countPreVotes(configuration, votes));
+/** Decides whether these votes or pre-votes are enough. A broken rule may count the server's own list instead. */
+function decideMajority(
+  view: ClusterView,
+  asker: Asker,
+  configuration: Configuration,
+  votes: readonly ServerId[],
+): Decision {
+  const server = cloneServer(asker);
+  if (server.role === 'candidate') {
+    server.votesGranted = votes;
+    return view.decide(server, 'electionRule', countVotes(configuration, votes));
+  }
+  server.preVotesGranted = votes;
+  return view.decide(server, 'preVoteMajorityRule', countPreVotes(configuration, votes));
 }
 
 export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajorityAnalysis {
@@ -277,9 +309,10 @@ export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajori
     .map(({ id: voter, ballot }) => ({ id: voter, effort: estimateEffortToSatisfy(ballot?.parts ?? []) }));
   const chosen = chooseCheapestSufficientSet(
     open,
-    (more) => decideMajority(asker, configuration, [...own, ...more]).outcome,
+    (more) => decideMajority(view, asker, configuration, [...own, ...more]).outcome,
   );
-  const decision = decideMajority(asker, configuration, granted);
+  const decision = decideMajority(view, asker, configuration, granted);
+  const win = view.spec.rules?.win;
   const claim = {
     key: 'majority',
     of: asker.role === 'candidate' ? 'votes' : 'preVotes',
@@ -288,6 +321,9 @@ export function analyzeVoteMajority(view: ClusterView, asker: Asker): VoteMajori
     given: granted,
     voters: configuration.voters,
     old: configuration.old,
+    ...countNeeded(configuration, (votes, servers) =>
+      win === undefined || asker.role !== 'candidate' ? votes >= majorityOf(servers) : win({ votes, servers }) === true,
+    ),
     chosen,
   } as const;
   const majority = createCondition(claim, decision.rule, false, { decision, parts: ballots });

@@ -1,5 +1,6 @@
 import { at } from '../../base/assert.ts';
 import { createServerBehaviour, type ServerBehaviour } from '../../engine/broken-rules/behaviour.ts';
+import { forceDecision } from '../../engine/broken-rules/forced-answer.ts';
 import { getServerRaftConfig } from '../../engine/cluster/cluster.ts';
 import {
   type ClientMember,
@@ -20,9 +21,10 @@ import { rememberStart } from '../../raft/extensions/contact.ts';
 import type { Input } from '../../raft/inputs-and-effects.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Note } from '../../raft/notes.ts';
-import type { Decision } from '../../raft/rules.ts';
+import type { Decision, RuleId, rules } from '../../raft/rules.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import type { RaftConfig } from '../../raft/switches.ts';
+import { decideBy, Turn } from '../../raft/turn.ts';
 
 /** A read-only view of a cluster's settings and state at the moment that a question is about. */
 export class ClusterView {
@@ -59,6 +61,26 @@ export class ClusterView {
     return this.behaviour.protocol.configurationOf(server);
   }
 
+  /** Returns how a server behaves, with the decisions that the user has forced on it. */
+  behaviourOf(id: ServerId): ServerBehaviour {
+    const state = this.host(id)?.state;
+    if (state?.kind !== 'server' || state.forced === undefined) return this.behaviour;
+    return createServerBehaviour(
+      this.spec,
+      state.forced.map((order) => forceDecision(order)),
+    );
+  }
+
+  /** Asks a rule as this server would: custom, broken or forced. Only for rules that do not look at the input. */
+  decide<R extends RuleId>(server: Server, rule: R, values: Parameters<(typeof rules)[R]>[0]): Decision {
+    const input = { type: 'HeartbeatTimerFired', localUs: this.localUs(server.id) } as const;
+    return decideBy(
+      new Turn(server, input, this.config(server.id), this.behaviourOf(server.id).protocol),
+      rule,
+      values,
+    );
+  }
+
   client(address: Address): ClientMember | null {
     const state = this.host(address)?.state;
     return state?.kind === 'client' ? state : null;
@@ -68,6 +90,11 @@ export class ClusterView {
   isRunning(id: Address): boolean {
     const host = this.host(id);
     return host?.up === true && !host.paused;
+  }
+
+  /** Whether the server has ever run. One that is down from the start has if there is something on its disk. */
+  wasStarted(id: ServerId): boolean {
+    return (this.host(id)?.life ?? 0) > 0 || (this.server(id)?.currentTerm ?? 0) > 0;
   }
 
   link(from: Address, to: Address): NetworkLink {
@@ -140,7 +167,7 @@ export function dryRunRaftStep(
   configOverrides: Partial<RaftConfig> = {},
 ): DryRunResult {
   const fact = { ...input, localUs: view.localUs(server.id) } as Input;
-  const outcome = view.behaviour.step(server, fact, { ...view.config(server.id), ...configOverrides });
+  const outcome = view.behaviourOf(server.id).step(server, fact, { ...view.config(server.id), ...configOverrides });
   const notes: Note[] = [];
   const sends: { to: ServerId; message: Message }[] = [];
   let tracked: DryRunResult['tracked'] = null;

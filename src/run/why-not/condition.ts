@@ -1,7 +1,9 @@
 import type { TaggedUnion } from '../../base/variants.ts';
+import { BROKEN_BY_FORCED_ANSWER } from '../../engine/broken-rules/forced-answer.ts';
 import type { ClusterAction, ClusterEnvelope, WireMessage } from '../../engine/cluster/types.ts';
+import { BROKEN_BY_CUSTOM_RULE } from '../../engine/custom-rules/definitions.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import type { ServerId } from '../../raft/configuration.ts';
+import type { Configuration, ServerId } from '../../raft/configuration.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { Decision } from '../../raft/rules.ts';
 import type { Role } from '../../raft/server.ts';
@@ -9,6 +11,12 @@ import type { ClusterView } from './cluster-view.ts';
 
 /** What a condition states: the key of its sentence and the values for it, regardless of whether it holds. */
 export type ConditionClaim = TaggedUnion<'key', ConditionClaims>;
+
+/** How many voters the rule in use needs, and how many old ones in a joint configuration. Null if no number is enough. */
+interface NeededCounts {
+  needed: number | null;
+  oldNeeded: number | null;
+}
 
 interface ConditionClaims {
   running: { server: ServerId; state: 'up' | 'down' | 'paused' };
@@ -18,7 +26,7 @@ interface ConditionClaims {
   /** The server's election timer has expired. */
   timerOut: { server: ServerId; dueAtUs: number | null; again: boolean };
   /** A majority votes for the server, in its current or next election. The votes of `chosen` would be enough. */
-  majority: {
+  majority: NeededCounts & {
     of: 'votes' | 'preVotes';
     server: ServerId;
     isUnderWay: boolean;
@@ -38,6 +46,17 @@ interface ConditionClaims {
     refused: boolean;
   };
   ownVote: { server: ServerId };
+  /** The server's rule lets it do what Raft would. It is listed only if it does not. `other` is who asks for it. */
+  allowed: {
+    server: ServerId;
+    other: ServerId;
+    decides: 'vote' | 'accept' | 'commit' | 'followerCommit';
+    by: 'custom' | 'told' | 'broken';
+  };
+  /** The voter has not lost its disk, or has caught up since. It is listed only if it does not hold. */
+  hasDisk: { voter: ServerId };
+  /** The leader has asked its commit rule since it had enough copies. It is listed only if it does not hold. */
+  reconsidered: { server: ServerId; index: number };
   noContact: { voter: ServerId; candidate: ServerId; sinceContactUs: number | null; electionTimeoutUs: number };
   termNotOlder: {
     /** Whether the request asks for a vote or for storing entries. */
@@ -68,7 +87,7 @@ interface ConditionClaims {
   /** The leader's log has an entry of its own term at or after this index. */
   ownTermEntry: { server: ServerId; index: number; entryTerm: number; currentTerm: number };
   /** A majority stores the entry. */
-  stored: {
+  stored: NeededCounts & {
     server: ServerId;
     index: number;
     holders: readonly ServerId[];
@@ -140,6 +159,8 @@ export interface WhyNotCondition {
   readonly holds: boolean;
   /** The ways to satisfy the condition. Empty if it holds or if nothing can be done. */
   readonly next: readonly ConditionRemedy[];
+  /** Set if the claim is not about this moment, but about the one at which this server has been elected. */
+  readonly onceLeader?: ServerId;
   /** The sub-conditions. A majority has one for each voter. */
   readonly parts: readonly WhyNotCondition[];
 }
@@ -171,6 +192,27 @@ export function getConditionId({ claim }: WhyNotCondition): string {
 
 export function filterUnmetConditions(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
   return conditions.filter(({ holds }) => !holds);
+}
+
+/** Returns the least number of each half of a configuration that is enough. */
+export function countNeeded(
+  { voters, old }: Configuration,
+  isEnough: (count: number, all: number) => boolean,
+): NeededCounts {
+  const findLeast = ({ length }: readonly ServerId[]): number | null =>
+    Array.from({ length }, (_, index) => index + 1).find((count) => isEnough(count, length)) ?? null;
+  return { needed: findLeast(voters), oldNeeded: old === null ? 0 : findLeast(old) };
+}
+
+/** The failed condition for a server that refuses what Raft would do. A secret rule leaves no name in its decision. */
+export function overruledCondition(
+  { spec }: ClusterView,
+  about: Omit<ConditionClaims['allowed'], 'by'>,
+  decision: Decision | null,
+): WhyNotCondition {
+  const source = decision?.brokenBy ?? (spec.broken.length > 0 ? '' : BROKEN_BY_CUSTOM_RULE);
+  const by = source === BROKEN_BY_CUSTOM_RULE || source === BROKEN_BY_FORCED_ANSWER ? source : 'broken';
+  return createCondition({ key: 'allowed', ...about, by }, decision?.rule ?? null, false, { decision });
 }
 
 /** The condition that the server is neither crashed nor paused. */
@@ -243,6 +285,8 @@ const EFFORT_BY_CLAIM: Partial<Record<ConditionClaimKey, number>> = {
   termNotOlder: 5,
   voteFree: IMPOSSIBLE_EFFORT,
   upToDate: IMPOSSIBLE_EFFORT,
+  allowed: IMPOSSIBLE_EFFORT,
+  hasDisk: IMPOSSIBLE_EFFORT,
   mayStand: IMPOSSIBLE_EFFORT,
   isSentTo: IMPOSSIBLE_EFFORT,
 };

@@ -1,7 +1,6 @@
-import { countVotersAmong, majorityOf, type ServerId } from '../../raft/configuration.ts';
-import { isOutdatedLog } from './ballot.ts';
+import { countVotersAmong, type ServerId } from '../../raft/configuration.ts';
+import { isLastingRefusal } from './ballot.ts';
 import { type ConditionClaimKey, filterUnmetConditions, type WhyNotCondition } from './condition.ts';
-import type { WhyNotForecast } from './forecast.ts';
 
 /** Decides what to display of a "why not" answer. The page and the CLI share this. */
 
@@ -31,7 +30,7 @@ export function getVisibleSubconditions(condition: WhyNotCondition): readonly Wh
   const { claim, parts } = condition;
   if (isOnlyAwaitingMessages(condition)) return [];
   const isCount = claim.key === 'majority' || claim.key === 'stored';
-  if (isCount) return parts;
+  if (isCount) return sortMissingFirst(parts);
   const missing = filterUnmetConditions(parts);
   // Hide "the message has not arrived" if something else is unmet, since that already explains it.
   const relevant = missing.filter((part) => !isMessageArrival(part));
@@ -43,14 +42,16 @@ export function listDecisiveConditions(conditions: readonly WhyNotCondition[]): 
   return filterUnmetConditions(conditions).flatMap((condition) => {
     const { claim, parts } = condition;
     if (claim.key === 'replyKept') return [condition, ...parts];
-    if (claim.key === 'mayStand' && claim.role !== 'leader') return [condition];
+    if (claim.key === 'allowed' || (claim.key === 'mayStand' && claim.role !== 'leader')) return [condition];
     if (claim.key !== 'majority') return [];
-    const refusals = parts.filter((ballot) => ballot.parts.some(isOutdatedLog));
+    const refusals = parts.filter((ballot) => ballot.parts.some(isLastingRefusal));
     const refusing = refusals.flatMap((ballot) => (ballot.claim.key === 'ballot' ? [ballot.claim.voter] : []));
-    const isBlocked = (half: readonly ServerId[]): boolean =>
-      half.length - countVotersAmong(half, refusing) < majorityOf(half.length);
-    const isLost = isBlocked(claim.voters) || (claim.old !== null && isBlocked(claim.old));
-    return isLost ? (refusals[0]?.parts.filter(isOutdatedLog) ?? []) : [];
+    const isBlocked = (half: readonly ServerId[], needed: number | null): boolean =>
+      half.length - countVotersAmong(half, refusing) < (needed ?? 0);
+    const isLost = isBlocked(claim.voters, claim.needed) || isBlocked(claim.old ?? [], claim.oldNeeded);
+    // A rule that is not Raft's is worth naming even where the others could outvote it.
+    const overruled = refusals.flatMap((ballot) => ballot.parts.filter((part) => part.claim.key === 'allowed'));
+    return isLost ? (refusals[0]?.parts.filter(isLastingRefusal) ?? []) : overruled.slice(0, 1);
   });
 }
 
@@ -69,16 +70,13 @@ export function listBlockingFaults(conditions: readonly WhyNotCondition[]): WhyN
   });
 }
 
-/** Returns the key of the text shown above the repairs or instead of them, or null for none. */
-export function getRepairsHeadingKey({
-  aim,
-  repairs,
-  isComplete,
-}: WhyNotForecast): 'repairs' | 'steadying' | 'noRepair' | 'searching' | null {
-  if (repairs.length > 0) return aim === 'stays' ? 'steadying' : 'repairs';
-  if (aim !== 'comes') return null;
-  return isComplete ? 'noRepair' : 'searching';
+/** Returns the conditions in the order in which they are shown: what is missing, what needs only time, what holds. */
+export function sortMissingFirst(conditions: readonly WhyNotCondition[]): WhyNotCondition[] {
+  const rank = (condition: WhyNotCondition): number => DISPLAY_ORDER.indexOf(getConditionDisplayState(condition));
+  return conditions.toSorted((a, b) => rank(a) - rank(b));
 }
+
+const DISPLAY_ORDER: readonly ConditionDisplayState[] = ['missing', 'notYet', 'holds'];
 
 /** Returns the servers that would complete a missing majority. */
 export function getServersNeededForMajority({ claim, holds }: WhyNotCondition): readonly ServerId[] {

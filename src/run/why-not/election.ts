@@ -2,7 +2,7 @@ import { ELECTION_TIMER } from '../../engine/cluster/types.ts';
 import { isVoter, type ServerId } from '../../raft/configuration.ts';
 import { nonVoterElectionValues } from '../../raft/extensions/latest-configuration.ts';
 import type { Message } from '../../raft/messages.ts';
-import { type Decision, decide } from '../../raft/rules.ts';
+import type { Decision } from '../../raft/rules.ts';
 import { type Candidate, type Leader, peersOf, type Server } from '../../raft/server.ts';
 import { analyzeVoteMajority, ownVotePersistedConditions, type VoteMajorityAnalysis } from './ballot.ts';
 import {
@@ -36,8 +36,8 @@ export interface ElectionProspect {
 /** Decides whether the server may start an election when its timer expires, and by which rule. */
 export function decideMayStartElection(view: ClusterView, server: Server): Decision {
   const values = { isLeader: server.role === 'leader', isVoter: isVoter(view.configurationOf(server), server.id) };
-  if (values.isLeader || values.isVoter) return decide('electionTimeoutRule', values);
-  return decide('removedServerElectionRule', nonVoterElectionValues(server));
+  if (values.isLeader || values.isVoter) return view.decide(server, 'electionTimeoutRule', values);
+  return view.decide(server, 'removedServerElectionRule', nonVoterElectionValues(server));
 }
 
 /** Evaluates a server's current or next election by dry-running the engine's own steps from its present state. */

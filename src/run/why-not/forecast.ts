@@ -1,41 +1,44 @@
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import { getActionPlan, listTakenActions } from '../../engine/simulation/plan.ts';
+import { getActionPlan, listTakenActionsUnexpanded } from '../../engine/simulation/plan.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import { filterUnmetConditions, type WhyNotCondition } from './condition.ts';
+import { SCENARIO_DEFAULTS } from '../scenario/published.ts';
+import { rangeFromJson } from '../scenario/units.ts';
+import { listCauses, type OutageCause } from './causes.ts';
+import { ClusterView, findFinishedOperation } from './cluster-view.ts';
+import { Experiment, type ExperimentSetup, type Replay } from './experiment.ts';
+import { listNudges, listPastActions, listUndoings } from './factors.ts';
 import {
+  type EntryOrClientQuestion,
   type GoalOccurrence,
   isEntryOrClientQuestion,
+  MAX_TRIAL_STEPS,
   simulateUntilGoal,
+  TRIAL_STEPS_PER_SLICE,
   type TrialStartState,
-  withoutUpcomingActions,
-  withReplannedActions,
 } from './future.ts';
-import { findInstabilityCauses, type InstabilityCause } from './instability-causes.ts';
-import { enumerateSingleAndPairedRepairs, listCandidateRepairs, type SuggestedRepair } from './repairs.ts';
-import { ClusterHealth, type ObservedLeaderTenure, RunObservation } from './run-observation.ts';
+import { type ObservedLeaderTenure, RunObservation } from './run-observation.ts';
+import {
+  GRACE_UNITS,
+  listEndingsSince,
+  MIN_OUTAGE_TROUBLE,
+  measureService,
+  repeatAsProbe,
+  type ServiceReport,
+  TRIAL_UNITS,
+  WATCHED_UNITS,
+} from './service.ts';
 import { getLeadershipStatus } from './stall.ts';
+import { isClientCommand, toSteadyState, withActions } from './steady-state.ts';
 import { answerWhyNotQuestion, type WhyNotQuestion } from './why-not.ts';
-
-/** Whether the client's request has already finished, so that no later action can change the outcome. */
-function hasClientStoppedWaiting([first]: readonly WhyNotCondition[]): boolean {
-  return first?.claim.key === 'waiting' && first.claim.outcome !== null;
-}
 
 /** How far the run is simulated when nobody intervenes. */
 const FORECAST_HORIZON = { electionTimeouts: 60, leastUs: 60 * US_PER_SECOND };
-/** A repair must help within this many election timeouts. */
-const REPAIR_DEADLINE_TIMEOUTS = 20;
-/** Anything that takes more election timeouts than this counts as late and needs a cause. */
-const LATE_TIMEOUTS = 3;
-/**
- * The limit on repair trials. Few situations need more than two repairs, and trying all combinations would take
- * minutes.
- */
-const MAX_TRIALS = 1500;
-/** The maximum number of repairs offered, indexed by how many fixes each consists of. */
-const MAX_REPAIRS_BY_SIZE = [Infinity, 8, 3];
+const DEFAULT_UNIT_US = rangeFromJson(SCENARIO_DEFAULTS.electionTimeoutMs).highUs;
+/** A longer wait is an outage, even where the election timeout is longer still. */
+const MAX_ORDINARY_WAIT_US = 10 * DEFAULT_UNIT_US;
 
 /**
  * What happens if nobody intervenes. For a leader, `atUs` is its election or, if it already leads, when a majority
@@ -57,161 +60,193 @@ export interface PredictedOutcome extends GoalOccurrence {
 }
 
 /**
- * Predicts by simulation what happens when the run continues with its scripted actions. If the event does not happen,
- * or no leader lasts, it also finds the causes and the smallest repairs.
+ * Predicts by simulation what happens when the run continues with its scripted actions. If the event is late or clients
+ * are not served, it also finds the cause by experiment.
  */
 export class WhyNotForecast {
   /** Whether the prediction has been computed. Until then the other fields are meaningless. */
   isKnown = false;
-  /** The predicted outcome, or null if the event does not happen by itself. */
+  /** The predicted outcome, or null if the event does not happen until `horizonUs`. */
   waiting: PredictedOutcome | null = null;
-  /** Why no leader lasts. Empty if one does, or if a leader alone would not be enough. */
-  causes: readonly InstabilityCause[] = [];
-  /** The conditions that are still unmet after waiting. */
-  lasting: readonly WhyNotCondition[] = [];
-  /**
-   * True if only the scenario's scripted actions prevent the event. `causes` then describes the state after those
-   * actions.
-   */
+  /** The time up to which the run has been played. Null if nothing is awaited: the request has ended. */
+  horizonUs: number | null = null;
+  /** True if only actions that the scenario plans for later prevent the event. */
   isPrevented = false;
-  /** What the repairs achieve: that the event happens, or that a leader lasts. Null if none is needed or can help. */
-  aim: 'comes' | 'stays' | null = null;
-  /** The smallest repairs, each sufficient on its own. Empty until they are found. */
-  readonly repairs: SuggestedRepair[] = [];
-  /** Whether the search for repairs has ended. */
+  /** What clients get if things stay as they are. Null unless that is an outage which the answer is about. */
+  outage: ServiceReport | null = null;
+  /** The search for the cause, while it runs and afterwards. Null if nothing needs a cause. */
+  experiment: Experiment | null = null;
+  /** Empty until the search has ended. */
+  causes: readonly OutageCause[] = [];
   isComplete = false;
   /** Fills in the fields above. */
   readonly work: Work;
+  private readonly now: TrialStartState;
   private readonly question: WhyNotQuestion;
 
   constructor(spec: ClusterSpec, world: World, question: WhyNotQuestion) {
+    this.now = { spec, world };
     this.question = question;
-    this.work = this.compute({ spec, world });
+    this.work = this.compute();
   }
 
-  private *compute(planned: TrialStartState): Work {
-    const { spec, world } = planned;
-    // The same state without the scripted actions that have yet to begin, as if the user took over.
-    const own = withoutUpcomingActions(planned);
+  private *compute(): Work {
+    const { now, question } = this;
     yield;
-    const now = answerWhyNotQuestion(spec, world, this.question).conditions;
-    if (hasClientStoppedWaiting(now)) this.lasting = filterUnmetConditions(now);
-    else yield* this.forecastWaiting(planned, own);
+    if (!hasRequestEnded(now, question)) yield* this.forecastWaiting();
     this.isKnown = true;
-    if (this.aim !== null) {
-      const repairs = listCandidateRepairs(spec, world, this.question, this.causes);
-      yield* this.testRepairs(this.aim === 'comes' ? enumerateSingleAndPairedRepairs(repairs) : repairs, own);
-    }
+    // A recording cannot be played in another way, and a small protocol has no leader that serves clients.
+    if (now.spec.recorded === undefined && now.spec.lesson === undefined) yield* this.findCauses();
     this.isComplete = true;
   }
 
-  private *forecastWaiting(planned: TrialStartState, taken: TrialStartState): Work {
-    const { question } = this;
-    const { spec } = planned;
-    const { waiting, later } = yield* predictOutcome(planned, question);
+  private *forecastWaiting(): Work {
+    const { now, question } = this;
+    const { waiting, endUs } = yield* predictOutcome(now, question);
     this.waiting = waiting;
-    if (waiting === null) {
-      const own = hasMoreActions(planned) ? yield* predictOutcome(taken, question) : { waiting, later };
-      this.isPrevented = own.waiting !== null;
-      this.lasting = filterUnmetConditions(
-        answerWhyNotQuestion(spec, this.isPrevented ? later : own.later, question).conditions,
-      );
-      const observation = yield* observeForCauses(this.isPrevented ? { spec, world: later } : planned);
-      // A question about an entry or a client needs no causes if the cluster makes progress, unless the forecast
-      // ends without a leader. Leaders then come and go, so that ending is a coincidence and not the real reason.
-      const isLeaderless = this.lasting[0]?.claim.key === 'leads';
-      this.causes =
-        isEntryOrClientQuestion(question) && observation.makesProgress && !isLeaderless
-          ? []
-          : yield* findInstabilityCauses(observation);
-      this.aim = this.isPrevented ? null : 'comes';
-    } else {
-      this.causes = (yield* happensPromptly(waiting, planned, question))
-        ? []
-        : yield* findInstabilityCauses(yield* observeForCauses(planned));
-      this.aim = this.causes.length > 0 && !isEntryOrClientQuestion(question) ? 'stays' : null;
-    }
+    const wholeUs = endUs - (endUs % US_PER_SECOND);
+    this.horizonUs = wholeUs > now.world.nowUs ? wholeUs : endUs;
+    if (waiting === null)
+      this.isPrevented = (yield* predictOutcome(toSteadyState(now, endUs), question)).waiting !== null;
   }
 
-  /** Tests single repairs first. Pairs count only if no single repair is enough. */
-  private *testRepairs(trials: Iterable<SuggestedRepair>, own: TrialStartState): Work {
-    let tried = 0;
-    for (const repair of trials) {
-      const size = this.repairs[0]?.size ?? 0;
-      if (this.repairs.length === MAX_REPAIRS_BY_SIZE[size] || ++tried > MAX_TRIALS || (size > 0 && repair.size > size))
+  private *findCauses(): Work {
+    const { now, question, waiting } = this;
+    const waitUs = waiting === null ? Infinity : waiting.atUs - now.world.nowUs;
+    const unitUs = chooseUnitUs(now.spec, waitUs);
+    const isAboutEntry = isEntryOrClientQuestion(question);
+    const succeeds = waiting !== null && (waiting.outcome ?? 'ok') === 'ok';
+    const isOnTime = succeeds && waitUs <= GRACE_UNITS * unitUs;
+    if (isAboutEntry && (isOnTime || this.isPrevented)) return;
+    const toSteady = (start: TrialStartState): TrialStartState =>
+      withFailingCommands(start, toSteadyState(start, start.world.nowUs + TRIAL_UNITS * unitUs), unitUs);
+    const steady = toSteady(now);
+    const { service, mayProbe } = yield* measureBaseline(steady, unitUs);
+    const setup: Omit<ExperimentSetup, 'measure'> = {
+      steady,
+      undoings: listUndoings(steady, unitUs),
+      nudges: listNudges(steady, isAboutEntry),
+      pastActions: listPastActions(now),
+      replay: (rewrite) => replayUntil(rewrite(now.spec), now.world.nowUs, toSteady),
+    };
+    if (isAboutEntry && this.horizonUs !== null) {
+      // The event has to come much sooner than by itself, unless it would be a failure.
+      const forUs = Math.min(WATCHED_UNITS * unitUs, succeeds ? waitUs / 2 : Infinity);
+      const experiment = yield* this.runExperiment({ ...setup, measure: createGoalMeasure(question, forUs) }, 1);
+      if (experiment.sets.length + experiment.largeSet.length > 0) {
+        this.causes = listCauses(now, steady, service, experiment).filter(({ key }) => key !== 'unexplained');
         return;
-      yield;
-      if (yield* this.helps(withReplannedActions(own, () => true, repair.actions))) this.repairs.push(repair);
+      }
     }
+    if (service.trouble < MIN_OUTAGE_TROUBLE) return;
+    this.outage = service;
+    const measure = createServiceMeasure(unitUs, mayProbe);
+    const experiment = yield* this.runExperiment({ ...setup, measure }, MIN_OUTAGE_TROUBLE);
+    if (!experiment.isChance) this.causes = listCauses(now, steady, service, experiment);
   }
 
-  /** Whether the repaired run reaches the aim. On a lossy network it must do so with three seeds, to rule out luck. */
-  private *helps({ spec, world }: TrialStartState): Work<boolean> {
-    for (const more of world.links.some(({ lossPpm }) => lossPpm > 0) ? [0, 1, 2] : [0]) {
-      if (!(yield* this.isReached({ spec: { ...spec, seed: spec.seed + more }, world }))) return false;
-    }
-    return true;
-  }
-
-  private *isReached(start: TrialStartState): Work<boolean> {
-    const { question, aim } = this;
-    if (!isEntryOrClientQuestion(question))
-      return (
-        (yield* RunObservation.observe(start)).health >= (aim === 'stays' ? ClusterHealth.calm : ClusterHealth.works)
-      );
-    const { reached } = yield* simulateUntilGoal(
-      start,
-      question,
-      REPAIR_DEADLINE_TIMEOUTS * start.spec.electionTimeout.highUs,
-    );
-    return reached !== null && (reached.outcome ?? 'ok') === 'ok';
+  private *runExperiment(setup: ExperimentSetup, minTrouble: number): Work<Experiment> {
+    const experiment = new Experiment(setup);
+    this.experiment = experiment;
+    yield* experiment.search(minTrouble);
+    return experiment;
   }
 }
 
-function hasMoreActions({ spec, world }: TrialStartState): boolean {
-  const plan = getActionPlan(spec.actions);
-  return (
-    listTakenActions(plan, world.actionsDone).length < plan.byTime.length + plan.byStep.length + plan.byEvent.length
-  );
+function hasRequestEnded({ spec, world }: TrialStartState, question: WhyNotQuestion): boolean {
+  if (question.kind !== 'answer') return false;
+  const client = new ClusterView(spec, world).client(question.client);
+  return client !== null && findFinishedOperation(client, question.request) !== null;
 }
 
-/** Whether the event happens soon and successfully, in which case it needs no cause. */
-function* happensPromptly(
-  { outcome = 'ok', atUs, leads }: PredictedOutcome,
-  planned: TrialStartState,
-  question: WhyNotQuestion,
-): Work<boolean> {
-  if (!isEntryOrClientQuestion(question))
-    return leads === 'now' && (yield* RunObservation.observe(planned)).health === ClusterHealth.calm;
-  return outcome === 'ok' && atUs <= planned.world.nowUs + LATE_TIMEOUTS * planned.spec.electionTimeout.highUs;
+/** A trial's unit of time is the election timeout, unless that is very short, or is itself what takes too long. */
+function chooseUnitUs({ electionTimeout }: ClusterSpec, waitUs: number): number {
+  const shortenedUs = waitUs > MAX_ORDINARY_WAIT_US ? Math.ceil(waitUs / WATCHED_UNITS) : Infinity;
+  return Math.max(DEFAULT_UNIT_US, Math.min(electionTimeout.highUs, shortenedUs));
 }
+
+/** A client whose commands fail this often in a row has a lasting problem. */
+const MIN_FAILURES_IN_A_ROW = 2;
 
 /**
- * Observes the run in which to look for causes. A single future fault cannot explain the present, so scripted actions
- * are dropped, unless they make a link flap.
+ * A probe would miss what goes wrong for one client only. So under a leader that works, a client whose last commands
+ * have failed, and that has no more to send, repeats its last one.
  */
-function* observeForCauses(planned: TrialStartState): Work<RunObservation> {
-  const observation = yield* RunObservation.observe(planned);
-  if (observation.flapping.length > 0 || observation.firstActionUs === Infinity) return observation;
-  return yield* RunObservation.observe(withoutUpcomingActions(planned));
+function withFailingCommands(
+  { spec, world }: TrialStartState,
+  steady: TrialStartState,
+  unitUs: number,
+): TrialStartState {
+  if (!getLeadershipStatus(spec, world).leaders.some(({ state }) => state === 'followed')) return steady;
+  const endings = listEndingsSince(world.hosts, world.nowUs - WATCHED_UNITS * unitUs);
+  const taken = listTakenActionsUnexpanded(getActionPlan(spec.actions), world.actionsDone);
+  const repeated = world.hosts.flatMap(({ address: client }) => {
+    const isOwn = ({ action }: (typeof taken)[number]): boolean =>
+      action.do === 'tell' && action.address === client && isClientCommand(action);
+    const latest = endings.filter(({ address }) => address === client).slice(0, MIN_FAILURES_IN_A_ROW);
+    const fails = latest.filter(({ ending }) => ending.outcome !== 'ok').length === MIN_FAILURES_IN_A_ROW;
+    const last = fails && !steady.spec.actions.some(isOwn) ? taken.findLast(isOwn) : undefined;
+    return last === undefined ? [] : [repeatAsProbe(last.action, world.nowUs, unitUs)];
+  });
+  return withActions(steady, [...steady.spec.actions, ...repeated]);
 }
 
-/** Returns what happens in this run, and the state at that point or after a long time. */
+/** Probes make the logs differ, and that can end a rivalry which would go on in an idle cluster. */
+function* measureBaseline(
+  steady: TrialStartState,
+  unitUs: number,
+): Work<{ service: ServiceReport; mayProbe: boolean }> {
+  const probed = yield* measureService(steady, unitUs);
+  if (probed.trouble >= MIN_OUTAGE_TROUBLE) return { service: probed, mayProbe: true };
+  return { service: yield* measureService(steady, unitUs, false), mayProbe: false };
+}
+
+function createServiceMeasure(unitUs: number, mayProbe: boolean): ExperimentSetup['measure'] {
+  return function* (start) {
+    const { trouble, isCutShort, observation } = yield* measureService(start, unitUs, mayProbe);
+    // A trial that was too busy to judge any command has not shown that anything helps.
+    return { trouble: isCutShort ? 1 : trouble, events: observation.events };
+  };
+}
+
+function createGoalMeasure(question: EntryOrClientQuestion, forUs: number): ExperimentSetup['measure'] {
+  return function* (start) {
+    if (answerWhyNotQuestion(start.spec, start.world, question).happened) return { trouble: 0, events: 0 };
+    const { reached, world } = yield* simulateUntilGoal(start, question, forUs);
+    const succeeds = reached !== null && (reached.outcome ?? 'ok') === 'ok';
+    return { trouble: succeeds ? 0 : 1, events: world.step - start.world.step };
+  };
+}
+
+function* replayUntil(
+  spec: ClusterSpec,
+  untilUs: number,
+  toSteady: (start: TrialStartState) => TrialStartState,
+): Work<Replay> {
+  const run = openClusterRun(spec);
+  while (run.advance(untilUs)) {
+    if (run.step >= MAX_TRIAL_STEPS) return { steady: null, events: run.step };
+    if (run.step % TRIAL_STEPS_PER_SLICE === 0) yield;
+  }
+  return { steady: toSteady({ spec, world: run.world() }), events: run.step };
+}
+
+/** Returns what happens in this run, and how far it has been played. */
 function* predictOutcome(
   start: TrialStartState,
   question: WhyNotQuestion,
-): Work<{ waiting: PredictedOutcome | null; later: World }> {
+): Work<{ waiting: PredictedOutcome | null; endUs: number }> {
   const { spec, world } = start;
   const timeoutUs = spec.electionTimeout.highUs;
   const forUs = Math.max(FORECAST_HORIZON.leastUs, FORECAST_HORIZON.electionTimeouts * timeoutUs);
   if (isEntryOrClientQuestion(question)) {
-    const { reached, world: later } = yield* simulateUntilGoal(start, question, forUs);
-    return { waiting: reached, later };
+    const { reached, endUs } = yield* simulateUntilGoal(start, question, forUs);
+    return { waiting: reached, endUs };
   }
-  const observation = yield* RunObservation.observe(start);
+  const observation = yield* RunObservation.observe(start, WATCHED_UNITS * timeoutUs);
   yield* observation.awaitLeader(world.nowUs + forUs);
-  if (observation.firstFollowedLeader === null)
-    return { waiting: findLeaderInManualRun(start), later: observation.world };
+  const { endUs } = observation;
+  if (observation.firstFollowedLeader === null) return { waiting: findLeaderInManualRun(start), endUs };
   const { server, electedAtUs, rounds, end, asked } = observation.firstFollowedLeader;
   const atUs = electedAtUs ?? rounds[0] ?? world.nowUs;
   const leads = atUs <= world.nowUs + timeoutUs + spec.heartbeatUs ? 'now' : 'later';
@@ -225,7 +260,7 @@ function* predictOutcome(
     ...(end?.isByAction === false && { untilUs: end.atUs }),
     ...describeDeparture(observation, observation.firstFollowedLeader),
   };
-  return { waiting, later: observation.world };
+  return { waiting, endUs };
 }
 
 function describeDeparture(

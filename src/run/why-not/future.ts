@@ -1,19 +1,6 @@
 import type { Work } from '../../base/work.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
-import type {
-  ClusterAction,
-  ClusterPlacedAction,
-  ClusterRun,
-  ClusterSpec,
-  FinishedOperation,
-  World,
-} from '../../engine/cluster/types.ts';
-import {
-  computePlanProgress,
-  getActionPlan,
-  listTakenActions,
-  listTakenActionsUnexpanded,
-} from '../../engine/simulation/plan.ts';
+import type { ClusterRun, ClusterSpec, FinishedOperation, World } from '../../engine/cluster/types.ts';
 import type { ServerId } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
 import { findFinishedOperation } from './cluster-view.ts';
@@ -32,27 +19,6 @@ export const MAX_TRIAL_STEPS = 150_000;
 /** A trial run yields after this many steps. */
 export const TRIAL_STEPS_PER_SLICE = 250;
 
-/** Returns the same state with the scripted actions filtered, and with extra actions that run immediately. */
-export function withReplannedActions(
-  { spec, world }: TrialStartState,
-  shouldKeep: (placed: ClusterPlacedAction) => boolean,
-  immediateActions: readonly ClusterAction[] = [],
-): TrialStartState {
-  const taken = listTakenActions(getActionPlan(spec.actions), world.actionsDone);
-  const placed = immediateActions.map((action) => ({ place: { afterStep: world.step }, action }));
-  const actions = [...spec.actions.filter(shouldKeep), ...placed];
-  return {
-    spec: { ...spec, actions },
-    world: { ...world, actionsDone: computePlanProgress(getActionPlan(actions), taken) },
-  };
-}
-
-/** Drops the scripted actions that have not begun, as when the user takes over in a branch. Repeating ones continue. */
-export function withoutUpcomingActions(start: TrialStartState): TrialStartState {
-  const begun = new Set(listTakenActionsUnexpanded(getActionPlan(start.spec.actions), start.world.actionsDone));
-  return withReplannedActions(start, (placed) => begun.has(placed));
-}
-
 /** When and where the event that the user asked about happens. */
 export interface GoalOccurrence {
   readonly atUs: number;
@@ -68,6 +34,8 @@ export interface GoalOccurrence {
 export interface TrialOutcome {
   readonly reached: GoalOccurrence | null;
   readonly world: World;
+  /** The time up to which the run has been played. */
+  readonly endUs: number;
 }
 
 /** A question about an entry or a client. Questions about leadership are handled by `RunObservation`. */
@@ -89,10 +57,11 @@ export function* simulateUntilGoal(
   while (run.step < world.step + MAX_TRIAL_STEPS && run.advance(world.nowUs + forUs)) {
     isPlanned ||= run.record.action !== null;
     const reached = reaches(run);
-    if (reached !== null) return { reached: { ...reached, isPlanned }, world: run.world() };
+    if (reached !== null) return { reached: { ...reached, isPlanned }, world: run.world(), endUs: run.nowUs };
     if (run.step % TRIAL_STEPS_PER_SLICE === 0) yield;
   }
-  return { reached: null, world: run.world() };
+  const endUs = run.step < world.step + MAX_TRIAL_STEPS ? world.nowUs + forUs : run.nowUs;
+  return { reached: null, world: run.world(), endUs };
 }
 
 /** Tests whether the last step brought about the event that was asked about. */

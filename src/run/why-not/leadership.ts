@@ -1,4 +1,4 @@
-import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import { findCurrentLeader, highestTerm } from '../../engine/cluster/leader.ts';
 import { isQuorum, votersOf } from '../../raft/configuration.ts';
 import type { ContactValues } from '../../raft/rules/extensions.ts';
 import type { Leader, Server } from '../../raft/server.ts';
@@ -44,7 +44,24 @@ function quorumContactConditions(view: ClusterView, leader: Leader): WhyNotCondi
 }
 
 function stayLeaderConditions(view: ClusterView, leader: Leader): readonly WhyNotCondition[] {
-  return [undisputedCondition(view, leader), ...quorumContactConditions(view, leader)];
+  const undisputed = undisputedCondition(view, leader);
+  const matters = undisputed.holds || stepsDownForNewerTerm(view, leader);
+  return [...(matters ? [undisputed] : []), ...quorumContactConditions(view, leader)];
+}
+
+/** A custom or broken rule may let a leader ignore the term of a response. */
+function stepsDownForNewerTerm(view: ClusterView, leader: Leader): boolean {
+  const term = highestTerm(view.world);
+  const from = view.serverIds.find((id) => view.server(id)?.currentTerm === term) ?? leader.id;
+  const message = {
+    type: 'AppendEntriesResponse',
+    term,
+    success: false,
+    matchIndex: 0,
+    prevLogIndex: 0,
+    conflict: null,
+  } as const;
+  return dryRunRaftStep(view, leader, { type: 'MessageReceived', from, message }).server.role !== 'leader';
 }
 
 /**

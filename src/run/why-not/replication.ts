@@ -1,19 +1,27 @@
 import { HEARTBEAT_TIMER, type WireMessage } from '../../engine/cluster/types.ts';
 import { commitValues, storedBy } from '../../raft/basic/leader.ts';
 import { isVoter, type ServerId, votersOf } from '../../raft/configuration.ts';
-import { isStoredByMajority } from '../../raft/rules/basic.ts';
-import { decide } from '../../raft/rules.ts';
+import { type CommitValues, isStoredByMajority } from '../../raft/rules/basic.ts';
+import { decide, evaluate } from '../../raft/rules.ts';
 import { isReplicationTarget, type Leader, type Server } from '../../raft/server.ts';
-import { type ClusterView, dryRunRaftStep, getServerAsIfRunning } from './cluster-view.ts';
+import {
+  type ClusterView,
+  type DryRunResult,
+  dryRunRaftStep,
+  findDecisionByRule,
+  getServerAsIfRunning,
+} from './cluster-view.ts';
 import {
   bidirectionalLinkConditions,
   type ConditionRemedy,
   chooseCheapestSufficientSet,
+  countNeeded,
   createCondition,
   estimateEffortToSatisfy,
   findInFlightMessageRemedy,
   findPendingWriteRemedy,
   linkOpenCondition,
+  overruledCondition,
   serverRunningCondition,
   type WhyNotCondition,
 } from './condition.ts';
@@ -101,8 +109,23 @@ function roundTripConditions(
     serverRunningCondition(view, id),
     ...bidirectionalLinkConditions(view, leader.id, id),
     followerTermNotNewerCondition(view, leader, id),
+    ...overruledFollowerConditions(view, leader, id, 'logMatchingCheck'),
     arrivedCondition(view, leadership, leader, id, index),
   ];
+}
+
+/** Lists the follower's rule if it says no to the leader's next request where Raft's would say yes. */
+function overruledFollowerConditions(
+  view: ClusterView,
+  leader: Leader,
+  server: ServerId,
+  rule: 'logMatchingCheck' | 'followerCommitRule',
+): WhyNotCondition[] {
+  if (view.behaviourOf(server).protocol.overrule === null) return [];
+  const decision = findDecisionByRule(simulateNextRequest(view, leader, server)?.notes ?? [], rule);
+  if (decision === null || decision.outcome || !evaluate(rule, decision.values)) return [];
+  const decides = rule === 'logMatchingCheck' ? 'accept' : 'followerCommit';
+  return [overruledCondition(view, { server, other: leader.id, decides }, decision)];
 }
 
 /** The condition that the follower responds to the leader's next request. */
@@ -141,7 +164,11 @@ function storedOnMajorityCondition(
 ): WhyNotCondition {
   const { storedBy: counts } = view.behaviour.protocol;
   const voters = votersOf(view.configurationOf(leader));
-  const isEnough = (of: Leader): boolean => isStoredByMajority(commitValues(of, index, counts));
+  const isCustom = view.spec.rules?.commit !== undefined;
+  const commits = (values: CommitValues): boolean =>
+    isCustom ? view.decide(leader, 'commitRule', values).outcome : isStoredByMajority(values);
+  const isEnough = (of: Leader): boolean => commits(getCommitValues(view, of, index));
+  const { oldStored: _, oldVoters: __, ...oneHalf } = getCommitValues(view, leader, index);
   const withMore = (more: readonly ServerId[]): Leader => ({
     ...leader,
     durableIndex: more.includes(leader.id) ? Math.max(index, leader.durableIndex) : leader.durableIndex,
@@ -156,7 +183,7 @@ function storedOnMajorityCondition(
       effort: part === undefined || id === leader.id ? 0 : estimateEffortToSatisfy(part.parts),
     }));
   const holds = isEnough(leader);
-  const decision = decide('commitRule', commitValues(leader, index, counts));
+  const decision = view.decide(leader, 'commitRule', getCommitValues(view, leader, index));
   const claim = {
     key: 'stored',
     server: leader.id,
@@ -164,9 +191,34 @@ function storedOnMajorityCondition(
     holders: voters.filter((id) => counts(leader, id) >= index),
     voters: view.configurationOf(leader).voters,
     old: view.configurationOf(leader).old,
+    ...countNeeded(view.configurationOf(leader), (stored, all) => commits({ ...oneHalf, stored, voters: all })),
     chosen: holds ? [] : chooseCheapestSufficientSet(open, (more) => isEnough(withMore(more))),
   } as const;
   return createCondition(claim, 'commitRule', holds, { decision, parts });
+}
+
+/** An index past the end of the log stands for the entry that the leader appends next. */
+function getCommitValues(view: ClusterView, leader: Leader, index: number): CommitValues {
+  const values = commitValues(leader, index, view.behaviour.protocol.storedBy, view.configurationOf(leader));
+  return index > leader.log.lastIndex ? { ...values, entryTerm: leader.currentTerm } : values;
+}
+
+/** Whether the rule in use commits an entry of an older term once every voter stores it, which Raft never does. */
+function commitsOlderTerm(view: ClusterView, leader: Leader, index: number): boolean {
+  const values = getCommitValues(view, leader, index);
+  const everywhere = { ...values, stored: values.voters, ...(values.oldVoters && { oldStored: values.oldVoters }) };
+  return values.entryTerm < values.currentTerm && view.decide(leader, 'commitRule', everywhere).outcome;
+}
+
+/** Says why a leader has not committed an entry that Raft would have committed. */
+function uncommittedConditions(view: ClusterView, leader: Leader, index: number): WhyNotCondition[] {
+  const values = getCommitValues(view, leader, index);
+  if (index > leader.log.lastIndex || !evaluate('commitRule', { ...values })) return [];
+  const { id: server } = leader;
+  const decision = view.decide(leader, 'commitRule', values);
+  if (!decision.outcome) return [overruledCondition(view, { server, other: server, decides: 'commit' }, decision)];
+  const next = [{ kind: 'command', server }] as const;
+  return [createCondition({ key: 'reconsidered', server, index }, 'commitRule', false, { decision, next })];
 }
 
 function withMatchIndexes(leader: Leader, more: readonly ServerId[], index: number): readonly number[] {
@@ -201,23 +253,24 @@ function deliveryConditions(
     ...before,
     ...back,
     followerTermNotNewerCondition(view, leader, id),
+    ...overruledFollowerConditions(view, leader, id, 'logMatchingCheck'),
     arrivedCondition(view, leadership, leader, id, index),
   ];
 }
 
-/** Returns the follower's state after the leader's next request, or null if the leader sends none. */
-function simulateNextRequest(view: ClusterView, leader: Leader, id: ServerId): Server | null {
+/** Returns what the follower does with the leader's next request, or null if the leader sends none. */
+function simulateNextRequest(view: ClusterView, leader: Leader, id: ServerId): DryRunResult | null {
   const follower = getServerAsIfRunning(view, id);
   const message = dryRunRaftStep(view, leader, { type: 'HeartbeatTimerFired' }).sends.find(
     ({ to }) => to === id,
   )?.message;
   if (follower === null || message === undefined) return null;
-  return dryRunRaftStep(view, follower, { type: 'MessageReceived', from: leader.id, message }).server;
+  return dryRunRaftStep(view, follower, { type: 'MessageReceived', from: leader.id, message });
 }
 
 /** Whether the next request already delivers the entry, so that the leader needs no response first. */
 function nextRequestHasEntry(view: ClusterView, leader: Leader, id: ServerId, index: number): boolean {
-  const log = simulateNextRequest(view, leader, id)?.log;
+  const log = simulateNextRequest(view, leader, id)?.server.log;
   return log !== undefined && log.lastIndex >= index && log.termAt(index) === leader.log.termAt(index);
 }
 
@@ -233,13 +286,17 @@ export function commitKnownCondition(
   const claim = { key: 'told', server: id, leader: leader.id, index, commitIndex } as const;
   if (commitIndex >= index) return createCondition(claim, 'followerCommitRule', true);
   const committed = { ...leader, commitIndex: Math.max(leader.commitIndex, index) };
-  const isEnough = (simulateNextRequest(view, committed, id)?.commitIndex ?? 0) >= index;
+  const isEnough = (simulateNextRequest(view, committed, id)?.server.commitIndex ?? 0) >= index;
   const isBack = ({ claim: link }: WhyNotCondition): boolean => link.key === 'linked' && link.from === id;
   const trip = roundTripConditions(view, leadership, leader, id, index).filter(
     (condition) => !isEnough || !isBack(condition),
   );
   return createCondition(claim, 'followerCommitRule', false, {
-    parts: [replicationTargetCondition(leader, id), ...trip],
+    parts: [
+      replicationTargetCondition(leader, id),
+      ...overruledFollowerConditions(view, committed, id, 'followerCommitRule'),
+      ...trip,
+    ],
   });
 }
 
@@ -277,11 +334,15 @@ export function leaderCommitConditions(
   if (leader === null) return [];
   const holds = leaderHasEntryCondition(leader, index, term);
   if (!holds.holds) return [holds];
-  const { at, ...own } = ownTermEntryCondition(leader, index);
+  const { at: ownTermIndex, ...own } = ownTermEntryCondition(leader, index);
+  const needsOwnTerm = !commitsOlderTerm(view, leader, index);
+  const at = needsOwnTerm ? ownTermIndex : index;
   const storing = storedOnMajorityCondition(view, leadership, leader, at);
   // The next leader appends an entry of its own on election. Until then, no server has that entry.
   const isToCome = index > (view.server(leader.id)?.log.lastIndex ?? 0);
-  return isToCome ? [storing] : [holds, own, storing];
+  if (isToCome) return [storing];
+  const overruled = leadership.isActual ? uncommittedConditions(view, leader, at) : [];
+  return [holds, ...(needsOwnTerm ? [own] : []), ...overruled, storing];
 }
 
 /** Returns the conditions that explain why an entry is not committed. */

@@ -9,16 +9,13 @@ import {
   type World,
 } from '../../engine/cluster/types.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
+import type { Address } from '../../engine/simulation/types.ts';
 import { type Configuration, isQuorum, isVoter, membersOf, type ServerId } from '../../raft/configuration.ts';
 import type { Leader, Server } from '../../raft/server.ts';
 import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE, type TrialStartState } from './future.ts';
 
-/** A run is observed for this many election timeouts to decide whether it has a working leader. */
-const WATCHED_TIMEOUTS = 20;
 /** A link counts as flapping if it is cut or restored this often during the observation. */
 const MIN_FLAPS = 3;
-/** This many quorum responses are not luck. A healthy leader gets more than fifty during the observation. */
-const MIN_QUORUM_ROUNDS = 8;
 
 /** The period in which one server is leader of one term. */
 export interface ObservedLeaderTenure {
@@ -49,12 +46,6 @@ interface TenureEnd {
   readonly leftAtIndex: number | null;
 }
 
-/** A leadership transfer that is under way at most of the times when a command could be committed. */
-export interface EndlessTransfer {
-  readonly leader: ServerId;
-  readonly to: ServerId;
-}
-
 /** A server that could not hear a leader and therefore started the term that deposed it. */
 interface Disturber {
   readonly server: ServerId;
@@ -62,59 +53,56 @@ interface Disturber {
   readonly isRemoved: boolean;
 }
 
-/** Two server IDs, the smaller one first. */
+/** Two addresses, the smaller one first. */
 export type ServerPair = readonly [ServerId, ServerId];
 
-export interface FlappingLink {
+interface FlappingLink {
   readonly pair: ServerPair;
   /** The times at which the link was cut or restored. */
   readonly timesUs: number[];
 }
 
-/**
- * How well a cluster runs, from worst to best. It `settles` if a leader stays after several changes, and is `calm` with
- * at most one.
- */
-export const ClusterHealth = { standsStill: 0, works: 1, settles: 2, calm: 3 } as const;
-export type ClusterHealth = (typeof ClusterHealth)[keyof typeof ClusterHealth];
+/** A command of a client. `request` is null if it was never sent, because it was meant for a leader and none led. */
+export interface ObservedCommand {
+  readonly client: Address;
+  readonly request: number | null;
+  readonly atUs: number;
+  readonly isRead: boolean;
+}
 
-const STOPPING_ACTIONS: readonly ClusterAction['do'][] = ['crash', 'pause', 'wipe'];
-
-/** Simulates a run forward and records who is leader when, whether a majority responds, and what interferes. */
+/** Simulates a run forward and records who is leader when, whether a majority responds, and what clients send. */
 export class RunObservation {
   readonly start: TrialStartState;
   readonly tenures: ObservedLeaderTenure[] = [];
   /** The time of the first scripted action, or Infinity if there was none. */
   firstActionUs = Infinity;
-  /** How often the scenario crashed, paused or wiped a server. */
-  stops = 0;
-  /** When the scenario's clients sent commands. */
-  private readonly commandTimesUs: number[] = [];
-  /** The rounds that a leader completed during a transfer, when it takes no commands. */
-  private readonly transferRounds: (EndlessTransfer & { readonly atUs: number })[] = [];
+  readonly commands: ObservedCommand[] = [];
+  /** The time up to which the run has been observed. */
+  endUs: number;
   private readonly run: ClusterRun;
   private readonly leading = new Map<ServerId, ObservedLeaderTenure>();
   /** For each term, the server that started it. */
   private readonly termStarters = new Map<number, ServerId>();
   private readonly linkChanges = new Map<string, FlappingLink>();
   private links: World['links'];
-  private middleUs = 0;
 
   private constructor(start: TrialStartState) {
     const { spec, world } = start;
     this.start = start;
     this.run = openClusterRun(spec, world);
     this.links = world.links;
+    this.endUs = world.nowUs;
     for (const host of world.hosts) this.onHostChanged(host, null);
   }
 
-  static *observe(start: TrialStartState): Work<RunObservation> {
-    const { spec, world } = start;
+  static *observe(start: TrialStartState, forUs: number): Work<RunObservation> {
     const observation = new RunObservation(start);
-    const untilUs = world.nowUs + WATCHED_TIMEOUTS * spec.electionTimeout.highUs;
-    const endUs = (yield* observation.advanceUntil(untilUs, () => false)) ? untilUs : observation.run.nowUs;
-    observation.middleUs = (world.nowUs + endUs) / 2;
+    yield* observation.advanceUntil(start.world.nowUs + forUs, () => false);
     return observation;
+  }
+
+  get events(): number {
+    return this.run.step - this.start.world.step;
   }
 
   /** The state at the end of the observation. */
@@ -132,54 +120,6 @@ export class RunObservation {
     return followed.sort((a, b) => (a.rounds[0] ?? 0) - (b.rounds[0] ?? 0))[0] ?? null;
   }
 
-  /**
-   * Whether commands could be committed repeatedly in the second half of the observation, possibly by changing leaders.
-   */
-  get makesProgress(): boolean {
-    return this.countLateRounds() >= MIN_QUORUM_ROUNDS / 2 && this.endlessTransfer === null;
-  }
-
-  get endlessTransfer(): EndlessTransfer | null {
-    const late = this.transferRounds.filter(({ atUs }) => atUs > this.middleUs);
-    return 2 * late.length > this.countLateRounds() ? (late.at(-1) ?? null) : null;
-  }
-
-  /** The mean time between commands and a leader's work for each, if the work is more and the load lasts. Else null. */
-  get overload(): { readonly everyUs: number; readonly workUs: number } | null {
-    const { spec, world } = this.start;
-    const times = this.commandTimesUs;
-    const [firstUs = 0, lastUs = 0] = [times[0], times.at(-1)];
-    if (spec.work === undefined || times.length < MIN_QUORUM_ROUNDS || lastUs <= this.middleUs) return null;
-    const followers = world.hosts.filter(({ state }) => state.kind === 'server').length - 1;
-    const workUs = spec.work.commandUs + followers * spec.work.entryUs;
-    const everyUs = Math.round((lastUs - firstUs) / (times.length - 1));
-    return workUs > everyUs && everyUs > 0 ? { everyUs, workUs } : null;
-  }
-
-  private countLateRounds(): number {
-    return this.tenures.flatMap(({ rounds }) => rounds.filter((atUs) => atUs > this.middleUs)).length;
-  }
-
-  /** Whether one leader lasts for the second half of the observation, with a majority that needs no flapping link. */
-  private get isSettled(): boolean {
-    const { middleUs, flapping } = this;
-    return [...this.leading.values()].some(({ server, rounds, configuration, lastAnswerUs }) => {
-      const flaps = (id: ServerId) => id !== server && flapping.some(({ pair }) => isPairOf(pair, server, id));
-      const steady = [...lastAnswerUs].filter(([id, atUs]) => atUs > middleUs && !flaps(id)).map(([id]) => id);
-      return (
-        (rounds[0] ?? Infinity) <= middleUs && rounds.length >= MIN_QUORUM_ROUNDS && isQuorum(configuration, steady)
-      );
-    });
-  }
-
-  /** The overall rating, which lets two runs be compared. */
-  get health(): ClusterHealth {
-    if (!this.isSettled || this.endlessTransfer !== null || this.overload !== null)
-      return this.makesProgress ? ClusterHealth.works : ClusterHealth.standsStill;
-    const deposed = this.tenures.filter(({ end }) => end?.isByAction === false && end.leftAtIndex === null);
-    return deposed.length > 1 ? ClusterHealth.settles : ClusterHealth.calm;
-  }
-
   countElectionsStartedBy(server: ServerId): number {
     return [...this.termStarters.values()].filter((starter) => starter === server).length;
   }
@@ -190,12 +130,15 @@ export class RunObservation {
     if (this.firstFollowedLeader === null) yield* this.advanceUntil(untilUs, isFound);
   }
 
-  /** Advances until the given time or until `isEnough` is true. Returns false if the step limit was hit. */
-  private *advanceUntil(untilUs: number, isEnough: () => boolean): Work<boolean> {
+  /** Advances until the given time or until `isEnough` is true, or up to the step limit. */
+  private *advanceUntil(untilUs: number, isEnough: () => boolean): Work {
     const { run } = this;
     for (let steps = 0; steps < MAX_TRIAL_STEPS; steps++) {
       if (steps % TRIAL_STEPS_PER_SLICE === 0) yield;
-      if (isEnough() || !run.advance(untilUs)) return true;
+      if (isEnough()) return;
+      const hasAdvanced = run.advance(untilUs);
+      this.endUs = hasAdvanced ? run.nowUs : untilUs;
+      if (!hasAdvanced) return;
       const { action, after, kind, envelope } = run.record;
       if (action !== null) this.onAction(action);
       // The response counts before the change that it causes: a leader may commit its own removal and step down at once.
@@ -204,14 +147,17 @@ export class RunObservation {
       const tenure = after === null || after.paused ? undefined : this.leading.get(after.address);
       if (tenure !== undefined) this.countAnswer(tenure, tenure.server);
     }
-    return false;
   }
 
   private onAction(action: ClusterAction): void {
     const { run, links: before } = this;
     this.firstActionUs = Math.min(this.firstActionUs, run.nowUs);
-    if (STOPPING_ACTIONS.includes(action.do)) this.stops++;
-    if (action.do === 'tell' && isClientOrder(action.order)) this.commandTimesUs.push(run.nowUs);
+    if (action.do === 'tell' && isClientOrder(action.order)) {
+      const state = run.record.after?.state;
+      const request = state?.kind === 'client' ? state.requestCount : null;
+      const isRead = action.order.operation.kind === 'get';
+      this.commands.push({ client: action.address, request, atUs: run.nowUs, isRead });
+    }
     this.links = run.links;
     if (run.links === before || run.links.length !== before.length) return;
     const differs = (index: number): boolean => before[index]?.cut !== run.links[index]?.cut;
@@ -295,12 +241,5 @@ export class RunObservation {
     for (const [id, atUs] of lastAnswerUs) if (atUs > sinceUs) answered.push(id);
     if (!isQuorum(configuration, answered)) return;
     rounds.push(run.nowUs);
-    const { state } = run.host(server);
-    const transfer = state.kind === 'server' && state.raft.role === 'leader' ? state.raft.transfer : null;
-    if (transfer !== null) this.transferRounds.push({ atUs: run.nowUs, leader: server, to: transfer.to });
   }
-}
-
-function isPairOf(pair: ServerPair, a: ServerId, b: ServerId): boolean {
-  return pair.includes(a) && pair.includes(b);
 }

@@ -1,4 +1,5 @@
 import type { TaggedUnion } from '../../base/variants.ts';
+import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
@@ -10,7 +11,6 @@ import {
   type ServerId,
   votersOf,
 } from '../../raft/configuration.ts';
-import { logIsUpToDate } from '../../raft/rules/basic.ts';
 import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { ClusterView } from './cluster-view.ts';
@@ -68,8 +68,8 @@ interface LeaderStatus {
   readonly term: number;
   /** The other running servers that receive its messages and whose responses reach it. */
   readonly answers: readonly ServerId[];
-  /** A leader is `followed` if it exchanges messages with a majority that knows no newer term. */
-  readonly state: 'followed' | 'replaced' | 'minority' | 'alone' | 'frozen' | 'hanging';
+  /** A leader is `followed` if it exchanges messages with a majority that knows no newer term. It is `outnumbered` if it lacks that majority, but may commit without one. */
+  readonly state: 'followed' | 'replaced' | 'outnumbered' | 'minority' | 'alone' | 'frozen' | 'hanging';
 }
 
 export function getLeadershipStatus(spec: ClusterSpec, world: World): LeadershipStatus {
@@ -82,6 +82,7 @@ export function getLeadershipStatus(spec: ClusterSpec, world: World): Leadership
     const { id, currentTerm } = leader;
     const configuration = view.configurationOf(leader);
     if (!works(id)) return view.isRunning(id) ? 'hanging' : 'frozen';
+    if (!isQuorum(configuration, [id, ...answers]) && redefinesQuorum(spec)) return 'outnumbered';
     if (!isQuorum(configuration, [id, ...answers])) return answers.length === 0 ? 'alone' : 'minority';
     const willing = answers.filter((other) => (view.server(other)?.currentTerm ?? 0) <= currentTerm);
     return isQuorum(configuration, [id, ...willing]) ? 'followed' : 'replaced';
@@ -191,6 +192,7 @@ interface ServerReach {
  * the majority of its own configuration, which for a removed server differs from the others'.
  */
 export function findStallCause(spec: ClusterSpec, world: World): StallCause | null {
+  if (redefinesQuorum(spec)) return null;
   const view = new ClusterView(spec, world);
   const running = view.serverIds.filter((id) => view.isRunning(id));
   const able = running.filter((id) => getUnavailableReason(view, id) === null);
@@ -198,8 +200,8 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   const listReachable = ({ id: server }: Server) => able.filter((id) => connects(view, server, id));
   const hasQuorumWith = (server: Server, by: readonly ServerId[]) =>
     isQuorum(view.configurationOf(server), [server.id, ...by]);
-  const refusing = (server: Server) => listReachable(server).filter((id) => !isAtLeastAsNew(view, server.id, id));
-  const willing = (server: Server) => listReachable(server).filter((id) => isAtLeastAsNew(view, server.id, id));
+  const refusing = (server: Server) => listReachable(server).filter((id) => !wouldVoteFor(view, server, id));
+  const willing = (server: Server) => listReachable(server).filter((id) => wouldVoteFor(view, server, id));
   const central = contenders.filter((server) => hasQuorumWith(server, listReachable(server)));
   const winners = central.filter((server) => hasQuorumWith(server, willing(server))).map(({ id }) => id);
   if (winners.length > 0) {
@@ -216,7 +218,10 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   }
   if (central.length > 0) {
     const newer = [...new Set(central.flatMap(refusing))].sort((a, b) => a - b);
-    return { key: 'outdated', able: central.map(({ id }) => id), newer };
+    const isByLogs = central.every((server) =>
+      refusing(server).every((id) => isNewer(server, view.server(id) ?? server)),
+    );
+    return !isByLogs ? null : { key: 'outdated', able: central.map(({ id }) => id), newer };
   }
   const voters = votersOf(configuration);
   const among = able.filter((id) => voters.includes(id));
@@ -237,6 +242,11 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   );
 }
 
+/** Whether a rule of the run elects or commits with other servers than a majority of the voters. */
+function redefinesQuorum({ rules, broken }: ClusterSpec): boolean {
+  return (rules?.win ?? rules?.commit) !== undefined || broken.some((name) => getBrokenRule(name).counts !== undefined);
+}
+
 function mayLead(view: ClusterView, server: Server): boolean {
   return server.role === 'leader' || decideMayStartElection(view, server).outcome;
 }
@@ -244,13 +254,13 @@ function mayLead(view: ClusterView, server: Server): boolean {
 /** Returns why a server cannot vote, or null if it can. */
 function getUnavailableReason(view: ClusterView, id: ServerId): VoterUnavailableReason | null {
   const host = view.host(id);
-  if (host?.up !== true) return (host?.life ?? 0) > 0 ? 'crashed' : 'neverStarted';
+  if (host?.up !== true) return view.wasStarted(id) ? 'crashed' : 'neverStarted';
   if (host.paused) return 'frozen';
   if (host.diskSpeed === 'hangs') return 'hanging';
   return view.server(id)?.mayVote === 'onceCaughtUp' ? 'emptied' : null;
 }
 
-function listUnavailable(view: ClusterView, voters: readonly ServerId[]): UnavailableVoters {
+export function listUnavailable(view: ClusterView, voters: readonly ServerId[]): UnavailableVoters {
   const those = (state: VoterUnavailableReason) => voters.filter((id) => getUnavailableReason(view, id) === state);
   return {
     neverStarted: those('neverStarted'),
@@ -281,16 +291,21 @@ function connects(view: ClusterView, a: ServerId, b: ServerId): boolean {
   return a !== b && reaches(view, a, b) && reaches(view, b, a);
 }
 
-function isAtLeastAsNew(view: ClusterView, candidate: ServerId, voter: ServerId): boolean {
-  const theirs = view.server(candidate)?.log;
-  const own = view.server(voter)?.log;
-  if (theirs === undefined || own === undefined) return false;
-  return logIsUpToDate({
-    candidateLastLogTerm: theirs.lastTerm,
-    candidateLastLogIndex: theirs.lastIndex,
-    lastLogTerm: own.lastTerm,
-    lastLogIndex: own.lastIndex,
-  });
+/** Whether the rule in use gives the vote in a new term, in which only the logs can speak against it. */
+function wouldVoteFor(view: ClusterView, { id: candidateId, log }: Server, id: ServerId): boolean {
+  const voter = view.server(id);
+  if (voter === null) return false;
+  const term = voter.currentTerm + 1;
+  return view.decide(voter, 'voteRule', {
+    requestTerm: term,
+    currentTerm: term,
+    votedFor: null,
+    candidateId,
+    candidateLastLogTerm: log.lastTerm,
+    candidateLastLogIndex: log.lastIndex,
+    lastLogTerm: voter.log.lastTerm,
+    lastLogIndex: voter.log.lastIndex,
+  }).outcome;
 }
 
 /** Finds a leader that cannot make progress but whose heartbeats still reach other servers. */

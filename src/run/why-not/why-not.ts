@@ -8,7 +8,7 @@ import { type AppliedRequest, findAppliedRequest } from './applied-request.ts';
 import { buildVoteCondition } from './ballot.ts';
 import { clientResponseConditions } from './client-answer.ts';
 import { ClusterView, dryRunRaftStep } from './cluster-view.ts';
-import { serverRunningCondition, type WhyNotCondition } from './condition.ts';
+import { type ConditionClaimKey, serverRunningCondition, type WhyNotCondition } from './condition.ts';
 import { evaluateElectionProspect, evaluateNextElectionProspect, simulateBecomingCandidate } from './election.ts';
 import { findCurrentOrNextLeader } from './leadership.ts';
 import {
@@ -76,7 +76,34 @@ export function answerWhyNotQuestion(
 ): WhyNotAnswer {
   const view = new ClusterView(spec, world);
   const happened = hasHappened(view, question);
-  return { question, happened, conditions: happened ? [] : buildConditions(view, question, applied) };
+  return {
+    question,
+    happened,
+    conditions: happened ? [] : markLaterConditions(buildConditions(view, question, applied)),
+  };
+}
+
+/** The claims that read the leader's state. */
+const CLAIMS_ABOUT_LEADER: readonly ConditionClaimKey[] = [
+  ...(['holdsEntry', 'ownTermEntry', 'stored', 'acknowledged', 'written', 'isSentTo', 'arrived', 'allowed'] as const),
+  ...(['termNotOlder', 'committed', 'takesCommands', 'termCommitted', 'confirmed', 'answers', 'knowsLeader'] as const),
+];
+
+/** Without a leader that can stay, the conditions after the election are evaluated for the next one. */
+function markLaterConditions(
+  conditions: readonly WhyNotCondition[],
+  onceLeader: ServerId | null = null,
+): readonly WhyNotCondition[] {
+  let next = onceLeader;
+  return conditions.map((condition) => {
+    const { claim, holds, parts } = condition;
+    if (claim.key === 'leads') {
+      if (!holds && claim.server !== claim.deposed) next = claim.server;
+      return condition;
+    }
+    const later = next !== null && CLAIMS_ABOUT_LEADER.includes(claim.key) ? { onceLeader: next } : {};
+    return { ...condition, ...later, parts: markLaterConditions(parts, next) };
+  });
 }
 
 /** Answers a question at a step of a timeline, whose history it reads where the state does not tell enough. */

@@ -50,12 +50,12 @@ export function toTemplateValues<const F extends object>(fields: F, name: HostNa
   return Object.fromEntries(texts) as TemplateValues<TemplateField<F>>;
 }
 
-/** Formats a duration or a range, such as `2.000 ms` or `2.000–5.000 ms`. */
+/** Formats a duration or a range, such as `2 ms` or `2–5.5 ms`. */
 export function formatDurationRange({ lowUs, highUs }: { readonly lowUs: number; readonly highUs: number }): string {
   return lowUs === highUs ? formatDurationMs(lowUs) : `${formatMs(lowUs)}–${formatDurationMs(highUs)}`;
 }
 
-/** Formats microseconds as milliseconds with a unit, such as `38.250 ms`. */
+/** Formats microseconds as milliseconds with a unit, such as `38.25 ms`. */
 export function formatDurationMs(us: number): string {
   return `${formatMs(us)} ms`;
 }

@@ -1,4 +1,5 @@
 import { BROKEN_RULES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import { findFailedClause } from '../../engine/safety/clauses.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
@@ -40,14 +41,15 @@ function getFindingKey({
   servers: [first, second = first],
   values,
 }: Violation): keyof TextTemplates['findings'] {
+  const clause = findFailedClause(invariant, values);
+  if (clause !== null) return clause;
   switch (invariant) {
     case 'stateMachineSafety':
       return first === second ? 'appliedOther' : 'stateMachineSafety';
     case 'logMatching':
       return first === second ? 'ownLogDiffers' : 'logMatching';
     case 'termsAndVotes':
-      if (values['currentTermBefore'] !== undefined) return 'termDecreased';
-      return typeof values['votedFor'] === 'number' ? 'votedTwice' : 'voteForgotten';
+      return 'votedTwice';
     case 'exactlyOnce':
       return typeof values['client'] === 'number' ? 'exactlyOnce' : 'machineDiffers';
     case 'linearizability': {
@@ -56,8 +58,6 @@ function getFindingKey({
       if (!isRead(values['operation'])) return 'answersDisagree';
       return isRead(values['otherOperation']) ? 'readGoesBack' : 'staleRead';
     }
-    case 'onlyVotersCount':
-      return values['believed'] === undefined ? 'onlyVotersCount' : 'otherConfiguration';
     default:
       return invariant;
   }

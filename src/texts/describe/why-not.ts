@@ -1,7 +1,7 @@
-import { majorityOf, type ServerId } from '../../raft/configuration.ts';
-import type { ConditionClaim } from '../../run/why-not/condition.ts';
+import type { ServerId } from '../../raft/configuration.ts';
+import type { ConditionClaim, WhyNotCondition } from '../../run/why-not/condition.ts';
 import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
-import { fillTemplateUnchecked, type TemplateValues } from '../text.ts';
+import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import { type EventTextContext, formatHostList } from './event-context.ts';
 import { toTemplateValues } from './template-values.ts';
@@ -18,9 +18,15 @@ export function describeWhyNotSubject(question: WhyNotQuestion, hasHappened: boo
   );
 }
 
-/** Describes a condition, phrased according to whether it holds. */
-export function describeConditionClaim(claim: ConditionClaim, holds: boolean, context: FormatContext): string {
-  const { conditions, votes, vote } = context.texts.whyNotTexts;
+/** Describes a condition, phrased according to whether it holds and to the moment that it is about. */
+export function describeCondition({ claim, holds, onceLeader }: WhyNotCondition, context: FormatContext): string {
+  const sentence = describeClaim(claim, holds, context);
+  if (onceLeader === undefined) return sentence;
+  return fillTemplate(context.texts.whyNotTexts.onceLeader, { server: context.name(onceLeader), sentence });
+}
+
+function describeClaim(claim: ConditionClaim, holds: boolean, context: FormatContext): string {
+  const { conditions, votes, vote, overruledBy } = context.texts.whyNotTexts;
   const values = { ...toTemplateValues(claim, context.name), ...getQuorumCounts(claim) };
   const voteTerms = 'of' in claim ? { votes: votes[claim.of], vote: vote[claim.of] } : {};
   const newer =
@@ -29,6 +35,7 @@ export function describeConditionClaim(claim: ConditionClaim, holds: boolean, co
     ...values,
     ...voteTerms,
     ...newer,
+    ...(claim.key === 'allowed' && { other: context.name(claim.other), cause: overruledBy[claim.by] }),
   });
 }
 
@@ -38,9 +45,9 @@ function getQuorumCounts(claim: ConditionClaim): TemplateValues {
   const { voters, old } = claim;
   const holders = claim.key === 'majority' ? claim.given : claim.holders;
   const heldBy = (all: readonly ServerId[]): number => all.filter((id) => holders.includes(id)).length;
-  const counts = { held: heldBy(voters), all: voters.length, needed: majorityOf(voters.length) };
+  const counts = { held: heldBy(voters), all: voters.length, needed: claim.needed ?? 0 };
   if (old === null) return counts;
-  return { ...counts, oldHeld: heldBy(old), oldAll: old.length, oldNeeded: majorityOf(old.length) };
+  return { ...counts, oldHeld: heldBy(old), oldAll: old.length, oldNeeded: claim.oldNeeded ?? 0 };
 }
 
 type Key = ConditionClaim['key'];
@@ -52,6 +59,7 @@ function getKeyWhenMet(claim: ConditionClaim): Sentence {
     case 'majority':
     case 'asked':
     case 'replyKept':
+    case 'allowed':
       return getKeyWhenUnmet(claim);
     case 'voteFree':
       return claim.votedFor === claim.candidate ? 'voteRepeated' : 'voteFree';
@@ -82,7 +90,8 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
     if (dueAtUs === null) return again ? 'noNextElection' : 'timerStopped';
     return again ? 'nextElection' : 'timerRuns';
   },
-  majority: ({ isUnderWay, old }) => {
+  majority: ({ isUnderWay, old, needed, oldNeeded }) => {
+    if (needed === null || oldNeeded === null) return 'neverEnoughVotes';
     if (isUnderWay) return old === null ? 'votesHeld' : 'bothVotesHeld';
     return old === null ? 'votesNeeded' : 'bothVotesNeeded';
   },
@@ -91,6 +100,9 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
     if (!would) return 'ballotImpossible';
     return isUnderWay ? 'ballotOnItsWay' : 'ballotPossible';
   },
+  allowed: ({ decides }) => `${decides}Overruled`,
+  hasDisk: 'hasDisk',
+  reconsidered: 'reconsidered',
   ownVote: 'ownVoteUnwritten',
   noContact: 'contact',
   termNotOlder: ({ asksFor }) => (asksFor === 'vote' ? 'voterInNewerTerm' : 'followerInNewerTerm'),
@@ -100,7 +112,10 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
 
   holdsEntry: ({ termThere }) => (termThere === null ? 'entryMissing' : 'otherEntry'),
   ownTermEntry: 'oldTermEntry',
-  stored: ({ old }) => (old === null ? 'notStored' : 'notStoredByBoth'),
+  stored: ({ old, needed, oldNeeded }) => {
+    if (needed === null || oldNeeded === null) return 'neverEnoughCopies';
+    return old === null ? 'notStored' : 'notStoredByBoth';
+  },
   acknowledged: ({ matchIndex }) => (matchIndex === 0 ? 'nothingAcknowledged' : 'lessAcknowledged'),
   written: 'notWritten',
   isSentTo: 'isOutside',

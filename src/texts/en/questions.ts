@@ -131,7 +131,7 @@ const conditions = {
   ownTermEntry: 'At index {index} or after it is an entry of {server}’s own term.',
   oldTermEntry:
     'Index {index} is of term {entryTerm}, and {server} leads term {currentTerm}. It can commit older entries only together with one of its own term.',
-  stored: 'A majority stores index {index}.',
+  stored: 'Enough servers store index {index}.',
   notStored: 'As far as {server} knows, {held} of {all} voters store index {index}, and {needed} are needed.',
   notStoredByBoth:
     'As far as {server} knows, {oldHeld} of {oldAll} old and {held} of {all} new voters store index {index}. {oldNeeded} and {needed} are needed.',
@@ -149,6 +149,17 @@ const conditions = {
   lacks: '{server} does not have the entry at index {index} yet.',
   told: '{server} knows that index {index} is committed.',
   notTold: '{server} knows only that everything up to index {commitIndex} is committed.',
+
+  hasDisk: '{voter} lost its disk, and does not vote in this term.',
+  reconsidered:
+    '{server} has enough copies of index {index}, but has not committed it. It decides again when a server stores a further entry.',
+  voteOverruled: '{server} refuses {other} its vote because of {cause}. Under Raft it would give it.',
+  acceptOverruled: '{server} rejects the next request of {other} because of {cause}. Under Raft it would accept it.',
+  commitOverruled: '{server} does not commit because of {cause}. Under Raft it would.',
+  followerCommitOverruled:
+    '{server} does not commit what {other} has committed, because of {cause}. Under Raft it would.',
+  neverEnoughVotes: 'Under the custom rule, no number of votes makes {server} the leader.',
+  neverEnoughCopies: 'Under the rule in use, no number of copies commits index {index}.',
 
   waiting: '{client} still waits.',
   requestFailed: '{client} no longer waits, because its request failed.',
@@ -174,29 +185,6 @@ const conditions = {
   applied: '{server} has applied everything that the client has seen.',
   lessApplied: '{server} has applied up to index {lastApplied}, but the client has seen index {index}.',
   replied: 'The answer of {server} has not reached {client} yet.',
-} as const;
-
-/** Forecasts of what happens if the run continues. `given` is one of the first two phrases. */
-const futures = {
-  unplanned: 'If nobody does anything',
-  planned: 'If the scenario goes on as planned',
-  prevented: 'Actions that the scenario plans for later prevent it. What follows is true after them.',
-  leads: '{server} leads, and a majority follows.',
-  hearsLeader: '{server} starts no election as long as it hears from {leader}.',
-  followedLater: '{given}, a majority answers {server} at {time}.',
-  othersBefore: 'Leaders are elected before that, too, but no majority follows them.',
-  leadsUntil: '{server} stops leading at {time}.',
-  leaves:
-    '{server} commits up to index {index} at {time} and steps down, because it has removed itself from the cluster.',
-  successor: '{server} becomes the leader at {time}.',
-  leader: '{given}, {server} becomes the leader at {time}.',
-  commit: '{given}, the entry is committed at {time}.',
-  commitKnown: '{given}, {server} finds it out at {time}.',
-  store: '{given}, {server} gets the entry at {time}.',
-  apply: '{given}, {server} applies the entry at {time}.',
-  ok: '{given}, {client} gets the answer at {time}.',
-  failed: '{given}, {client} is told at {time} that the command had no effect.',
-  unknown: '{given}, {client} stops waiting at {time} and does not know whether the command took effect.',
 } as const;
 
 /** Reasons why no server can become leader, however long the run continues. */
@@ -225,87 +213,24 @@ const causes = {
   timersStopped: 'No election begins, because the election {count:timer|timers} of {names} {count:does|do} not run.',
   leaderHangs:
     'The disk of {leader} hangs, so {leader} can store no command. As long as its heartbeats arrive, no other leader is elected.',
-  removed:
-    '{server} was removed from the cluster and does not know it. It gets no heartbeats, so it keeps starting elections, and its newer terms depose the leaders.',
-  removedAt:
-    '{server} was removed from the cluster at {time} and does not know it. It gets no heartbeats, so it keeps starting elections, and its newer terms depose the leaders.',
-  deaf: '{server} does not hear {leaders}, so it keeps starting elections, and its newer terms depose the leader.',
-  hopeless:
-    '{server} cannot win, because no majority can answer it. But it keeps starting elections, and so it keeps the others from leading.',
-  pair: '{one}–{other}',
-  oneConnection: 'the connection between {one} and {other}',
-  connections: 'the connections {pairs}',
-  manyConnections: '{count} connections',
-  flapping: 'The scenario cuts and restores {connections} again and again.',
-  flappingEvery: 'The scenario cuts and restores {connections} in turn, every {every}.',
-  whileWhole: 'Commands are committed while {count:this connection is|these connections are} there.',
-  loss: 'The network loses {share} of the messages between the servers.',
-  lossOn: 'The network loses {share} of the messages on {connections}.',
-  cuts: 'Elections often fail, because {connections} {count:is|are} cut in one direction or in both.',
-  upTo: 'up to {share}',
-  stops: 'The scenario crashes or freezes servers again and again.',
-  broken: 'The cause is a rule that is broken on purpose.',
-  brokenRules: 'The cause is a rule that is broken on purpose: {labels}.',
-  customRules: 'The cause is a custom rule: {names}.',
-  rareHeartbeats:
-    'Heartbeats are too rare: a leader sends one every {heartbeatUs}, and the shortest election timeout is {electionTimeoutUs}.',
-  unsteady:
-    'The network is too slow: a message can take {slowestUs}, and the shortest election timeout is {electionTimeoutUs}.',
-  slowDisks:
-    'The {count:disk|disks} of {names} {count:is|are} too slow: a write can take {slowestUs}, and the shortest election timeout is {electionTimeoutUs}.',
-  fastClocks: 'The {count:clock|clocks} of {names} {count:runs|run} fast, so elections begin too early.',
-  evenTimeouts:
-    'The election timeouts are too much alike ({range}), so servers start elections together and split the votes.',
-  endlessTransfer: '{leader} refuses commands, because it is told again and again to hand over to {to}.',
-  transferTarget: {
-    crashed: '{to} has crashed, so it never takes over.',
-    frozen: '{to} is frozen, so it never takes over.',
-    hanging: 'The disk of {to} hangs, so it never takes over.',
-    cutOff: 'The connection between {leader} and {to} is cut, so {to} never takes over.',
-  },
-  overload:
-    'Commands arrive {times} times as fast as a leader can answer them: one every {everyUs}, and each takes {workUs}. Replies and heartbeats wait in a growing backlog.',
-  alsoCut: 'With all servers running there would be no majority either, because {connections} {count:is|are} cut.',
-  messagesHeld: 'Every message is held until somebody delivers it.',
-  unexplained: 'No leader works for long, and no single fault of a server or of the network explains why.',
-} as const;
-
-/** Button labels for the suggested repairs. */
-const repairs = {
-  restart: 'Restart {server}',
-  resume: 'Let {server} run again',
-  unfreezeTimer: 'Let the election timer of {server} run',
-  setDisk: 'Let the disk of {server} work again',
-  crash: 'Switch off {server}',
-  setSwitches: 'Switch on {name} at {server}',
-  setLink: 'Let the network lose no messages',
-  heal: 'Restore {from} → {to}',
-  healBoth: 'Restore the connection between {from} and {to}',
-  command: 'Let a client send a command',
-  removeServer: 'Remove {server} from the cluster',
 } as const;
 
 export const whyNotTexts = {
-  cannotWin: '{server} cannot win with its log, which is behind that of too many voters.',
-  leadsAlone: '{server} still has the role of leader, but it can commit nothing.',
-  leadsBriefly: '{server} has the role of leader at the moment, but does not stay the leader.',
-  leadsAloneNow: '{server} still has the role of leader, but no majority answers it at the moment.',
-  committedUnknown:
-    'The entry at index {index}, term {term}, is committed and cannot be lost, because a majority has stored it in its leader’s term. But no server knows that yet.',
   leaders: {
     followed: '{server} leads term {term} and reaches a majority.',
     replaced: '{server} has not yet heard that its term {term} is over.',
+    outnumbered: '{server} leads term {term}, and no majority can answer it.',
     minority: '{server} leads term {term} but cannot commit: only {answers} can answer it.',
     alone: '{server} leads term {term} but cannot commit: no server can answer it.',
     frozen: '{server}, the leader of term {term}, is frozen.',
     hanging: '{server} leads term {term}, but its disk hangs.',
   },
-  futures,
   causes,
-  repairs,
   notHappened,
   happened,
   conditions,
+  onceLeader: 'Once {server} is elected: {sentence}',
+  overruledBy: { custom: 'a custom rule', told: 'a forced decision', broken: 'a broken rule' },
   votes: { votes: 'votes', preVotes: 'pre-votes' },
   vote: { votes: 'vote', preVotes: 'pre-vote' },
 } as const;
@@ -318,7 +243,7 @@ export const whyNot = {
   holds: 'holds:',
   missing: 'missing:',
   notYet: 'not yet:',
-  conditions: 'What has to be true, in this order',
+  conditions: 'What has to be true',
   count: (holding: number, all: number) => `${holding} of ${all} hold`,
   nothingMissing:
     'You do not have to do anything: it happens when the messages and writes that are under way have arrived.',
@@ -336,11 +261,8 @@ export const whyNot = {
   /** Texts for the forecast and the suggested repairs, which come from simulating ahead. */
   outlook: {
     goThere: (ms: string) => `Go on to ${ms} ms, when that happens`,
-    repairs: 'Waiting does not help. Each of these alone does:',
-    steadying: 'Each of these alone brings a leader that keeps working:',
     playing: 'Checking what happens if you just wait…',
-    searching: 'Waiting does not help. Looking for what would…',
-    noRepair: 'Waiting does not help, and no single repair does, nor any two together.',
+    searching: (trials: number) => `Looking for the cause: ${trials} trial runs so far`,
   },
   acts: {
     timeOut: (who: string) => `Time out ${who} now`,

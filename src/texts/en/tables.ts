@@ -3,6 +3,7 @@ export * from './dialogs.ts';
 export * from './first-screen-tables.ts';
 export * from './inspector.ts';
 export * from './legend.ts';
+export * from './outages.ts';
 export * from './present.ts';
 export * from './story.ts';
 export * from './summary.ts';

@@ -13,6 +13,7 @@ export * from './legend.ts';
 export * from './lessons.ts';
 export * from './links.ts';
 export * from './menus.ts';
+export * from './outages.ts';
 export * from './pictures.ts';
 export * from './pins.ts';
 export * from './present.ts';

@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import { type CliIo, ExitCode, extendWithProgress, printDiagnostics, writeOutputFile } from '../../package/cli/io.ts';
 import { chooseMoment, type RunLimit } from '../../package/cli/link-argument.ts';
 import {
@@ -95,7 +95,7 @@ async function runPictureCommand(scenario: Scenario, args: PictureArguments, io:
   const timeline = Timeline.of(scenarioToSpec(scenario));
   extendWithProgress(timeline, args.moment, io);
   if (timeline.isFull) {
-    io.err(`--at: the run has become too large at ${formatMs(timeline.endUs)} ms; expected an earlier time\n`);
+    io.err(`--at: the run has become too large at ${formatFixedMs(timeline.endUs)} ms; expected an earlier time\n`);
     return ExitCode.badInput;
   }
   await (isLesson ? loadLessonTexts(language) : loadMessages(language));

@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import { findAllSceneStops, getTimestampMode, withUnmodifiedScene } from '../../page/api/scene.ts';
 import { buildQuizItems } from '../../page/api/sharing.ts';
 import { type AppState, currentTimeline, type TextContext } from '../../page/api/state.ts';
@@ -65,7 +65,7 @@ export async function buildPrintedStops(
     const views = viewsAt(json, subject);
     const pictures = views.map((name) => ({ view: name, svg: figureToSvg(FIGURE_BUILDERS[name](subject), 'light') }));
     const item = items.find((candidate) => candidate.stopIndex === stopIndex) ?? null;
-    return [{ stopIndex, time: formatMs(atUs), text: words.localize(json.text), pictures, item }];
+    return [{ stopIndex, time: formatFixedMs(atUs), text: words.localize(json.text), pictures, item }];
   });
 }
 

@@ -1,4 +1,4 @@
-import { formatMs } from '../../base/time.ts';
+import { formatFixedMs } from '../../base/time.ts';
 import type { AsyncWork } from '../../base/work.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import type { Figure, FigureMark, FigureTheme } from '../../picture/figure/mark.ts';
@@ -136,7 +136,7 @@ export function renderAnimationFrame(
       { x: end, y },
     ],
   });
-  const time = subject.text.spacetime.now(formatMs(Math.floor(atUs / 1000) * 1000).replace(/\.000$/, ''));
+  const time = subject.text.spacetime.now(formatFixedMs(Math.floor(atUs / 1000) * 1000).replace(/\.000$/, ''));
   const marks: FigureMark[] = [
     ...figure.marks,
     { ...line(width), stroke: 'line', thickness: 3 },

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { formatMs } from '../../../src/base/time.ts';
+import { formatFixedMs } from '../../../src/base/time.ts';
 import { BROKEN_RULE_NAMES } from '../../../src/engine/broken-rules/broken-rules.ts';
 import type { ClusterSpec } from '../../../src/engine/cluster/types.ts';
 import { RECOVERY_LIMIT_IN_TIMEOUTS } from '../../../src/engine/safety/healing.ts';
@@ -82,7 +82,7 @@ const missing = [...SWARM_FAULTS, ...COVERAGE_SITUATIONS].filter((name) => (coun
 if (missing.length > 0) console.log(`never seen: ${missing.join(', ')}`);
 console.log(`seeds ${first}..${first + seedsRun - 1}, ${steps} steps, ${seconds.toFixed(1)} s`);
 console.log(
-  `slowest healing ${formatMs(slowestUs)} ms; most election timeouts ${maxTimeouts.toFixed(1)} of ${RECOVERY_LIMIT_IN_TIMEOUTS}`,
+  `slowest healing ${formatFixedMs(slowestUs)} ms; most election timeouts ${maxTimeouts.toFixed(1)} of ${RECOVERY_LIMIT_IN_TIMEOUTS}`,
 );
 console.log(`${violated} seeds with a violation, ${stuck} without progress after healing`);
 process.exitCode = violated > 0 ? 3 : stuck > 0 ? 4 : missing.length > 0 ? 1 : 0;

@@ -237,8 +237,10 @@ describe('why', () => {
     const { output, exit } = await runCliInMemory('why a.json --at 2s', { 'a.json': scenario });
     expect(output).toBe(
       [
-        'S5 still has the role of leader, but it can commit nothing. There is no majority: 3 of 5 servers are needed. S1, S2 and S3 have crashed.',
-        'Waiting does not help. Each of these alone does:',
+        'S5 leads term 1 but cannot commit: only S4 can answer it.',
+        'Cause: There is no majority: 3 of 5 servers are needed. S1, S2 and S3 have crashed.',
+        'Waiting will not help, at least until 61000 ms.',
+        'In trial runs, each of these helps:',
         '  Restart S1',
         '  Restart S2',
         '  Restart S3',
@@ -252,13 +254,17 @@ describe('why', () => {
     const submit = { at: 1500, do: 'submit', client: 'C1', command: 'set x 1', server: 'leader' };
     const files = { 'a.json': { servers: 3, actions: [...crashes(1000, 'S1', 'S3'), submit] } };
     expect((await runCliInMemory('why a.json --at 900ms --about S1', files)).output).toMatch(
-      /^S1 does not lead\. S2 leads, /,
+      /^S1 does not lead\. The election timer of S1 runs until .* S2 leads term 1 /,
     );
     expect((await runCliInMemory('why a.json --at 1600ms --about 1', files)).output).toMatch(
-      /^The entry at index 1, term 1, is not committed\. There is no majority: 2 of 3 servers are needed\./,
+      /^The entry at index 1, term 1, is not committed\. As far as S2 knows, .*\nCause: There is no majority: 2 of 3 servers are needed\./,
     );
     const { output } = await runCliInMemory('why a.json --at 1600ms --about C1 --json', files);
-    expect(JSON.parse(output)).toMatchObject({ waiting: { outcome: 'unknown' }, repairs: [] });
+    expect(JSON.parse(output)).toMatchObject({
+      waiting: { outcome: 'unknown' },
+      cause: { key: 'tooFewRun' },
+      repairs: [{ actions: [{ do: 'restart', server: 'S1' }] }, { actions: [{ do: 'restart', server: 'S3' }] }],
+    });
     expect((await runCliInMemory('why a.json --about S7', files)).errors).toContain(
       'there is no server, client or entry "S7"',
     );

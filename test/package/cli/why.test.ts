@@ -29,7 +29,7 @@ describe('the leader and what disrupts it', () => {
   it('blames a removed server, not minor message loss', async () => {
     const output = await why('--at 1100ms', removal);
     expect(output).toMatch(
-      /^S1 leads, and a majority follows\. S4 was removed from the cluster at 1000\.000 ms .* depose/,
+      /^S1 leads term 1 and reaches a majority\.\nCause: S4 was removed from the cluster by a request at 1000 ms.* depose/,
     );
     expect(output).toMatch(/\n {2}Switch off S4\n {2}Switch on PreVote at S4\n$/);
     expect(output).not.toContain('loses');
@@ -39,26 +39,24 @@ describe('the leader and what disrupts it', () => {
     expect(await why('--at 1100ms --about S4', removal)).not.toContain('as long as it hears');
   });
 
-  it('reports a flapping link while commands are committed', async () => {
-    const inTurn = { every: 120, until: 20_000, from: 'S2', to: 'S3', both: true };
+  it('reports a flapping link that makes commands fail', async () => {
+    const inTurn = { every: 2000, until: 20_000, from: 'S2', to: 'S3', both: true };
     const actions = [
       busyClient,
       ...crash(900, 'S1'),
       { at: 900, do: 'cut', ...inTurn },
-      { at: 960, do: 'heal', ...inTurn },
+      { at: 1900, do: 'heal', ...inTurn },
     ];
-    const output = await why('--at 3s', { actions });
-    expect(output).toMatch(
-      /^S\d leads, and a majority follows\. .* between S2 and S3 in turn, every 60\.000 ms\. Commands are committed while/,
-    );
-    expect(output).not.toContain('Waiting does not help');
+    const output = await why('--at 2800ms', { actions });
+    expect(output).toMatch(/^S\d leads .*\nCause: .* between S2 and S3 in turn, every 1000 ms\./);
+    expect(output).not.toContain('Waiting will not help');
   });
 });
 
 describe('why there is no leader', () => {
   it('blames message loss, not the timing', async () => {
     const output = await why('--at 2s', { servers: 5, network: { lossPercent: 85 } });
-    expect(output).toMatch(/^No server leads\. The network loses 85 % of the messages between the servers\./);
+    expect(output).toMatch(/^No server leads\..*\nCause: The network loses 85 % of the messages between the servers\./);
     expect(output).toContain('Let the network lose no messages');
     expect(output).not.toContain('timeout');
   });
@@ -74,9 +72,9 @@ describe('why there is no leader', () => {
   });
 
   it.each([
-    ['The network is too slow: a message can take 400.000 ms', { network: { latencyMs: 400 } }],
+    ['The network is too slow: a message can take 400 ms', { network: { latencyMs: 400 } }],
     ['Heartbeats are too rare', { raft: { heartbeatMs: 500 } }],
-    ['The election timeouts are too much alike', { raft: { electionTimeoutMs: 150 }, network: { latencyMs: 10 } }],
+    ['All election timeouts are equal (150 ms)', { raft: { electionTimeoutMs: 150 }, network: { latencyMs: 10 } }],
     [
       'S2 cannot win',
       {
@@ -99,19 +97,21 @@ describe('the forecast', () => {
     const always = (ms: number) => new Array<number>(20).fill(ms);
     const timers = { scriptMs: { S1: [100], S2: always(280), S3: always(200) } };
     const output = await why('--at 600ms', { network: { latencyMs: 10 }, timers, actions: crash(500, 'S1') });
-    expect(output).toBe('No server leads. If nobody does anything, S3 becomes the leader at 700.000 ms.\n');
+    expect(output).toBe(
+      'No server leads. S1 has crashed.\nIf nobody does anything, S3 will become the leader at 700 ms.\n',
+    );
   });
 
   it('mentions a scheduled repair after the cause', async () => {
     const actions = [...crash(500, 'S1', 'S2'), { at: 4000, do: 'restart', server: 'S2' }];
     expect(await why('--at 2s', { timers: s1First, actions })).toMatch(
-      /S1 and S2 have crashed\. If the scenario goes on as planned, S\d becomes the leader at 4\d{3}\./,
+      /S1 and S2 have crashed\.\nIf the scenario goes on as planned, S\d will become the leader at 4\d{3}\b/,
     );
   });
 
   it('mentions a scheduled fault that has not happened yet', async () => {
     expect(await why('--at 510ms', { timers: s1First, actions: [...crash(500, 'S1'), ...crash(520, 'S2')] })).toBe(
-      'No server leads. Actions that the scenario plans for later prevent it. What follows is true after them. There is no majority: 2 of 3 servers are needed. S1 and S2 have crashed.\n',
+      'No server leads. S1 has crashed.\nWaiting will not help, at least until 60000 ms. That is because of actions that the scenario plans for later.\n',
     );
   });
 });

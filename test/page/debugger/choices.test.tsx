@@ -29,7 +29,7 @@ it('lists the possible steps by server with their effects, and runs the chosen o
   const region = await scheduling();
   await waitFor(() => expect(within(region).getByRole('heading', { name: en.choices.title })).toHaveFocus());
   const first = within(within(region).getByRole('region', { name: 'S1' })).getByRole('button');
-  expect(first).toHaveTextContent(/Election timer \d+\.\d{3} ms S1 starts an election1$/);
+  expect(first).toHaveTextContent(/Election timer [\d.]+ ms S1 starts an election1$/);
   await userEvent.click(first);
   expect(appliedActions()).toEqual([{ do: 'takeTimer', server: 1, timer: 0 }]);
   expect(within(region).getByRole('region', { name: 'S2' })).toHaveTextContent(/RequestVote from S1 .*S2 votes for S1/);

@@ -1,4 +1,4 @@
-import { act, render, screen, within } from '@testing-library/react';
+import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { at } from '../../../src/base/assert.ts';
@@ -9,7 +9,7 @@ import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-sh
 import Inspector from '../../../src/page/debugger/inspector.tsx';
 import { closeWhyNotPanel } from '../../../src/page/layout/panes.ts';
 import { createCommandContext } from '../../../src/page/store/command.ts';
-import type { Selection } from '../../../src/page/store/view-types.ts';
+import type { MenuTarget } from '../../../src/page/store/view-types.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import {
   app,
@@ -36,27 +36,28 @@ beforeEach(() => {
 
 const answer = () => screen.findByRole('region', { name: en.whyNot.region, busy: false });
 
-function askAbout(item: Selection, question: string): void {
+function askAbout(item: MenuTarget, question: string): void {
   const asking = listCommands(item, createCommandContext(world(), app())).filter(({ label }) => label === question);
   act(at(asking, 0).run);
 }
 
 /** Returns the top-level conditions as a screen reader reads them, without their subconditions. */
 async function conditions(): Promise<readonly string[]> {
-  const [list] = within(await answer()).getAllByRole('list');
+  const list = (await answer()).querySelector('ol');
   return [...(list?.children ?? [])].map((item) => item.querySelector('p')?.textContent ?? '');
 }
 
-it('explains in one sentence why a server is not the leader, then lists the conditions in order', async () => {
+it('explains why a server is not the leader, and lists what is missing first', async () => {
   const other = currentLeaderId() === 1 ? 2 : 1;
   askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   const region = await answer();
   expect(within(region).getByRole('heading', { name: en.whyNot.title })).toHaveFocus();
-  expect(region).toHaveTextContent(`S${other} does not lead. S${currentLeaderId()} leads, and a majority follows.`);
+  expect(region).toHaveTextContent(`S${other} does not lead. The election timer of S${other} runs until`);
+  expect(region).toHaveTextContent(`S${currentLeaderId()} leads term 1 and reaches a majority.`);
   const said = await conditions();
-  expect(said[0]).toMatch(new RegExp(`^holds: S${other} is running\\.`));
-  expect(said[2]).toMatch(/^missing: The election timer/);
-  expect(said[3]).toMatch(new RegExp(`^missing: S${other} would need 3 of 5 votes\\. .* would be enough\\.`));
+  expect(said[2]).toMatch(new RegExp(`^holds: S${other} is running\\.`));
+  expect(said[0]).toMatch(/^missing: The election timer/);
+  expect(said[1]).toMatch(new RegExp(`^missing: S${other} would need 3 of 5 votes\\. .* would be enough\\.`));
 });
 
 it('applies the action that would make a condition true, and updates the answer', async () => {
@@ -65,9 +66,9 @@ it('applies the action that would make a condition true, and updates the answer'
   askAbout({ kind: 'server', id: other }, en.whyNot.questions.lead);
   expect((await conditions())[0]).toMatch(new RegExp(`^missing: S${other} has crashed\\.`));
   await userEvent.click(within(await answer()).getByRole('button', { name: `Restart S${other}` }));
-  expect((await conditions())[0]).toMatch(/^holds: /);
+  expect((await conditions()).join()).toContain(`holds: S${other} is running.`);
   await userEvent.click(within(await answer()).getByRole('button', { name: `Time out S${other} now` }));
-  expect((await conditions())[2]).toMatch(/^holds: The election timer .* has run out/);
+  expect((await conditions()).join()).toMatch(/holds: The election timer .* has run out/);
 });
 
 it('shows since when a condition has held, and jumps there', async () => {
@@ -91,15 +92,28 @@ it('names the voters that an entry needs to commit, and reports when it does com
   seekToMs(350);
   askAbout({ kind: 'entry', index: 1, term: 1 }, en.whyNot.questions.commit);
   expect(await answer()).toHaveTextContent(
-    `The entry at index 1, term 1, is not committed. There is no majority: 3 of 5 servers are needed.`,
+    /The entry at index 1, term 1, is not committed\. As far as S\d knows, 2 of 5 voters store/,
   );
+  await within(await answer()).findByText(/^Cause: There is no majority: 3 of 5/, {}, { timeout: 20_000 });
   const paused = others[2] ?? 0;
   // The button moves from its condition to the list of repairs once the repair has been simulated.
-  const repairs = (await within(await answer()).findByText(en.whyNot.outlook.repairs))
-    .nextElementSibling as HTMLElement;
+  const repairs = (await within(await answer()).findByText(en.outages.trials.goal)).nextElementSibling as HTMLElement;
   await userEvent.click(await within(repairs).findByRole('button', { name: `Let S${paused} run again` }));
   seekToMs(390);
   expect(await answer()).toHaveTextContent('The entry at index 1, term 1, is committed.');
+});
+
+it('shows the facts at once, and lets the search for the cause be stopped and resumed', async () => {
+  applyActions(...[1, 2, 3, 4, 5].map((server) => ({ do: 'crash', server }) as const));
+  askAbout({ kind: 'cluster' }, en.whyNot.questions.anyLeader);
+  const region = await screen.findByRole('region', { name: en.whyNot.region });
+  expect(region).toHaveTextContent('No server leads. S1, S2, S3, S4 and S5 have crashed.');
+  expect(within(region).getByRole('progressbar')).toBeInTheDocument();
+  fireEvent.click(within(region).getByRole('button', { name: en.dialogs.breakpoints.stopLooking }));
+  expect(await answer()).not.toHaveTextContent('Cause');
+  fireEvent.click(within(region).getByRole('button', { name: en.dialogs.breakpoints.goOnLooking }));
+  await within(region).findByText(/^Cause: There is no majority/, {}, { timeout: 20_000 });
+  expect(within(region).queryByRole('progressbar')).toBeNull();
 });
 
 it('shows what a client’s response is waiting for', async () => {

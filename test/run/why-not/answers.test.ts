@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
+import { sampleCases } from '../../full-suite.ts';
 import { runCliInMemory } from '../../package/cli/memory-io.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import { answerInWords } from './judge.ts';
 
 /** Outages that the random generator does not make, each with what a right answer has to say. S1 leads first. */
 
@@ -98,7 +101,7 @@ const OUTAGES: readonly Outage[] = [
       ],
     },
     '--at 620ms',
-    /S1 becomes the leader.*S1 commits up to index \d.*removed itself.*S2 becomes the leader/,
+    /S1 will become the leader.*S1 will commit up to index \d.*removed itself.*S2 will become the leader/,
   ],
   [
     'a transfer to a frozen server',
@@ -200,7 +203,7 @@ const OUTAGES: readonly Outage[] = [
     'crashes that hide a partition',
     { actions: [...on('crash', 800, 'S2', 'S3'), { at: 800, do: 'partition', groups: [['S1'], ['S2'], ['S3']] }] },
     '--at 3s',
-    /S2 and S3 have crashed.*no majority either.*cut/s,
+    /S2 and S3 have crashed.*Besides, the connections .* are cut/s,
   ],
   [
     'a crash, a freeze and a hanging disk together',
@@ -265,10 +268,152 @@ const OUTAGES: readonly Outage[] = [
     '--at 3s',
     /election timers of S2 and S3 do not run/,
   ],
+  [
+    'a vote that a custom rule refuses',
+    {
+      servers: [
+        { id: 'S1', state: { currentTerm: 4, log: [1, 1, 1] } },
+        { id: 'S2', state: { currentTerm: 4, log: [1, 3] } },
+      ],
+      rules: { vote: 'lastLogTerm >= myLastLogTerm && lastLogIndex >= myLastLogIndex' },
+    },
+    '--at 1s --about S2',
+    /^S2 does not lead\. S1 refuses S2 its vote because of a custom rule(?!.*would give its).*Cause: The custom rule “vote”/s,
+  ],
+  [
+    'a vote that the user has forced',
+    { actions: [{ at: 10, do: 'decide', server: 'S3', rule: 'voteRule', answer: false }] },
+    '--at 20ms --about S1',
+    /S3 refuses S1 its vote because of a forced decision/,
+  ],
+  [
+    'an election that a custom rule makes harder',
+    { rules: { win: 'votes == servers' }, actions: on('crash', 50, 'S3') },
+    '--at 1s --about S1',
+    /^(?!.*no majority).*Cause: S3 has crashed\. The custom rule “win”.*S1 has 2 of 3 votes, and it needs 3/s,
+  ],
+  [
+    'an entry that a custom rule does not commit',
+    {
+      servers: 5,
+      rules: { commit: 'copies >= 4 && entryTerm == currentTerm' },
+      actions: [...on('pause', 300, 'S4', 'S5'), { ...load(), until: 400 }],
+    },
+    '--at 800ms --about 1',
+    /^[^\n]*S1 does not commit because of a custom rule.*Cause: [^\n]*custom rule “commit”.*3 of 5 voters store index 1, and 4 are needed/s,
+  ],
+  [
+    'an entry whose leader has yet to be elected',
+    { servers: ['S1', 'S2', 'S3'].map((id) => ({ id, state: { currentTerm: 2, log: [2] } })) },
+    '--at 50ms --about 1',
+    /^[^\n]*No server leads.*Once S1 is elected: Index 1 is of term 2, and S1 leads term 3/s,
+  ],
+  [
+    'timeouts that are rounded to one value',
+    { network: { latencyMs: 5 }, timers: {}, raft: { electionTimeoutMs: [200, 280], timeoutStepMs: 100 } },
+    '--at 2s',
+    /Cause: All election timeouts are equal \(200 ms\).*Time out S1 now/s,
+  ],
+  [
+    'a majority that needs a follower which is far behind',
+    {
+      servers: [
+        ...['S1', 'S2'].map((id) => ({ id, state: { currentTerm: 1, log: new Array<number>(500).fill(1) } })),
+        { id: 'S3' },
+      ],
+      raft: { maxEntriesPerAppend: 2, conflictHint: true },
+      actions: [...on('crash', 300, 'S2'), load()],
+    },
+    '--at 2s',
+    /^S1 leads term 2 and reaches a majority\. The log of S3 is \d{3} entries behind.*\nCause: S2 has crashed\. The scenario sets maxEntriesPerAppend to 2/,
+  ],
+  [
+    'sessions that expire between commands',
+    { raft: { sessions: 'sessions', sessionTimeoutMs: 5 }, actions: [load(250)] },
+    '--at 2s',
+    /^[^\n]*6 of 6 commands have ended without success: 6 found the session expired\.\nCause: .*sessionTimeoutMs to 5/,
+  ],
+  [
+    'clients that give up too soon',
+    { raft: { clientTimeoutMs: 25 }, actions: [load()] },
+    '--at 2s',
+    /Cause: The scenario sets clientTimeoutMs to 25/,
+  ],
+  [
+    'a wipe that the leader does not learn of',
+    { actions: [load(), ...on('wipe', 800, 'S2'), ...on('restart', 900, 'S2'), ...on('crash', 1000, 'S3')] },
+    '--at 2s',
+    /Cause: S3 has crashed\. An action at 800 ms has a lasting effect: “wipe the disk of S2”/,
+  ],
+  [
+    'a partition whose larger side loses a server',
+    {
+      servers: 5,
+      actions: [
+        {
+          at: 300,
+          do: 'partition',
+          groups: [
+            ['S1', 'S2'],
+            ['S3', 'S4', 'S5'],
+          ],
+        },
+        ...on('crash', 900, 'S4'),
+      ],
+    },
+    '--at 1s',
+    /Cause: .*S4 has crashed.*S1–S3.* are cut.*Restart S4\n {2}Heal the partition/s,
+  ],
+  [
+    'two rivals in an idle cluster',
+    { actions: [cut('S1', 'S3')] },
+    '--at 2s',
+    /Cause: .*S3 does not hear S1.*a leader is deposed \d+ times/s,
+  ],
+  [
+    'more faults than a set may have',
+    { servers: 7, actions: on('crash', 800, 'S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7') },
+    '--at 1s',
+    /No set of up to three changes was found that helps\. These 4 together do/,
+  ],
+  [
+    'a cluster that works without a cause',
+    { network: { lossPercent: 1 }, actions: [load()] },
+    '--at 450ms',
+    /^S1 leads term 1 and reaches a majority\.\n$/,
+  ],
 ];
 
-it.each(OUTAGES)('explains %s', async (_, scenario, options, answer) => {
+/** Most outages take a few hundred trial runs, so the quick run samples them. */
+it.each(sampleCases(OUTAGES, 6))('explains %s', async (_, scenario, options, answer) => {
   const file = { timers: { scriptMs: { S1: [100] } }, ...scenario };
   const { output, errors } = await runCliInMemory(`why a.json ${options}`, { 'a.json': file });
   expect(output + errors).toMatch(answer);
+});
+
+it('keeps the present of Figure 8 apart from its future', async () => {
+  const { output } = await runCliInMemory('why scene:old-term-trap --at 315ms --about 2');
+  expect(output).toMatch(/^The entry at index 2, term 2, is not committed\. As far as S1 knows, .* S1 leads term 4 /);
+  expect(output).not.toMatch(/S[2-5] leads|term 5/);
+});
+
+it('lists what it has tried if nothing helps', () => {
+  // The entry is in a log that can never win, and is overwritten once its server hears from a leader.
+  const servers = [[1], [2], [2]].map((log, index) => ({ id: `S${index + 1}`, state: { currentTerm: 2, log } }));
+  const timeline = runTimeline({ raftlight: 1, servers, actions: on('pause', 0, 'S1') }, { atUs: 500_000 });
+  const { paragraphs, report } = answerInWords(timeline, { kind: 'commit', index: 1, term: 1 });
+  expect(paragraphs.join()).not.toContain('Cause');
+  expect(report).toMatchObject({ heading: expect.stringMatching(/^None of these helps/) as string, helping: [] });
+  expect(report?.tried).toEqual(expect.arrayContaining(['Let S1 run again', 'Switch off S2']));
+});
+
+it('names the clause of a safety rule that has failed', async () => {
+  const scenario = {
+    raft: { maxEntriesPerAppend: 1 },
+    rules: { followerCommit: 'leaderCommit' },
+    timers: { scriptMs: { S1: [100] } },
+    actions: [...on('crash', 300, 'S2'), { ...load(20), until: 460 }, ...on('restart', 700, 'S2')],
+  };
+  const { output } = await runCliInMemory('run a.json --until 1s', { 'a.json': scenario });
+  expect(output).toContain('I8 Commit goes forward: commitIndex never goes past the end of the log.');
 });

@@ -6,11 +6,12 @@ import { runTimeline } from '../../run-timeline.ts';
 import { judgeWhyNotAnswer, pickQuestionsToJudge } from './judge.ts';
 import { generateRandomOutage } from './outages.ts';
 
-function forecastAt(ms: number, members: object): WhyNotForecast {
+function forecastAt(ms: number, members: object) {
   const timeline = runTimeline({ raftlight: 1, ...members }, { atUs: ms * 1000 });
   const outlook = new WhyNotForecast(timeline.spec, timeline.worldAt(timeline.steps), ANY_LEADER);
   runToCompletion(outlook.work);
-  return outlook;
+  const repairs = (outlook.experiment?.sets ?? []).map((set) => set.members.flatMap(({ actions }) => actions));
+  return { waiting: outlook.waiting, repairs };
 }
 
 const ANY_LEADER = { kind: 'anyLeader' } as const;
@@ -29,19 +30,19 @@ describe('the forecast leader if nobody intervenes', () => {
     let looks = 0;
     for (; !outlook.isKnown; looks++) outlook.work.next();
     expect(looks).toBeGreaterThan(10);
-    expect([outlook.causes.length, outlook.repairs.length, outlook.isComplete]).toEqual([1, 0, false]);
+    expect([outlook.causes.length, outlook.isComplete]).toEqual([0, false]);
   });
 
   test('is none if most servers have crashed: one of them has to restart', () => {
     const { waiting, repairs } = forecastAt(1000, { servers: 5, actions: crash('S1', 'S2', 'S3') });
     expect(waiting).toBeNull();
-    expect(repairs.map(({ actions }) => actions)).toEqual([1, 2, 3].map((server) => [{ do: 'restart', server }]));
+    expect(repairs).toEqual([1, 2, 3].map((server) => [{ do: 'restart', server }]));
   });
 
   test('is none if two have to restart: no single repair is offered', () => {
     const { waiting, repairs } = forecastAt(1000, { servers: 5, actions: crash('S1', 'S2', 'S3', 'S4') });
     expect(waiting).toBeNull();
-    expect(repairs.map(({ size }) => size)).toEqual([2, 2, 2]);
+    expect(repairs.map(({ length }) => length)).toEqual([2, 2, 2]);
   });
 
   test('is none if the old leader reaches only a bridge server, whose votes its heartbeats suppress', () => {
@@ -54,7 +55,7 @@ describe('the forecast leader if nobody intervenes', () => {
       actions: [cut('S1', 'S3'), cut('S1', 'S4'), ...others],
     });
     expect(waiting).toBeNull();
-    expect(repairs.map(({ actions }) => actions[0])).toContainEqual({ do: 'heal', from: 1, to: 3 });
+    expect(repairs.flat()).toContainEqual({ do: 'heal', from: 1, to: 3 });
   });
 });
 

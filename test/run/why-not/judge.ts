@@ -1,15 +1,18 @@
 import { runToCompletion } from '../../../src/base/work.ts';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
-import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterAction, ClusterRun, World } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { getRepairsHeadingKey } from '../../../src/run/why-not/display.ts';
+import type { WhyNotCondition } from '../../../src/run/why-not/condition.ts';
+import { getVisibleSubconditions } from '../../../src/run/why-not/display.ts';
+import { getClusterFacts } from '../../../src/run/why-not/facts.ts';
 import { WhyNotForecast } from '../../../src/run/why-not/forecast.ts';
-import { answerWhyNotQuestion, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
+import { answerWhyNotAt, type WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
+import { describeWhyNotAnswer } from '../../../src/texts/describe/outlook.ts';
+import { describeExperiment } from '../../../src/texts/describe/repairs.ts';
+import { describeCondition } from '../../../src/texts/describe/why-not.ts';
 import { texts } from '../../../src/texts/en/texts.ts';
-import { createTextFormatters } from '../../../src/texts/formatters.ts';
 import {
   electionTimeoutsToUs,
   getMomentAfterActions,
@@ -26,7 +29,8 @@ import { AnswerGroundTruth, findFalseSentences } from './sentences.ts';
  * Checks an answer as a user reads it: each sentence and each suggested repair is compared with what the run then does.
  */
 
-const formatter = createTextFormatters(texts);
+const CONTEXT = { name: formatAddress, texts };
+const ANY_LEADER = { kind: 'anyLeader' } as const;
 
 export interface AnswerVerdict {
   readonly answer: string;
@@ -45,68 +49,73 @@ export function pickQuestionsToJudge(timeline: Timeline, seed: number): WhyNotQu
     const some = open.filter((question) => question.kind === kind);
     return some.length === 0 ? [] : [new RandomStream(seed, 80).pick(some)];
   };
-  return [{ kind: 'anyLeader' }, ...oneOf('commit'), ...oneOf('answer')];
+  return [ANY_LEADER, ...oneOf('commit'), ...oneOf('answer')];
+}
+
+/** Returns the answer as the page and the command line word it. Without `isForecast`, only what appears at once. */
+export function answerInWords(timeline: Timeline, question: WhyNotQuestion, isForecast = true) {
+  const { spec, world } = getMomentAtStep(timeline);
+  const outlook = isForecast ? new WhyNotForecast(spec, world, question) : null;
+  if (outlook !== null) runToCompletion(outlook.work);
+  const finding = {
+    ...answerWhyNotAt(timeline, timeline.steps, question),
+    outlook,
+    facts: getClusterFacts(spec, world),
+    committed: timeline.commitments.getActualCommitPoint(spec, world),
+  };
+  const describe = (condition: WhyNotCondition): string[] => [
+    describeCondition(condition, CONTEXT),
+    ...getVisibleSubconditions(condition).flatMap(describe),
+  ];
+  return {
+    finding,
+    paragraphs: describeWhyNotAnswer(finding, CONTEXT),
+    conditions: finding.conditions.flatMap(describe),
+    report: describeExperiment(finding, CONTEXT),
+  };
 }
 
 export function judgeWhyNotAnswer(timeline: Timeline, question: WhyNotQuestion): AnswerVerdict {
-  const { spec, world } = getMomentAtStep(timeline);
-  const outlook = new WhyNotForecast(spec, world, question);
-  runToCompletion(outlook.work);
-  const leader = findCurrentLeader(world)?.raft.id ?? null;
-  const committed = timeline.commitments.getActualCommitPoint(spec, world);
-  const answer = formatter.answerText(
-    { ...answerWhyNotQuestion(spec, world, question), outlook, leader, committed },
-    formatAddress,
+  const now = getMomentAtStep(timeline);
+  const { finding, paragraphs, report } = answerInWords(timeline, question);
+  const answer = paragraphs.join(' ');
+  const evidence = new AnswerGroundTruth(timeline, answer, (forUs) => whenItHappens(now, question, forUs));
+  const repairs = report?.helping ?? [];
+  const asked = finding.outlook?.outage === null ? question : ANY_LEADER;
+  const bad = repairs.filter(
+    ({ actions }) => actions !== null && !repairHelps(getMomentAfterActions(timeline, actions), asked),
   );
-  const evidence = new AnswerGroundTruth(timeline, answer, (forUs) => whenItHappens({ spec, world }, question, forUs));
-  const helps = (actions: readonly ClusterAction[]) =>
-    repairHelps(getMomentAfterActions(timeline, actions), question, outlook);
-  const bad = outlook.repairs.filter(({ actions }) => !helps(actions));
   const misses = [
     ...findFalseSentences(answer, evidence, question.kind === 'anyLeader'),
-    ...bad.map(({ actions }) => `does not help: ${formatter.repairText(actions, formatAddress)}`),
-    ...findOmissions(timeline, question, outlook, evidence),
+    ...bad.map(({ text }) => `does not help: ${text}`),
+    ...(question.kind === 'anyLeader' ? findOmissions(timeline, evidence, repairs.length) : []),
   ];
-  return { answer, repairs: outlook.repairs.length, misses };
+  return { answer, repairs: repairs.length, misses };
 }
 
-/** Checks the advice shown below the answer, and reports anything that the answer should have mentioned. */
-function findOmissions(
-  timeline: Timeline,
-  question: WhyNotQuestion,
-  outlook: WhyNotForecast,
-  evidence: AnswerGroundTruth,
-): string[] {
-  const help = getRepairsHeadingKey(outlook);
-  const isHopeless = help === 'repairs' || help === 'noRepair';
-  const isAboutLeader = question.kind === 'anyLeader';
-  const comes = isAboutLeader ? evidence.commits.length > 0 : evidence.happensAt(evidence.forUs) !== null;
-  if (isHopeless && comes) return ['waiting helps'];
-  if (!isAboutLeader) return [];
-  const isUnstable = !comes || evidence.seen.leaderPeriods.filter(({ isEndedByAction }) => !isEndedByAction).length > 4;
-  const isPlanned = evidence.seen.actions.some(({ action }) => action.do !== 'tell');
-  if (isUnstable && outlook.causes.length === 0 && !isPlanned) return ['no cause is named'];
-  if (!isHopeless || outlook.repairs[0]?.size === 1 || evidence.isLossy) return [];
-  const { world } = evidence.now;
+/** Reports what an answer about the cluster should have mentioned. */
+function findOmissions(timeline: Timeline, evidence: AnswerGroundTruth, repairs: number): string[] {
+  const { answer, seen, commits, forUs, now, isLossy } = evidence;
+  const isUnstable =
+    commits.length === 0 || seen.leaderPeriods.filter(({ isEndedByAction }) => !isEndedByAction).length > 4;
+  const isPlanned = seen.actions.some(({ action }) => action.do !== 'tell');
+  if (isUnstable && !/Cause|No trial run shows|bad luck/.test(answer) && !isPlanned) return ['no cause is named'];
+  if (commits.length > 0 || repairs > 0 || isLossy || isPlanned) return [];
   const isEnough = (actions: readonly ClusterAction[]): boolean => {
-    const late = probeForNewCommits(getMomentAfterActions(timeline, actions), evidence.forUs);
-    return late.filter(({ atUs }) => atUs > world.nowUs + evidence.forUs / 2).length >= 10;
+    const late = probeForNewCommits(getMomentAfterActions(timeline, actions), forUs);
+    return late.filter(({ atUs }) => atUs > now.world.nowUs + forUs / 2).length >= 10;
   };
-  return listSingleRepairs(world).some(isEnough) ? ['a single repair is enough'] : [];
+  return listSingleRepairs(now.world).some(isEnough) ? ['a single repair is enough'] : [];
 }
 
-function repairHelps(moment: RunMoment, question: WhyNotQuestion, { aim }: WhyNotForecast): boolean {
+function repairHelps(moment: RunMoment, question: WhyNotQuestion): boolean {
   const forUs = electionTimeoutsToUs(moment, 20);
   if (question.kind !== 'anyLeader') return whenItHappens(moment, question, forUs) !== null;
-  const stays = () =>
-    observeRunContinuation(moment, forUs).leaderPeriods.some(
-      ({ fromUs, untilUs }) => fromUs <= moment.world.nowUs + forUs / 2 && untilUs === Infinity,
-    );
   // Commands sent immediately can change which servers are electable, so also try sending them only after half the
   // time.
   const commitsLater = () =>
     probeForNewCommits({ ...moment, world: observeRunContinuation(moment, forUs / 2).world }, forUs / 2);
-  return (probeForNewCommits(moment, forUs).length > 0 || commitsLater().length > 0) && (aim !== 'stays' || stays());
+  return probeForNewCommits(moment, forUs).length > 0 || commitsLater().length > 0;
 }
 
 /**

@@ -79,7 +79,7 @@ function sampleFault(dice: RandomStream, servers: readonly number[]): ClusterAct
  * Generates a scenario like a handwritten one: faults at about one second, often a busy client, and sometimes later
  * actions.
  */
-function generateScenario(seed: number, kind: RandomOutage['kind'], dice: RandomStream): object {
+export function generateScenario(seed: number, kind: RandomOutage['kind'], dice: RandomStream) {
   const servers = Array.from({ length: dice.pick([3, 3, 4, 5, 5, 7]) }, (_, place) => `S${place + 1}`);
   const flags = ['preVote', 'stickiness', 'checkQuorum'].map((flag) => [flag, dice.chance(25)] as const);
   const faults = kind === 'plain' ? dice.between(1, servers.length + 1) : dice.between(0, servers.length - 2);

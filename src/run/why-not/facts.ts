@@ -1,0 +1,59 @@
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import type { ClusterSpec, FinishedOperation, World } from '../../engine/cluster/types.ts';
+import { type ServerId, votersOf } from '../../raft/configuration.ts';
+import { ClusterView } from './cluster-view.ts';
+import { listEndingsSince, WATCHED_UNITS } from './service.ts';
+import { getLeadershipStatus, type LeadershipStatus, listUnavailable, type UnavailableVoters } from './stall.ts';
+
+/** What is true at the moment of a question, and what clients have got lately. It takes no simulation. */
+export interface ClusterFacts extends Pick<LeadershipStatus, 'leaders' | 'candidates'> {
+  readonly unavailable: UnavailableVoters;
+  /** The running voters whose logs are much shorter than the leader's. */
+  readonly behind: readonly { readonly server: ServerId; readonly leader: ServerId; readonly entries: number }[];
+  /** Null if no command has failed lately. */
+  readonly clients: ClientResults | null;
+}
+
+/** The commands that have ended since `sinceUs`, and how many of them did not succeed for each reason. */
+interface ClientResults {
+  readonly sinceUs: number;
+  readonly ended: number;
+  readonly failures: readonly { readonly reason: FailureReason; readonly count: number }[];
+}
+
+type FailureReason = Exclude<FinishedOperation['reason'], 'applied'>;
+
+/** Fewer entries than this may just be on their way. */
+const MIN_ENTRIES_BEHIND = 5;
+
+export function getClusterFacts(spec: ClusterSpec, world: World): ClusterFacts {
+  const view = new ClusterView(spec, world);
+  const { leaders, candidates } = getLeadershipStatus(spec, world);
+  const leader = findCurrentLeader(world)?.raft;
+  const behind =
+    leader === undefined
+      ? []
+      : votersOf(leader.configuration).flatMap((server) => {
+          const entries = leader.log.lastIndex - (view.server(server)?.log.lastIndex ?? 0);
+          return view.isRunning(server) && entries >= MIN_ENTRIES_BEHIND
+            ? [{ server, leader: leader.id, entries }]
+            : [];
+        });
+  const clients = getClientResults(world, world.nowUs - WATCHED_UNITS * spec.electionTimeout.highUs);
+  return { leaders, candidates, unavailable: listUnavailable(view, view.serverIds), behind, clients };
+}
+
+/** Counts from the first recent failure on, so that the good times before an outage do not dilute it. */
+function getClientResults({ hosts }: World, earliestUs: number): ClientResults | null {
+  const endings = listEndingsSince(hosts, earliestUs).map(({ ending }) => ending);
+  const counts = new Map<FailureReason, number>();
+  let sinceUs = Infinity;
+  for (const { reason, finishedAtUs } of endings) {
+    if (reason === 'applied') continue;
+    counts.set(reason, (counts.get(reason) ?? 0) + 1);
+    sinceUs = Math.min(sinceUs, finishedAtUs);
+  }
+  if (counts.size === 0) return null;
+  const failures = [...counts].map(([reason, count]) => ({ reason, count })).sort((a, b) => b.count - a.count);
+  return { sinceUs, ended: endings.filter(({ finishedAtUs }) => finishedAtUs >= sinceUs).length, failures };
+}

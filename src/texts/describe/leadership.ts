@@ -1,0 +1,95 @@
+import { assertNever } from '../../base/assert.ts';
+import { majorityOf, type ServerId } from '../../raft/configuration.ts';
+import type {
+  LeadershipStatus,
+  StallCause,
+  UnavailableVoters,
+  VoterUnavailableReason,
+} from '../../run/why-not/stall.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { type EventTextContext, formatHostList } from './event-context.ts';
+
+type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
+
+const STOPPED: readonly VoterUnavailableReason[] = ['crashed', 'frozen', 'neverStarted', 'hanging', 'emptied'];
+
+/** Describes which servers lead and whether they can make progress. */
+export function describeLeadership({ leaders, candidates, cause }: LeadershipStatus, context: FormatContext): string {
+  const { whyNotTexts: labels, narration, betweenSentences } = context.texts;
+  const sentences = leaders.map(({ server, term, answers, state }) =>
+    fillTemplate(labels.leaders[state], {
+      server: context.name(server),
+      term,
+      answers: formatHostList(answers, context),
+    }),
+  );
+  if (leaders.length === 0) sentences.push(labels.notHappened.anyLeader);
+  // If there are leaders, omit causes about connectivity: their sentences already say which servers they reach.
+  if (cause !== null && (leaders.length === 0 || cause.key === 'tooFewRun'))
+    sentences.push(describeStallCause(cause, context));
+  else if (candidates.length > 0) sentences.push(narration.candidates(candidates.map(context.name)));
+  return sentences.join(betweenSentences);
+}
+
+export function describeStallCause(cause: StallCause, context: FormatContext): string {
+  const { whyNotTexts, betweenSentences } = context.texts;
+  const text = describeCause(cause, context);
+  if (!('joint' in cause)) return text;
+  const halves = { old: formatHostList(cause.joint.old, context), voters: formatHostList(cause.joint.voters, context) };
+  return fillTemplate(whyNotTexts.causes.joint, halves) + betweenSentences + text;
+}
+
+function describeCause(cause: StallCause, context: FormatContext): string {
+  const { causes } = context.texts.whyNotTexts;
+  const names = (ids: readonly ServerId[]): string => formatHostList(ids, context);
+  switch (cause.key) {
+    case 'tooFewRun': {
+      const { half, voters } = cause;
+      const values = { needed: majorityOf(voters.length), all: voters.length, voters: names(voters) };
+      const template = half === null ? causes.tooFewRun : half === 'new' ? causes.tooFewNew : causes.tooFewOld;
+      return [fillTemplateUnchecked(template, values), ...describeUnavailable(cause, context)].join(
+        context.texts.betweenSentences,
+      );
+    }
+    case 'split': {
+      const sentences = cause.reach.flatMap(({ server: id, others, unheard }) => {
+        const values = { server: context.name(id), others: names(others), unheard: names(unheard) };
+        const oneWay =
+          unheard.length === 0 ? [] : [fillTemplate(causes.reachesOneWay, { ...values, count: unheard.length })];
+        if (others.length > 0) return [fillTemplate(causes.reaches, values), ...oneWay];
+        return oneWay.length > 0 ? oneWay : [fillTemplate(causes.reachesNobody, values)];
+      });
+      return [causes.split, ...describeUnavailable(cause, context), ...sentences].join(context.texts.betweenSentences);
+    }
+    case 'outdated': {
+      const { able, newer } = cause;
+      const values = { able: names(able), count: able.length, newer: names(newer), others: newer.length };
+      return fillTemplate(causes.outdated, values);
+    }
+    case 'heldBack': {
+      const { leader, hears, answers } = cause;
+      const values = {
+        leader: context.name(leader),
+        hears: names(hears),
+        count: hears.length,
+        answers: names(answers),
+      };
+      return answers.length === 0 ? fillTemplate(causes.heldBackAlone, values) : fillTemplate(causes.heldBack, values);
+    }
+    case 'leaderHangs':
+      return fillTemplate(causes.leaderHangs, { leader: context.name(cause.leader) });
+    case 'timersStopped':
+      return fillTemplate(causes.timersStopped, { names: names(cause.servers), count: cause.servers.length });
+    default:
+      return assertNever(cause);
+  }
+}
+
+export function describeUnavailable(voters: UnavailableVoters, context: FormatContext): string[] {
+  return STOPPED.filter((state) => voters[state].length > 0).map((state) =>
+    fillTemplate(context.texts.whyNotTexts.causes[state], {
+      names: formatHostList(voters[state], context),
+      count: voters[state].length,
+    }),
+  );
+}

@@ -1,0 +1,145 @@
+import type { ClusterAction } from '../../engine/cluster/types.ts';
+import type { Experiment, HelpingSet } from '../../run/why-not/experiment.ts';
+import type { Intervention } from '../../run/why-not/factors.ts';
+import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
+import { describeUserAction } from './actions.ts';
+import { formatConnections, quoteActions, quoteAll } from './causes.ts';
+import { type EventTextContext, formatHostList } from './event-context.ts';
+import type { WhyNotFinding } from './outlook.ts';
+import { getTimerLabel } from './phrases.ts';
+import { toTemplateValues } from './template-values.ts';
+
+type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
+
+interface DescribedRepair {
+  readonly text: string;
+  /** Null if a member takes another scenario, not an action. */
+  readonly actions: readonly ClusterAction[] | null;
+}
+
+export interface ExperimentReport {
+  /** Introduces `helping`, or `tried` if nothing helps. */
+  readonly heading: string;
+  readonly helping: readonly DescribedRepair[];
+  /** What has been tried alone. */
+  readonly tried: readonly string[];
+}
+
+/** Describes what an experiment has found so far. Null while there is nothing to report. */
+export function describeExperiment(
+  { question, happened, outlook }: WhyNotFinding,
+  context: FormatContext,
+): ExperimentReport | null {
+  const experiment = outlook?.experiment ?? null;
+  if (outlook === null || experiment === null || (happened && question.kind !== 'anyLeader')) return null;
+  const { sets, largeSet, singles } = experiment;
+  const isLarge = sets.length === 0 && largeSet.length > 0;
+  const helping = describeHelpingSets(isLarge ? [{ members: largeSet, isFromStart: false }] : sets, context);
+  if (helping.length === 0 && (!outlook.isComplete || singles.length === 0)) return null;
+  return {
+    heading: describeResult(experiment, outlook.outage === null, context),
+    helping,
+    tried: [...new Set(describeHelpingSets(singles, context).map(({ text }) => text))],
+  };
+}
+
+function describeResult(experiment: Experiment, isAboutEvent: boolean, { texts }: FormatContext): string {
+  const { sets, largeSet, combinations, trials, spent } = experiment;
+  const { nothing, nothingAlone, goal, service, large, exhausted } = texts.outages.trials;
+  const found = isAboutEvent ? goal : service;
+  const failed = combinations === 0 ? nothingAlone : nothing;
+  const result = sets.length > 0 ? found : largeSet.length > 0 ? large : failed;
+  const template = spent === 1 ? exhausted + texts.betweenSentences + result : result;
+  return fillTemplateUnchecked(template, { combinations, trials, count: largeSet.length });
+}
+
+export function describeHelpingSets(sets: readonly HelpingSet[], context: FormatContext): DescribedRepair[] {
+  const { outages, betweenNames } = context.texts;
+  return sets.map(({ members, isFromStart }) => {
+    const repair = members.map((member) => getInterventionLabel(member, context)).join(betweenNames);
+    const areActions = !isFromStart && members.every(({ actions }) => actions !== null);
+    return {
+      text: isFromStart ? fillTemplate(outages.repairs.fromStart, { repair }) : repair,
+      actions: areActions ? members.flatMap(({ actions }) => actions ?? []) : null,
+    };
+  });
+}
+
+function getInterventionLabel({ factor, actions }: Intervention, context: FormatContext): string {
+  const { name, texts } = context;
+  const { repairs } = texts.outages;
+  const fill = (template: string, more = {}): string =>
+    fillTemplateUnchecked(template, { ...toTemplateValues(factor, name), ...more });
+  switch (factor.kind) {
+    case 'crashed':
+    case 'frozen':
+    case 'timerFrozen':
+    case 'cut':
+    case 'nudge':
+      return getActionsLabel(actions ?? [], context);
+    case 'disk': {
+      const isRestored = actions?.some((action) => action.do === 'setDisk' && action.speed === null) === true;
+      const names = formatHostList(factor.servers, context);
+      return isRestored
+        ? fill(repairs.setDisk, { server: names })
+        : fill(repairs.instantDisks, { names, count: factor.servers.length });
+    }
+    case 'loss':
+    case 'latency':
+    case 'duplicates': {
+      const connections = formatConnections(factor.pairs, context);
+      const isLocal = factor.kind !== 'duplicates' && !factor.isEverywhere;
+      return fill(isLocal ? repairs[`${factor.kind}On`] : repairs[factor.kind], { connections });
+    }
+    case 'recurring':
+      return fill(repairs.recurring, { action: describeUserAction(factor.action, name, texts) });
+    case 'broken':
+      return factor.rule === null
+        ? repairs.broken
+        : fill(repairs.brokenRule, { label: quoteAll([texts.brokenRules[factor.rule]], context) });
+    case 'pastAction':
+      return fill(repairs.pastAction, { actions: quoteActions(factor.actions, context) });
+    default:
+      return fill(repairs[factor.kind]);
+  }
+}
+
+/** Returns the label of one action, or of the two that restore both directions of a link. */
+export function getActionsLabel(actions: readonly ClusterAction[], context: FormatContext): string {
+  const { name, texts } = context;
+  const [first, second] = actions;
+  if (first?.do === 'heal' && second?.do === 'heal' && first.from === second.to && first.to === second.from)
+    return fillTemplate(texts.outages.repairs.healBoth, { from: name(first.from), to: name(first.to) });
+  return actions.map((action) => getActionLabel(action, context)).join(texts.betweenNames);
+}
+
+function getActionLabel(action: ClusterAction, { name, texts }: FormatContext): string {
+  const { repairs } = texts.outages;
+  switch (action.do) {
+    case 'restart':
+    case 'resume':
+    case 'crash':
+      return fillTemplate(repairs[action.do], { server: name(action.server) });
+    case 'fireTimer':
+      return texts.whyNot.acts.timeOut(name(action.server));
+    case 'unfreezeTimer': {
+      const timer = getTimerLabel(action.timer, { self: action.server, name, texts });
+      return fillTemplate(repairs.unfreezeTimer, { server: name(action.server), timer });
+    }
+    case 'setSwitches': {
+      const which = 'preVote' in action.switches ? 'PreVote' : 'CheckQuorum';
+      return fillTemplate(repairs.setSwitches, { server: name(action.server), name: which });
+    }
+    case 'heal':
+      return fillTemplate(repairs.heal, { from: name(action.from), to: name(action.to) });
+    case 'tell': {
+      const { order } = action;
+      if ('operation' in order) return repairs.command;
+      const isRemoval = order.type === 'ChangeConfiguration' && order.change.kind === 'removeServer';
+      if (isRemoval) return fillTemplate(repairs.removeServer, { server: name(order.change.server) });
+      return describeUserAction(action, name, texts);
+    }
+    default:
+      return describeUserAction(action, name, texts);
+  }
+}

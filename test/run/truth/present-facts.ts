@@ -1,0 +1,295 @@
+import { createServerBehaviour } from '../../../src/engine/broken-rules/behaviour.ts';
+import { getServerRaftConfig } from '../../../src/engine/cluster/cluster.ts';
+import type { ClusterHost, FinishedOperation } from '../../../src/engine/cluster/types.ts';
+import { readClockAt } from '../../../src/engine/simulation/clock.ts';
+import { CLIENT_ADDRESS_BASE, type NetworkLink } from '../../../src/engine/simulation/types.ts';
+import type { Server } from '../../../src/raft/server.ts';
+import { isMajorityOfVoters, listRaftServerStates, listRunningLeaders, type RunMoment } from '../why-not/observed.ts';
+
+/**
+ * Reads English sentences in the present tense as a student would, and compares each fact with the state of the run. It
+ * shares no code with what writes them.
+ */
+
+export interface FactCheck {
+  /** How many facts were recognised. */
+  readonly checked: number;
+  readonly wrong: readonly string[];
+}
+
+/** A list of hosts, such as `S1, S2 and S3`. */
+const HOSTS = '((?:[SC]\\d(?:, | and )?)+)';
+
+function parseHosts(text = ''): number[] {
+  return [...text.matchAll(/([SC])(\d)/g)].map(([, kind, id]) => Number(id) + (kind === 'C' ? CLIENT_ADDRESS_BASE : 0));
+}
+
+/** A pattern, in which `@` stands for a list of hosts and `#` for a number, and the test of what it captures. */
+export type FactPattern<Truth> = readonly [pattern: string, isTrue: (truth: Truth, ...found: number[][]) => boolean];
+
+export function checkFacts<Truth>(text: string, truth: Truth, patterns: readonly FactPattern<Truth>[]): FactCheck {
+  const results = patterns.flatMap(([pattern, isTrue]) =>
+    [...text.matchAll(new RegExp(pattern.replaceAll('@', HOSTS).replaceAll('#', '(\\d+(?:\\.\\d+)?)'), 'g'))].map(
+      ([fact, ...groups]) => {
+        const found = groups.map((group) => (/^\d/.test(group) ? [Number(group)] : parseHosts(group)));
+        return { fact, holds: isTrue(truth, ...found) };
+      },
+    ),
+  );
+  return { checked: results.length, wrong: results.filter(({ holds }) => !holds).map(({ fact }) => fact) };
+}
+
+class Moment {
+  readonly spec: RunMoment['spec'];
+  readonly world: RunMoment['world'];
+  readonly servers: readonly Server[];
+  /** The server whose election the text is about. */
+  readonly candidate: number;
+
+  constructor({ spec, world }: RunMoment, candidate: number) {
+    this.spec = spec;
+    this.world = world;
+    this.servers = listRaftServerStates(world);
+    this.candidate = candidate;
+  }
+
+  host(address: number): ClusterHost | undefined {
+    return this.world.hosts.find((host) => host.address === address);
+  }
+
+  leader(id: number): Server | undefined {
+    return listRunningLeaders(this.world).find((leader) => leader.id === id);
+  }
+
+  link(from: number, to: number): NetworkLink | undefined {
+    const { hosts, links } = this.world;
+    const [a = 0, b = 0] = [from, to].map((address) => hosts.findIndex((host) => host.address === address));
+    return links[a * hosts.length + b];
+  }
+
+  reaches(from: number, to: number): boolean {
+    const link = this.link(from, to);
+    return link?.cut === false && link.lossPpm < 1_000_000;
+  }
+
+  works(id: number): boolean {
+    const host = this.host(id);
+    return host?.up === true && !host.paused && host.diskSpeed !== 'hangs';
+  }
+
+  listAnswering(id: number): number[] {
+    const others = this.servers.map((server) => server.id).filter((other) => other !== id);
+    return others.filter((other) => this.works(other) && this.reaches(id, other) && this.reaches(other, id));
+  }
+
+  /** Answers that count towards an election: a server that has lost its disk gives none. */
+  listVoting(id: number): number[] {
+    return this.listAnswering(id).filter((other) => this.servers[other - 1]?.mayVote !== 'onceCaughtUp');
+  }
+
+  reachesMajority(id: number): boolean {
+    const server = this.servers[id - 1];
+    return server !== undefined && isMajorityOfVoters(server, [id, ...this.listAnswering(id)]);
+  }
+
+  /** Whether a majority is what the rules of the run ask for. */
+  get needsMajority(): boolean {
+    return this.spec.rules?.win === undefined && this.spec.rules?.commit === undefined;
+  }
+
+  /** Hands the voter a request of the candidate, for the candidate's term or for a later one. */
+  grantsVote(voter: number, id: number, term: number): boolean {
+    const [server, candidate, host] = [this.servers[voter - 1], this.servers[id - 1], this.host(voter)];
+    if (server === undefined || candidate === undefined || host === undefined) return false;
+    const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = candidate.log;
+    const message = {
+      type: 'RequestVoteRequest',
+      term,
+      candidateId: id,
+      lastLogIndex,
+      lastLogTerm,
+      byTransfer: false,
+    } as const;
+    const input = {
+      type: 'MessageReceived',
+      from: id,
+      message,
+      localUs: readClockAt(host.clock, this.world.nowUs),
+    } as const;
+    const config = getServerRaftConfig(this.spec, voter, false, host.switches);
+    const { effects } = createServerBehaviour(this.spec).step(server, input, config);
+    return effects.some(
+      (effect) => effect.type === 'Send' && 'voteGranted' in effect.message && effect.message.voteGranted,
+    );
+  }
+
+  listEndings(sinceMs: number): FinishedOperation[] {
+    const all = this.world.hosts.flatMap(({ state }) => (state.kind === 'client' ? state.finished.toArray() : []));
+    return all.filter(({ finishedAtUs }) => finishedAtUs >= toUs(sinceMs));
+  }
+}
+
+const toUs = (ms: number): number => Math.round(ms * 1000);
+const termOf = (at: Moment, id: number): number => at.servers[id - 1]?.currentTerm ?? 0;
+const isCut = (at: Moment, a: number, b: number): boolean => at.link(a, b)?.cut === true || at.link(b, a)?.cut === true;
+
+function hasNewerLog({ servers }: Moment, id: number, than: number): boolean {
+  const [a, b] = [servers[id - 1]?.log, servers[than - 1]?.log];
+  return a !== undefined && b !== undefined && (a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex) > 0;
+}
+
+function lacksMajority(at: Moment, needed: number, all: number): boolean {
+  const halves = at.servers.flatMap(({ configuration: { voters, old } }) => [voters, old ?? voters]);
+  const isAble = (id: number): boolean => at.works(id) && at.servers[id - 1]?.mayVote !== 'onceCaughtUp';
+  const isShort = (half: readonly number[]): boolean => half.length === all && half.filter(isAble).length < needed;
+  return at.needsMajority && needed === Math.floor(all / 2) + 1 && halves.some(isShort);
+}
+
+const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
+  // Who leads which term
+  ['No server leads', (at) => listRunningLeaders(at.world).length === 0],
+  ['(S\\d) leads term #', (at, [id = 0], [term]) => at.leader(id)?.currentTerm === term],
+  ['(S\\d), the leader of term #', (at, [id = 0], [term]) => at.leader(id)?.currentTerm === term],
+  ['(?:^|\\. )(S\\d) (?:leads[.,]|still has the role of leader)', (at, [id = 0]) => at.leader(id) !== undefined],
+  ['(S\\d) does not lead', (at, [id = 0]) => at.leader(id) === undefined],
+  [
+    '(S\\d) has not yet heard that its term # is over',
+    (at, [id = 0], [term = 0]) => at.leader(id)?.currentTerm === term && at.servers.some((s) => s.currentTerm > term),
+  ],
+  ['@ asks? for votes', (at, ids) => ids.every((id) => at.servers[id - 1]?.role === 'candidate' && at.host(id)?.up)],
+  ['(S\\d) is in term #', (at, [id = 0], [term]) => termOf(at, id) === term],
+
+  // Who is down
+  ['@ (?:has|have) crashed', (at, ids) => ids.every((id) => at.host(id)?.up === false)],
+  ['@ (?:was|were) never started', (at, ids) => ids.every((id) => at.host(id)?.life === 0 && termOf(at, id) === 0)],
+  ['@ (?:is|are) frozen', (at, ids) => ids.every((id) => at.host(id)?.paused)],
+  ['(S\\d) is running', (at, [id = 0]) => at.host(id)?.up === true && at.host(id)?.paused === false],
+  ['The disks? of @ hangs?', (at, ids) => ids.every((id) => at.host(id)?.diskSpeed === 'hangs')],
+  ['@ lost (?:its disk|their disks)', (at, ids) => ids.every((id) => at.servers[id - 1]?.mayVote !== 'always')],
+
+  // Who answers
+  ['(S\\d) leads term \\d+ and reaches a majority', (at, [id = 0]) => at.reachesMajority(id)],
+  ['(S\\d)[^.]*no majority (?:answers|can answer) it', (at, [id = 0]) => !at.reachesMajority(id)],
+  ['(S\\d) leads term \\d+ but cannot commit', (at, [id = 0]) => !at.reachesMajority(id) && at.needsMajority],
+  ['(S\\d) leads term [^.]*only @ can answer it', (at, [id = 0], ids) => ids.join() === at.listAnswering(id).join()],
+  ['(S\\d) leads term [^.]*no server can answer it', (at, [id = 0]) => at.listAnswering(id).length === 0],
+  ['(S\\d) leads, but (?:only|no answer)', (at, [id = 0]) => !at.reachesMajority(id) && at.needsMajority],
+  [
+    'Its heartbeats still reach @,',
+    (at, ids) => listRunningLeaders(at.world).some((leader) => ids.every((id) => at.reaches(leader.id, id))),
+  ],
+  ['As long as its heartbeats arrive', (at) => listRunningLeaders(at.world).length > 0],
+  ['(S\\d) gets answers only from @', (at, [id = 0], ids) => ids.join() === at.listVoting(id).join()],
+  ['(S\\d) gets no answer from any server', (at, [id = 0]) => at.listVoting(id).length === 0],
+  [
+    'No server gets answers from a majority',
+    (at) =>
+      at.servers.every(
+        ({ id, configuration }) => !configuration.voters.includes(id) || !at.works(id) || !at.reachesMajority(id),
+      ),
+  ],
+  [
+    '(S\\d) reaches @, but does not hear',
+    (at, [id = 0], ids) => ids.every((other) => at.reaches(id, other) && !at.reaches(other, id)),
+  ],
+  ['The connection from @ to @ is cut', (at, [from = 0], [to = 0]) => at.link(from, to)?.cut === true],
+  ['Messages get from @ to @', (at, [from = 0], [to = 0]) => at.link(from, to)?.cut === false],
+  ['connection between @ is cut', (at, [a = 0, b = 0]) => isCut(at, a, b)],
+  ['([SC]\\d)–([SC]\\d)(?=[^.]* are cut)', (at, [a = 0], [b = 0]) => isCut(at, a, b)],
+  ['# connections are cut', (at, [count = 0]) => at.world.links.filter(({ cut }) => cut).length >= count],
+  [
+    'The network loses (?:up to )?# %',
+    (at, [share = 0]) => at.world.links.some((link) => link.lossPpm === share * 10_000),
+  ],
+  ['[Aa] message can take # ms', (at, [ms = 0]) => at.world.links.some((link) => link.highUs === toUs(ms))],
+  ['the shortest election timeout is # ms', (at, [ms = 0]) => at.spec.electionTimeout.lowUs === toUs(ms)],
+
+  // Counts
+  ['no majority: # of (?:its )?# servers', (at, [needed = 0], [all = 0]) => lacksMajority(at, needed, all)],
+  [
+    'The configuration is joint, so it takes a majority of @, and also one of @',
+    (at, old, voters) =>
+      at.servers.some(
+        ({ configuration: c }) => `${c.old?.join()}|${c.voters.join()}` === `${old.join()}|${voters.join()}`,
+      ),
+  ],
+  [
+    'As far as (S\\d) knows, # of # voters store index #',
+    (at, [id = 0], [held], [all], [index = 0]) => {
+      const leader = at.leader(id);
+      if (leader?.role !== 'leader') return false;
+      const { voters } = leader.configuration;
+      const holders = voters.filter(
+        (voter) => (voter === id ? leader.durableIndex : (leader.matchIndex[voter] ?? 0)) >= index,
+      );
+      return voters.length === all && holders.length === held;
+    },
+  ],
+  [
+    '(S\\d) has # of # votes',
+    (at, [id = 0], [held], [all]) => {
+      const server = at.servers[id - 1];
+      if (server?.role !== 'candidate') return false;
+      const { voters } = server.configuration;
+      return (
+        voters.length === all &&
+        voters.filter((voter) => voter === id || server.votesGranted.includes(voter)).length === held
+      );
+    },
+  ],
+  [
+    'The log of (S\\d) is # entries behind that of (S\\d)',
+    ({ servers }, [id = 0], [entries], [leader = 0]) =>
+      (servers[leader - 1]?.log.lastIndex ?? 0) - (servers[id - 1]?.log.lastIndex ?? 0) === entries,
+  ],
+  [
+    'Since # ms, # of # commands? ha(?:s|ve) ended without success',
+    (at, [ms = 0], [failed], [ended]) =>
+      at.listEndings(ms).length === ended &&
+      at.listEndings(ms).filter(({ outcome }) => outcome !== 'ok').length === failed,
+  ],
+  [
+    'The election timer of (S\\d) runs until # ms',
+    ({ world }, [id = 0], [ms = 0]) => world.timerDueUs[2 * (id - 1)] === toUs(ms),
+  ],
+  [
+    'election timers? of @ do(?:es)? not run',
+    ({ world }, ids) => ids.every((id) => world.timerDueUs[2 * (id - 1)] === Infinity),
+  ],
+
+  // Who would vote
+  [
+    '(S\\d) would give its vote\\.',
+    (at, [voter = 0]) => at.candidate === 0 || at.grantsVote(voter, at.candidate, termOf(at, at.candidate) + 1),
+  ],
+  [
+    '(S\\d) would give its vote, but (S\\d) has no answer',
+    (at, [voter = 0], [id = 0]) => at.grantsVote(voter, id, termOf(at, id)),
+  ],
+  [
+    '(S\\d) refuses (S\\d) its vote because of a (?:custom|broken) rule',
+    (at, [voter = 0], [id = 0]) => [0, 1].some((later) => !at.grantsVote(voter, id, termOf(at, id) + later)),
+  ],
+  [
+    '(S\\d) voted for (S\\d) in term #',
+    (at, [voter = 0], [id], [term]) => termOf(at, voter) === term && at.servers[voter - 1]?.votedFor === id,
+  ],
+  [
+    'The log of (S\\d) is at least as up to date as the log of (S\\d)',
+    (at, [id = 0], [voter = 0]) => !hasNewerLog(at, voter, id),
+  ],
+  [
+    'Only @ gets? answers from a majority, and @ ha(?:s|ve) a newer log',
+    (at, able, newer) =>
+      able.every((id) => at.reachesMajority(id) && newer.some((other) => hasNewerLog(at, other, id))),
+  ],
+  [
+    'So @ do(?:es)? not vote for @',
+    (at, voters, ids) => voters.every((voter) => ids.some((id) => !at.grantsVote(voter, id, termOf(at, voter) + 1))),
+  ],
+];
+
+/** Checks a text about a moment. A sentence that says that it is about a later one is left out. */
+export function checkPresentFacts(text: string, moment: RunMoment, candidate = 0): FactCheck {
+  return checkFacts(text.replaceAll(/Once S\d is elected: .*/g, ''), new Moment(moment, candidate), PRESENT_FACTS);
+}
