@@ -148,11 +148,16 @@ function describeDisturbers(
     const own = disturbances.filter((disturber) => disturber.server === server);
     if (own.filter(({ isRemoved }) => isRemoved).length > 1)
       return [{ key: 'removed', server, sinceUs: findRemovalTimeUs(view, server) }];
-    const leaders = view.serverIds.filter((id) => view.isCut(id, server) && own.some(({ leader }) => leader === id));
-    if (own.length > 1 && leaders.length > 0) return [{ key: 'deaf', server, leaders }];
+    // A server does hear a leader over a link that comes and goes.
+    const flaps = (id: ServerId): boolean =>
+      observation.flapping.some(({ pair }) => pair.includes(id) && pair.includes(server));
+    const isUnheard = (id: ServerId): boolean => view.isCut(id, server) && !flaps(id);
+    const leaders = view.serverIds.filter((id) => isUnheard(id) && own.some(({ leader }) => leader === id));
+    if (own.filter(({ leader }) => leaders.includes(leader)).length > 1) return [{ key: 'deaf', server, leaders }];
     const configuration = view.server(server)?.configuration;
     const heard = view.serverIds.filter(
-      (id) => id === server || (view.isRunning(id) && !view.isCut(id, server) && !view.isCut(server, id)),
+      (id) =>
+        id === server || (view.isRunning(id) && (flaps(id) || (!view.isCut(id, server) && !view.isCut(server, id)))),
     );
     const isHopeless =
       configuration !== undefined && view.spec.rules?.win === undefined && !isQuorum(configuration, heard);
@@ -219,6 +224,8 @@ function describeFactor(factor: Factor, evidence: Evidence): OutageCause[] {
     case 'forced':
     case 'serverSwitch':
     case 'scriptedTimeouts':
+    case 'clientTarget':
+    case 'switchOff':
     case 'pastAction':
       return [plain(factor)];
     default:

@@ -26,6 +26,8 @@ export interface ExperimentSetup {
   readonly measure: (start: TrialStartState) => Work<TrialResult>;
   readonly undoings: readonly Intervention[];
   readonly nudges: readonly Intervention[];
+  /** Tried only if nothing else helps. */
+  readonly lastResorts: readonly Intervention[];
   /** Replays another scenario up to this moment, and returns its steady state. Null if the replay is too long. */
   readonly replay: (rewrite: SpecRewrite) => Work<Replay>;
   readonly pastActions: readonly Intervention[];
@@ -66,6 +68,10 @@ export class Experiment {
     this.setup = setup;
   }
 
+  get hasFound(): boolean {
+    return this.sets.length + this.largeSet.length > 0;
+  }
+
   /** The share of the budget that has been used. */
   get spent(): number {
     return Math.min(1, Math.max(this.trials / EXPERIMENT_BUDGET.trials, this.events / EXPERIMENT_BUDGET.events));
@@ -73,7 +79,7 @@ export class Experiment {
 
   /** `minTrouble` is the least trouble that counts as an outage. */
   *search(minTrouble: number): Work {
-    const { steady, undoings, nudges } = this.setup;
+    const { steady, undoings, nudges, lastResorts } = this.setup;
     for (let seed = 0; seed < SEEDS; seed++) this.controls.push(yield* this.measure(steady, seed));
     this.isChance = 2 * this.controls.filter((trouble) => trouble >= minTrouble).length < SEEDS;
     if (this.isChance) return;
@@ -81,8 +87,8 @@ export class Experiment {
     if (this.sets.length === 0) yield* this.combineUndoings();
     yield* this.rewriteHistory();
     yield* this.trySets(listSubsets(nudges, 1));
-    if (this.sets.length + this.largeSet.length === 0)
-      yield* this.trySets(undoings.flatMap((undoing) => nudges.map((nudge) => [undoing, nudge])));
+    if (!this.hasFound) yield* this.trySets(listSubsets(lastResorts, 1));
+    if (!this.hasFound) yield* this.trySets(undoings.flatMap((undoing) => nudges.map((nudge) => [undoing, nudge])));
   }
 
   /** If undoing everything helps, leaving out one at a time finds a small set long before all triples are tried. */

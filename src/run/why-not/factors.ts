@@ -18,7 +18,13 @@ import { CUSTOM_RULE_NAMES, type CustomRuleName } from '../../engine/custom-rule
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { getActionPlan, listTakenActionsUnexpanded } from '../../engine/simulation/plan.ts';
 import { EventQueue } from '../../engine/simulation/queue.ts';
-import { type Address, isClient, MutableHost, type NetworkLink } from '../../engine/simulation/types.ts';
+import {
+  type Address,
+  isClient,
+  LEADER_PLACEHOLDER,
+  MutableHost,
+  type NetworkLink,
+} from '../../engine/simulation/types.ts';
 import { toMessageRef } from '../../engine/simulation/world.ts';
 import { type ServerId, votersOf } from '../../raft/configuration.ts';
 import type { RuleId } from '../../raft/rules.ts';
@@ -69,6 +75,10 @@ interface Factors {
   recurring: { action: ClusterAction };
   /** The clients send a command every `everyUs`. */
   load: { everyUs: number };
+  /** The client sends its commands to this server, whichever one leads. */
+  clientTarget: { client: Address; server: ServerId };
+  /** A switch that is off, as by default. */
+  switchOff: { name: FlagName };
   /** `name` and the values are those of a scenario file. */
   setting: { name: SettingName; value: string; standard: string };
   /** `rule` is null if it is secret. */
@@ -126,6 +136,7 @@ export function listUndoings(steady: TrialStartState, unitUs: number): Intervent
     ...undoHolding(steady),
     ...undoRecurringFaults(steady),
     ...undoLoad(steady, unitUs),
+    ...undoClientTargets(steady),
     ...undoRules(steady.spec),
     ...undoSettings(steady.spec),
     ...view.serverIds.flatMap((server) => undoServerSettings(view, server)),
@@ -303,6 +314,26 @@ function undoLoad({ spec, world }: TrialStartState, unitUs: number): Interventio
   return [{ factor: { kind: 'load', everyUs }, actions: null, apply }];
 }
 
+function undoClientTargets({ spec }: TrialStartState): Intervention[] {
+  const getTarget = ({ action }: ClusterPlacedAction): ServerId =>
+    action.do === 'tell' && isClientOrder(action.order)
+      ? (action.order.server ?? LEADER_PLACEHOLDER)
+      : LEADER_PLACEHOLDER;
+  const getKey = (placed: ClusterPlacedAction): string =>
+    `${placed.action.do === 'tell' && placed.action.address} ${getTarget(placed)}`;
+  const aimed = spec.actions.filter((placed) => getTarget(placed) !== LEADER_PLACEHOLDER);
+  return groupActions(aimed, getKey).flatMap(([first]) => {
+    if (first.action.do !== 'tell') return [];
+    const redirect = (placed: ClusterPlacedAction): ClusterPlacedAction => {
+      const { action } = placed;
+      if (action.do !== 'tell' || !isClientOrder(action.order) || getKey(placed) !== getKey(first)) return placed;
+      return { ...placed, action: { ...action, order: { ...action.order, server: LEADER_PLACEHOLDER } } };
+    };
+    const factor = { kind: 'clientTarget', client: first.action.address, server: getTarget(first) } as const;
+    return [{ factor, actions: null, apply: (start) => withActions(start, start.spec.actions.map(redirect)) }];
+  });
+}
+
 /** A server's backlog is the messages that it has not sent yet. It would outlast the overload that built it. */
 function withoutBacklog(world: World): World {
   const queue = new EventQueue(world.queue);
@@ -447,7 +478,9 @@ export function listPastActions({ spec, world }: TrialStartState): Intervention[
   const taken = listTakenActionsUnexpanded(getActionPlan(spec.actions), world.actionsDone).filter(({ action }) =>
     IRREVERSIBLE.includes(getActionFamily(action)),
   );
-  const groups = groupActions(taken, ({ place, action }) => JSON.stringify([place, getActionFamily(action)]));
+  // One that still repeats is a recurring fault.
+  const over = taken.filter(({ place }) => !('atUs' in place) || (place.repeat?.untilUs ?? 0) <= world.nowUs);
+  const groups = groupActions(over, ({ place, action }) => JSON.stringify([place, getActionFamily(action)]));
   return groups.slice(-MAX_PAST_ACTIONS).map((group) => {
     const [{ place }] = group;
     const actions = group.map(({ action }) => action);
@@ -459,6 +492,17 @@ export function listPastActions({ spec, world }: TrialStartState): Intervention[
       rewrite: (from) => ({ ...from, actions: from.actions.filter(isKept) }),
     };
   });
+}
+
+/** Where nothing that differs from the defaults is to blame, a default may be. */
+export function listSwitchesToTurnOn({ spec, world }: TrialStartState): Intervention[] {
+  const { serverIds } = new ClusterView(spec, world);
+  return FLAG_NAMES.filter((name) => !spec.raft[name] && !ONLY_PERMITTING.includes(name)).map((name) =>
+    byActions(
+      { kind: 'switchOff', name },
+      serverIds.map((server) => ({ do: 'setSwitches', server, switches: { [name]: true } })),
+    ),
+  );
 }
 
 /** Lists what an operator might try. `isAboutEntry` adds what makes a leader commit older entries. */

@@ -9,7 +9,7 @@ import { rangeFromJson } from '../scenario/units.ts';
 import { listCauses, type OutageCause } from './causes.ts';
 import { ClusterView, findFinishedOperation } from './cluster-view.ts';
 import { Experiment, type ExperimentSetup, type Replay } from './experiment.ts';
-import { listNudges, listPastActions, listUndoings } from './factors.ts';
+import { listNudges, listPastActions, listSwitchesToTurnOn, listUndoings } from './factors.ts';
 import {
   type EntryOrClientQuestion,
   type GoalOccurrence,
@@ -126,6 +126,7 @@ export class WhyNotForecast {
       steady,
       undoings: listUndoings(steady, unitUs),
       nudges: listNudges(steady, isAboutEntry),
+      lastResorts: listSwitchesToTurnOn(steady),
       pastActions: listPastActions(now),
       replay: (rewrite) => replayUntil(rewrite(now.spec), now.world.nowUs, toSteady),
     };
@@ -133,7 +134,7 @@ export class WhyNotForecast {
       // The event has to come much sooner than by itself, unless it would be a failure.
       const forUs = Math.min(WATCHED_UNITS * unitUs, succeeds ? waitUs / 2 : Infinity);
       const experiment = yield* this.runExperiment({ ...setup, measure: createGoalMeasure(question, forUs) }, 1);
-      if (experiment.sets.length + experiment.largeSet.length > 0) {
+      if (experiment.hasFound) {
         this.causes = listCauses(now, steady, service, experiment).filter(({ key }) => key !== 'unexplained');
         return;
       }

@@ -94,12 +94,28 @@ function listUpcomingActions({ spec, world }: TrialStartState, untilUs: number):
       upcoming.push({ place: { atUs: place.atUs, repeat: { everyUs: repeat.everyUs, untilUs } }, action });
     }
   }
+  upcoming.push(
+    ...spec.actions.flatMap((placed) => (continued.has(placed) ? [] : resumeIfJustEnded(placed, nowUs, untilUs))),
+  );
   for (const [index, { place, action }] of byEvent.entries()) {
     const nth = place.when.nth - (done.matches[index] ?? 0);
     if (done.ready.includes(index)) upcoming.push({ place: { atUs: nowUs }, action });
     else if (done.taken[index] !== true) upcoming.push({ place: { when: { ...place.when, nth } }, action });
   }
   return upcoming;
+}
+
+/** A repetition has not visibly ended until its next occurrence fails to come. */
+function resumeIfJustEnded(
+  { place, action, off }: ClusterPlacedAction,
+  nowUs: number,
+  untilUs: number,
+): ClusterPlacedAction[] {
+  if (!('atUs' in place) || place.repeat === undefined || off === true) return [];
+  const { everyUs } = place.repeat;
+  const lastUs = place.repeat.untilUs - ((place.repeat.untilUs - place.atUs) % everyUs);
+  const hasJustEnded = place.atUs < lastUs && lastUs <= nowUs && nowUs < lastUs + everyUs;
+  return hasJustEnded ? [{ place: { atUs: lastUs + everyUs, repeat: { everyUs, untilUs } }, action }] : [];
 }
 
 /** Edits the actions of a steady state. */

@@ -1,4 +1,5 @@
 import type { ClusterAction } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
 import { ppmToPercent } from '../../run/scenario/units.ts';
 import type { OutageCause } from '../../run/why-not/causes.ts';
 import type { ServerPair } from '../../run/why-not/run-observation.ts';
@@ -51,7 +52,7 @@ export function describeCause(cause: OutageCause, context: FormatContext): strin
       return fill(cause.pairs === null ? causes.loss : causes.lossOn, { share });
     }
     case 'unsteady':
-      return fill(cause.pairs === null ? causes.unsteady : causes.unsteadyOn);
+      return fill(causes[getLatencyKey(cause)]);
     case 'broken': {
       const labels = quoteAll(
         cause.rules.map((rule) => texts.brokenRules[rule]),
@@ -74,6 +75,13 @@ export function describeCause(cause: OutageCause, context: FormatContext): strin
     default:
       return fill(causes[cause.key]);
   }
+}
+
+/** The election timeout is mentioned only where a round trip between servers takes a good part of it. */
+function getLatencyKey({ slowestUs, electionTimeoutUs, pairs }: Extract<OutageCause, { readonly key: 'unsteady' }>) {
+  const isNearTimeout = 4 * slowestUs >= electionTimeoutUs;
+  if (pairs === null) return isNearTimeout ? 'unsteady' : 'latency';
+  return isNearTimeout && pairs.some(([, other]) => !isClient(other)) ? 'unsteadyOn' : 'latencyOn';
 }
 
 /** Describes a factor that no cause puts into words of its own. */

@@ -77,11 +77,13 @@ function describeFacts({ facts, question }: WhyNotFinding, context: FormatContex
   const { name, texts } = context;
   const labels = texts.outages.facts;
   const { leaders, candidates, unavailable, behind, clients } = facts;
-  const { hanging } = unavailable;
+  // The sentence about a leader says what is wrong with it.
+  const isNoLeader = (id: number): boolean => leaders.every(({ server }) => server !== id);
+  const hanging = unavailable.hanging.filter(isNoLeader);
   return [
     describeLeadership({ leaders, candidates: [], cause: null }, context),
     candidates.length === 0 ? '' : texts.narration.candidates(candidates.map(name)),
-    ...describeUnavailable({ ...unavailable, hanging: [] }, context),
+    ...describeUnavailable({ ...unavailable, frozen: unavailable.frozen.filter(isNoLeader), hanging: [] }, context),
     ...(hanging.length === 0
       ? []
       : [fillTemplate(labels.hanging, { names: formatHostList(hanging, context), count: hanging.length })]),

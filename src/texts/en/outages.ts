@@ -88,6 +88,8 @@ const causes = {
   found: 'Cause: {causes}',
   unsteadyOn:
     'A message can take {slowestUs} on {connections}, and the shortest election timeout is {electionTimeoutUs}.',
+  latency: 'A message between the servers can take {slowestUs}.',
+  latencyOn: 'A message can take {slowestUs} on {connections}.',
   equalTimeouts: 'All election timeouts are equal ({range}), so servers start elections together and split the votes.',
 } as const;
 
@@ -101,6 +103,8 @@ const factors = {
   serverSwitch: '{server} has a setting of its own: {switches}.',
   scriptedTimeouts: 'The scenario prescribes the election timeouts of {server}.',
   recurring: 'The scenario repeats actions such as “{action}”.',
+  clientTarget: '{client} sends its commands to {server}, whichever server leads.',
+  switchOff: 'The switch {name} is off.',
   load: 'Clients send a command every {everyUs}.',
   setting: 'The scenario sets {name} to {value}, and the default is {standard}.',
   pastAction: 'An earlier action has a lasting effect: {actions}.',
@@ -132,6 +136,8 @@ const repairs = {
   serverSwitch: 'Give {server} the cluster’s setting of {name}',
   scriptedTimeouts: 'Let {server} draw random election timeouts',
   recurring: 'Stop repeating actions such as “{action}”',
+  clientTarget: 'Let {client} send its commands to the leader',
+  switchOff: 'Switch on {name} at all servers',
   load: 'Send fewer commands',
   setting: 'Set {name} to {standard}',
   broken: 'Follow Raft instead of the broken rule',

@@ -74,6 +74,8 @@ const causes = {
   unexplained: '没有哪次试运行表明某个故障、规则或设置是原因。',
   found: '原因：{causes}',
   unsteadyOn: '在{connections}上，一条消息可能需要 {slowestUs}，而最短的选举超时是 {electionTimeoutUs}。',
+  latency: '服务器之间的一条消息可能需要 {slowestUs}。',
+  latencyOn: '在{connections}上，一条消息可能需要 {slowestUs}。',
   equalTimeouts: '所有选举超时都相等（{range}），所以服务器同时发起选举，瓜分了选票。',
 } as const;
 
@@ -86,6 +88,8 @@ const factors = {
   serverSwitch: '{server} 有自己的设置：{switches}。',
   scriptedTimeouts: '场景指定了 {server} 的选举超时。',
   recurring: '场景反复执行“{action}”这类操作。',
+  clientTarget: '无论谁是领导者，{client} 都把命令发给 {server}。',
+  switchOff: '开关 {name} 是关闭的。',
   load: '客户端每隔 {everyUs} 发送一条命令。',
   setting: '场景把 {name} 设为 {value}，而默认值是 {standard}。',
   pastAction: '较早的一个操作留下了持久的影响：{actions}。',
@@ -116,6 +120,8 @@ const repairs = {
   serverSwitch: '让 {server} 使用集群的 {name} 设置',
   scriptedTimeouts: '让 {server} 随机选取选举超时',
   recurring: '不再反复执行“{action}”这类操作',
+  clientTarget: '让 {client} 把命令发给领导者',
+  switchOff: '在所有服务器上打开 {name}',
   load: '少发送一些命令',
   setting: '把 {name} 设为 {standard}',
   broken: '遵守 Raft，不再违反那条规则',

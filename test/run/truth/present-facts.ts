@@ -201,7 +201,10 @@ const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
     'The network loses (?:up to )?# %',
     (at, [share = 0]) => at.world.links.some((link) => link.lossPpm === share * 10_000),
   ],
-  ['[Aa] message can take # ms', (at, [ms = 0]) => at.world.links.some((link) => link.highUs === toUs(ms))],
+  [
+    '[Aa] message (?:between the servers )?can take # ms',
+    (at, [ms = 0]) => at.world.links.some((link) => link.highUs === toUs(ms)),
+  ],
   ['the shortest election timeout is # ms', (at, [ms = 0]) => at.spec.electionTimeout.lowUs === toUs(ms)],
 
   // Counts

@@ -365,6 +365,29 @@ const OUTAGES: readonly Outage[] = [
     /Cause: .*S4 has crashed.*S1–S3.* are cut.*Restart S4\n {2}Heal the partition/s,
   ],
   [
+    'a client that always asks a server outside the cluster',
+    { servers: 4, configuration: ['S2', 'S3', 'S4'], actions: [{ ...load(), server: 'S1' }] },
+    '--at 2s',
+    /Cause: C1 sends its commands to S1, whichever server leads/,
+  ],
+  [
+    'a repair of a log that takes long without conflict hints',
+    {
+      servers: [2, 1].map((term, index) => ({
+        id: `S${index + 1}`,
+        state: { currentTerm: 2, log: new Array<number>(300).fill(term) },
+      })),
+    },
+    '--at 2s',
+    /Cause: The switch conflictHint is off/,
+  ],
+  [
+    'an overload whose last command has just been sent',
+    { raft: { commandWorkMs: 40 }, actions: [{ ...load(20), until: 1000 }] },
+    '--at 1s',
+    /2 times as fast/,
+  ],
+  [
     'two rivals in an idle cluster',
     { actions: [cut('S1', 'S3')] },
     '--at 2s',

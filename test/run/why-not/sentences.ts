@@ -186,9 +186,25 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
       deposes(truth, id, (leader) => others.includes(leader.id) && !truth.reaches(leader.id, id)),
   ],
   [/^The scenario cuts and restores/, flaps],
+  [
+    /^The scenario sets/,
+    ({ now: { spec } }, { sentence }) => {
+      const { lowUs, highUs } = spec.electionTimeout;
+      const values = {
+        ...spec.raft,
+        heartbeatMs: spec.heartbeatUs / 1000,
+        clientTimeoutMs: spec.clientTimeoutUs / 1000,
+        electionTimeoutMs: `${lowUs / 1000}–${highUs / 1000}`,
+        timeoutStepMs: (spec.timeoutStepUs ?? 0) / 1000,
+        commandWorkMs: (spec.work?.commandUs ?? 0) / 1000,
+        entryWorkMs: (spec.work?.entryUs ?? 0) / 1000,
+      };
+      return Object.entries(values).some(([name, value]) => sentence.includes(`sets ${name} to ${value},`));
+    },
+  ],
   // These report a trial run, or what it has confirmed. The judge tries each repair in a run of its own.
   [
-    /^In (a trial|that) run|^That is bad luck|^No trial run|lasting effect|^The scenario repeats|keeps starting elections|cannot win, because/,
+    /^In (a trial|that) run|^That is bad luck|^No trial run|lasting effect|^The scenario repeats|^The switch|whichever server leads|keeps starting elections|cannot win, because/,
     () => true,
   ],
 ];
