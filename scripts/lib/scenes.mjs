@@ -1,10 +1,13 @@
 // Generates the virtual modules that describe the scene library. Each file in src/scenes is a scenario with two extra
 // properties: `library` says where the scene is listed, and `variants` holds the overrides of each variant.
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
 /** The folder of the scene files. Subfolders named after a language hold the translations. */
 const SCENES = 'src/scenes';
+const KNOWN_RUNS = 'scripts/known-runs.json';
+/** The members of a scene or figure that present its run, or make it differ from Raft. */
+const NOT_OF_THE_RUN = ['title', 'about', 'library', 'beats', 'view', 'variants', 'figure', 'broken', 'rules'];
 const REQUIRED_LIBRARY_FIELDS = ['chapter', 'place', 'goal', 'minutes'];
 
 /** The generators of the virtual modules, keyed by import name. */
@@ -33,6 +36,9 @@ const MODULES = {
       'export const LIBRARY = CHAPTERS.flatMap(({ scenes }) => scenes);',
       `export const MYTHS = ${JSON.stringify(myths())};`,
     ].join('\n'),
+  /** The runs on which custom rules are tried first. Those of a tool that has been removed are left out. */
+  'virtual:known-runs': () =>
+    `export const RUNS = ${JSON.stringify(readJson(KNOWN_RUNS).filter(existsSync).map(readRunUnderRaft))};`,
   /**
    * The scenes' translations for each language, keyed by the English text. Texts used only by lessons are in a separate
    * module that loads with them.
@@ -52,6 +58,10 @@ const MODULES = {
     return `export const SCENE_TRANSLATIONS = { ${entries} };`;
   },
 };
+
+function readRunUnderRaft(file) {
+  return Object.fromEntries(Object.entries(readJson(file)).filter(([member]) => !NOT_OF_THE_RUN.includes(member)));
+}
 
 function listTranslatedLanguages() {
   return readdirSync(SCENES, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));

@@ -15,11 +15,12 @@ export const TOOLS: readonly ToolPlugin[] = [
   learnTool,
   articleTool,
   practiseTool,
-  rulesTool,
   diagnoseTool,
   experimentTool,
   searchTool,
   lectureTool,
   classTool,
+  // After the class, which shows its poll of a prediction before an arrow key reveals the verdict.
+  rulesTool,
   picturesTool,
 ];

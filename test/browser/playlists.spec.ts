@@ -62,7 +62,7 @@ test('nothing in the speaker’s window moves during a scene', async ({ page }) 
     expect(await measure()).toEqual(atStart);
   }
   await page.locator('.speaker-overview button').first().click();
-  await page.locator('.speaker-what-if button').first().click();
+  await page.locator('.speaker-what-if > button').first().click();
   await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
   expect(await measure()).toEqual(atStart);
 });

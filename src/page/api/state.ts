@@ -2,7 +2,7 @@
 
 export { listServerAddresses } from '../commands/topology.ts';
 export { openQueryList, showRuleInSummary, toggleDebugger } from '../layout/panes.ts';
-export { useLayout } from '../layout/use-layout.ts';
+export { getLayout, useLayout } from '../layout/use-layout.ts';
 export { findOriginalSceneBranch, withNewBranch } from '../store/branching.ts';
 export {
   type CommandContext,
@@ -46,5 +46,5 @@ export type { AppState, RunCursor, ScenarioOrigin, ScenarioOriginParams } from '
 export { openBesideVariant, openVariant, withRaftRules } from '../store/variants.ts';
 /** @public Tools add their own view fields. */
 export type { ViewState } from '../store/view.ts';
-/** @public Tools add their dialogs to `DialogParams`. */
-export type { DialogParams, DialogRequest, MenuTarget } from '../store/view-types.ts';
+/** @public Tools add their dialogs to `DialogParams`, and what both windows of a lecture show to `OverlayState`. */
+export type { DialogParams, DialogRequest, MenuTarget, OverlayState, ToolQuestion } from '../store/view-types.ts';

@@ -77,6 +77,8 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   /** `speaker` replaces the page in the speaker's window; `speakerNotes` appears there above the notes. */
   speaker: object;
   speakerNotes: object;
+  /** Among the what-ifs of the speaker's window. What it positions absolutely covers the picture and its controls. */
+  speakerTools: object;
   /** Beside an event's description. */
   event: { readonly timeline: Timeline; readonly step: number };
   /** Beside each check in the event pane. */

@@ -95,6 +95,17 @@ export interface OverlayState {
   readonly pointer: OverlayPoint | null;
   /** Pen strokes. They are cleared when the cursor moves to another step. */
   readonly strokes: readonly (readonly OverlayPoint[])[];
+  /** While a tool asks the room something, a class answers that instead of the scene's question. */
+  readonly question?: ToolQuestion | undefined;
+}
+
+export interface ToolQuestion {
+  readonly above: string;
+  readonly question: string;
+  readonly options: readonly string[];
+  /** The index of the right option. Null while it is not known, or if none is right. */
+  readonly right: number | null;
+  readonly isRevealed: boolean;
 }
 
 export interface LeaderBet {

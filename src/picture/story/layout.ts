@@ -57,7 +57,7 @@ const MAX_COMMAND_LETTERS = 6;
 const DEFAULT_WIDTH = 1100;
 
 /** Lays out stories with the same lanes. Without `maxWidth`, they take what their logs need. */
-export function computeStoryLayout(stories: readonly Story[], maxWidth?: number): StoryLayout {
+export function computeStoryLayout(stories: readonly Story[], maxWidth?: number, mustStack = false): StoryLayout {
   const steps = stories.flatMap(({ items }) => items.flatMap(listRowsOf)).flatMap((row) => row.steps);
   const hosts = [...stories.flatMap(({ start }) => start.hosts), ...steps.flatMap(({ after }) => after ?? [])];
   const servers = [...new Set(hosts.map(({ address }) => address))].filter((id) => !isClient(id)).sort((a, b) => a - b);
@@ -74,7 +74,7 @@ export function computeStoryLayout(stories: readonly Story[], maxWidth?: number)
   const width =
     maxWidth ??
     Math.min(getWidth(TEXT_WIDTH, wantedLane), Math.max(DEFAULT_WIDTH, getWidth(TEXT_WIDTH, MIN_LANE_WIDTH)));
-  const isStacked = width < getWidth(MIN_TEXT_WIDTH, MIN_LANE_WIDTH);
+  const isStacked = mustStack || width < getWidth(MIN_TEXT_WIDTH, MIN_LANE_WIDTH);
   // The sentences give way to the commands in the cells, if that is enough to show them.
   const neededCells = length > MAX_CELLS ? MIN_CELLS + 1 : Math.min(length, MIN_CELLS);
   const commandLane = Math.max(MIN_LANE_WIDTH, neededCells * wideCell + LOG_GAP);

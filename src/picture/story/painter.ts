@@ -15,8 +15,10 @@ import { getLaneX, type Handled, MARGIN, type StoryHandle, type StoryLayout } fr
 import { type Block, drawLogs, listShownLogs, showsLog } from './logs.ts';
 import { drawTags, listTags, TAG_HEIGHT } from './tags.ts';
 
-export interface StoryPaintOptions extends Pick<StoryTextContext, 'name' | 'texts'> {
+export interface StoryPaintOptions extends Pick<StoryTextContext, 'name' | 'texts' | 'rules'> {
   readonly headings?: readonly StoryHeading[];
+  /** The story goes on below its beginning, which has already labelled the leaders. */
+  readonly isContinued?: boolean;
   /** Returns the height to leave free below the item at a position, or above the first one for -1. */
   readonly getGap?: (position: number) => number;
 }
@@ -92,11 +94,11 @@ class StoryPainter {
   private y = MARGIN;
 
   constructor(story: Story, layout: StoryLayout, options: StoryPaintOptions) {
-    const { name, texts } = options;
+    const { name, texts, rules } = options;
     this.story = story;
     this.layout = layout;
     this.options = options;
-    this.context = { timeline: story.timeline, name, texts, namesByIndex: !layout.showsCommands };
+    this.context = { timeline: story.timeline, name, texts, rules, namesByIndex: !layout.showsCommands };
     this.paintHeadings();
     this.paintNames();
     this.lanes = new LanePainter(layout, story.start, this.y);
@@ -144,7 +146,7 @@ class StoryPainter {
   private paintInitialState(): void {
     const { hosts } = this.story.start;
     const leaders = this.drawLeaderPills(
-      hosts.filter((host) => host.up && getRaftState(host)?.role === 'leader'),
+      hosts.filter((host) => host.up && getRaftState(host)?.role === 'leader' && this.options.isContinued !== true),
       this.y + 4,
     );
     const servers = hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));

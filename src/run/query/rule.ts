@@ -10,7 +10,7 @@ import { type InputTypes, QueryCompiler } from './compile.ts';
 import type { QueryCompletion } from './complete.ts';
 import { findQueryField } from './fields.ts';
 import type { QueryScope } from './scope.ts';
-import { respell } from './spelling.ts';
+import { findQualifiedInput, respell } from './spelling.ts';
 import { parseQuerySyntax, QueryError, type QueryNode, type QueryProblem } from './syntax.ts';
 import { type QueryScalar, toQueryScalar } from './values.ts';
 
@@ -22,6 +22,18 @@ export interface ParsedRule {
   readonly evaluate: (inputs: RuleInputs) => QueryScalar;
   /** Returns the range of the source that settles the result: the operand at which `&&` or `||` stops. */
   readonly findDecidingClause: (inputs: RuleInputs) => { readonly at: number; readonly length: number };
+  /** Returns the operands of `&&`, `||` and `not` that together settle the result. */
+  readonly listDecidingTests: (inputs: RuleInputs) => readonly RuleTest[];
+}
+
+/** A comparison or other operand in a rule, as it is evaluated for some inputs. */
+export interface RuleTest {
+  /** Its source with each input's value after its name: `votes (2) >= 2`. */
+  readonly withValues: string;
+  /** Whether it is a comparison that holds only because it allows equality. */
+  readonly isTie: boolean;
+  /** Whether it is a condition that does not hold. */
+  readonly fails: boolean;
 }
 
 const EMPTY_SCOPE: QueryScope = { nowUs: 0, step: 0, hosts: [], event: null, broken: [] };
@@ -50,11 +62,39 @@ export function parseRule(name: CustomRuleName, source: string): Result<ParsedRu
       const operand = [part.left, part.right].find(settles);
       return operand === undefined ? part : findDecidingClause(inputs, operand);
     };
-    return ok({ evaluate: compile(node), findDecidingClause });
+    const listDecidingTests = (inputs: RuleInputs, part = node): RuleTest[] => {
+      if (part.type === 'not') return listDecidingTests(inputs, part.of);
+      if (part.type !== 'both' && part.type !== 'either')
+        return [describeTest(source, part, inputs, (test) => compile(test)(inputs))];
+      const operands = [part.left, part.right];
+      const settling = operands.find((operand) => (compile(operand)(inputs) === true) === (part.type === 'either'));
+      return (settling === undefined ? operands : [settling]).flatMap((operand) => listDecidingTests(inputs, operand));
+    };
+    return ok({ evaluate: compile(node), findDecidingClause, listDecidingTests });
   } catch (error) {
     if (error instanceof QueryError) return fail(error.problem);
     throw error;
   }
+}
+
+function describeTest(
+  rule: string,
+  test: QueryNode,
+  inputs: RuleInputs,
+  evaluate: (node: QueryNode) => QueryScalar,
+): RuleTest {
+  const source = rule.slice(test.at, test.at + test.length).replace(/\s+/g, ' ');
+  const names = Object.keys(inputs);
+  const withValues = source.replace(
+    /(?:(\w+)\.)?([A-Za-z_]\w*)/g,
+    (written, owner: string | undefined, word: string) => {
+      const name = (owner === undefined ? respell(word, names) : findQualifiedInput(owner, word, names)) ?? '';
+      return names.includes(name) ? `${written} (${String(inputs[name] ?? 'none')})` : written;
+    },
+  );
+  const allowsEquality = test.type === 'compare' && (test.sign === '>=' || test.sign === '<=');
+  const isTie = allowsEquality && evaluate({ ...test, sign: '==' }) === true;
+  return { withValues, isTie, fails: evaluate(test) === false };
 }
 
 /** Returns the names that the rule sees and that begin with the word at the caret. None before a letter is typed. */

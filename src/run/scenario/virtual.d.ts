@@ -57,6 +57,11 @@ declare module 'virtual:library' {
   }[];
 }
 
+declare module 'virtual:known-runs' {
+  /** The scenarios of the files that scripts/known-runs.json lists, without their texts and their changes to Raft. */
+  export const RUNS: readonly unknown[];
+}
+
 declare module 'virtual:sayings/*' {
   /**
    * The scenes' texts in this language, keyed by the English text. With `/lessons`, only those of the lesson scenes.

@@ -14,7 +14,12 @@ import { CLIENT_ADDRESS_BASE, isClient } from '../../engine/simulation/types.ts'
 import { toMessageRef } from '../../engine/simulation/world.ts';
 import type { Operation, ReadMode } from '../../raft/command.ts';
 import type { Server } from '../../raft/server.ts';
-import { listDeliverableMessages, type SearchGoalPredicate, type SearchStartCheckpoint } from './moves.ts';
+import {
+  countEntries,
+  listDeliverableMessages,
+  type SearchGoalPredicate,
+  type SearchStartCheckpoint,
+} from './moves.ts';
 
 /** The address of the client that sends the commands in scripted runs. */
 export const SCRIPTED_CLIENT_ADDRESS = CLIENT_ADDRESS_BASE + 1;
@@ -54,18 +59,25 @@ export class ScriptedRunBuilder {
    */
   exchangeMessages(server: number, others: readonly number[], since: number, isOver = (): boolean => false): void {
     const { run } = this;
-    const isBetween = ({ from, to, sentStep }: ClusterEnvelope): boolean =>
-      sentStep > since && run.host(to).up && (from === server || to === server) && others.includes(from + to - server);
     for (let left = MAX_EXCHANGE_EVENTS; left > 0 && !this.isFound && !isOver(); left--) {
       const [write] = [server, ...others].flatMap((address) => run.host(address).writes);
       if (write !== undefined) {
         this.perform({ do: 'takeWrite', server: write.owner, write: write.ordinal });
         continue;
       }
-      const possible = listDeliverableMessages(run).filter(isBetween);
-      if (possible.length === 0) return;
-      this.deliver(possible.reduce((a, b) => (b.sentStep < a.sentStep ? b : a)));
+      const next = this.findNextMessage(server, others, since);
+      if (next === null) return;
+      this.deliver(next);
     }
+  }
+
+  /** Returns the oldest message between this server and the others that was sent after step `since`, or null. */
+  findNextMessage(server: number, others: readonly number[], since: number): ClusterEnvelope | null {
+    const { run } = this;
+    const isBetween = ({ from, to, sentStep }: ClusterEnvelope): boolean =>
+      sentStep > since && run.host(to).up && (from === server || to === server) && others.includes(from + to - server);
+    const possible = listDeliverableMessages(run).filter(isBetween);
+    return possible.length === 0 ? null : possible.reduce((a, b) => (b.sentStep < a.sentStep ? b : a));
   }
 
   /** Sends a client command to this server and delivers it, along with any immediate response. */
@@ -102,6 +114,8 @@ export class LeaderSuccessionGenerator {
   private writes = 0;
   /** The percentage of requests in this run that change the configuration. */
   private changePercent = 0;
+  /** The percentage of followers in this run that get only a part of what they lack. */
+  private shortenPercent = 0;
   readonly states = 0;
   events = 0;
   depth = 0;
@@ -117,6 +131,7 @@ export class LeaderSuccessionGenerator {
     const script = new ScriptedRunBuilder(this.origin, this.wanted);
     this.writes = 0;
     this.changePercent = this.origin.spec.raft.membership === 'off' ? 0 : this.dice.pick([0, 50, 100, 100]);
+    this.shortenPercent = this.dice.pick([0, 0, 40]);
     for (const action of this.origin.faults) script.perform(action);
     for (let nth = 0; nth < MAX_LEADERS && !script.isFound; nth++) this.simulateLeaderPeriod(script, nth === 0);
     this.events += Math.max(1, script.actions.length);
@@ -138,7 +153,10 @@ export class LeaderSuccessionGenerator {
     for (let rounds = dice.pick([1, 1, 2]); rounds > 0; rounds--) {
       if (dice.chance(this.changePercent > 0 ? 85 : 60)) this.submitRequest(script, leader);
       const reached = dice.chance(40) ? [] : this.shuffled(others).slice(0, dice.between(1, others.length));
-      for (const follower of reached) this.replicate(script, leader, follower, since);
+      for (const follower of reached) {
+        if (dice.chance(this.shortenPercent)) this.replicatePrefix(script, leader, follower);
+        else this.replicate(script, leader, follower, since);
+      }
       if (this.origin.spec.clients > 0) script.exchangeMessages(leader, [SCRIPTED_CLIENT_ADDRESS], since);
     }
   }
@@ -190,6 +208,20 @@ export class LeaderSuccessionGenerator {
     script.exchangeMessages(leader, [follower], since);
     if (script.run.step === step && this.fireTimer(script, leader, HEARTBEAT_TIMER))
       script.exchangeMessages(leader, [follower], since);
+  }
+
+  /** Lets the leader find where the logs match, and shortens each request. They carry its current commit index. */
+  private replicatePrefix(script: ScriptedRunBuilder, leader: number, follower: number): void {
+    const since = script.run.step;
+    if (!this.fireTimer(script, leader, HEARTBEAT_TIMER)) return;
+    for (let left = MAX_EXCHANGE_EVENTS; left > 0 && !script.isFound; left--) {
+      const next = script.findNextMessage(leader, [follower], since);
+      if (next === null) return;
+      const count = countEntries(next);
+      if (count > 0)
+        script.perform({ do: 'shorten', message: toMessageRef(next), keep: this.dice.between(0, count - 1) });
+      script.deliver(next);
+    }
   }
 
   /** Fires a timer. Returns false if it is not armed. */

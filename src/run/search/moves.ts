@@ -15,6 +15,7 @@ import { isSameMessage, isStepChoice } from '../../engine/simulation/choice.ts';
 import { listTakenActions } from '../../engine/simulation/plan.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { toMessageRef } from '../../engine/simulation/world.ts';
 import type { Value } from '../../raft/command.ts';
 import type { EntryRange } from '../../raft/log.ts';
 
@@ -23,16 +24,15 @@ import type { EntryRange } from '../../raft/log.ts';
  * after earlier events have been removed.
  */
 export type SearchMove =
-  | {
-      readonly do: 'deliver' | 'duplicate';
-      readonly from: Address;
-      readonly to: Address;
-      readonly message: WireMessage;
-    }
+  | ({ readonly do: 'deliver' | 'duplicate' } & MessageInFlight)
+  | ({ readonly do: 'drop' } & MessageInFlight)
+  | ({ readonly do: 'shorten'; readonly keep: number } & MessageInFlight)
   | { readonly do: 'timer'; readonly host: Address; readonly timer: number }
   | { readonly do: 'write'; readonly server: Address }
   /** A fault, or a request from a client or user. */
   | { readonly do: 'act'; readonly action: ClusterAction };
+
+type MessageInFlight = Pick<ClusterEnvelope, 'from' | 'to' | 'message'>;
 
 /** Where a search starts: in this run, right after this step. */
 export interface SearchStartPoint {
@@ -187,11 +187,14 @@ export function buildFoundRun(origin: SearchStartCheckpoint, actions: readonly C
 export function resolveMoveToAction(run: ClusterRun, move: SearchMove): ClusterAction | null {
   switch (move.do) {
     case 'deliver':
-    case 'duplicate': {
+    case 'duplicate':
+    case 'drop':
+    case 'shorten': {
       const envelope = findSimilarMessage(run, move);
       if (envelope === null) return null;
-      const { from, to, ordinal, copy } = envelope;
-      return { do: move.do === 'deliver' ? 'takeMessage' : 'duplicate', message: { from, to, ordinal, copy } };
+      const message = toMessageRef(envelope);
+      if (move.do === 'shorten') return { do: 'shorten', message, keep: move.keep };
+      return { do: move.do === 'deliver' ? 'takeMessage' : move.do, message };
     }
     case 'timer': {
       const isArmed = run.timers.dueUs[run.timerIndex(move.host, move.timer)] !== Infinity;
@@ -210,10 +213,14 @@ export function resolveMoveToAction(run: ClusterRun, move: SearchMove): ClusterA
 function toMove(run: ClusterRun, action: ClusterAction): SearchMove {
   switch (action.do) {
     case 'takeMessage':
-    case 'duplicate': {
+    case 'duplicate':
+    case 'drop':
+    case 'shorten': {
       const envelope = listDeliverableMessages(run).find((item) => isSameMessage(item, action.message));
       if (envelope === undefined) return { do: 'act', action };
       const { from, to, message } = envelope;
+      if (action.do === 'shorten') return { do: 'shorten', keep: action.keep, from, to, message };
+      if (action.do === 'drop') return { do: 'drop', from, to, message };
       return { do: action.do === 'takeMessage' ? 'deliver' : 'duplicate', from, to, message };
     }
     case 'takeTimer':
@@ -225,6 +232,11 @@ function toMove(run: ClusterRun, action: ClusterAction): SearchMove {
   }
 }
 
+/** Returns the number of entries that a message carries. */
+export function countEntries({ message }: ClusterEnvelope): number {
+  return message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
+}
+
 /** Returns the in-flight and held messages that are not going to be lost. */
 export function listDeliverableMessages(run: ClusterRun): readonly ClusterEnvelope[] {
   const isDeliverable = (item: ReturnType<ClusterRun['queue']['items']>[number]): item is ClusterEnvelope =>
@@ -234,13 +246,11 @@ export function listDeliverableMessages(run: ClusterRun): readonly ClusterEnvelo
     : [...run.queue.items(), ...run.held].filter(isDeliverable);
 }
 
-type Delivery = Extract<SearchMove, { readonly do: 'deliver' | 'duplicate' }>;
-
 /**
  * Finds the in-flight message most similar to the move's: of the same type, preferably of the same term, and the oldest
  * on a tie. The term need not match, because removing an election from the run lowers all later terms.
  */
-function findSimilarMessage(run: ClusterRun, { from, to, message }: Delivery): ClusterEnvelope | null {
+function findSimilarMessage(run: ClusterRun, { from, to, message }: MessageInFlight): ClusterEnvelope | null {
   const ofType = listDeliverableMessages(run).filter(
     (item) => item.from === from && item.to === to && item.message.type === message.type,
   );

@@ -11,8 +11,9 @@ import { sampleConfigurationChange } from '../../engine/safety/swarm/faults.ts';
 import type { RandomStream } from '../../engine/safety/swarm/random-stream.ts';
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { CLIENT_ADDRESS_BASE } from '../../engine/simulation/types.ts';
+import { toMessageRef } from '../../engine/simulation/world.ts';
 import type { Operation, ReadMode } from '../../raft/command.ts';
-import { listDeliverableMessages } from './moves.ts';
+import { countEntries, listDeliverableMessages } from './moves.ts';
 import { SLOW_DISK_LATENCY } from './starts.ts';
 
 /**
@@ -27,6 +28,7 @@ const EVENT_WEIGHTS = {
   crash: 3,
   restart: 6,
   duplicate: 3,
+  shorten: 4,
   change: 4,
   transfer: 2,
   snapshot: 2,
@@ -34,12 +36,21 @@ const EVENT_WEIGHTS = {
   disk: 2,
 };
 type EventKind = keyof typeof EVENT_WEIGHTS;
-type ServerEventKind = Exclude<EventKind, 'message' | 'duplicate' | 'timer' | 'command' | 'change'>;
+type ServerEventKind = Exclude<EventKind, 'message' | 'duplicate' | 'shorten' | 'timer' | 'command' | 'change'>;
 
 const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease'];
 
 /** Each run omits some of these kinds, because a frequent fault can mask the effect of another. */
-const OPTIONAL_KINDS: readonly EventKind[] = ['crash', 'duplicate', 'change', 'transfer', 'snapshot', 'clock', 'disk'];
+const OPTIONAL_KINDS: readonly EventKind[] = [
+  'crash',
+  'duplicate',
+  'shorten',
+  'change',
+  'transfer',
+  'snapshot',
+  'clock',
+  'disk',
+];
 
 /** A pending message or disk write. */
 type QueuedItem = ReturnType<ClusterRun['queue']['items']>[number];
@@ -96,6 +107,8 @@ export class RandomEventWalk {
         return this.sampleMessage(run, 'takeMessage');
       case 'duplicate':
         return this.sampleMessage(run, 'duplicate');
+      case 'shorten':
+        return this.sampleShortening(run);
       case 'timer':
         return this.sampleTimer(run);
       case 'command':
@@ -142,6 +155,13 @@ export class RandomEventWalk {
     }
     const { from, to, ordinal, copy } = envelope;
     return { do: what, message: { from, to, ordinal, copy } };
+  }
+
+  private sampleShortening(run: ClusterRun): ClusterAction | null {
+    const possible = listDeliverableMessages(run).filter((item) => countEntries(item) > 0 && this.reaches(run, item));
+    if (possible.length === 0) return null;
+    const envelope = this.dice.pick(possible);
+    return { do: 'shorten', message: toMessageRef(envelope), keep: this.dice.between(0, countEntries(envelope) - 1) };
   }
 
   /** Returns the earliest pending event of the active servers and the clients, ignoring those due before `fromUs`. */

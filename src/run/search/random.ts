@@ -46,7 +46,10 @@ export function createBrokenRuleSearch(
  * Creates a random search for the custom rules of `ordinary`, in clusters of three to five servers: a wrong quorum may
  * show only in an even or a larger one. A no-op makes each election write an entry, which shortens the runs.
  */
-export function createCustomRuleSearch(ordinary: ClusterSpec, seed: number, wanted: SearchGoalPredicate): RandomSearch {
+export function createCustomRuleSearch(
+  ordinary: ClusterSpec,
+  plan: Pick<RandomSearchPlan, 'seed' | 'wanted' | 'finish' | 'cost'>,
+): RandomSearch {
   const sources = [3, 4, 5].flatMap((servers): RunGeneratorConfig[] => {
     const spec = withServerCount(ordinary, servers);
     const withNoOp = { ...spec, raft: { ...spec.raft, noOpOnElection: true } };
@@ -56,7 +59,7 @@ export function createCustomRuleSearch(ordinary: ClusterSpec, seed: number, want
       ...(servers === 3 ? [[CoverageGuidedExplorer, { spec, step: 0 }] as const] : []),
     ];
   });
-  return new RandomSearch({ sources, wanted, seed, ordinary, more: { events: 60_000, runs: 10 } });
+  return new RandomSearch({ ...plan, sources, ordinary, more: { events: 60_000, runs: 10 } });
 }
 
 /** A generator of random runs and its starting point. */
@@ -83,6 +86,8 @@ interface RandomSearchPlan {
   readonly more: ExtraEffort;
   /** Post-processes a minimised run. Returns null to reject it. */
   readonly finish?: (found: FoundRunWithStart) => FoundRun | null;
+  /** Ranks the finished runs, of which the search keeps the cheapest. By default, it is the number of events. */
+  readonly cost?: (run: FoundRun) => number;
 }
 
 /** The number of events spent on one generator before switching to the next. */
@@ -101,6 +106,7 @@ export class RandomSearch implements IncrementalSearch {
   private shortening: RunMinimizer | null = null;
   private shortenedEvents = 0;
   private runsWithoutImprovement = 0;
+  private lowestCost = Infinity;
   private eventLimit = Infinity;
 
   constructor(plan: RandomSearchPlan) {
@@ -166,12 +172,15 @@ export class RandomSearch implements IncrementalSearch {
     this.shortenedEvents += shortening.progress.events;
     this.shortening = null;
     const { started } = shortening;
-    const { finish, more } = this.plan;
+    const { finish, more, cost } = this.plan;
     const foundRun = finish === undefined ? started.foundRun : finish(started);
     if (foundRun === null) return;
     if (this.shortest === null) this.eventLimit = Math.floor(1.5 * this.events) + more.events;
-    const isShorter = foundRun.moves.length < (this.shortest?.foundRun.moves.length ?? Infinity);
-    this.runsWithoutImprovement = isShorter ? 0 : this.runsWithoutImprovement + 1;
-    if (isShorter) this.shortest = { ...started, foundRun };
+    const ownCost = cost?.(foundRun) ?? foundRun.moves.length;
+    const isBetter = ownCost < this.lowestCost;
+    this.runsWithoutImprovement = isBetter ? 0 : this.runsWithoutImprovement + 1;
+    if (!isBetter) return;
+    this.lowestCost = ownCost;
+    this.shortest = { ...started, foundRun };
   }
 }

@@ -62,6 +62,7 @@ const MESSAGE_ROLES: { readonly [Type in WireMessage['type']]: MessageRole<Extra
     continues: ({ exchange: { kind } }, { entries }, step) =>
       entries.count === 0 &&
       (kind === 'read' ||
+        (kind === 'election' && step.action?.do === 'drop') ||
         (kind === 'election' && changesTermOrRole(step) && getVerdict(step) === 'accepted' && !step.isDeviation)),
   },
   AppendEntriesResponse: { kind: 'append', isYes: ({ success }) => success },

@@ -124,7 +124,7 @@ export function listRetryingLeaders(rows: readonly StoryRow[]): Address[] {
   return [...new Set(steps.flatMap((step) => getReceived(step)?.to ?? []))];
 }
 
-function isFruitlessElection({ kind, steps }: StoryRow): boolean {
+export function isFruitlessElection({ kind, steps }: StoryRow): boolean {
   const hasResult = (step: StoryStep): boolean => winsElection(step) || stepsDown(step) || isUserAction(step);
   return (kind === 'election' || kind === 'preVote') && !steps.some(hasResult);
 }

@@ -44,6 +44,8 @@ function getFindingKey({
   const clause = findFailedClause(invariant, values);
   if (clause !== null) return clause;
   switch (invariant) {
+    case 'electionSafety':
+      return first === second ? 'electedTwice' : 'electionSafety';
     case 'stateMachineSafety':
       return first === second ? 'appliedOther' : 'stateMachineSafety';
     case 'logMatching':

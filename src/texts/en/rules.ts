@@ -150,6 +150,7 @@ export const invariants = Object.fromEntries(
 /** Describes the details of each kind of invariant violation. */
 export const findings = {
   electionSafety: '{first} and {second} both lead term {term}.',
+  electedTwice: '{first} is elected a second time in term {term}.',
   leaderAppendOnly: '{first} is the leader and loses an entry of its own log at index {index}.',
   logMatching:
     '{first} and {second} both have an entry with index {index} and term {term}, but their logs differ up to there.',

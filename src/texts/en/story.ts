@@ -177,6 +177,31 @@ export const story = {
     violation: '“{title}” is violated: {finding}',
   },
 
+  /** What a custom rule says against Raft. `{tests}` are its comparisons with their values. */
+  customRules: {
+    yes: 'At {who}, the rule says yes: {tests}.',
+    no: 'At {who}, the rule says no: {tests}.',
+    gives:
+      'At {who}, the rule gives {tests}. The leader has committed up to index {leaderCommit}, and its request covers the log up to index {lastNewIndex}.',
+    fails: '{test} is false',
+    /** What Raft would do, where `deviations` has no sentence for it. */
+    instead: {
+      stepDownYes:
+        'Raft adopts only a newer term: {who} would keep term {currentTerm} and {count:its vote|their votes}.',
+      stepDownNo: 'Raft would make {who} adopt the newer term {term}.',
+      winNo: 'Under Raft, {votes} of {servers} votes would be enough.',
+      truncateYes:
+        'Raft would keep entry {index} and all after it: the request has the same entry, from term {myTerm}.',
+      truncateNo: 'Raft would replace entry {index}: it is from term {myTerm}, and the leader’s from term {newTerm}.',
+    },
+  },
+  counterexample: {
+    title: 'The run that goes wrong, beside the same run under Raft',
+    custom: 'With your rule',
+    broken: 'With the broken rule',
+    raft: 'With Raft’s rule',
+  },
+
   quiet: '{time}, {count} {count:heartbeat|heartbeats}',
   silent: '{time} pass',
   folds: {

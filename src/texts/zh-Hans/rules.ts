@@ -320,6 +320,7 @@ export const invariants = {
 /** 保证被违反之处发现了什么。 */
 export const findings = {
   electionSafety: '{first} 与 {second} 同为任期 {term} 的领导者。',
+  electedTwice: '{first} 在任期 {term} 第二次当选。',
   leaderAppendOnly: '{first} 是领导者，却在索引 {index} 处失去了自己日志中的条目。',
   logMatching: '{first} 和 {second} 都有索引 {index}、任期 {term} 的条目，但两份日志到那里为止并不相同。',
   ownLogDiffers: '{first} 再次有了索引 {index}、任期 {term} 的条目，但它的日志到那里为止已经不同。',

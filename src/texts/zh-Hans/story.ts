@@ -166,6 +166,26 @@ export const story = {
     violation: '违反了“{title}”：{finding}',
   },
 
+  customRules: {
+    yes: '在 {who} 上，规则得出“是”：{tests}。',
+    no: '在 {who} 上，规则得出“否”：{tests}。',
+    gives: '在 {who} 上，规则得出 {tests}。领导者已提交到索引 {leaderCommit}，它的请求涵盖日志到索引 {lastNewIndex}。',
+    fails: '{test} 不成立',
+    instead: {
+      stepDownYes: 'Raft 只采用更新的任期：{who} 会保留任期 {currentTerm} 和已投的票。',
+      stepDownNo: 'Raft 会让 {who} 采用更新的任期 {term}。',
+      winNo: '在 Raft 中，{servers} 票中的 {votes} 票已经足够。',
+      truncateYes: 'Raft 会保留条目 {index} 及其后的所有条目：请求中的条目与它相同，都来自任期 {myTerm}。',
+      truncateNo: 'Raft 会替换条目 {index}：它来自任期 {myTerm}，而领导者的条目来自任期 {newTerm}。',
+    },
+  },
+  counterexample: {
+    title: '出错的运行，以及 Raft 下的同一次运行',
+    custom: '使用您的规则',
+    broken: '使用被破坏的规则',
+    raft: '使用 Raft 的规则',
+  },
+
   quiet: '{time}，{count} 次心跳',
   silent: '过了 {time}',
   folds: {

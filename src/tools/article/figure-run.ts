@@ -1,7 +1,10 @@
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { stateHash } from '../../engine/cluster/encode.ts';
+import type { CustomRuleName } from '../../engine/custom-rules/definitions.ts';
 import type { RunPosition } from '../../picture/figure/subject.ts';
 import { loadLesson, setLessonTextsLoader } from '../../run/scenario/lessons.ts';
 import { appendLinkScreen, encodeRunLink } from '../../run/scenario/link.ts';
+import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 import { deflateCompression } from '../../runner/compression.ts';
 import { loadLessonTexts } from '../../texts/lessons.ts';
@@ -38,6 +41,14 @@ export async function buildDebuggerLink(
   const link = { scenario, position, fingerprint: stateHash(timeline.worldAt(step)), branch: null, view: {} };
   const screen = { panes: { isOpen: true, tabs: [], maximised: null } };
   return `../${await appendLinkScreen(await encodeRunLink(link, deflateCompression), screen, deflateCompression)}`;
+}
+
+/** Returns the address, relative to the article, that opens a rule in its editor and searches for a run that breaks it. */
+export async function buildRuleLink(rule: CustomRuleName, source: string): Promise<string> {
+  const scenario: Scenario = { raftlight: 1, servers: 3, rules: { [rule]: source } };
+  const fingerprint = stateHash(openClusterRun(scenarioToSpec(scenario)).world());
+  const link = { scenario, position: { step: 0, offsetUs: 0 }, fingerprint, branch: null, view: { rule } };
+  return `../${await encodeRunLink(link, deflateCompression)}`;
 }
 
 export function formatValue(value: string | number, unit?: string): string {

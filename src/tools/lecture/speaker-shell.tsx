@@ -64,7 +64,10 @@ export default function SpeakerView() {
           </p>
         </div>
         <Controls isHeld={isHeld} />
-        <div className="speaker-what-if">{stops[index] !== undefined && <SuggestedActions stop={stops[index]} />}</div>
+        <div className="speaker-what-if">
+          <ToolSlot at="speakerTools" />
+          {stops[index] !== undefined && <SuggestedActions stop={stops[index]} />}
+        </div>
         <StopList stops={stops} index={index} />
       </section>
       <section className="speaker-side">

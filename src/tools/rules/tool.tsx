@@ -1,9 +1,17 @@
-import { useStore } from 'zustand';
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
 import { buildScenarioLinkHash } from '../../page/api/sharing.ts';
-import { appStore, createCommand, type ToolPlugin, type ToolSlotProps, useToolTexts } from '../../page/api/state.ts';
+import {
+  appStore,
+  createCommand,
+  isAudienceWindow,
+  isPresentationMode,
+  type ToolPlugin,
+  type ToolSlotProps,
+  useAppState,
+  useToolTexts,
+} from '../../page/api/state.ts';
 import { Button, lazyComponent, lazyModule } from '../../page/api/ui.ts';
-import { ruleEditorStore } from './state/editor-store.ts';
+import { getRuleEditor } from './state/editor-store.ts';
 import { getRuleLabels } from './texts/labels.ts';
 
 declare module '../../page/api/state.ts' {
@@ -13,20 +21,23 @@ declare module '../../page/api/state.ts' {
   }
 }
 
-const importEditor = () => import('./state/editor.ts');
-const descriptions = lazyModule(() => import('./describe.ts'));
-const RulePane = lazyComponent(
-  async () => (await Promise.all([import('./view/rule-pane.tsx'), descriptions.load()]))[0],
+const editor = lazyModule(() => import('./state/editor.ts'));
+const RulePane = lazyComponent(async () => (await Promise.all([import('./view/rule-pane.tsx'), editor.load()]))[0]);
+const LectureButtons = lazyComponent(
+  () => import('./view/lecture-buttons.tsx'),
+  'part',
+  () => null,
 );
 
 function changeRule(name: CustomRuleName): void {
-  void importEditor().then((editor) => editor.changeRule(name));
+  void editor.load().then((loaded) => loaded.changeRule(name));
 }
 
 /** The rules tool: the user writes one of Raft's rules, and the search looks for a run in which it fails. */
 export const rulesTool: ToolPlugin = {
   parts: {
     side: RulePaneSlot,
+    speakerTools: RulePaneSlot,
     exercises: lazyComponent(() => import('./view/exercise-card.tsx')),
     decision: ({ decision }) => decision.custom !== null && <ChangeRuleButton name={decision.custom.name} />,
     clause: ClauseSlot,
@@ -40,20 +51,22 @@ export const rulesTool: ToolPlugin = {
       }),
     );
   },
-  headline: (state, content) => descriptions.peek()?.getVerdictHeadline(state, content) ?? null,
+  onArrowKey: (direction) => editor.peek()?.handleArrowKey(direction) ?? false,
   openLink: async ({ rule }) => {
-    if (rule !== undefined) (await importEditor()).openLinkedRule(rule);
+    if (rule !== undefined) (await editor.load()).openLinkedRule(rule);
     return null;
   },
   getLinkHash: (view) => {
-    const rule = ruleEditorStore.getState()?.name;
+    const rule = getRuleEditor(appStore.getState())?.name;
     const isUsed = rule !== undefined && appStore.getState().scenario.rules?.[rule] !== undefined;
     return isUsed ? buildScenarioLinkHash({ ...view, rule }) : null;
   },
 };
 
 function RulePaneSlot() {
-  return useStore(ruleEditorStore, (editor) => editor !== null) && <RulePane />;
+  const isOpen = useAppState((state) => getRuleEditor(state) !== undefined);
+  const isLecturing = useAppState((state) => isPresentationMode(state) && !isAudienceWindow(state));
+  return isOpen ? <RulePane /> : isLecturing && <LectureButtons onChange={changeRule} />;
 }
 
 function ClauseSlot({ rules }: ToolSlotProps['clause']) {

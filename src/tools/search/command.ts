@@ -27,14 +27,16 @@ import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario, serverCount } from '../../run/scenario/types.ts';
 import { affectsLivenessOnly } from '../../run/search/methods.ts';
+import { tellCounterexample } from '../../run/story/counterexample.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { startJob } from '../../runner/background-job.ts';
 import { describeQueryError } from '../../texts/describe/problems.ts';
+import { formatCounterexample } from '../../texts/describe/story/transcript.ts';
 import { describeDecisiveEvent, describeExhaustiveCoverage } from './describe.ts';
 import { runJudgeCommand } from './judge-command.ts';
-import { buildNarrationStops, describeNarratedStep, narrateSteps } from './narration.ts';
-import { findOwnViolation, MAX_LISTED_EVENTS, OWN_RUN } from './own-run.ts';
+import { buildNarrationStops, toCounterexample } from './narration.ts';
+import { findOwnViolation, OWN_RUN } from './own-run.ts';
 import { getLoneBrokenRule, parseLinkGoal } from './state/link-goal.ts';
 import {
   countRandomSearchEvents,
@@ -61,6 +63,8 @@ interface SearchArguments {
   readonly goal: SearchGoal;
   readonly seconds: number;
   readonly seed: number;
+  /** Whether custom rules are tried on the scenes and figures first. */
+  readonly triesKnownRuns: boolean;
   /** The time in the scenario at which the search begins, or null for its start. */
   readonly atUs: number | null;
   /** The path to which the found run is saved. */
@@ -76,7 +80,7 @@ export const searchCliCommand: Subcommand = {
     --property TEXT  looks for a run that breaks "always ...", or shows "sometimes ..."
     --at 2s          begins at this time of the scenario; without it, at its start
     --seconds N      gives up after so many seconds; without it, after 30
-    --seed N         tries other random runs; without it, those that the page tries first
+    --seed N         tries other random runs; without it, the runs that the page tries first
     -o OUT           saves the run as a scenario
     --json           prints one JSON object instead of text`,
   parse: (argv, note) => {
@@ -108,6 +112,7 @@ export const searchCliCommand: Subcommand = {
       breaking: values.break === undefined ? null : parseBrokenRule(values.break),
       seconds: parseCount('--seconds', seconds, 99_999),
       seed: parseCount('--seed', seed, MAX_SEED),
+      triesKnownRuns: values.seed === undefined,
       atUs: parseTimeOption('--at', values.at, null),
       out,
       json,
@@ -193,7 +198,7 @@ function parseProperty(source: string): SearchGoal {
   return goal;
 }
 
-/** Runs `raftlight search`, which looks for a run that violates an invariant or property and prints its events. */
+/** Runs `raftlight search`, which looks for a run that violates an invariant or property and prints its story. */
 async function runSearchCommand(
   scenario: Scenario,
   args: SearchArguments,
@@ -270,7 +275,7 @@ function findOwnRun(scenario: Scenario, goal: SearchGoal, io: CliIo): FoundScena
   );
   if (violation === undefined) return null;
   const { step, invariant } = violation;
-  return { scenario, step, length: Math.min(step, MAX_LISTED_EVENTS), broken: [invariant], later: 0 };
+  return { scenario, step, length: step, broken: [invariant], later: 0 };
 }
 
 function findUnusedMembers(given: Scenario, { scenario, breaking, step }: SearchTask) {
@@ -287,8 +292,8 @@ function findUnusedMembers(given: Scenario, { scenario, breaking, step }: Search
   };
 }
 
-function runText({ head, events, settings }: PrintedRun): string {
-  return joinLines([head, ...events, ...settings]);
+function runText({ head, story, settings }: PrintedRun): string {
+  return joinLines([head, ...story, ...settings]);
 }
 
 /** Builds the search task. Returns null if the goal already holds at the starting point. */
@@ -362,13 +367,14 @@ function describeNothingFound({ breaking }: SearchTask, goal: SearchGoal, report
       : [messages.none[goal.kind]]),
     `${messages.triedRandom(countRandomSearchEvents(reports), Math.round(getElapsedSearchMs(reports) / 1000))} ${messages.noProof}`,
     ...(all === null ? [] : [describeExhaustiveCoverage(all, en)]),
+    'To go on, give more --seconds or another --seed.',
   ];
 }
 
-/** A found run with one output line per event. Its scenario has stops that narrate it. */
+/** A found run with the lines of its story. Its scenario has stops that narrate it. */
 interface PrintedRun extends FoundScenario {
   readonly head: string;
-  readonly events: readonly string[];
+  readonly story: readonly string[];
   readonly settings: readonly string[];
 }
 
@@ -377,20 +383,18 @@ function formatFoundRun({ scenario: base, breaking }: SearchTask, found: FoundSc
   const timeline = Timeline.of(scenarioToSpec(scenario));
   timeline.extendTo({ steps: step });
   const name = (address: number): string => getHostLabel(scenario, address);
-  const steps = narrateSteps(timeline, step, length);
-  const stops = buildNarrationStops({ ...found, goal, steps, name }, { en });
+  const stops = buildNarrationStops({ ...found, goal, timeline, name }, { en });
   const stopsJson = [...listStopsReachedBy(timeline, base.beats ?? [], step - length), ...stops];
   const settings = breaking === null ? [] : listChangedSettings(scenario, base);
   return {
     ...found,
     scenario: { ...scenario, ...(breaking !== null && { title: en.brokenRules[breaking] }), beats: stopsJson },
     head: messages.found(length, describeDecisiveEvent(goal, found, name, en)),
-    events: steps
-      .filter(({ event }) => event !== null)
-      .map(
-        (storyStep) =>
-          `  ${String(storyStep.step).padStart(String(step).length)}  ${describeNarratedStep(storyStep, name, en)}`,
-      ),
+    story: formatCounterexample(tellCounterexample(toCounterexample(found)), {
+      name,
+      texts: en,
+      rules: scenario.rules,
+    }),
     settings: settings.length === 0 ? [] : [`${messages.settings} ${settings.join(', ')}`],
   };
 }
@@ -419,7 +423,7 @@ function toJsonReport(reports: ReportsBySearchStrategy, found: PrintedRun | null
       step: found.step,
       broken: found.broken,
       harm: found.harm?.kind ?? null,
-      events: found.events.map((line) => line.trim()),
+      events: found.story.map((line) => line.trim()),
       scenario: found.scenario,
     },
   };

@@ -8,8 +8,6 @@ import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
 
 export const OWN_RUN = 'This is the run of the scenario itself, which is not shortened.';
-/** The own run can be long, and only its last events are listed. */
-export const MAX_LISTED_EVENTS = 40;
 /** Bounds the time spent on a scenario that plans actions for hours. */
 const MAX_STEPS = 200_000;
 

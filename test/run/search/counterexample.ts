@@ -1,19 +1,29 @@
+import { runToCompletion } from '../../../src/base/work.ts';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { encodeRunLink, parseLink } from '../../../src/run/scenario/link.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
-import { judgeRules, type RuleSources, type RuleVerdict } from '../../../src/run/search/rule-verdict.ts';
+import { judgeRules, type RuleSearchOptions, type RuleVerdict } from '../../../src/run/search/rule-verdict.ts';
+import { tellCounterexample } from '../../../src/run/story/counterexample.ts';
+import type { RuleSources } from '../../../src/run/story/custom-rules.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { deflateCompression } from '../../../src/runner/compression.ts';
+import { formatCounterexample } from '../../../src/texts/describe/story/transcript.ts';
+import { en } from '../../../src/texts/en/index.ts';
 
 type Counterexample = Extract<RuleVerdict, { step: number }>;
 
-export function findFirstCounterexample(rules: RuleSources): Counterexample {
-  for (const report of judgeRules(rules)) {
-    const { verdict } = report();
-    if ('step' in verdict) return verdict;
-  }
-  throw new Error(`No counterexample for ${JSON.stringify(rules)}`);
+export function findCounterexample(rules: RuleSources, options: RuleSearchOptions): Counterexample {
+  const { verdict } = runToCompletion(judgeRules(rules, options));
+  if (!('step' in verdict)) throw new Error(`No counterexample for ${JSON.stringify(rules)}`);
+  return verdict;
+}
+
+/** Returns the counterexample as the command line prints it. */
+export function tell(found: Counterexample): string {
+  const context = { name: formatAddress, texts: en, rules: found.scenario.rules };
+  return formatCounterexample(tellCounterexample(found), context).join('\n');
 }
 
 function play(scenario: Scenario, steps: number): Timeline {

@@ -58,3 +58,50 @@ export const STUDENT_RULES: readonly StudentRule[] = [
   ['unsafe', 'followerCommit', 'lastNewIndex'],
   ['correct', 'followerCommit', 'max(commitIndex, min(lastNewIndex, leaderCommit))'],
 ];
+
+/**
+ * Wrong conditions from public implementations and their bug reports, restated in the rule language by a model. Those
+ * without a source are from course projects on GitHub. None is among the rules above.
+ */
+export const PUBLIC_RULES: readonly StudentRule[] = [
+  // markwylde/liferaft, before and after pull request 6.
+  ['unsafe', 'vote', `${FREE} && !(myLastLogIndex > lastLogIndex && myLastLogTerm > lastLogTerm)`],
+  ['unsafe', 'vote', `${FREE} && !(myLastLogIndex > lastLogIndex && myLastLogTerm >= lastLogTerm)`],
+  [
+    'tooStrict',
+    'vote',
+    `${FREE} && (lastLogTerm > myLastLogTerm || lastLogTerm == myLastLogTerm && lastLogIndex > myLastLogIndex)`,
+  ],
+  [
+    'tooStrict',
+    'vote',
+    `${FREE} && (lastLogTerm > myLastLogTerm || lastLogTerm == myLastLogIndex && lastLogIndex > myLastLogIndex)`,
+  ],
+  [
+    'unsafe',
+    'vote',
+    `${FREE} || lastLogTerm > myLastLogTerm || lastLogTerm == myLastLogTerm && lastLogIndex > myLastLogIndex`,
+  ],
+  ['unsafe', 'vote', 'votedFor == none || votedFor == candidateId && lastLogIndex >= myLastLogIndex'],
+  [
+    'unsafe',
+    'vote',
+    `${FREE} && (lastLogIndex > myLastLogIndex || lastLogIndex == myLastLogIndex && lastLogTerm >= myLastLogTerm)`,
+  ],
+  // ktoso/akka-raft, issue 56: a candidate that steps down forgets its vote. Nothing is found, and this much of the bug
+  // may be harmless, because the forgotten vote was for a server that can no longer win.
+  ['unsafe', 'stepDown', 'term > currentTerm || term == currentTerm && isRequest && role == "candidate"'],
+  // ktoso/akka-raft, issue 59.
+  [
+    'tooStrict',
+    'accept',
+    'prevLogIndex == 0 && prevLogTerm == 0 || prevLogIndex == myLastLogIndex && prevLogTerm == myLastLogTerm',
+  ],
+  ['unsafe', 'accept', '!(prevLogIndex <= myLastLogIndex && prevLogTerm != myPrevLogTerm)'],
+  ['unsafe', 'accept', 'prevLogIndex <= myLastLogIndex && (prevLogIndex <= 1 || myPrevLogTerm == prevLogTerm)'],
+  // ben-ng/gaggle, issue 15: three of three and four of five.
+  ['tooStrict', 'commit', 'copies > servers / 2 + 1 && entryTerm == currentTerm'],
+  ['unsafe', 'commit', 'copies >= servers / 2 && entryTerm == currentTerm'],
+  ['unsafe', 'followerCommit', 'max(leaderCommit, myLastLogIndex)'],
+  ['unsafe', 'followerCommit', 'max(leaderCommit, commitIndex)'],
+];

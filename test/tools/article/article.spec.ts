@@ -207,3 +207,15 @@ test('the palette leads to the article', async ({ page }) => {
   await runPaletteCommand(page, labels.read);
   await expect(page).toHaveURL(/\/article\/$/);
 });
+
+test('a rule that merely survives the figure’s run says so, and leads to a run that breaks it', async ({ page }) => {
+  await page.goto('./article/');
+  const figure = await wake(page, 'stale-candidate');
+  const link = figure.getByRole('link', { name: 'Let the simulator search for one.' });
+  await figure.getByRole('button', { name: 'Raft’s rule' }).click();
+  await expect(link).toBeHidden();
+  await figure.getByRole('textbox').fill('lastLogTerm >= myLastLogTerm');
+  await expect(link).not.toHaveAttribute('href', /practise/);
+  await link.click();
+  await expect(page.locator('.rule-result[data-verdict="unsafe"]')).toBeVisible({ timeout: 90_000 });
+});

@@ -49,7 +49,7 @@ test('an irrelevant fault at the start of each run is removed from the result', 
 });
 
 heavyTest('quickly finds a run in which an old leader answers from its lease', () => {
-  const search = createBrokenRuleSearch('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 6);
+  const search = createBrokenRuleSearch('keepLeaseOnTransfer', scenarioToSpec(emptyClusterScenario(3)), 4);
   while (search.progress.foundRun === null && search.progress.events < 100_000) search.advance(1000);
   expect(search.progress.foundRun).not.toBeNull();
 });

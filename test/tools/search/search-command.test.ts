@@ -12,7 +12,9 @@ heavyTest('without a rule it finds a run, and saves it as a scenario that breaks
     THREE_SERVERS,
   );
   expect(output).toMatch(/^Found a run of 4 events\. Its last event breaks the safety rule “Terms and votes”\.\n/);
-  expect(output.split('\n').filter((line) => /^ {2}\d {2}S\d /.test(line))).toHaveLength(4);
+  expect(output).toMatch(
+    /With the broken rule:\n[\s\S]*Raft would make S\d refuse[\s\S]*With Raft’s rule:\n[\s\S]*S\d refuses S\d/,
+  );
   expect(exit).toBe(3);
   const played = await runCliInMemory('run found.json --steps 4', { 'found.json': desk.files.get('found.json') });
   expect(played.output).toContain('VIOLATION I7 Terms and votes');
@@ -51,12 +53,12 @@ heavyTest('finds two leaders in the six events that they need', async () => {
   expect((await runCliInMemory(line, THREE_SERVERS)).output).toMatch(/^Found a run of 6 events\./);
 });
 
-heavyTest('reports which settings it chose, and which server is removed or added', async () => {
+heavyTest('reports which settings it chose, and the configurations that are appended', async () => {
   const { output } = await runCliInMemory(
     'search cluster.json --break stackChanges --rule oneChangeAtATime',
     THREE_SERVERS,
   );
-  expect(output).toMatch(/This configuration (removes|makes|lets) S\d/);
+  expect(output).toMatch(/appends the (joint )?configuration \{S\d/);
   expect(output).toMatch(/It needs a cluster with these settings: membership "\w+"\n$/);
 });
 

@@ -28,8 +28,8 @@ it('opens a new cluster without the rule, right before the event that breaks a s
   const place = await searchFor(request, 'What goes wrong without this rule?');
   expect(place).toHaveTextContent('A server votes for every candidate that asks');
   await screen.findByRole('button', { name: en.findRun.show });
-  const lines = [...place.querySelectorAll('ol li')].map(({ textContent }) => textContent);
-  expect(lines.at(-1)).toMatch(/^S\d votes for S\d$/);
+  expect(await screen.findByRole('listitem', { name: /Raft would make S\d refuse/ })).toBeInTheDocument();
+  expect(place).toHaveTextContent(en.story.counterexample.raft);
   await showFoundRun();
   expect(app().scenario.broken).toEqual(['voteTwice']);
   expect(violationsNext().map(({ invariant }) => invariant)).toEqual(['termsAndVotes']);

@@ -8,7 +8,7 @@ import { RELEASE_ONLY } from '../../every-way.ts';
 import { startCounterexampleSearch } from './start-search.ts';
 import { en } from './texts.ts';
 
-const { findRun: words, invariants, menus } = en;
+const { findRun: words, menus } = en;
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -25,7 +25,7 @@ test(
     await page.getByRole('button', { name: words.lengths[120] }).click();
     await expect(page.getByRole('button', { name: words.stop })).toBeHidden({ timeout: 120_000 });
     await expect(page.getByRole('main')).toContainText('overwrites a committed entry');
-    await expect(page.getByRole('main')).toContainText(words.fallsHere([invariants.commitOwnTerm.title]));
+    await expect(page.getByRole('listitem', { name: /Raft would not commit/ }).first()).toBeVisible();
     expect(await findAxeViolationsInBothThemes(page, 'main')).toEqual([]);
     await expect.poll(() => page.workers().length).toBe(0);
 

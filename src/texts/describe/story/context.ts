@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../../engine/cluster/types.ts';
 import type { Address } from '../../../engine/simulation/types.ts';
 import type { Command } from '../../../raft/command.ts';
 import type { Configuration } from '../../../raft/configuration.ts';
+import type { RuleSources } from '../../../run/story/custom-rules.ts';
 import type { Objection } from '../../../run/story/reasons.ts';
 import type { EntrySpan, StoryStep } from '../../../run/story/story-step.ts';
 import type { Timeline } from '../../../run/timeline/timeline.ts';
@@ -20,6 +21,8 @@ export interface StoryTextContext {
   readonly texts: TextTemplates;
   /** Names entries by their index, for a picture whose cells are too narrow for commands. */
   readonly namesByIndex?: boolean;
+  /** The sources of the run's custom rules. With them, a note quotes the values that such a rule compared. */
+  readonly rules?: RuleSources | undefined;
 }
 
 /** The placeholders for the servers that a sentence is about. */

@@ -98,7 +98,9 @@ function describeVotes({ steps }: StoryRow, context: StoryTextContext): string[]
 }
 
 /** Says that the vote is split, or else how many votes the candidate has counted. */
-function describeStanding(row: StoryRow, { name, texts }: StoryTextContext): string[] {
+function describeStanding(row: StoryRow, { name, texts, timeline }: StoryTextContext): string[] {
+  // A custom rule need not ask for a majority.
+  if (timeline.spec.rules?.win !== undefined) return [];
   const { elections } = texts.story;
   const request = row.steps.map(getVoteRequest).find((message) => message?.type === 'RequestVoteRequest');
   if (request === undefined) return [];

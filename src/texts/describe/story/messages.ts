@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/arrays.ts';
 import type { Address } from '../../../engine/simulation/types.ts';
 import { isReply } from '../../../run/story/exchanges.ts';
 import { listUnexplainedLosses } from '../../../run/story/network.ts';
@@ -14,6 +15,8 @@ type MessageTemplate = Exclude<
 >;
 
 const getReceiver = ({ transit }: StoryStep): Address | null => transit?.envelope.to ?? null;
+
+const nameLink = ({ transit }: StoryStep): string => `${transit?.envelope.from}>${transit?.envelope.to}`;
 
 /** Describes the messages of these steps with the template that `choose` picks, once for all their receivers. */
 export function describeMessages(
@@ -71,9 +74,11 @@ export function describeShortenedRequests({ steps }: StoryRow, context: StoryTex
 
 /** Describes lost messages. Once an exchange has succeeded, only those that the user dropped or a client misses count. */
 export function describeLosses(row: StoryRow, hasSucceeded: boolean, context: StoryTextContext): string[] {
-  const losses = listUnexplainedLosses(row).filter(
+  const all = listUnexplainedLosses(row).filter(
     (step) => !hasSucceeded || step.action?.do === 'drop' || step.transit?.envelope.message.type === 'ClientResponse',
   );
+  // A winner's heartbeat to a server that its vote request did not reach either is no news.
+  const losses = row.kind === 'election' ? groupBy(all, nameLink).map(([first]) => first) : all;
   const isCrashed = (step: StoryStep): boolean => findFact(step, 'MessageLost')?.reason === 'down';
   // A request has many receivers, but replies have many senders.
   const readReply = (step: StoryStep): string | false =>

@@ -1,13 +1,15 @@
 import { groupBy } from '../../../base/arrays.ts';
 import type { InvariantName, Violation } from '../../../engine/safety/invariants.ts';
 import { type Decision, evaluate } from '../../../raft/rules.ts';
+import { findCustomDeviation } from '../../../run/story/custom-rules.ts';
 import { findCommittedPart, findObjection, isRefusal } from '../../../run/story/reasons.ts';
 import type { StoryRow } from '../../../run/story/rows.ts';
 import { findFact, getLogChange, getRaftState, getReceived, type StoryStep } from '../../../run/story/story-step.ts';
 import { listDecisionsAt } from '../../../run/timeline/decisions.ts';
 import { findBrokenRulesAffectingStep } from '../../../run/why-not/broken-rule-effects.ts';
-import { fillTemplate } from '../../text.ts';
+import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../text.ts';
 import { isDecisionOverruled } from '../deviations.ts';
+import { formatListWithAnd } from '../event-context.ts';
 import { describeViolationDetails } from '../violations.ts';
 import {
   addObjection,
@@ -33,7 +35,7 @@ export function describeNotes({ steps }: StoryRow, context: StoryTextContext): s
     .filter(({ isDeviation }) => isDeviation)
     .map((step) => ({ step, values: describeDecisions(step, context) }));
   const described = deviations.flatMap(({ step, values }) =>
-    (values.length > 0 ? values : nameRules(step, context)).map((describe) => ({ host: step.host, describe })),
+    listCauses(step, values, context).map((describe) => ({ host: step.host, describe })),
   );
   const causes = groupBy(described, ({ describe }) => describe({ who: '', count: 1 })).map((group) => {
     const hosts = group.map(({ host }) => host);
@@ -44,7 +46,10 @@ export function describeNotes({ steps }: StoryRow, context: StoryTextContext): s
   );
   // The other invariants catch a mistake early. They mostly restate it, or the loss, so they only fill a gap.
   const violations = steps.flatMap((step) => step.violations);
-  const harm = violations.filter(({ invariant }) => GUARANTEES.has(invariant));
+  const lacksCommitted = violations.some(({ invariant }) => invariant === 'leaderCompleteness');
+  const harm = violations.filter(
+    ({ invariant }) => GUARANTEES.has(invariant) && !(lacksCommitted && invariant === 'acknowledgedStays'),
+  );
   const isExplained = losses.length > 0 || deviations.some(({ values }) => values.length > 0);
   return [
     ...causes,
@@ -84,6 +89,27 @@ function listOverruledDecisions({ facts }: StoryStep): Decision[] {
 /** Gives the values of the decisions against Raft, for the rules that the story has a sentence for. */
 function describeDecisions(step: StoryStep, context: StoryTextContext): Describer[] {
   return listOverruledDecisions(step).flatMap((decision) => describeDecision(decision, step, context) ?? []);
+}
+
+/** What a custom rule compared comes first, and then what Raft would have done. */
+function listCauses(step: StoryStep, decisions: readonly Describer[], context: StoryTextContext): Describer[] {
+  const { timeline, rules, texts } = context;
+  const custom = rules === undefined ? null : findCustomDeviation(timeline, step.step, rules);
+  if (custom === null) return decisions.length > 0 ? [...decisions] : nameRules(step, context);
+  const { name, inputs, answer, tests } = custom;
+  const { customRules } = texts.story;
+  const listed = tests.map(({ withValues, fails }) =>
+    fails ? fillTemplate(customRules.fails, { test: withValues }) : withValues,
+  );
+  const values = { ...inputs, tests: formatListWithAnd(listed, texts) } as TemplateValues;
+  const says = answer === true ? customRules.yes : answer === false ? customRules.no : customRules.gives;
+  const replies: Readonly<Record<string, string | undefined>> = customRules.instead;
+  const instead = decisions.length > 0 ? undefined : replies[`${name}${answer === true ? 'Yes' : 'No'}`];
+  const fill =
+    (template: string): Describer =>
+    (who) =>
+      fillTemplateUnchecked(template, { ...values, ...who });
+  return [fill(says), ...(instead === undefined ? decisions : [fill(instead)])];
 }
 
 function nameRules(step: StoryStep, { timeline, texts }: StoryTextContext): Describer[] {

@@ -1,6 +1,7 @@
 import { US_PER_MS } from '../../../base/time.ts';
+import type { CounterexampleStories } from '../../../run/story/counterexample.ts';
 import { getFirstStep } from '../../../run/story/rows.ts';
-import type { Story } from '../../../run/story/story.ts';
+import { type Story, splitAtFirstDifference } from '../../../run/story/story.ts';
 import type { StoryTextContext } from './context.ts';
 import { describeViolations } from './notes.ts';
 import { describeStoryItem } from './story.ts';
@@ -17,4 +18,18 @@ export function formatTranscript(story: Story, context: StoryTextContext): strin
   const initial = describeViolations(story.initialViolations, context).map((text) => ['!', text] as const);
   const width = lines.reduce((widest, [margin]) => Math.max(widest, margin.length), 1);
   return [...initial, ...lines].map(([margin, text]) => `${margin.padStart(width)}  ${text}`);
+}
+
+/** Returns a counterexample as lines of plain text: the common beginning, then the rest of its story and of Raft's. */
+export function formatCounterexample(
+  { own, raft }: CounterexampleStories,
+  context: Omit<StoryTextContext, 'timeline'>,
+): string[] {
+  const format = (story: Story): string[] =>
+    formatTranscript(story, { ...context, timeline: story.timeline }).map((line) => `  ${line}`);
+  if (raft === null) return format(own);
+  const [shared, rest, raftRest] = splitAtFirstDifference(own, raft);
+  const { counterexample } = context.texts.story;
+  const heading = context.rules === undefined ? counterexample.broken : counterexample.custom;
+  return [...format(shared), `${heading}:`, ...format(rest), `${counterexample.raft}:`, ...format(raftRest)];
 }

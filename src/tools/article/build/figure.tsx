@@ -84,6 +84,10 @@ function Control({ control, name }: { readonly control: FigureControl; readonly 
             defaultValue={control.examples[0]?.value}
           />
           <span id={`${id}-problem`} className="figure-problem" role="status" />
+          <p className="figure-untested" hidden>
+            This rule survives this one run, but it is not Raft’s rule, and another run may break it.{' '}
+            <a href="../#/practise">Let the simulator search for one.</a>
+          </p>
         </fieldset>
       );
   }

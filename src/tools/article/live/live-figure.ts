@@ -1,6 +1,6 @@
 import { patchMarksIntoElement } from '../../../picture/marks/drawing.tsx';
-import { buildDebuggerLink, formatValue, getMoment, loadFigure } from '../figure-run.ts';
-import { type FigureFile, type FigureRun, getCaption, runFigure } from '../model/figure.ts';
+import { buildDebuggerLink, buildRuleLink, formatValue, getMoment, loadFigure } from '../figure-run.ts';
+import { type FigureFile, type FigureRun, findSurvivingRule, getCaption, runFigure } from '../model/figure.ts';
 import { drawPanels } from '../panels.ts';
 
 /** Virtual milliseconds per real millisecond: a message takes about half a second. */
@@ -102,6 +102,17 @@ export class LiveFigure {
     if (control?.kind !== 'rule') return;
     this.find('.figure-problem').textContent = result.ok ? '' : `Not a rule yet, ${result.error}`;
     this.find('textarea').setAttribute('aria-invalid', String(!result.ok));
+    this.showSurvivingRule(result.ok ? result.value : null);
+  }
+
+  /** One run proves nothing, so a rule that merely survives it is handed to the search. */
+  private showSurvivingRule(run: FigureRun | null): void {
+    const rule = run && findSurvivingRule(this.file, run);
+    this.find('.figure-untested').toggleAttribute('hidden', rule === null);
+    if (rule === null) return;
+    void buildRuleLink(rule.name, rule.source).then((link) => {
+      if (run === this.run) this.find('.figure-untested a').setAttribute('href', link);
+    });
   }
 
   /** Draws the slider's moment, and points the link to it. */

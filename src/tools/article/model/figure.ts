@@ -7,6 +7,7 @@ import { createSceneScope } from '../../../run/questions/answer.ts';
 import { parseScenario } from '../../../run/scenario/parse.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
+import { findRuleDifference } from '../../../run/search/rule-difference.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 
 /** A file in `figures/`: a scenario with one more member. docs/article.md describes it. */
@@ -126,4 +127,13 @@ export function getCaption({ figure }: FigureFile, run: FigureRun, step: number)
   assert(caption !== undefined, 'the last caption of a figure must have no condition');
   const says = caption.says.replace(/\{(.+?)\}/g, (_, source: string) => String(evaluate(run, step, source)));
   return { ...caption, says };
+}
+
+/** Returns the reader's rule if it does no harm in the figure's run although it differs from Raft's, and otherwise null. */
+export function findSurvivingRule(file: FigureFile, run: FigureRun): { name: CustomRuleName; source: string } | null {
+  const { control } = file.figure;
+  const source = control?.kind === 'rule' ? run.scenario.rules?.[control.rule] : undefined;
+  if (control?.kind !== 'rule' || source === undefined) return null;
+  const survives = getCaption(file, run, run.timeline.steps).isHarm !== true;
+  return survives && findRuleDifference(control.rule, source) !== null ? { name: control.rule, source } : null;
 }

@@ -9,6 +9,7 @@ import {
   findStopByIndex,
   getHostNamer,
   getStopFinder,
+  type ToolQuestion,
 } from '../../../page/api/state.ts';
 import type { Server } from '../../../raft/server.ts';
 import { getChoiceText, type StopJson } from '../../../run/scenario/types.ts';
@@ -28,7 +29,9 @@ import { type ClassroomState, type PollProgress, updateClassroomState } from './
 /** Peer instruction: students answer alone, optionally discuss and answer again, then see the results and the run. */
 
 /** The current question, as presented to the class. */
-export interface ClassPoll extends DisplayedQuestion, PollProgress {
+export interface ClassPoll extends Pick<DisplayedQuestion, 'stage'>, PollProgress {
+  /** Null for a tool's question. */
+  readonly stopIndex: number | null;
   readonly question: string;
   /** The opaque ID of the current round. */
   readonly name: string;
@@ -99,9 +102,11 @@ const viewCache = new WeakMap<
   { readonly language: string; readonly question: string; readonly view: PhoneQuestionView }
 >();
 
-export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }: ClassroomState): ClassPoll | null {
+type AskedQuestion = Pick<ClassPoll, 'stage' | 'stopIndex' | 'question' | 'view'>;
+
+function getSceneQuestion(state: AppState): AskedQuestion | null {
   const shown = getDisplayedQuestion(state);
-  if (salt === null || shown === null) return null;
+  if (shown === null) return null;
   const { language, scenario } = state;
   let cached = viewCache.get(shown.json);
   if (cached?.language !== language) {
@@ -112,18 +117,36 @@ export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }
     };
     viewCache.set(shown.json, cached);
   }
-  const { question, view } = cached;
+  return { stage: shown.stage, stopIndex: shown.stopIndex, question: cached.question, view: cached.view };
+}
+
+function fromToolQuestion({ above, question, options, isRevealed }: ToolQuestion): AskedQuestion {
+  return {
+    stage: isRevealed ? 'resolved' : 'asked',
+    stopIndex: null,
+    question: hash64(JSON.stringify([above, question])),
+    view: { title: '', above, question, kind: 'letters', options, logs: null },
+  };
+}
+
+export function getCurrentPoll(state: AppState, { salt, progress, typed, heard }: ClassroomState): ClassPoll | null {
+  if (salt === null) return null;
+  const shown =
+    state.overlay.question === undefined ? getSceneQuestion(state) : fromToolQuestion(state.overlay.question);
+  if (shown === null) return null;
+  const { question } = shown;
   const { round, hasBars } = progress[question] ?? { round: 1, hasBars: false };
   const getRoundId = (nth: number): string => hash64(`${salt} ${question} ${nth}`);
   const tallies = [1, 2]
     .slice(0, round)
     .map((nth) => ({ typed: typed[getRoundId(nth)] ?? {}, heard: heard[getRoundId(nth)]?.[0] ?? {} }));
   const isOpen = shown.stage === 'asked' && !hasBars;
-  return { ...shown, question, view, round, hasBars: !isOpen, isOpen, name: getRoundId(round), tallies };
+  return { ...shown, round, hasBars: !isOpen, isOpen, name: getRoundId(round), tallies };
 }
 
 /** Returns the correct answer, encoded as a phone would send it. Null if no answer is correct. */
 export function getCorrectPollAnswer(state: AppState, { stopIndex }: ClassPoll): number | null {
+  if (stopIndex === null) return state.overlay.question?.right ?? null;
   const guess = toCorrectGuess(computeCorrectAnswer(state, stopIndex));
   return guess === null ? null : encodeGuessAsPhoneAnswer(guess);
 }

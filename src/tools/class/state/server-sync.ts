@@ -98,7 +98,7 @@ async function buildScreen(state: AppState, classState: ClassroomState): Promise
     const views = [{ ...poll.view, title: poll.round === 2 ? messages.secondRound : '' }];
     const asked = { ...idle, poll: poll.name, isOpen: poll.isOpen, views };
     if (poll.stage !== 'resolved') return asked;
-    await updateTakeHomeLink(state);
+    if (poll.stopIndex !== null) await updateTakeHomeLink(state);
     return { ...asked, right: getCorrectPollAnswer(state, poll), home: takeHome.link };
   }
   if (!isClassPlayingServers(state, classState)) {

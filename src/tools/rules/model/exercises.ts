@@ -4,7 +4,7 @@ import { parseRule } from '../../../run/query/rule.ts';
 /** The naive rule with which each exercise begins, easiest first. Each of them fails. */
 export const NAIVE_RULES = {
   win: 'votes >= 2',
-  vote: '(votedFor == none || votedFor == candidateId)\n&& lastLogIndex >= myLastLogIndex',
+  vote: '(votedFor == none || votedFor == candidateId) && lastLogIndex >= myLastLogIndex',
   stepDown: 'term != currentTerm',
   accept: 'prevLogIndex <= myLastLogIndex',
   truncate: 'true',

@@ -1,25 +1,42 @@
-import { createStore } from 'zustand/vanilla';
 import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
-import type { RuleDeviation, RuleVerdict } from '../../../run/search/rule-verdict.ts';
+import type { AppState, serializeSession } from '../../../page/api/state.ts';
+import type { RuleVerdict } from '../../../run/search/rule-verdict.ts';
 
 /** What is known about the rule as it was when it was tried. */
 export interface RuleTrial {
   readonly source: string;
+  /** Each further search for the same rule has the next seed. */
+  readonly seed: number;
+  /** The events of this search and the earlier ones. */
   readonly events: number;
-  readonly isRunning: boolean;
+  readonly progress: 'running' | 'stopped' | 'done';
   /** Null until the search has reported. */
   readonly verdict: RuleVerdict | null;
-  readonly deviation: RuleDeviation | null;
-  /** In a lecture room the verdict waits, so that the class can predict it. */
-  readonly isWithheld: boolean;
+  /** In a lecture the verdict waits, so that the class can predict it. Null elsewhere. */
+  readonly prediction: 'open' | 'revealed' | null;
+  /** The room shows the stories from this many items after the deciding row. */
+  readonly offset: number;
 }
 
+/** Plain data, because it is sent to the other window of a lecture. */
 export interface RuleEditorState {
   readonly name: CustomRuleName;
   readonly source: string;
   readonly isExercise: boolean;
+  /** The editor fills the window, or leaves room for the run. */
+  readonly layout: 'full' | 'side';
   readonly trial: RuleTrial | null;
+  /** The moment of the lecture at which the editor was opened. */
+  readonly lecture: ReturnType<typeof serializeSession> | null;
 }
 
-/** The open editor, or null. It has a file of its own, because the tool reads it before the editor has loaded. */
-export const ruleEditorStore = createStore<RuleEditorState | null>()(() => null);
+declare module '../../../page/api/state.ts' {
+  interface OverlayState {
+    readonly ruleEditor?: RuleEditorState | undefined;
+  }
+}
+
+/** Returns the open editor. It has a file of its own, because the tool reads it before the editor has loaded. */
+export function getRuleEditor({ overlay }: AppState): RuleEditorState | undefined {
+  return overlay.ruleEditor;
+}

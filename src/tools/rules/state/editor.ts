@@ -1,20 +1,27 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
+import { takeWindowSyncLead } from '../../../page/api/scene.ts';
 import {
   appStore,
   closeRoute,
+  getLayout,
   isPresentationMode,
-  notifyToolsChanged,
   openBesideVariant,
   openVariant,
   persistedValue,
+  restoreSession,
+  serializeSession,
+  toggleDebugger,
+  updateOverlay,
   withRaftRules,
 } from '../../../page/api/state.ts';
+import { KNOWN_RUNS } from '../../../run/scenario/known-runs.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
-import { findFirstDeviation, type RuleVerdict } from '../../../run/search/rule-verdict.ts';
+import { getFirstStep } from '../../../run/story/rows.ts';
 import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/background-job.ts';
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
 import { getRuleTexts } from '../texts/index.ts';
-import { type RuleEditorState, type RuleTrial, ruleEditorStore } from './editor-store.ts';
+import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';
+import { getFirstShownItem, getSettledVerdict, getShownCounterexample, toClassQuestion } from './trial.ts';
 import type { VerdictUpdate } from './verdict-job.ts';
 
 /** The user's solution of each exercise that they have solved. */
@@ -29,23 +36,34 @@ export const solvedRules = persistedValue<{ readonly [N in CustomRuleName]?: str
 
 let job: BackgroundJobHandle | null = null;
 
+const getEditor = (): RuleEditorState | undefined => getRuleEditor(appStore.getState());
+
+function setEditor(ruleEditor: RuleEditorState | undefined): void {
+  const trial = ruleEditor?.trial;
+  const texts = getRuleTexts(appStore.getState().language);
+  updateOverlay({ ruleEditor, question: trial?.prediction ? toClassQuestion(trial, texts) : undefined });
+}
+
 function update(change: Partial<RuleEditorState>): void {
-  const editor = ruleEditorStore.getState();
-  if (editor !== null) ruleEditorStore.setState({ ...editor, ...change }, true);
+  const editor = getEditor();
+  if (editor !== undefined) setEditor({ ...editor, ...change });
 }
 
 function updateTrial(change: Partial<RuleTrial>): void {
-  const trial = ruleEditorStore.getState()?.trial ?? null;
-  if (trial !== null) update({ trial: { ...trial, ...change } });
+  const trial = getEditor()?.trial;
+  if (trial) update({ trial: { ...trial, ...change } });
 }
 
 function openEditor(name: CustomRuleName, source: string, isExercise: boolean): void {
   job?.stop();
-  ruleEditorStore.setState({ name, source, isExercise, trial: null }, true);
+  const state = appStore.getState();
+  const isLecture = isPresentationMode(state);
+  const lecture = isLecture ? (getEditor()?.lecture ?? serializeSession(state, state.cursor)) : null;
+  setEditor({ name, source, isExercise, layout: isExercise || isLecture ? 'full' : 'side', trial: null, lecture });
   appStore.setState({ firstVisit: false });
 }
 
-/** Opens the editor beside the current run, with the rule that its servers use. */
+/** Opens the editor for the current run, with the rule that its servers use. */
 export function changeRule(name: CustomRuleName): void {
   appStore.getState().pause();
   openEditor(name, appStore.getState().scenario.rules?.[name] ?? CUSTOM_RULES[name].raft, false);
@@ -56,118 +74,168 @@ export function openExercise(
   name = EXERCISES.find((exercise) => solvedRules.get()[exercise] === undefined) ?? 'win',
 ): void {
   const source = solvedRules.get()[name] ?? NAIVE_RULES[name];
-  openRun({ raftlight: 1, servers: 3, rules: { [name]: source } });
+  openPlainCluster(name, source);
   openEditor(name, source, true);
   closeRoute();
 }
 
-/** Opens the editor for the rule that a link names. */
+/** Opens the editor for the rule that a link names, with its verdict. A link to a moment of a run keeps that in view. */
 export function openLinkedRule(written: string): void {
   const name = CUSTOM_RULE_NAMES.find((ruleName) => ruleName === written);
-  if (name !== undefined) changeRule(name);
+  if (name === undefined) return;
+  changeRule(name);
+  tryRule();
+  if (appStore.getState().cursor.step > 0) update({ layout: 'side' });
 }
 
+/** Closes the editor. A lecture goes on from the moment at which it was left. */
 export function closeEditor(): void {
+  const lecture = restoreSession(getEditor()?.lecture);
+  discardEditor();
+  if (lecture !== null) appStore.getState().openSession({ ...lecture, view: appStore.getState().view });
+}
+
+function discardEditor(): void {
   job?.stop();
-  ruleEditorStore.setState(null, true);
-  notifyToolsChanged();
+  setEditor(undefined);
 }
 
+/** In a lecture, typing ends the last trial, so that the room shows the rule again. */
 export function setSource(source: string): void {
-  update({ source });
+  if (!getEditor()?.trial?.prediction) return update({ source });
+  job?.stop();
+  update({ source, trial: null });
 }
 
-function openRun(scenario: Scenario): void {
-  const title = getRuleTexts('en').rules.title;
-  appStore.getState().openScenario({ ...scenario, title }, { kind: 'rule' });
+export function showFullEditor(): void {
+  appStore.getState().pause();
+  update({ layout: 'full' });
+}
+
+function withTitle(scenario: Scenario): Scenario {
+  return { ...scenario, title: getRuleTexts('en').rules.title };
+}
+
+/** An exercise has a cluster that uses the rule, so that the page's link is one to the user's answer. */
+function openPlainCluster(name: CustomRuleName, source: string): void {
+  appStore
+    .getState()
+    .openScenario(withTitle({ raftlight: 1, servers: 3, rules: { [name]: source } }), { kind: 'rule' });
 }
 
 /** Searches for a run in which the editor's rule fails. The rule must be valid. */
 export function tryRule(): void {
-  const editor = ruleEditorStore.getState();
-  if (editor === null) return;
-  const { name, source } = editor;
-  const isWithheld = isPresentationMode(appStore.getState());
-  job?.stop();
-  update({ trial: { source, events: 0, isRunning: true, verdict: null, deviation: null, isWithheld } });
-  const loadJob = async () => (await import('./verdict-job.ts')).verdictJob;
-  job = startBackgroundJob(import('./worker.ts?worker&inline'), loadJob, { rules: { [name]: source } }, receiveUpdate);
+  const editor = getEditor();
+  if (editor === undefined) return;
+  const { name, source, isExercise } = editor;
+  const prediction = isPresentationMode(appStore.getState()) ? 'open' : null;
+  if (isExercise) openPlainCluster(name, source);
+  startSearch(name, { source, seed: 1, events: 0, progress: 'running', verdict: null, prediction, offset: 0 });
 }
 
-const identify = (verdict: RuleVerdict | null): string =>
-  verdict === null ? '' : 'step' in verdict ? `${verdict.kind} ${verdict.step}` : verdict.kind;
+/** Goes on with other random runs, after a search that has found nothing. */
+export function searchOn(): void {
+  const { name, trial } = getEditor() ?? {};
+  if (name !== undefined && trial) startSearch(name, { ...trial, seed: trial.seed + 1, progress: 'running' });
+}
 
-function receiveUpdate({ events, verdict, isDone }: VerdictUpdate): void {
-  const { name, isExercise, trial } = ruleEditorStore.getState() ?? {};
-  if (name === undefined || trial === null || trial === undefined) return;
-  if (isDone) job?.stop();
-  if (identify(verdict) === identify(trial.verdict)) return updateTrial({ events, isRunning: !isDone });
-  updateTrial({
-    events,
-    isRunning: !isDone,
-    verdict,
-    deviation: 'step' in verdict ? findFirstDeviation(verdict) : null,
-  });
-  if (verdict.kind === 'sameAsRaft' && isExercise === true)
-    solvedRules.update((all) => ({ ...all, [name]: trial.source }));
-  if (!trial.isWithheld) showVerdict();
+function startSearch(name: CustomRuleName, trial: RuleTrial): void {
+  job?.stop();
+  appStore.getState().pause();
+  update({ trial, layout: 'full' });
+  const loadJob = async () => (await import('./verdict-job.ts')).verdictJob;
+  const task = { rules: { [name]: trial.source }, seed: trial.seed, knownRuns: KNOWN_RUNS };
+  job = startBackgroundJob(import('./worker.ts?worker&inline'), loadJob, task, (news) => receiveUpdate(trial, news));
+}
+
+function receiveUpdate(started: RuleTrial, { events, verdict, isDone }: VerdictUpdate): void {
+  const editor = getEditor();
+  // The other window of a lecture may have ended the search, or begun another.
+  const isCurrent = editor?.trial?.progress === 'running' && editor.trial.source === started.source;
+  if (isDone || !isCurrent) job?.stop();
+  if (!isCurrent) return;
+  takeWindowSyncLead();
+  updateTrial({ events: started.events + events, progress: isDone ? 'done' : 'running', verdict });
+  if (verdict.kind === 'sameAsRaft' && editor.isExercise)
+    solvedRules.update((all) => ({ ...all, [editor.name]: started.source }));
 }
 
 /** Stops the search, and keeps what it has found. */
 export function stopTrial(): void {
   job?.stop();
-  updateTrial({ isRunning: false });
+  if (getEditor()?.trial?.progress === 'running') updateTrial({ progress: 'stopped' });
 }
 
-/** Opens the counterexample at its last event. An exercise without one gets a cluster that uses the rule, for its link. */
-function showVerdict(): void {
-  const editor = ruleEditorStore.getState();
-  const verdict = editor?.trial?.verdict ?? null;
-  if (verdict !== null && 'step' in verdict) {
-    openRun(verdict.scenario);
-    appStore.getState().seekStep(verdict.step);
-  } else if (editor?.isExercise === true && editor.trial !== null) {
-    openRun({ raftlight: 1, servers: 3, rules: { [editor.name]: editor.trial.source } });
-  }
-  notifyToolsChanged();
-}
-
-/** Shows the verdict that the class has predicted, and plays its counterexample with Raft beside it. */
+/** Shows the verdict that the class has predicted. It must not change while the class reads it. */
 export function revealVerdict(): void {
-  const verdict = ruleEditorStore.getState()?.trial?.verdict ?? null;
-  updateTrial({ isWithheld: false });
-  if (verdict === null || !('step' in verdict)) return;
-  // A shorter run would replace the one that is playing.
   stopTrial();
-  openRun(verdict.scenario);
-  showRaftBeside();
-  appStore.getState().play();
+  updateTrial({ prediction: 'revealed' });
+}
+
+/**
+ * In a lecture, the clicker reveals the verdict, moves through the stories row by row, and after the last row returns
+ * to the lecture. Returns false if the key is not for the editor.
+ */
+export function handleArrowKey(direction: 1 | -1): boolean {
+  const editor = getEditor();
+  if (editor?.layout !== 'full') return false;
+  const { trial } = editor;
+  if (!trial?.prediction) return true;
+  if (trial.prediction === 'open') {
+    if (direction === 1 && getSettledVerdict(trial) !== null) revealVerdict();
+    return true;
+  }
+  const stories = getShownCounterexample(trial)?.stories;
+  const first = stories === undefined ? direction : getFirstShownItem(stories, trial.offset + direction);
+  if (first >= (stories?.own.items.length ?? 0)) closeEditor();
+  else if (first >= 0) updateTrial({ offset: trial.offset + direction });
+  return true;
 }
 
 /** Replays the current run with the editor's rule, as a what-if that keeps the user's actions. */
 export function applyRuleToRun(): void {
-  const editor = ruleEditorStore.getState();
-  if (editor === null) return;
+  const editor = getEditor();
+  if (editor === undefined) return;
   const { name, source } = editor;
   const { yours } = getRuleTexts(appStore.getState().language).rules;
+  update({ layout: 'side' });
   openVariant((scenario) => ({ ...scenario, rules: { ...scenario.rules, [name]: source } }), yours);
 }
 
-/** Shows the same events under Raft's own rules beside the current run. */
-export function showRaftBeside(): void {
-  const { scenario, cursor, language } = appStore.getState();
-  const { yours, raftName } = getRuleTexts(language).rules;
+/** Plays the counterexample from just before its deciding row. */
+export function playCounterexample(): void {
+  const shown = getShownCounterexample(getEditor()?.trial);
+  if (shown === null) return;
+  const { counterexample, stories } = shown;
+  const { openScenario, seekStep, play } = appStore.getState();
+  update({ layout: 'side' });
+  openScenario(withTitle(counterexample.scenario), { kind: 'rule' });
+  seekStep(stories.deciding === null ? 0 : getFirstStep(stories.deciding.row).step - 1);
+  play();
+  const { step, isStuck = false } = counterexample;
+  if (!isStuck) appStore.setState({ playUntil: { step, atUs: stories.own.timeline.index.atUs(step) } });
+}
+
+/** Opens the counterexample in the debugger, beside the same run under Raft, at the wrong decision. */
+export function debugCounterexample(): void {
+  const shown = getShownCounterexample(getEditor()?.trial);
+  if (shown === null) return;
+  const { scenario, step } = shown.counterexample;
+  const { yours, raftName } = getRuleTexts(appStore.getState().language).rules;
+  // The debugger needs the whole width, and leads back here from the decision.
+  discardEditor();
   openBesideVariant({
-    scenario,
+    scenario: withTitle(scenario),
     source: { kind: 'rule' },
     change: withRaftRules,
     names: [yours, raftName],
-    step: cursor.step,
+    step: shown.stories.deciding?.step ?? step,
   });
+  if (!getLayout(appStore.getState()).isDebugging) toggleDebugger();
 }
 
 // The editor belongs to the run that it was opened in, and to the runs that it opens itself.
 appStore.subscribe(({ source }, before) => {
   const isOwn = source.kind === 'rule' || source.kind === 'custom';
-  if (source !== before.source && !isOwn && ruleEditorStore.getState() !== null) closeEditor();
+  if (source !== before.source && !isOwn && getEditor() !== undefined) discardEditor();
 });

@@ -1,66 +1,154 @@
 import '../../../page/controls/side-pane.css';
 import './rules.css';
-import { type SubmitEvent, useId, useMemo, useState } from 'react';
-import { useStore } from 'zustand';
-import { CUSTOM_RULES, type CustomRuleName, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
-import { useAppState, useToolTexts } from '../../../page/api/state.ts';
+import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
+import { CUSTOM_RULES, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
+import { isAudienceWindow, isPresentationMode, useAppState, useToolTexts } from '../../../page/api/state.ts';
 import { Button, QueryEditor, useDisplayedStep } from '../../../page/api/ui.ts';
 import { getRuleCompletions, parseRule } from '../../../run/query/rule.ts';
+import { findCustomDeviation } from '../../../run/story/custom-rules.ts';
 import { listDecisionsAt } from '../../../run/timeline/decisions.ts';
 import { formatInput, formatInputs } from '../describe.ts';
 import { EXERCISES, listDecidingInputs } from '../model/exercises.ts';
-import { applyRuleToRun, closeEditor, setSource, tryRule } from '../state/editor.ts';
-import { type RuleEditorState, ruleEditorStore } from '../state/editor-store.ts';
+import { applyRuleToRun, closeEditor, setSource, showFullEditor, tryRule } from '../state/editor.ts';
+import { getRuleEditor, type RuleEditorState } from '../state/editor-store.ts';
+import { getShownCounterexample } from '../state/trial.ts';
 import { getRuleTexts } from '../texts/index.ts';
 import { TrialResult } from './trial-result.tsx';
 
-/** The editor of a custom rule, beside the picture. */
+/** The editor of a custom rule. While a lecture shows a run, only the ways back remain of it. */
 export default function RulePane() {
-  const editor = useStore(ruleEditorStore);
-  return editor !== null && <Editor key={editor.name} editor={editor} />;
+  const { rules } = useToolTexts(getRuleTexts);
+  const editor = useAppState(getRuleEditor);
+  const isLecture = useAppState(isPresentationMode);
+  const isAudience = useAppState(isAudienceWindow);
+  if (editor === undefined) return null;
+  if (!isLecture || editor.layout === 'full')
+    return <Editor key={editor.name} editor={editor} isAudience={isAudience} />;
+  return (
+    !isAudience && (
+      <div className="rule-bar">
+        <Button className="way" onClick={showFullEditor}>
+          {rules.backToRule}
+        </Button>
+        <CloseButton editor={editor} />
+      </div>
+    )
+  );
+}
+
+function CloseButton({ editor }: { readonly editor: RuleEditorState }) {
+  const { rules } = useToolTexts(getRuleTexts);
+  return (
+    <Button className={editor.lecture === null ? 'quiet' : 'way'} onClick={closeEditor}>
+      {editor.lecture === null ? rules.close : rules.backToLecture}
+    </Button>
+  );
 }
 
 interface AskedRule {
-  readonly step: number;
+  /** Null for the deciding row of the counterexample. */
+  readonly step: number | null;
   readonly inputs: RuleInputs;
 }
 
-/** Returns the values with which the rule was asked at the current event or, failing that, where it first went wrong. */
-function useAskedRule({ name, trial }: RuleEditorState): AskedRule | null {
+/** Returns the values with which the rule went wrong in the counterexample, or null. */
+function useWrongInputs({ trial }: RuleEditorState): RuleInputs | null {
+  const shown = getShownCounterexample(trial);
+  return useMemo(() => {
+    if (!shown?.stories.deciding) return null;
+    const { own, deciding } = shown.stories;
+    return findCustomDeviation(own.timeline, deciding.step, shown.counterexample.scenario.rules ?? {})?.inputs ?? null;
+  }, [shown]);
+}
+
+/** Returns the values with which the rule was asked at the event beside the editor, or else where it went wrong. */
+function useAskedRule({ name, layout }: RuleEditorState, wrong: RuleInputs | null): AskedRule | null {
   const { timeline, step } = useDisplayedStep();
   const here = useMemo(
     () => listDecisionsAt(timeline, step).findLast(({ custom }) => custom?.name === name)?.custom,
     [timeline, step, name],
   );
-  if (here !== undefined && here !== null) return { step, inputs: here.inputs };
-  const deviation = trial?.isWithheld === false ? trial.deviation : null;
-  return deviation?.custom ? { step: deviation.step, inputs: deviation.custom.inputs } : null;
+  if (here && layout === 'side') return { step, inputs: here.inputs };
+  return wrong && { step: null, inputs: wrong };
 }
 
-function Editor({ editor }: { readonly editor: RuleEditorState }) {
-  const { rules } = useToolTexts(getRuleTexts);
-  const { name, source, isExercise, trial } = editor;
+const HELP_TOPICS = ['hint', 'raft', 'values'] as const;
+type HelpTopic = (typeof HELP_TOPICS)[number];
+
+function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; readonly isAudience: boolean }) {
+  const texts = useToolTexts(getRuleTexts);
+  const { rules } = texts;
+  const { name, isExercise, layout, trial } = editor;
   const id = useId();
-  const isRecorded = useAppState(({ branches }) => branches[0]?.timeline.spec.recorded !== undefined);
-  const parsed = useMemo(() => parseRule(name, source), [name, source]);
-  const asked = useAskedRule(editor);
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault();
-    if (parsed.ok) tryRule();
-  };
+  const [help, setHelp] = useState<HelpTopic | null>(null);
+  const wrong = useWrongInputs(editor);
+  const asked = useAskedRule(editor, wrong);
+  const hasStory = layout === 'full' && getShownCounterexample(trial) !== null;
+  // The story and the prediction need the place of the table.
+  const hasTable = hasStory ? help === 'values' : trial?.prediction !== 'open';
+  const topics = HELP_TOPICS.filter((topic) => (topic === 'values' ? hasStory : isExercise));
   return (
-    <aside className="side-pane rule-pane" aria-label={rules.title}>
+    <aside
+      className={`rule-pane ${layout === 'full' ? 'rule-full' : 'side-pane'}`}
+      aria-label={rules.title}
+      data-story={hasStory}
+      data-audience={isAudience}
+    >
       <header>
         <p>{isExercise ? rules.exercise(EXERCISES.indexOf(name) + 1, EXERCISES.length) : rules.title}</p>
-        <Button className="quiet" onClick={closeEditor}>
-          {rules.close}
-        </Button>
+        <h2>
+          <label htmlFor={id}>{rules.questions[name]}</label>
+        </h2>
+        <CloseButton editor={editor} />
       </header>
-      <h2>
-        <label htmlFor={id}>{rules.questions[name]}</label>
-      </h2>
-      <p className="rule-about">{CUSTOM_RULES[name].result === 'flag' ? rules.about : rules.aboutNumber}</p>
-      <form onSubmit={submit}>
+      {trial === null && (
+        <p className="rule-about">{CUSTOM_RULES[name].result === 'flag' ? rules.about : rules.aboutNumber}</p>
+      )}
+      <RuleForm id={id} editor={editor} asked={asked}>
+        {topics.map((topic) => (
+          <Button
+            key={topic}
+            className="way"
+            aria-expanded={help === topic}
+            onClick={() => setHelp(help === topic ? null : topic)}
+          >
+            {rules[topic]}
+          </Button>
+        ))}
+      </RuleForm>
+      <p className="rule-help" role="status">
+        {help === 'raft' && <code>{CUSTOM_RULES[name].raft}</code>}
+        {help === 'hint' &&
+          (wrong === null ? rules.noHint : rules.hintAt(formatInputs(listDecidingInputs(name, wrong), wrong, texts)))}
+      </p>
+      {trial !== null && <TrialResult editor={editor} trial={trial} />}
+      {hasTable && <InputTable editor={editor} asked={asked} />}
+    </aside>
+  );
+}
+
+interface RuleFormProps extends InputTableProps {
+  /** The id of the field. */
+  readonly id: string;
+  /** Further buttons. */
+  readonly children: ReactNode;
+}
+
+function RuleForm({ id, editor, asked, children }: RuleFormProps) {
+  const { rules } = useToolTexts(getRuleTexts);
+  const { name, source, isExercise, lecture } = editor;
+  const isRecorded = useAppState(({ branches }) => branches[0]?.timeline.spec.recorded !== undefined);
+  const parsed = useMemo(() => parseRule(name, source), [name, source]);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (!parsed.ok) return;
+    tryRule();
+    // The field would swallow the keys of a clicker.
+    if (lecture !== null) document.getElementById(id)?.blur();
+  };
+  return (
+    <form onSubmit={submit}>
+      <div>
         <QueryEditor
           id={id}
           source={source}
@@ -69,65 +157,31 @@ function Editor({ editor }: { readonly editor: RuleEditorState }) {
           complete={(text, caret) => getRuleCompletions(name, text, caret)}
           onChange={setSource}
         />
-        <div className="rule-buttons">
-          <button type="submit" className="way primary" disabled={!parsed.ok}>
-            {rules.tryIt}
-          </button>
-          {!isExercise && !isRecorded && (
-            <Button className="way" disabled={!parsed.ok} onClick={applyRuleToRun}>
-              {rules.useHere}
-            </Button>
-          )}
-          {isExercise && <Help editor={editor} />}
-        </div>
-      </form>
-      {trial !== null && <TrialResult editor={editor} trial={trial} />}
-      <InputTable
-        name={name}
-        asked={asked}
-        answer={parsed.ok && asked !== null ? parsed.value.evaluate(asked.inputs) : null}
-      />
-    </aside>
-  );
-}
-
-function Help({ editor: { name, trial } }: { readonly editor: RuleEditorState }) {
-  const texts = useToolTexts(getRuleTexts);
-  const { rules } = texts;
-  const [shown, setShown] = useState<'hint' | 'raft' | null>(null);
-  const deviation = trial?.deviation ?? null;
-  const inputs = deviation?.custom?.inputs;
-  const hint =
-    deviation === null || inputs === undefined
-      ? rules.noHint
-      : rules.hintAt(deviation.step, formatInputs(listDecidingInputs(name, inputs), inputs, texts));
-  return (
-    <>
-      {(['hint', 'raft'] as const).map((kind) => (
-        <Button
-          key={kind}
-          className="way"
-          aria-expanded={shown === kind}
-          onClick={() => setShown(shown === kind ? null : kind)}
-        >
-          {rules[kind]}
-        </Button>
-      ))}
-      <p className="rule-help" role="status">
-        {shown === 'hint' ? hint : shown === 'raft' && <code>{CUSTOM_RULES[name].raft}</code>}
-      </p>
-    </>
+      </div>
+      <div className="rule-buttons">
+        <button type="submit" className="way primary" disabled={!parsed.ok}>
+          {rules.tryIt}
+        </button>
+        {!isExercise && !isRecorded && (
+          <Button className="way" disabled={!parsed.ok} onClick={applyRuleToRun}>
+            {rules.useHere}
+          </Button>
+        )}
+        {children}
+      </div>
+    </form>
   );
 }
 
 interface InputTableProps {
-  readonly name: CustomRuleName;
+  readonly editor: RuleEditorState;
   readonly asked: AskedRule | null;
-  readonly answer: RuleInputs[string];
 }
 
-function InputTable({ name, asked, answer }: InputTableProps) {
+function InputTable({ editor: { name, source }, asked }: InputTableProps) {
   const { rules } = useToolTexts(getRuleTexts);
+  const parsed = parseRule(name, source);
+  const answer = parsed.ok && asked !== null ? parsed.value.evaluate(asked.inputs) : null;
   const meanings: Readonly<Record<string, string>> = rules.inputs;
   return (
     <table className="rule-inputs">

@@ -1,15 +1,20 @@
-import { useMemo } from 'react';
-import { formatAddress } from '../../../engine/cluster/names.ts';
-import { appStore, openDialog, useAppState, useToolTexts } from '../../../page/api/state.ts';
-import { Button } from '../../../page/api/ui.ts';
-import { scenarioToSpec } from '../../../run/scenario/spec.ts';
-import { RULE_SEARCH_EVENTS, type RuleCounterexample } from '../../../run/search/rule-verdict.ts';
-import { Timeline } from '../../../run/timeline/timeline.ts';
-import { pickPrincipalEvent } from '../../../texts/principal.ts';
-import { describeCoverage, describeDeviation, describeVerdict } from '../describe.ts';
+import { useSyncExternalStore } from 'react';
+import { isPresentationMode, openDialog, useAppState, useToolTexts } from '../../../page/api/state.ts';
+import { Button, CounterexampleView, ToolSlot } from '../../../page/api/ui.ts';
+import { RULE_SEARCH_EVENTS, type RuleVerdict } from '../../../run/search/rule-verdict.ts';
+import { describeEvidence, describeVerdict } from '../describe.ts';
 import { EXERCISES } from '../model/exercises.ts';
-import { openExercise, revealVerdict, showRaftBeside, stopTrial } from '../state/editor.ts';
+import {
+  debugCounterexample,
+  openExercise,
+  playCounterexample,
+  revealVerdict,
+  searchOn,
+  showFullEditor,
+  stopTrial,
+} from '../state/editor.ts';
 import type { RuleEditorState, RuleTrial } from '../state/editor-store.ts';
+import { getFirstShownItem, getSettledVerdict, getShownCounterexample } from '../state/trial.ts';
 import { getRuleTexts } from '../texts/index.ts';
 
 interface Props {
@@ -17,47 +22,101 @@ interface Props {
   readonly trial: RuleTrial;
 }
 
-/** The progress of the search, its verdict, and the events of its counterexample. */
+/** The progress of the search, its verdict, and the story of its counterexample. */
 export function TrialResult({ editor, trial }: Props) {
   const texts = useToolTexts(getRuleTexts);
   const { rules } = texts;
-  const { verdict, isRunning, isWithheld, events } = trial;
-  const found = verdict !== null && 'step' in verdict ? verdict : null;
-  const isSettled = verdict !== null && (found !== null || !isRunning);
-  if (isWithheld) return <Prediction isSettled={isSettled} isRunning={isRunning} />;
+  const verdict = getSettledVerdict(trial);
+  if (trial.prediction === 'open') return <Prediction trial={trial} />;
   return (
-    <section className="rule-result" data-verdict={isSettled ? verdict.kind : undefined}>
-      <p role="status">
-        {isSettled && (
-          <>
-            <b>{describeVerdict(verdict, texts)}</b> {describeCoverage(verdict, events, texts)}
-            {editor.source !== trial.source && ` ${rules.edited}`}
-          </>
-        )}
-      </p>
-      {isRunning && (
-        <p className="rule-progress">
-          <progress aria-label={rules.searching} {...(found === null && { value: events, max: RULE_SEARCH_EVENTS })} />
-          {found === null ? rules.searching : rules.shortening} <StopButton />
+    <>
+      <div className="rule-result" data-verdict={verdict?.kind}>
+        <p role="status">
+          {verdict !== null && (
+            <>
+              <b>{describeVerdict(verdict, texts)}</b> {describeEvidence(verdict, trial, texts)}
+              {editor.source !== trial.source && ` ${rules.edited}`}
+            </>
+          )}
         </p>
-      )}
-      {found !== null && <Events editor={editor} trial={trial} found={found} />}
-      {isSettled && <NextSteps editor={editor} hasCounterexample={found !== null} />}
-    </section>
+        {trial.progress === 'running' && <Progress trial={trial} />}
+        {verdict !== null && (
+          <div className="rule-buttons">
+            <NextSteps editor={editor} verdict={verdict} />
+          </div>
+        )}
+      </div>
+      {editor.layout === 'full' && <Stories trial={trial} />}
+    </>
   );
 }
 
-/** In the room, the class predicts the verdict before it is shown. */
-function Prediction({ isSettled, isRunning }: Record<'isSettled' | 'isRunning', boolean>) {
+function Progress({ trial: { verdict, events, seed } }: Pick<Props, 'trial'>) {
   const { rules } = useToolTexts(getRuleTexts);
+  const kind = verdict?.kind === 'unsafe' || verdict?.kind === 'stuck' ? verdict.kind : null;
+  const share = kind === null && seed === 1 && { value: events, max: RULE_SEARCH_EVENTS };
   return (
-    <section className="rule-result">
-      <p role="status">{rules.predict}</p>
-      <Button className="way primary" disabled={!isSettled} onClick={revealVerdict}>
-        {isSettled ? rules.reveal : rules.searching}
-      </Button>
-      {isRunning && !isSettled && <StopButton />}
-    </section>
+    <p className="rule-progress">
+      <progress aria-label={rules.searching} {...share} />
+      {kind === null ? rules.searching : rules.searchingOn[kind]} <StopButton />
+    </p>
+  );
+}
+
+/** The story's smallest text has 12 px. In the room it must have 3 % of the height. */
+const ROOM_LAYOUT_HEIGHT = 400;
+/** On an upright screen, the width limits the zoom instead. */
+const MIN_LAYOUT_WIDTH = 390;
+
+function subscribeToResize(onResize: () => void): () => void {
+  addEventListener('resize', onResize);
+  return () => removeEventListener('resize', onResize);
+}
+
+const getRoomZoom = (): number => Math.min(innerHeight / ROOM_LAYOUT_HEIGHT, innerWidth / MIN_LAYOUT_WIDTH);
+
+function Stories({ trial }: Pick<Props, 'trial'>) {
+  const isRoom = useAppState(({ view }) => view.mode === 'stage');
+  const roomZoom = useSyncExternalStore(subscribeToResize, getRoomZoom);
+  const shown = getShownCounterexample(trial);
+  if (shown === null) return null;
+  const { counterexample, stories } = shown;
+  const first = trial.prediction === null ? 0 : getFirstShownItem(stories, trial.offset);
+  return (
+    <CounterexampleView
+      scenario={counterexample.scenario}
+      stories={stories}
+      zoom={isRoom ? roomZoom : 1}
+      first={first}
+    />
+  );
+}
+
+/** In a lecture, the class predicts the verdict before it is shown. */
+function Prediction({ trial }: Pick<Props, 'trial'>) {
+  const { rules, stage } = useToolTexts(getRuleTexts);
+  const isSettled = getSettledVerdict(trial) !== null;
+  return (
+    <div className="rule-prediction">
+      <p role="status">
+        <b>{rules.predict}</b>
+      </p>
+      <ToolSlot at="answers">
+        <div className="answers">
+          {rules.predictions.map((option, nth) => (
+            <div key={option} className="answer">
+              <b>{stage.letter(nth)}</b> {option}
+            </div>
+          ))}
+        </div>
+      </ToolSlot>
+      <div className="rule-buttons">
+        <Button className="way primary" disabled={!isSettled} onClick={revealVerdict}>
+          {isSettled ? rules.reveal : rules.searching}
+        </Button>
+        {!isSettled && <StopButton />}
+      </div>
+    </div>
   );
 }
 
@@ -69,59 +128,27 @@ function StopButton() {
   );
 }
 
-function NextSteps({ editor, hasCounterexample }: Pick<Props, 'editor'> & { readonly hasCounterexample: boolean }) {
+type Step = readonly [label: string, onClick: () => void];
+
+/** Only a rule that is the same as Raft's is a solution. */
+function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdict: RuleVerdict }) {
   const { rules } = useToolTexts(getRuleTexts);
-  const canCompare = useAppState(({ source, branches }) => source.kind === 'rule' && branches.length === 1);
-  const next = EXERCISES[EXERCISES.indexOf(editor.name) + 1];
-  if (hasCounterexample)
-    return (
-      canCompare && (
-        <Button className="way" onClick={showRaftBeside}>
-          {rules.beside}
-        </Button>
-      )
-    );
-  return (
-    editor.isExercise && (
-      <div className="rule-buttons">
-        {next !== undefined && (
-          <Button className="way" onClick={() => openExercise(next)}>
-            {rules.next}
-          </Button>
-        )}
-        <Button className="way" onClick={() => openDialog({ kind: 'share' })}>
-          {rules.share}
-        </Button>
-      </div>
-    )
-  );
-}
-
-/** A run that has not been shortened yet can have hundreds of events. */
-const MAX_LISTED_EVENTS = 40;
-
-function Events({ editor, trial: { deviation }, found }: Props & { readonly found: RuleCounterexample }) {
-  const texts = useToolTexts(getRuleTexts);
-  const current = useAppState(({ cursor }) => cursor.step);
-  const rows = useMemo(() => {
-    const timeline = Timeline.of(scenarioToSpec(found.scenario));
-    const last = Math.max(found.step, deviation?.step ?? 0);
-    timeline.extendTo({ steps: last });
-    const first = Math.max(1, last - MAX_LISTED_EVENTS + 1);
-    return Array.from({ length: last - first + 1 }, (_, nth) => {
-      const event = pickPrincipalEvent(timeline.eventsOf(first + nth));
-      return { step: first + nth, title: event === null ? '' : texts.describe(event, formatAddress).title };
-    });
-  }, [found, deviation, texts]);
-  return (
-    <ol className="rule-events" aria-label={texts.rules.events}>
-      {rows.map(({ step, title }) => (
-        <li key={step} value={step} className={step === deviation?.step ? 'deviates' : undefined}>
-          <Button aria-current={step === current} onClick={() => appStore.getState().seekStep(step)}>
-            {step === deviation?.step ? describeDeviation(editor.name, deviation, texts) : title}
-          </Button>
-        </li>
-      ))}
-    </ol>
-  );
+  const isLecture = useAppState(isPresentationMode);
+  const next = editor.isExercise ? EXERCISES[EXERCISES.indexOf(editor.name) + 1] : undefined;
+  const steps: Step[] = [];
+  if ('step' in verdict) {
+    if (editor.layout === 'side') steps.push([rules.showStory, showFullEditor]);
+    steps.push([rules.play, playCounterexample]);
+    if (!isLecture) steps.push([rules.debug, debugCounterexample]);
+  } else {
+    const isSolved = verdict.kind === 'sameAsRaft';
+    if (!isSolved) steps.push([rules.searchOn, searchOn]);
+    if (next !== undefined) steps.push([isSolved ? rules.next : rules.skip, () => openExercise(next)]);
+    if (isSolved && editor.isExercise) steps.push([rules.share, () => openDialog({ kind: 'share' })]);
+  }
+  return steps.map(([label, onClick]) => (
+    <Button key={label} className="way" onClick={onClick}>
+      {label}
+    </Button>
+  ));
 }

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { appStore, currentTimeline, useToolTexts } from '../../../page/api/state.ts';
 import {
   CLUSTER_SETTINGS_FIELDS,
+  CounterexampleView,
   type FormFieldSpec,
   type FormSchema,
   getScenarioSettings,
@@ -11,27 +12,22 @@ import {
 import { emptyClusterScenario } from '../../../run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario, serverCount } from '../../../run/scenario/types.ts';
+import { tellCounterexample } from '../../../run/story/counterexample.ts';
 import { listStopsReachedBy } from '../../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
-import { buildNarrationStops, describeNarratedStep, narrateSteps } from '../narration.ts';
+import { buildNarrationStops, toCounterexample } from '../narration.ts';
 import { type FoundScenario, isMinimizationObjective, type SearchTask } from '../state/task.ts';
 import { englishTexts } from '../texts/english.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
 
-/** Lists the events of a found run. The last one is the event that the search was looking for. */
-export function FoundRunEventList({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
+/** The story of a found run, and the settings that it needs. */
+export function FoundRunStory({ task, found }: { readonly task: SearchTask; readonly found: FoundScenario }) {
   const text = useToolTexts(getSearchTexts);
-  const steps = useMemo(() => narrateSteps(createFoundTimeline(task, found), found.step, found.length), [task, found]);
+  const stories = useMemo(() => tellCounterexample(toCounterexample(found)), [found]);
   const settings = task.breaking === null ? [] : describeNonDefaultSettings(found.scenario, text);
   return (
     <>
-      <ol className="place-steps">
-        {steps.map((narrated) => (
-          <li key={narrated.step} value={narrated.step}>
-            {describeNarratedStep(narrated, (address) => getHostLabel(found.scenario, address), text)}
-          </li>
-        ))}
-      </ol>
+      <CounterexampleView scenario={found.scenario} stories={stories} />
       {settings.length > 0 && (
         <div>
           {text.findRun.settings}
@@ -110,12 +106,9 @@ export function openFoundRun(task: SearchTask, found: FoundScenario, name: strin
   }
   const texts = getSearchTexts(language);
   const textsByLanguage = { [language]: texts, en: englishTexts };
-  const { scenario, broken, harm } = found;
+  const { scenario, harm } = found;
   const getName = (address: number): string => getHostLabel(scenario, address);
-  const stops = buildNarrationStops(
-    { goal: aim, broken, harm, steps: narrateSteps(run, found.step, found.length), name: getName },
-    textsByLanguage,
-  );
+  const stops = buildNarrationStops({ ...found, goal: aim, timeline: run, name: getName }, textsByLanguage);
   if (breaking === null) {
     const own = listStopsReachedBy(currentTimeline(appStore.getState()), task.scenario.beats ?? [], task.step);
     openBranch(run, task.step, name, [...own, ...stops]);

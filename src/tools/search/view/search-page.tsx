@@ -36,7 +36,7 @@ import {
 } from '../state/search-store.ts';
 import { type FoundScenario, isMinimizationObjective, type SearchObjective, type SearchTask } from '../state/task.ts';
 import { getSearchTexts, type SearchTexts } from '../texts/index.ts';
-import { FoundRunEventList, openFoundRun } from './found-run.tsx';
+import { FoundRunStory, openFoundRun } from './found-run.tsx';
 
 /** Shows the search next to the experiments, or on its own page when opened for a specific search. */
 export default function SearchPage({ part }: ToolSlotProps['experiment']) {
@@ -178,6 +178,9 @@ function SearchStatus(session: SearchSession) {
         {found !== null && <FoundResult task={task} found={found} isOver={state === 'ended'} />}
         {found === null && state === 'ended' && <NothingFound {...session} />}
       </div>
+      {found !== null && (state === 'ended' || found.length <= MAX_PREVIEW_LENGTH) && (
+        <FoundRunStory task={task} found={found} />
+      )}
       {!isMinimizationObjective(task.aim) && <TimeLimitPicker {...session} />}
     </>
   );
@@ -212,7 +215,7 @@ function SearchProgressBar({ seconds, state, reports }: SearchSession) {
   );
 }
 
-/** A run with more events than this is listed only after the search has ended. */
+/** A run with more events than this is told only after the search has ended. */
 const MAX_PREVIEW_LENGTH = 20;
 
 /** Shows the found run and a button to open it. */
@@ -241,7 +244,6 @@ function FoundResult(props: { readonly task: SearchTask; readonly found: FoundSc
       >
         {messages.show}
       </Button>
-      {(isOver || found.length <= MAX_PREVIEW_LENGTH) && <FoundRunEventList task={task} found={found} />}
       <OtherViolationLinks task={task} found={found} />
     </div>
   );

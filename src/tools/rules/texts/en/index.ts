@@ -23,9 +23,11 @@ const rules = {
   hint: 'Hint',
   raft: 'Show Raft’s rule',
   noHint: 'Try to break the rule first. The hint comes from the run in which it fails.',
-  hintAt: (step: number, values: string) => `At event ${step}, Raft would have decided by these values: ${values}.`,
+  values: 'Values',
+  hintAt: (values: string) => `In the framed row, Raft would have decided by these values: ${values}.`,
   canUse: 'What the server can use',
-  valuesAt: (step: number, answer: string) => `and the values at event ${step}, where your rule gives ${answer}`,
+  valuesAt: (step: number | null, answer: string) =>
+    `and the values ${step === null ? 'in the framed row' : `at event ${step}`}, where your rule gives ${answer}`,
   inputs: {
     term: 'the term in the message',
     isRequest: 'whether it is a request, not a reply',
@@ -52,71 +54,49 @@ const rules = {
     lastNewIndex: 'the last index that this request covers',
   },
   searching: 'Searching…',
-  shortening: 'Looking for a shorter run…',
+  searchingOn: { unsafe: 'Found a run. Looking for a plainer one…', stuck: 'Checking whether it is also unsafe…' },
+  searchOn: 'Search on',
   stop: 'Stop',
-  predict: 'What do you think: is this rule unsafe, does it get stuck, or does it work?',
+  predict: 'What happens with this rule?',
+  predictions: ['It is unsafe', 'It is safe, but gets stuck', 'It works'],
   reveal: 'Show what happens',
   edited: 'You have edited the rule since.',
-  events: 'Events of the run',
   yours: 'Your rule',
   raftName: 'Raft',
-  beside: 'Show Raft beside it',
+  play: 'Play it',
+  debug: 'Open in the debugger',
+  showStory: 'Show the story',
+  backToRule: 'Back to the rule',
+  backToLecture: 'Back to the lecture',
+  skip: 'Skip this rule',
   next: 'Next rule',
   share: 'Send your solution',
-  atEvent: (step: number, what: string) => `At event ${step}, ${what}`,
   verdicts: {
-    unsafe: (harm: string, events: number) =>
-      `Your rule ${harm}, after ${fillTemplate('{events} {events:event|events}', { events })}.`,
+    unsafe: (harm: string) => `Your rule ${harm}.`,
     harms: {
       electionSafety: 'elects two leaders in one term',
       leaderAppendOnly: 'makes a leader overwrite its own log',
       logMatching: 'lets logs differ before an entry that they share',
-      leaderCompleteness: 'loses a committed entry',
+      leaderCompleteness: 'allows a leader that lacks a committed entry',
+      committedStays: 'loses a committed entry',
       stateMachineSafety: 'lets servers apply different commands',
       linearizability: 'gives a client a wrong answer',
     },
-    standstill: 'Your rule gets stuck: the cluster never commits again, and Raft would.',
-    leftOut: 'Your rule gets stuck: a server is left behind for good, and Raft would bring it back.',
-    playOn: 'Press play to watch it.',
+    standstill: 'Your rule gets stuck: the cluster never commits again.',
+    leftOut: 'Your rule gets stuck: a server is left behind for good.',
+    allRun: 'All servers run and reach each other, and Raft would recover.',
+    whileCrashed: (who: string, count: number) =>
+      fillTemplate('{who} {count:stays|stay} crashed, and Raft would go on without {count:it|them}.', { who, count }),
     sameAsRaft: 'Your rule is the same as Raft’s.',
     compared: (numbers: number, servers: number) =>
       `Both agree for all terms and indexes up to ${numbers}, and up to ${servers} servers.`,
-    nothingFound: 'Nothing was found, which is no proof.',
+    nothingFound: 'Undecided: nothing was found, which is no proof.',
     searched: (events: number) =>
-      `The search tried ${events.toLocaleString('en')} events on three, four and five servers.`,
+      `The search gave up after ${events.toLocaleString('en')} events on three, four and five servers.`,
+    stopped: (events: number) =>
+      `You stopped the search after ${events.toLocaleString('en')} events, before it was done.`,
     differs: (values: string, answer: string, raft: string) =>
       `Your rule is not Raft’s: for ${values} it gives ${answer}, and Raft’s gives ${raft}.`,
-  },
-  /** What a server does when the rule says yes or no against Raft. */
-  deviations: {
-    stepDown: {
-      yes: (who: string) => `${who} adopts a term by your rule. Raft would not.`,
-      no: (who: string) => `${who} keeps its term by your rule. Raft would adopt the newer one.`,
-    },
-    vote: {
-      yes: (who: string) => `${who} gives its vote by your rule. Raft would refuse.`,
-      no: (who: string) => `${who} refuses its vote by your rule. Raft would give it.`,
-    },
-    win: {
-      yes: (who: string) => `${who} wins by your rule. Raft would wait for more votes.`,
-      no: (who: string) => `${who} does not win by your rule. In Raft it would lead.`,
-    },
-    accept: {
-      yes: (who: string) => `${who} accepts a request by your rule. Raft would reject it.`,
-      no: (who: string) => `${who} rejects a request by your rule. Raft would accept it.`,
-    },
-    truncate: {
-      yes: (who: string) => `${who} deletes entries by your rule. Raft would keep them.`,
-      no: (who: string) => `${who} keeps an entry by your rule. Raft would delete it.`,
-    },
-    commit: {
-      yes: (who: string) => `${who} commits by your rule. Raft would wait.`,
-      no: (who: string) => `${who} does not commit by your rule. Raft would.`,
-    },
-    followerCommit: {
-      yes: (who: string) => `${who} commits up to another index by your rule than Raft would.`,
-      no: (who: string) => `${who} commits nothing more by your rule. Raft would.`,
-    },
   },
 };
 

@@ -86,20 +86,6 @@ export const findRun = {
   goesOn: 'Raftlight goes on to look for harm that a client can see.',
   shorter: 'Raftlight is still looking for a shorter run.',
   show: 'Show this run',
-  /** Appended to an event's title when the title alone is not clear enough. */
-  remarks: {
-    removed: 'This configuration removes {others}.',
-    added: 'This configuration lets {others} vote.',
-    learners: 'This configuration makes {others} {count:a learner|learners}.',
-    jointEnds: 'From here on {who} does not count the {count:vote|votes} of {others}.',
-    newerTerm: '{who} has heard of a newer term, so it stops leading.',
-    noVoter: '{who} is no voter in its configuration, so it stops leading.',
-    noMajority: 'No majority has answered {who} for an election timeout.',
-    crashed: '{others} {count:has|have} crashed.',
-    cut: '{who} is cut off from {others}.',
-    late: 'The messages that {who} exchanges with {others} are still on their way.',
-  },
-  fallsHere: (titles: readonly string[]) => `This breaks ${rulesNamed(titles)}.`,
   readAgain:
     '{client} has asked the leader for {key} again, and gets {instead}. The value {value} that it has read before was committed, and is lost.',
   /** Introduces a list of settings. */
@@ -150,7 +136,7 @@ export const findRun = {
     changes: '{count} {count:change|changes} of the configuration',
   },
   lateLeftOut: 'Messages that arrive after their receiver went on to a later term were left out there.',
-  noProof: 'This is no proof. A rare run can take longer to find.',
+  noProof: 'The time ran out, so this is no proof. A rare run can take longer to find.',
 
   next: {
     twoLeaders: 'After the next event, two servers both think that they lead.',

@@ -75,19 +75,6 @@ export const findRun: typeof english = {
   goesOn: '正在继续寻找客户端能看到的损害。',
   shorter: '正在继续寻找更短的运行。',
   show: '显示这个运行',
-  remarks: {
-    removed: '这个配置移除了 {others}。',
-    added: '这个配置让 {others} 有投票权。',
-    learners: '这个配置让 {others} 成为学习者。',
-    jointEnds: '从这里起，{who} 不再计入 {others} 的选票。',
-    newerTerm: '{who} 得知了更新的任期，因此不再领导。',
-    noVoter: '{who} 在自己的配置中没有投票权，因此不再领导。',
-    noMajority: '一个选举超时内没有多数服务器回答 {who}。',
-    crashed: '{others} 已崩溃。',
-    cut: '{who} 与 {others} 的连接已断开。',
-    late: '{who} 与 {others} 之间的消息仍在途中。',
-  },
-  fallsHere: (titles) => `这违反了安全规则${quoted(titles)}。`,
   readAgain: '{client} 再次向领导者询问 {key}，得到的是 {instead}。它之前读到的值 {value} 已经提交，却丢失了。',
   settings: '它需要一个这样设置的集群：',
   voters: (names) => `开始时只有 ${names.join('、')} 有投票权`,
@@ -131,7 +118,7 @@ export const findRun: typeof english = {
     changes: '{count} 次配置变更',
   },
   lateLeftOut: '接收者已进入更新任期后才到达的消息未计入其中。',
-  noProof: '这不是证明。罕见的运行可能需要更长时间才能找到。',
+  noProof: '时间已用完。这不是证明。罕见的运行可能需要更长时间才能找到。',
 
   next: {
     twoLeaders: '下一个事件之后，两台服务器都认为自己是领导者。',

@@ -1,0 +1,50 @@
+import './counterexample-view.css';
+import { useEffect, useMemo } from 'react';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { drawCounterexample } from '../../picture/story/counterexample.ts';
+import { getHostLabel, type Scenario } from '../../run/scenario/types.ts';
+import type { CounterexampleStories } from '../../run/story/counterexample.ts';
+import { useText } from '../store/text.ts';
+import { useElementSize } from './use-size.ts';
+
+interface Props {
+  readonly scenario: Scenario;
+  readonly stories: CounterexampleStories;
+  /** Enlarges the drawing, for a lecture room. */
+  readonly zoom?: number;
+  /** The position of the first item to draw. */
+  readonly first?: number;
+}
+
+/** The size before the first measurement, and where nothing can be measured. */
+const DEFAULT_SIZE = { width: 800, height: 0 };
+
+/** A region that scrolls must be reachable by keyboard. */
+const SCROLLABLE = { tabIndex: 0 };
+
+/** A counterexample beside the same run under Raft. If it has to scroll, it opens on the deciding row. */
+export function CounterexampleView({ scenario, stories, zoom = 1, first = 0 }: Props) {
+  const texts = useText();
+  const [box, size] = useElementSize<HTMLElement>(DEFAULT_SIZE);
+  const width = Math.floor(size.width / zoom);
+  const figure = useMemo(() => {
+    const name = (address: number): string => getHostLabel(scenario, address);
+    return drawCounterexample(stories, { name, texts, rules: scenario.rules, width }, first);
+  }, [scenario, stories, texts, width, first]);
+  useEffect(() => {
+    const element = box.current;
+    const frame = figure.marks.length > 0 ? element?.querySelector('.story-frame') : null;
+    if (!element || !frame) return;
+    // `scrollIntoView` would also scroll the page around it.
+    const { top, bottom } = frame.getBoundingClientRect();
+    const view = element.getBoundingClientRect();
+    if (bottom > view.bottom && zoom === 1) element.scrollBy(0, top - view.top - view.height / 4);
+  }, [box, figure, zoom]);
+  return (
+    <section ref={box} className="counterexample" aria-label={figure.title} {...SCROLLABLE}>
+      <SvgCanvas viewBox={`0 0 ${figure.width} ${figure.height}`}>
+        <SvgMarks marks={figure.marks} />
+      </SvgCanvas>
+    </section>
+  );
+}

@@ -1,0 +1,32 @@
+import './rules.css';
+import { useMemo } from 'react';
+import { useAppState, useCurrentTimeline, useToolTexts } from '../../../page/api/state.ts';
+import { Button } from '../../../page/api/ui.ts';
+import { listNearbyRules } from '../model/decisions.ts';
+import { getRuleLabels } from '../texts/labels.ts';
+
+/** More would push the other what-ifs out of the speaker's window. */
+const MAX_BUTTONS = 2;
+
+interface Props {
+  readonly onChange: (name: ReturnType<typeof listNearbyRules>[number]) => void;
+}
+
+/** Offers to change the rules by which the servers decide at this moment of a lecture. */
+export default function LectureButtons({ onChange }: Props) {
+  const labels = useToolTexts(getRuleLabels);
+  const timeline = useCurrentTimeline();
+  const step = useAppState(({ playing, cursor }) => (playing ? null : cursor.step));
+  const names = useMemo(() => (step === null ? [] : listNearbyRules(timeline, step)), [timeline, step]);
+  return (
+    names.length > 0 && (
+      <div className="rule-bar">
+        {names.slice(0, MAX_BUTTONS).map((name) => (
+          <Button key={name} className="way" onClick={() => onChange(name)}>
+            {labels.changeThis(labels.rules[name])}
+          </Button>
+        ))}
+      </div>
+    )
+  );
+}
