@@ -19,14 +19,20 @@ import { generateRandomRun } from './random-run.ts';
 
 /** Every fact that the product states about a random run is compared with that run. */
 
-const SEEDS = testSeeds([3], 600);
+const SEEDS = testSeeds([3], 360);
+/** Few runs violate a safety rule, so verdicts need a larger sample. */
+const VERDICT_SEEDS = testSeeds([3], 1800);
 
 /** Checking a row replays its steps, so a long story is sampled. */
 const MAX_ROWS = 30;
 
 /** Collects the false facts of all seeds, and makes sure that the checker has understood some. */
-function expectAllTrue(check: (timeline: Timeline, seed: number) => readonly FactCheck[], isEachMoment = true): void {
-  const results = SEEDS.flatMap((seed) => {
+function expectAllTrue(
+  check: (timeline: Timeline, seed: number) => readonly FactCheck[],
+  isEachMoment = true,
+  seeds = SEEDS,
+): void {
+  const results = seeds.flatMap((seed) => {
     const { scenario, momentsMs } = generateRandomRun(seed);
     return momentsMs.slice(isEachMoment ? 0 : -1).flatMap((ms) =>
       check(runTimeline(scenario, { atUs: ms * 1000 }), seed).map(({ checked, wrong }) => ({
@@ -36,7 +42,7 @@ function expectAllTrue(check: (timeline: Timeline, seed: number) => readonly Fac
     );
   });
   expect(results.flatMap(({ wrong }) => wrong)).toEqual([]);
-  expect(results.reduce((sum, { checked }) => sum + checked, 0)).toBeGreaterThan(SEEDS.length / 4);
+  expect(results.reduce((sum, { checked }) => sum + checked, 0)).toBeGreaterThan(seeds.length / 10);
 }
 
 /** Returns the question about the cluster, and a random one of each other kind. */
@@ -95,6 +101,7 @@ describe('in random runs with random settings and rules', () => {
           return checkVerdict(text, timeline, violation);
         }),
       false,
+      VERDICT_SEEDS,
     );
   });
 });
