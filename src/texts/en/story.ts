@@ -184,6 +184,7 @@ export const story = {
     gives:
       'At {who}, the rule gives {tests}. The leader has committed up to index {leaderCommit}, and its request covers the log up to index {lastNewIndex}.',
     fails: '{test} is false',
+    between: '; ',
     /** What Raft would do, where `deviations` has no sentence for it. */
     instead: {
       stepDownYes:

@@ -171,6 +171,7 @@ export const story = {
     no: '在 {who} 上，规则得出“否”：{tests}。',
     gives: '在 {who} 上，规则得出 {tests}。领导者已提交到索引 {leaderCommit}，它的请求涵盖日志到索引 {lastNewIndex}。',
     fails: '{test} 不成立',
+    between: '；',
     instead: {
       stepDownYes: 'Raft 只采用更新的任期：{who} 会保留任期 {currentTerm} 和已投的票。',
       stepDownNo: 'Raft 会让 {who} 采用更新的任期 {term}。',

@@ -46,9 +46,10 @@ test('an exercise breaks the naive rule, and keeps the solution, whose link show
   await expect(pane.getByText(rules.verdicts.sameAsRaft)).toBeVisible();
 
   await getButton(page, rules.share).click();
-  const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
+  const linkField = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(linkField).toHaveValue(/#\/run\//);
   const reader = await page.context().newPage();
-  await reader.goto(link);
+  await reader.goto(await linkField.inputValue());
   await expect(getPane(reader).getByText(rules.verdicts.sameAsRaft)).toBeVisible();
   await expect(reader.locator('.topbar')).toBeHidden();
 
@@ -67,7 +68,7 @@ test('the story of each naive rule fits a laptop, and opens in the debugger besi
   await getButton(page, rules.debug).click();
   await expect(getPane(page)).toBeHidden();
   expect((await getPageScenario(page)).rules).toEqual({ commit: 'copies > servers / 2' });
-  await expect(page.getByText(rules.raftName, { exact: true }).first()).toBeVisible();
+  await expect(page.getByText(rules.yours).filter({ visible: true }).first()).toBeVisible();
 });
 
 test('a search that is stopped says so, can go on, and is no solution', async ({ page }) => {
@@ -83,19 +84,21 @@ test('a search that is stopped says so, can go on, and is no solution', async ({
 });
 
 test('the median time from the click to the counterexample is under two seconds', RELEASE_ONLY, async ({ page }) => {
-  test.setTimeout(900_000);
+  test.setTimeout(400_000);
   const times: number[] = [];
   for (const [, name, source] of STUDENT_RULES.filter(([label]) => label !== 'correct')) {
     await (await openExercise(page, name)).fill(source);
     const ms = await getButton(page, rules.tryIt).evaluate(async (button: HTMLElement) => {
       const startMs = performance.now();
       button.click();
-      while (document.querySelector('.counterexample') === null) await new Promise(requestAnimationFrame);
+      // The median does not depend on how long the slow ones take.
+      while (document.querySelector('.counterexample') === null && performance.now() - startMs < 3000)
+        await new Promise(requestAnimationFrame);
       return performance.now() - startMs;
     });
     times.push(Math.round(ms));
   }
   times.sort((a, b) => a - b);
-  console.log(`milliseconds to the counterexample: ${times.join(' ')}`);
+  console.log(`milliseconds to the counterexample, up to 3000: ${times.join(' ')}`);
   expect(times[times.length / 2]).toBeLessThan(2000);
 });

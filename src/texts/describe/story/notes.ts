@@ -9,7 +9,6 @@ import { listDecisionsAt } from '../../../run/timeline/decisions.ts';
 import { findBrokenRulesAffectingStep } from '../../../run/why-not/broken-rule-effects.ts';
 import { fillTemplate, fillTemplateUnchecked, type TemplateValues } from '../../text.ts';
 import { isDecisionOverruled } from '../deviations.ts';
-import { formatListWithAnd } from '../event-context.ts';
 import { describeViolationDetails } from '../violations.ts';
 import {
   addObjection,
@@ -101,7 +100,7 @@ function listCauses(step: StoryStep, decisions: readonly Describer[], context: S
   const listed = tests.map(({ withValues, fails }) =>
     fails ? fillTemplate(customRules.fails, { test: withValues }) : withValues,
   );
-  const values = { ...inputs, tests: formatListWithAnd(listed, texts) } as TemplateValues;
+  const values = { ...inputs, tests: listed.join(customRules.between) } as TemplateValues;
   const says = answer === true ? customRules.yes : answer === false ? customRules.no : customRules.gives;
   const replies: Readonly<Record<string, string | undefined>> = customRules.instead;
   const instead = decisions.length > 0 ? undefined : replies[`${name}${answer === true ? 'Yes' : 'No'}`];
