@@ -7,7 +7,8 @@
 // `page-speed --profile` also breaks the time down by kind of work.
 //
 // `page-speed diagram` measures panning and zooming in the space-time diagram with 100,000 events, and its longest
-// task. `page-speed pins` measures how often the picture is updated while a crash is dragged through a run of 3 s.
+// task. `page-speed pins` measures how often the picture is updated while a crash is dragged through a run of 3 s,
+// on the timeline and in the story.
 import { spawn } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { startChromium } from '../lib/chromium.mjs';
@@ -199,6 +200,7 @@ async function benchDiagram(browser) {
     command: `set k${nth % 5} ${nth}`,
   }));
   await openFile(page, { raftlight: 1, title: 'Diagram', seed: 10, servers: 5, clients: 1, actions: busy });
+  await page.getByRole('tab', { name: 'Space and time' }).click();
   await goTo(page, String(DIAGRAM_EVENTS));
   await page.waitForFunction((step) => window.raftlight.position().step === step, DIAGRAM_EVENTS, { timeout: 120_000 });
   const whole = page.getByRole('button', { name: 'Whole run' });
@@ -219,30 +221,32 @@ async function benchDiagram(browser) {
 
 /** Drags the crash of a five-server run back and forth, with one pointer move in each frame. */
 async function benchPins(browser) {
-  for (const isDebugger of [false, true]) {
+  for (const isStory of [false, true]) {
     const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
     const commands = [250, 900, 1600, 2400].map((at, nth) => ({ ...actions[nth], at }));
     await openFile(page, { ...scenario, actions: [...commands, { at: 500, do: 'crash', server: 'S1' }] });
-    if (!isDebugger) await page.keyboard.press('p');
+    if (!isStory) await page.keyboard.press('p');
     await goTo(page, '3000 ms');
-    await page.getByRole('slider', { name: 'crash S1' }).hover();
+    await page.getByRole(isStory ? 'button' : 'slider', { name: isStory ? 'Change: S1 crashes' : 'crash S1' }).hover();
     await page.mouse.down();
-    const { updates, seconds } = await page.evaluate(dragFocusedPin, SECONDS * 1000);
-    console.log(`${isDebugger ? 'debugger' : 'desk'}: ${(updates / seconds).toFixed(1)} new runs drawn a second`);
+    const { updates, seconds } = await page.evaluate(dragPressed, [SECONDS * 1000, isStory]);
+    console.log(`${isStory ? 'story' : 'timeline'}: ${(updates / seconds).toFixed(1)} new runs drawn a second`);
     await page.close();
   }
 }
 
 /** Runs in the page. Counts the frames that show another run than the frame before. */
-async function dragFocusedPin(durationMs) {
-  const pin = document.activeElement;
-  const { left } = pin.getBoundingClientRect();
+async function dragPressed([durationMs, isStory]) {
+  const { left, top } = document.activeElement.getBoundingClientRect();
+  const target = isStory ? document.querySelector('.story-scroll') : document.activeElement;
+  // In the story, only a quiet stretch has another time at each height.
+  const quiet = document.querySelector('.story-row[aria-label$="heartbeats"]')?.getBoundingClientRect() ?? { top };
   const start = performance.now();
   let updates = 0;
   let shown = '';
   for (let nth = 0; performance.now() - start < durationMs; nth++) {
-    const clientX = left + 40 + 5 * Math.abs((nth % 200) - 100);
-    pin.dispatchEvent(new PointerEvent('pointermove', { clientX, bubbles: true }));
+    const position = { clientX: left + 40 + 5 * Math.abs((nth % 200) - 100), clientY: quiet.top + 3 + (nth % 20) };
+    target.dispatchEvent(new PointerEvent('pointermove', { ...position, pointerId: 1, buttons: 1, bubbles: true }));
     await new Promise((resolve) => requestAnimationFrame(resolve));
     const branchName = document.querySelector('.transport-position b').textContent;
     if (branchName !== shown) updates++;

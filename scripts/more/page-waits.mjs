@@ -209,7 +209,7 @@ async function pressKey(page, key, count = 1, waitMs = 300) {
 }
 
 async function listInteractions(page, run) {
-  const field = page.locator('.events input[type=search]');
+  const field = page.locator('.story-tools input[type=search]');
   const search = (words) => field.fill(words).then(() => whenDone(page));
   const breakAt = async (condition, key) => {
     await runPaletteCommand(page, 'Breakpoints');
@@ -231,16 +231,18 @@ async function listInteractions(page, run) {
     'opening a file': await prepareOpen(page, run),
     'opening all panels': () => pressKey(page, 'p'),
     'playing to event 160,000': () => runPaletteCommand(page, '#160000').then(() => atStep(page, 160_000)),
-    'going back, event by event': () => pressKey(page, 'ArrowLeft', 3),
-    stepping: () => pressKey(page, 'ArrowRight', 5),
+    'going back, event by event': () => pressKey(page, 'Shift+ArrowLeft', 3),
+    'stepping by rows': () => pressKey(page, 'ArrowRight', 5),
     'to the next event of a kind': () => pressKey(page, 'F10').then(() => done('Next role change')),
     'details of a server and of a client': () => detailsOf('[data-server="1"]').then(() => detailsOf('[data-client]')),
     'asking why not': () => pressKey(page, 'w', 1, 1000).then(() => pressKey(page, 'Escape')),
     'to the start and to the end': () => pressKey(page, 'Home').then(() => pressKey(page, 'End')),
     'playing on': () => pressKey(page, 'Space', 1, 1500).then(() => pressKey(page, 'Space')),
     'the diagram of the whole run, and closer': async () => {
+      await click(page.getByRole('tab', { name: 'Space and time' }));
       await zoom('Whole run');
       for (let nth = 0; nth < 12; nth++) await zoom('Zoom in');
+      await click(page.getByRole('tab', { name: 'Story' }));
     },
     'searching for words': () => search('vote'),
     'searching for a condition': () => search('event.type == "VoteDecided"').then(() => search('')),
@@ -292,7 +294,7 @@ async function search() {
   await runPaletteCommand(page, '#1000000');
   await atStep(page, 1_000_000);
   await pressKey(page, 'e');
-  const field = page.locator('.events input[type=search]');
+  const field = page.locator('.story-tools input[type=search]');
   for (const words of [
     'vote',
     'committed',
@@ -304,7 +306,7 @@ async function search() {
   ]) {
     await field.fill('nothing < <');
     await rest(500);
-    printRow(words, await timed(page, () => field.fill(words), '.events:has([aria-invalid=false]) .event-row'));
+    printRow(words, await timed(page, () => field.fill(words), '.story-hits'));
   }
   await page.close();
 }

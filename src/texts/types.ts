@@ -1,5 +1,4 @@
 import type { Address } from '../engine/simulation/types.ts';
-import type { ComparisonRole } from '../raft/rules/explain.ts';
 import type { RuleId } from '../raft/rules.ts';
 
 /** Returns the display name of a server, client or process. */
@@ -9,25 +8,10 @@ export interface HostNamer {
   readonly isLesson?: boolean;
 }
 
-/** One row of the table of a rule's comparisons: its label, the two values and whether it holds. */
-export interface RuleComparisonRow {
-  readonly name: string;
-  readonly theirs: string | number;
-  readonly own: string | number;
-  readonly verdict: string;
-  readonly weight: ComparisonRole;
-}
-
 /** A localized explanation of how a rule decided. */
 export interface DecisionExplanation {
   readonly rule: RuleId;
   readonly why: string;
-  /** The headers of the two value columns. */
-  readonly theirs: string;
-  readonly own: string;
-  readonly rows: readonly RuleComparisonRow[];
-  /** A sentence that names the deliberately broken rule, if the decision deviates from the rule. Otherwise null. */
-  readonly broken: string | null;
 }
 
 /** The localized description of an event. */

@@ -48,10 +48,10 @@ test.describe('the page', () => {
     await expectAccessibleInDark(page, 'the first visit');
     await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS));
     await page.keyboard.press('p');
-    await page.getByRole('tab', { name: en.shell.events }).click();
+    await page.getByRole('tab', { name: en.shell.story }).click();
     await page.getByLabel(en.events.search).waitFor();
     await expectAccessibleInDark(page, 'the current event');
-    for (const name of [en.dialogs.breakpoints.title, en.watches.title, en.workbench.whatIfs]) {
+    for (const name of [en.dialogs.breakpoints.title, en.watches.title, en.branches.title]) {
       await page.getByRole('tab', { name }).click();
       await expectAccessibleInDark(page, name);
     }

@@ -70,8 +70,8 @@ for (const [where, view, leastPx] of [
     expect(await menu.evaluate((element) => parseFloat(getComputedStyle(element).fontSize))).toBeGreaterThanOrEqual(
       leastPx,
     );
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Shift+ArrowLeft');
+    await page.keyboard.press('Shift+ArrowLeft');
     await expect.poll(() => getCursorStep(page)).toBe(moment.step - 2);
     await expect(menu).toHaveCount(0);
     await input.select(serverTarget(3));

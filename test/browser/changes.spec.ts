@@ -16,6 +16,7 @@ import {
   openMoment,
   openPage,
 } from './raftlight.ts';
+import { locateMark, locateRow } from './story-pane.ts';
 import { serverTarget } from './targets.ts';
 
 const { dialogs, menus, topbar } = en;
@@ -47,7 +48,7 @@ testWithInputMethod('keys', 'undo and redo of an action', async (input, page) =>
 /** Crashes S3 in the past, which creates a branch and keeps the old future. */
 async function forkInThePast(input: InputMethod, page: Page): Promise<void> {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), 300));
-  for (let back = 0; back < 5; back++) await page.keyboard.press('ArrowLeft');
+  for (let back = 0; back < 5; back++) await page.keyboard.press('Shift+ArrowLeft');
   await input.choose(serverTarget(3), menus.crash);
   await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
 }
@@ -71,24 +72,15 @@ testWithInputMethod('pointer', 'an action in the past keeps the old future on a 
 
 test('a past action is disabled by keyboard, and the two runs are compared side by side', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith([{ do: 'crash', server: 'S1', at: 350 }]), 700));
-  await page.keyboard.press('Control+k');
-  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
-  await page.keyboard.type(menus.branches);
-  await page.keyboard.press('Enter');
-  const off = page.getByRole('checkbox', { name: en.branches.isOn('crash S1') });
-  await off.focus();
-  await page.keyboard.press('Space');
-  await expect(page.getByRole('textbox', { name: en.branches.name('without: crash S1') })).toBeVisible();
-  await page.getByRole('button', { name: en.branches.compareName('main') }).focus();
-  await page.keyboard.press('Enter');
+  await page.keyboard.press('p');
+  await locateMark(page, 'S1 crashes').press('Enter');
+  await page.getByRole('menuitem', { name: menus.switchOff }).press('Enter');
+  await page.getByRole('button', { name: en.branches.compare }).press('Enter');
   const comparison = page.getByRole('region', { name: en.branches.side.title });
-  await comparison.getByRole('button', { name: /^They first differ at event/ }).focus();
-  await page.keyboard.press('Enter');
-  await comparison.getByText(/^[1-9]\d* values? differs?$/).press('Enter');
-  await expect(comparison.getByRole('row', { name: 'S1 up false true' })).toBeVisible();
+  await comparison.getByRole('button', { name: /^They first differ at event/ }).press('Enter');
+  await expect(locateRow(comparison.getByRole('region', { name: 'main', exact: true }), 'S1 crashes.')).toBeVisible();
+  await expect(locateRow(comparison, 'S1 wins term 1.')).toHaveCount(1);
   expect(await findAxeViolations(page)).toEqual([]);
-  await page.keyboard.press('ArrowLeft');
-  await expect(comparison.getByText(en.branches.side.differences(0))).toBeVisible();
 });
 
 testWithInputMethod('keys', 'number of servers, seed, timer ranges and switches', async (input, page) => {

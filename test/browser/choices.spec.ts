@@ -71,6 +71,6 @@ test('a split vote is scheduled by keyboard alone, and its link opens at the sam
   await panel(page).getByRole('button', { name: choices.leave }).focus();
   await page.keyboard.press('Enter');
   await expect(panel(page)).toHaveCount(0);
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Shift+ArrowRight');
   await expect.poll(() => getCursorStep(page)).toBe(step + 1);
 });

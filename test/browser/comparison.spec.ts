@@ -36,11 +36,10 @@ test('a link to a comparison shows the same runs, moment, panes and selection in
   expect(await findAxeViolations(page)).toEqual([]);
   await expect(page.locator('.scrub-difference')).toBeVisible();
   await page.keyboard.press('p');
-  await page.getByRole('tab', { name: branches.title }).click();
   await page.locator('.cluster-drawing [data-server="2"]').click();
   await page.keyboard.press('Escape');
   const expected = await describeScreen(page);
-  expect(expected).toMatchObject({ selected: '2', tabs: expect.arrayContaining([branches.title]) });
+  expect(expected).toMatchObject({ selected: '2', tabs: expect.arrayContaining([en.shell.story]) });
   await runPaletteCommand(page, menus.share);
   const field = page.getByRole('dialog').getByLabel(dialogs.share.link, { exact: true });
   await expect(field).toHaveValue(/show=/);
@@ -57,8 +56,9 @@ test('a link to a comparison shows the same runs, moment, panes and selection in
 test('both runs move when the comparison plays', async ({ page }) => {
   await compareWithPreVote(page);
   await page.getByRole('button', { name: /^They first differ/ }).click();
-  const ring = page.getByRole('region', { name: 'main', exact: true }).getByRole('img').first();
-  await expect(ring).not.toHaveAccessibleName(/leader/);
+  const side = page.getByRole('region', { name: 'main', exact: true });
   await page.getByRole('button', { name: en.transport.play, exact: true }).click();
-  await expect(ring).toHaveAccessibleName(/leader/, { timeout: 15_000 });
+  await expect(side.getByRole('button', { name: /wins term 1/ })).toHaveAttribute('aria-current', 'step', {
+    timeout: 15_000,
+  });
 });

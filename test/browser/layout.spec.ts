@@ -34,7 +34,7 @@ function findOverflows(): string[] {
     `${element.tagName} ${element.getAttribute('class') ?? ''} “${(element.getAttribute('aria-label') ?? element.textContent).trim().slice(0, 40)}”`;
   const isClippedOnPurpose = (element: Element): boolean =>
     element.closest(
-      '.visually-hidden, [popover]:not(:popover-open), .events-scroll, .events-filters, .inspector, .summary-page, .what-ifs, .roles-corner',
+      '.visually-hidden, [popover]:not(:popover-open), .story-scroll, .tab-list, .live-head-spoken, .inspector, .summary-page, .what-ifs, .roles-corner',
     ) !== null;
   for (const element of document.querySelectorAll(
     'button, [role="button"], [role="tab"], h1, h2, p, [data-server], [data-client]',

@@ -44,15 +44,11 @@ test('a Raft page loads no code of the small protocols', async ({ page }) => {
   await expect.poll(() => loaded.length).toBeGreaterThan(2);
 });
 
-test('two events are compared by keyboard, number by number', async ({ page }) => {
+test('an event shows its vector, and its past and future', async ({ page }) => {
   await openScenePage(page, '#/scene/vector-clocks?s=3');
-  await page.keyboard.press('=');
   await page.keyboard.press('Shift+ArrowRight');
-  // The scene asks about these two events, so the verdict would give away the answer.
   await page.getByRole('button', { name: 'Neither, because each has a larger number somewhere' }).click();
-  await expect(page.locator('.st-verdict')).toHaveText('c ∥ e c and e are concurrent: 2 > 0, 1 > 0, 0 < 1');
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(page.locator('.st-verdict')).toHaveText('c < d c happened before d: 2 = 2, 1 < 2, 0 = 0');
   await expect(page.locator('.st-stamps')).toContainText('d (2,2,0)');
   await page.keyboard.press('l');
   await expect(page.locator('.st-cone')).toHaveCount(1);

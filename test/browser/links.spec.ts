@@ -114,7 +114,7 @@ test('an action during playback updates the URL immediately', async ({ page, con
 
 test('a history entry that is an object instead of a string is restored in full', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('Shift+ArrowLeft');
   await expectSettled(page);
   await createInputMethod('pointer', page).choose(serverTarget(2), 'Crash');
   await expect.poll(async () => (await getCursorPosition(page)).branch).toBe(2);
@@ -131,7 +131,7 @@ test('a history entry that is an object instead of a string is restored in full'
 test('reload, back and forward lose nothing, not even branches', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300));
   const before = await getStateHash(page);
-  for (let back = 0; back < 6; back++) await page.keyboard.press('ArrowLeft');
+  for (let back = 0; back < 6; back++) await page.keyboard.press('Shift+ArrowLeft');
   await expectSettled(page);
   const inPast = await getStateHash(page);
   await createInputMethod('pointer', page).choose(serverTarget(2), 'Crash');

@@ -66,9 +66,9 @@ test('an event explains its outcome, and a server explains why it is not the lea
   await openMoment(page, await createMomentLink(defaultScenarioWith(), LEADER_ELECTED_MS));
   const panel = page.getByRole('complementary', { name: inspector.region });
   await page.keyboard.press('p');
-  await page.getByRole('tab', { name: en.shell.events }).click();
+  await page.getByLabel(en.workbench.everyEvent).check();
   await createInputMethod('pointer', page).select({ kind: 'event', step: 7 });
-  await expect(panel).toContainText(inspector.because);
+  await expect(panel).toContainText('Enough votes: lead.');
   await createInputMethod('pointer', page).select(serverTarget(2));
   await page.keyboard.press('w');
   await expect(page.getByRole('region', { name: whyNot.region })).toContainText('S2');
@@ -99,8 +99,12 @@ test('a scene asks a question, accepts an answer, and shows the outcome of the r
 
 test('presentation mode asks a question and reveals the answer with a clicker key', async ({ page }) => {
   await openScenePage(page, '#/scene/old-term-trap?m=stage');
-  for (let press = 0; press < 14; press++) await page.keyboard.press('PageDown');
-  await expect(page.locator('.stage-box .headline-main')).toHaveText('May S1 commit the entry of term 2 now?');
+  // A press right after playback has paused by itself is ignored, so the number of presses depends on the machine.
+  const headline = page.locator('.stage-box .headline-main');
+  await expect(async () => {
+    if ((await page.locator('html[data-asking]').count()) === 0) await page.keyboard.press('PageDown');
+    await expect(headline).toHaveText('May S1 commit the entry of term 2 now?', { timeout: 400 });
+  }).toPass({ intervals: [0] });
   await expect(page.locator('.answer.right')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.answer.right')).toContainText('No, because S5 could still win');

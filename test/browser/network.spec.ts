@@ -82,7 +82,7 @@ function dialogCase(words: string): Moment {
 
 /** Creates a case for a tab of the workbench that a command opens. */
 function paneCase(words: string): Moment {
-  const shows = '.lists-pane:not(.region-events) > .region-content :is(form, ul, ol)';
+  const shows = '.list-pane :is(form, ul, ol)';
   return { name: `the pane of “${words}”`, action: (user) => user.command(words), shows, end: leaveWorkbench };
 }
 
@@ -214,9 +214,9 @@ const MOMENTS: readonly Moment[] = [
     moves: true,
   },
   {
-    name: 'the list of events',
+    name: 'the story',
     action: (user) => user.press('e'),
-    shows: '.events',
+    shows: '.story-pane',
     end: (user) => user.frame.locator(':focus').blur(),
   },
   {

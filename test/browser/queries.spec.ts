@@ -6,7 +6,7 @@ import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './
 import { runPaletteCommand } from './palette.ts';
 import { getCursorStep, getEventsBetween, openMoment, openScenePage } from './raftlight.ts';
 
-const { claims, dialogs, events, inspector, menus, order } = en;
+const { claims, dialogs, events, menus } = en;
 const labels = dialogs.breakpoints;
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -46,7 +46,7 @@ test('breakpoints and properties work by keyboard and pass axe', async ({ page }
   await tabTo(page, page.getByRole('spinbutton'));
   await page.keyboard.press('Control+a');
   await page.keyboard.type('3');
-  await expectAccessible(page, '.lists-pane');
+  await expectAccessible(page, '.list-pane');
   await tabTo(page, page.getByRole('button', { name: new RegExp(`^#${votes[0]} `) }));
   await page.keyboard.press('Enter');
   await expect.poll(() => getCursorStep(page)).toBe(votes[0]);
@@ -64,15 +64,16 @@ test('breakpoints and properties work by keyboard and pass axe', async ({ page }
   const said = en.verdictText({ type: 'seen', step: seen?.step ?? 0 });
   const verdict = page.getByRole('button', { name: claims.toVerdict(source, said) });
   await tabTo(page, verdict);
-  await expectAccessible(page, '.lists-pane');
+  await expectAccessible(page, '.list-pane');
   await page.keyboard.press('Enter');
   await expect.poll(() => getCursorStep(page)).toBe(seen?.step);
   await expect(page.getByRole('region', { name: claims.title })).toContainText(said);
+  await page.getByRole('tab', { name: en.shell.spaceTime }).click();
   await expect(page.locator('.st-claims .claim-marks')).toHaveAttribute('d', /^M/);
   await expectAccessible(page, '.inspector');
 });
 
-test('events are searched, collapsed and highlighted by keyboard, and pass axe', async ({ page }) => {
+test('events are searched and highlighted by keyboard, and pass axe', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 900));
   await page.keyboard.press('p');
   const last = await getCursorStep(page);
@@ -80,46 +81,29 @@ test('events are searched, collapsed and highlighted by keyboard, and pass axe',
   await page.keyboard.press('e');
   const field = page.getByRole('combobox', { name: events.search });
   await expect(field).toBeFocused();
-  const fold = page.locator('.event-row[aria-expanded]').last();
-  await tabTo(page, fold);
-  const rows = await page.locator('.event-inner').count();
-  await page.keyboard.press('Enter');
-  await expect(fold).toHaveAttribute('aria-expanded', 'true');
-  expect(await page.locator('.event-inner').count()).toBeGreaterThan(rows);
-  await page.keyboard.press('Enter');
-  await expect(page.locator('.event-inner')).toHaveCount(0);
-  await page.keyboard.press('e');
-  await expect(field).toBeFocused();
-
   await page.keyboard.type('event.type == "VoteDecided"');
   await expect(page.getByText(events.found(votes.length))).toBeVisible();
-  await expectAccessible(page, '.events');
+  await expectAccessible(page, '.story-pane');
   await page.keyboard.press('Enter');
   await expect.poll(() => getCursorStep(page)).toBe(votes[0]);
   await page.keyboard.press('Escape');
-  await tabTo(page, page.locator('.event-row').first());
+  await tabTo(page, page.locator('.story-scroll'));
 
   // The hit is already selected and highlighted. L deselects it, and then selects it again.
   await expect(page.locator('.server-node.in-past').first()).toBeVisible();
   await page.keyboard.press('l');
   await expect(page.locator('.server-node.in-past')).toHaveCount(0);
   await page.keyboard.press('l');
-  const reach = page.getByRole('region', { name: order.cones });
-  await expect(reach).toContainText(order.future);
   await expect(page.locator('.server-node.in-past').first()).toBeVisible();
   await expect(page.locator('.row-label.in-future').first()).toBeVisible();
-  await expect(page.locator('.event-past').first()).toBeVisible();
+  await page.getByRole('tab', { name: en.shell.spaceTime }).click();
   await expect(page.locator('.st-cone-future')).toHaveCount(1);
   await expectAccessible(page, '.inspector');
-  await tabTo(page, reach.getByRole('button').last(), 'Shift+Tab');
-  await page.keyboard.press('Enter');
-  await expect.poll(() => getCursorStep(page)).not.toBe(votes[0]);
-  await expect(page.getByRole('complementary', { name: inspector.region })).toContainText(order.future);
   await page.keyboard.press('F10');
   await page.keyboard.press('Shift+F11');
   await runPaletteCommand(page, menus.watches);
   await expect(page.getByLabel(en.watches.condition, { exact: true })).toBeFocused();
-  await expectAccessible(page, '.lists-pane');
+  await expectAccessible(page, '.list-pane');
 });
 
 test('two inputs lead to the first event at which two logs differ', async ({ page }) => {

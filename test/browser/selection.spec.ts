@@ -81,15 +81,15 @@ testWithInputMethod('touch', 'whatever is selected shows every field in the insp
   }
 });
 
-testWithInputMethod('pointer', 'an event of the list explains itself', async (hand, page) => {
+testWithInputMethod('pointer', 'an event of the story explains itself', async (hand, page) => {
   const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), LEADER_ELECTED_MS);
   await openMoment(page, moment);
   await page.keyboard.press('p');
+  await page.getByLabel(en.workbench.everyEvent).check();
   await hand.select({ kind: 'event', step: 7 });
   const panel = page.locator('.region-details');
   await expect(panel).toContainText(en.workbench.event(7));
-  await expect(panel).toContainText('Election rule, §5.2');
-  await expect(panel).toContainText(inspector.because);
+  await expect(panel).toContainText('Enough votes: lead. §5.2');
 });
 
 test('a click on a cut offers to restore it, and a click on a count pages through its messages', async ({ page }) => {

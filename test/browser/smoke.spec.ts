@@ -18,6 +18,7 @@ test('the same build works from a sub-path of a host, as a separate app', async 
   const browser = await context.newCDPSession(page);
   expect(await browser.send('Page.getAppId')).toMatchObject({ appId: elsewhere });
   // The article and the first frame read the theme that this copy of the app has stored.
+  await page.waitForFunction(() => 'raftlight' in window);
   await runPaletteCommand(page, en.menus.theme);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.goto(`${elsewhere}article/`);

@@ -47,7 +47,7 @@ export function locateTarget(page: Page, subject: MenuSubject): Locator {
         `[data-cell="${subject.row - 1} ${subject.index}"][data-entry="${subject.index} ${subject.term}"]`,
       );
     case 'event':
-      return page.locator('.event-row').filter({ has: page.getByText(`#${subject.step}`, { exact: true }) });
+      return page.locator('.story-lines button').filter({ has: page.getByText(`#${subject.step}`, { exact: true }) });
   }
 }
 

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import type { FactType } from '../../src/engine/cluster/types.ts';
 import { en } from '../../src/texts/en/index.ts';
 import { testWithInputMethod } from './each-input-method.ts';
-import { expect } from './fixture.ts';
+import { expect, test } from './fixture.ts';
 import type { InputMethod } from './input-methods.ts';
 import { createMomentLink, defaultScenarioWith, THREE_CLIENT_COMMANDS } from './moments.ts';
 import { runPaletteCommand } from './palette.ts';
@@ -60,19 +60,16 @@ const JUMPS: readonly { kind: keyof typeof transport.kinds; type: FactType }[] =
   { kind: 'clientAnswered', type: 'OperationFinished' },
 ];
 
-testWithInputMethod('touch', 'jumps to the next and previous event of each kind', async (input, page) => {
+test('jumps to the next and previous event of each kind', async ({ page }) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 100));
-  await runPaletteCommand(page, en.menus.searchEvents);
-  await input.press(page.getByRole('button', { name: en.events.tools, exact: true }));
   const jump = async (name: string): Promise<number> => {
     const before = await getCursorStep(page);
-    await input.press(page.getByRole('button', { name, exact: true }));
+    await runPaletteCommand(page, name);
     await expect.poll(() => getCursorStep(page), `whether “${name}” goes somewhere`).not.toBe(before);
     return getCursorStep(page);
   };
   for (const { kind, type } of JUMPS) {
     const what = transport.kinds[kind];
-    await page.getByLabel(transport.jumpTo).selectOption(kind);
     const first = await jump(transport.jumpNext(what));
     const second = await jump(transport.jumpNext(what));
     expect(second).toBeGreaterThan(first);

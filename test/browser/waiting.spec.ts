@@ -60,7 +60,7 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));
   await measure('the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape'));
   await measure('Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape'));
-  await measure('the workbench', key('p'), '.event-row', key('p'));
+  await measure('the workbench', key('p'), '.story-pane, .story-hidden', key('p'));
   const toQuestions = click('.place a[href$="questions"]');
   await measure('Practise', click('.topbar a[href="#/practise"]'), '.place h1', toQuestions);
   await measure('the sign that a question is on its way', click('.place .primary'), '[data-awaited]');

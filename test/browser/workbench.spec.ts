@@ -1,10 +1,20 @@
 import type { Page } from '@playwright/test';
 import type { Scenario } from '../../src/run/scenario/types.ts';
 import { en } from '../../src/texts/en/index.ts';
+import { findAxeViolationsInBothThemes } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { createMomentLink } from './moments.ts';
 import { runPaletteCommand } from './palette.ts';
-import { getCursorStep, getEventsBetween, getStateHash, openMoment, openPage, type TraceLine } from './raftlight.ts';
+import {
+  getCursorPosition,
+  getCursorStep,
+  getEventsBetween,
+  getStateHash,
+  openMoment,
+  openPage,
+  type TraceLine,
+} from './raftlight.ts';
+import { listRowSentences, locateMark, locateRow } from './story-pane.ts';
 
 const { workbench } = en;
 
@@ -14,28 +24,28 @@ async function getWidth(page: Page, area: string): Promise<number> {
   return Math.round((await page.locator(`.area-${area}`).boundingBox())?.width ?? 0);
 }
 
-test('five panes are in sight, resize by keyboard and pointer, keep their sizes and can be maximised', async ({
+test('three panes are in sight, resize by keyboard and pointer, keep their sizes and can be maximised', async ({
   page,
 }) => {
   await openPage(page, '#/scene/two-leaders');
   await page.keyboard.press('p');
-  for (const area of Object.keys(workbench.areas))
+  for (const area of ['story', 'now', 'event'])
     await expect(page.locator(`.area-${area}`)).toBeInViewport({ ratio: 0.99 });
   const initial = await getWidth(page, 'event');
-  const separator = page.getByRole('separator', { name: workbench.splits.columns });
+  const separator = page.getByRole('separator', { name: workbench.splits.story });
   await separator.press('ArrowLeft');
   await expect.poll(() => getWidth(page, 'event')).toBeGreaterThan(initial + 30);
   await page.mouse.move((await separator.boundingBox())?.x ?? 0, 300);
   await page.mouse.down();
-  await page.mouse.move(700, 300);
+  await page.mouse.move(600, 300);
   await page.mouse.up();
   const dragged = await getWidth(page, 'event');
-  expect(dragged).toBeGreaterThan(600);
+  expect(dragged).toBeGreaterThan(700);
   await page.reload();
   await expect.poll(() => getWidth(page, 'event')).toBe(dragged);
-  await page.getByRole('button', { name: workbench.maximise(workbench.areas.time) }).click();
+  await page.getByRole('button', { name: workbench.maximise(workbench.areas.story) }).click();
   await expect(page.locator('.area-event')).toBeHidden();
-  expect(await getWidth(page, 'time')).toBeGreaterThan(1200);
+  expect(await getWidth(page, 'story')).toBeGreaterThan(1200);
   await page.getByRole('button', { name: workbench.restore }).click();
   await expect(page.locator('.area-event')).toBeVisible();
 });
@@ -45,6 +55,106 @@ async function openInWorkbench(page: Page, scenario: Scenario, atMs: number): Pr
   await page.keyboard.press('p');
   await page.locator('.handler').waitFor({ state: 'attached' });
 }
+
+const OLD_LEADER: Scenario = {
+  raftlight: 1,
+  servers: 5,
+  clients: 2,
+  network: { latencyMs: [10, 10] },
+  timers: { scriptMs: { S1: [10], S5: [290, 290, 150] } },
+  actions: [
+    {
+      at: 60,
+      do: 'partition',
+      groups: [
+        ['S1', 'S2'],
+        ['S3', 'S4', 'S5'],
+      ],
+    },
+    { at: 70, do: 'submit', client: 'C1', server: 'S1', command: 'set a 1' },
+    { at: 420, do: 'submit', client: 'C2', server: 'S5', command: 'set a 2' },
+    { at: 500, do: 'healAll' },
+  ],
+};
+
+test('a story of two leaders, the ring, the table and the checks are in sight together', async ({ page }) => {
+  await openInWorkbench(page, OLD_LEADER, 500);
+  await locateRow(page, /replaces a=1 with a=2/).click();
+  for (const part of await page.locator('.story-row, .cluster-drawing, .log-table, .handler li').all())
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  expect(await findAxeViolationsInBothThemes(page, '.workbench')).toEqual([]);
+});
+
+test('dragging a tag retells the story under the pointer, as one what-if that Escape cancels', async ({ page }) => {
+  await openInWorkbench(page, OLD_LEADER, 700);
+  const before = await listRowSentences(page);
+  const target = (await locateRow(page, 'C1 sends a=1').boundingBox())?.y ?? 0;
+  await page
+    .locator('.story-handle')
+    .and(page.getByRole('button', { name: /Change: .*(restored|heals)/ }))
+    .hover();
+  await page.mouse.down();
+  await page.mouse.move(500, target + 3, { steps: 5 });
+  await expect(locateRow(page, /a=1 to .*, and commits it/)).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.mouse.up();
+  await expect.poll(() => listRowSentences(page)).toEqual(before);
+  expect((await getCursorPosition(page)).branch).toBe(1);
+});
+
+test.describe('by touch', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  test('a lane opens its menu, and a tag is dragged', async ({ page, context }) => {
+    await openMoment(
+      page,
+      await createMomentLink({ ...OLD_LEADER, actions: [{ at: 90, do: 'crash', server: 'S5' }] }, 100),
+    );
+    await page.keyboard.press('p');
+    const { x = 0, y = 0 } = (await locateMark(page, 'S5 crashes').boundingBox()) ?? {};
+    const top = (await locateRow(page, 'S1 wins').boundingBox())?.y ?? 0;
+    const session = await context.newCDPSession(page);
+    for (const [type, at] of [
+      ['touchStart', y + 10],
+      ['touchMove', y - 20],
+      ['touchMove', top + 2],
+      ['touchEnd', null],
+    ] as const)
+      await session.send('Input.dispatchTouchEvent', { type, touchPoints: at === null ? [] : [{ x: x + 10, y: at }] });
+    await expect.poll(async () => (await listRowSentences(page))[0]).toBe('S5 crashes.');
+    const lane = page.getByRole('button', { name: workbench.actHere('S2') });
+    await lane.tap({ position: { x: 14, y: ((await lane.boundingBox())?.height ?? 0) - 10 } });
+    await page.getByRole('menuitem', { name: en.menus.crash }).tap();
+    await expect(locateRow(page, 'S2 crashes.')).toBeVisible();
+  });
+});
+
+for (const [width, height] of [
+  [1280, 600],
+  [911, 512],
+] as const)
+  test(`at ${width}x${height}, Now and the event are tabs beside the story`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await openMoment(page, await createMomentLink(OLD_LEADER, 560));
+    await page.keyboard.press('p');
+    for (const part of ['.story-row[aria-current]', '.cluster-drawing', '.log-table'])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 0.9 });
+    await page.getByRole('tab', { name: workbench.areas.event }).click();
+    await expect(page.locator('.handler')).toBeInViewport();
+  });
+
+test('T shows the story so far in the room, and → goes on by rows', async ({ page }) => {
+  await openMoment(page, await createMomentLink(OLD_LEADER, 65));
+  await page.keyboard.press('f');
+  await page.keyboard.press('t');
+  await expect
+    .poll(() => listRowSentences(page))
+    .toEqual(['S1 wins term 1.', expect.stringMatching(/^The network splits/)]);
+  await page.keyboard.press('ArrowRight');
+  await expect(locateRow(page, 'C1 sends a=1')).toHaveAttribute('aria-current', 'step');
+  await page.keyboard.press('t');
+  await expect(page.locator('.cluster-drawing')).toBeVisible();
+});
 
 /** Steps forward until the event pane shows this outcome of a check, and clicks "Decide otherwise" beside it. */
 async function flipNext(page: Page, outcome: string): Promise<void> {
@@ -69,6 +179,7 @@ async function listEventsOfNext(page: Page, after: number, steps: number): Promi
 async function expectLinkShowsFixBeside(page: Page): Promise<void> {
   await page.getByRole('tab', { name: en.branches.title }).click();
   await page.getByRole('button', { name: en.branches.compareName('main') }).click();
+  await page.getByRole('tab', { name: en.shell.story }).click();
   const difference = (on: Page) => on.getByRole('button', { name: /^They first differ/ });
   const expected = await difference(page).innerText();
   await runPaletteCommand(page, en.menus.share);

@@ -1,4 +1,4 @@
-import { act, fireEvent, render, screen, within } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { TraceEvent } from '../../src/engine/cluster/types.ts';
 import BranchesWindow from '../../src/page/debugger/branches-dialog.tsx';
@@ -74,19 +74,9 @@ it('searches the text of such a step in several slices, and finds each event onc
   const { search } = parseEventSearch(`#${step} applied`, timeline(), getMessages('en'), getHostNamer(app().scenario));
   if (search === null) throw new Error('nothing is searched');
   while (!search.scan.scanTo(step - 1, 64));
-  expect([search.scan.scanTo(step), search.scan.step, search.found()]).toEqual([false, step - 1, []]);
+  expect([search.scan.scanTo(step), search.scan.step, search.scan.hits]).toEqual([false, step - 1, []]);
   while (!search.scan.scanTo(step));
-  expect(search.found()).toEqual(applied.map(({ i }) => ({ step, i })));
-});
-
-it('lists the events of such a step fifty at a time', () => {
-  const events = catchUp();
-  seekStep(events[0]?.step ?? 0);
-  render(<Inspector />);
-  const list = within(screen.getByRole('region', { name: en.inspector.alsoInStep }));
-  expect(list.getAllByRole('listitem')).toHaveLength(50);
-  fireEvent.click(list.getByText(`Show 50 more (${events.length - 51} left)`));
-  expect(list.getAllByRole('listitem')).toHaveLength(100);
+  expect(search.scan.hits).toEqual(applied.map(({ i }) => ({ step, i })));
 });
 
 it('queues thousands of reads at a leader without a majority, and answers all when it regains one', () => {

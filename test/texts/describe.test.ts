@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../src/engine/cluster/names.ts';
 import type { Fact, FactType, TraceEvent } from '../../src/engine/cluster/types.ts';
-import { evaluate, type RuleId, rules } from '../../src/raft/rules.ts';
+import { type RuleId, rules } from '../../src/raft/rules.ts';
 import { FACT_FIELDS } from '../../src/run/scenario/facts.ts';
 import { HOST_FIELD_NAMES } from '../../src/texts/describe/template-values.ts';
 import { en } from '../../src/texts/en/index.ts';
@@ -55,15 +55,8 @@ describe('every event of a run', () => {
     expect(Object.keys(FACT_FIELDS).filter((type) => !seen.has(type as FactType))).toEqual([]);
   });
 
-  it('has a table whose deciding row is named, for every decision', () => {
-    const ruled = new Set<RuleId>();
-    const undecided: RuleId[] = [];
-    for (const { ruling } of texts) {
-      if (ruling === null) continue;
-      ruled.add(ruling.rule);
-      if (ruling.rows.filter((row) => row.weight === 'decides').length !== 1) undecided.push(ruling.rule);
-    }
-    expect(undecided).toEqual([]);
+  it('has an explanation for every rule', () => {
+    const ruled = new Set(texts.map(({ ruling }) => ruling?.rule));
     expect(Object.keys(rules).filter((rule) => !ruled.has(rule as RuleId))).toEqual([]);
   });
 });
@@ -82,14 +75,11 @@ describe('the vote rule', () => {
     expect(ruling?.why).toBe(
       'S3’s last entry is from term 5, and S5’s is from term 4. The log with the newer last term is more up to date, even if it is shorter.',
     );
-    expect(ruling?.rows.map((row) => row.weight)).toEqual(['passed', 'passed', 'decides', 'notCompared']);
-    expect(ruling?.rows[3]?.verdict).toBe('not compared');
   });
 
   it('names who got the vote if it is already cast', () => {
     const { ruling } = text(vote({ votedFor: 1 }, false));
     expect(ruling?.why).toBe('S5 already voted for S1 in term 6. A server votes only once in a term.');
-    expect(ruling?.rows.map((row) => row.weight)).toEqual(['passed', 'decides', 'notCompared', 'notCompared']);
   });
 
   it('compares lengths when the terms are equal', () => {
@@ -101,25 +91,6 @@ describe('the vote rule', () => {
     const { ruling } = text(vote({ votedFor: 3, candidateLastLogIndex: 6 }, false));
     expect(ruling?.why).toContain('S3’s log ends at index 6, and S5’s ends at index 7.');
   });
-
-  it('finds the same turning point as the rule does', () => {
-    for (const votedFor of [null, 1, 3]) {
-      for (const lastLogTerm of [4, 5, 6]) {
-        for (const lastLogIndex of [6, 7, 8]) {
-          const decided = vote({ votedFor, lastLogTerm, lastLogIndex }, false);
-          const { decision } = decided.fact as Extract<Fact, { type: 'VoteDecided' }>;
-          const deciding = text(decided).ruling?.rows.find((row) => row.weight === 'decides')?.name ?? '';
-          // Rows after the deciding one cannot change the decision.
-          const behind: Record<string, object> = {
-            votedFor: { lastLogTerm: 0, lastLogIndex: 0 },
-            lastLogTerm: { lastLogIndex: 0 },
-          };
-          const altered = { ...decision.values, ...behind[deciding] };
-          expect(evaluate('voteRule', altered)).toBe(evaluate('voteRule', decision.values));
-        }
-      }
-    }
-  });
 });
 
 describe('other decisions', () => {
@@ -130,15 +101,6 @@ describe('other decisions', () => {
     );
     expect(title).toBe('S1 does not commit index 2');
     expect(ruling?.why).toContain('the entry is from term 2 and S1 leads term 4');
-  });
-
-  it('names a rule that was broken on purpose', () => {
-    const values = { index: 2, commitIndex: 1, entryTerm: 2, currentTerm: 4, stored: 3, voters: 5 };
-    const decision = { rule: 'commitRule', values, outcome: true, brokenBy: 'commitOldTerm' } as const;
-    const { ruling } = text(event(1, { type: 'CommitDecided', from: 1, to: 2, decision }));
-    expect(ruling?.broken).toBe(
-      'Not Raft: this rule is broken on purpose. A leader commits an entry of an older term by counting its copies.',
-    );
   });
 
   it('distinguishes stale requests from stale responses', () => {
@@ -157,7 +119,7 @@ describe('other decisions', () => {
         decision: { rule: 'rejectionRule', values: { prevLogIndex: 4, nextIndex: 3, matchIndex: 0 }, outcome: false },
       }),
     );
-    expect(rejection.ruling?.rows[0]?.weight).toBe('decides');
+    expect(rejection.ruling?.why).toContain('rejection');
   });
 
   it('reports that an action had no effect, and why', () => {

@@ -171,13 +171,6 @@ describe('every event of a run, in Chinese', () => {
     expect([...all].filter(hasBadTypography)).toEqual([]);
     expect([...all].filter((text) => / {2}/.test(text))).toEqual([]);
   });
-
-  it('has tables of compared values without English words', () => {
-    const words = descriptions.flatMap(
-      ({ ruling }) => ruling?.rows.flatMap((row) => [row.verdict, String(row.theirs), String(row.own)]) ?? [],
-    );
-    expect([...new Set(words)].filter((text) => /[a-z]{3}/.test(text))).toEqual([]);
-  });
 });
 
 describe('manual actions, in Chinese', () => {

@@ -33,6 +33,8 @@ export interface DecideOrder {
   readonly type: 'Decide';
   readonly rule: RuleId;
   readonly answer: boolean;
+  /** The order is never used up. Like a bug in the server's code, it survives restarts. */
+  readonly isLasting?: true;
 }
 
 /** Returns the hooks that force one rule's outcome throughout a step. `onFlip` is called if that changes a decision. */

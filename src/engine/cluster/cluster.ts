@@ -15,7 +15,7 @@ import {
   type SimSettings,
 } from '../simulation/types.ts';
 import { createClient, stepClient } from './client.ts';
-import { stepForcedServer } from './forced-step.ts';
+import { stepForcedServer, withLastingOrders } from './forced-step.ts';
 import { createBlankDisk, createInitialWorld } from './initial-world.ts';
 import { findCurrentLeader } from './leader.ts';
 import { createServerMember, stepServer } from './member.ts';
@@ -140,8 +140,10 @@ function raftProtocol(spec: ClusterSpec): ClusterProtocol {
       return stepServer(member, input, contexts[member.raft.id] ?? at(contexts, 0));
     },
     getDurableState: (member) => (member.kind === 'server' ? extractDurableState(member.raft) : null),
-    restart: (address, disk) =>
-      disk === null ? createClient(address) : createServerMember(behaviour.restart(address, disk)),
+    restart: (address, disk, last) =>
+      disk === null
+        ? createClient(address)
+        : withLastingOrders(createServerMember(behaviour.restart(address, disk)), last),
     blankDisk: (address) => {
       if (address > CLIENT_ADDRESS_BASE) return null;
       const blank = createBlankDisk(spec, address);

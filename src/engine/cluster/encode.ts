@@ -138,7 +138,9 @@ function encodeHost(world: World, host: ClusterHost, index: number, servers: num
     requests: omitIfEmpty(
       requests.map(({ index: at, term, tag }) => [at, term, formatAddress(tag.client), tag.request]),
     ),
-    forced: state.forced?.map(({ rule, answer }) => [rule, answer]),
+    forced: state.forced?.map(({ rule, answer, isLasting }) =>
+      isLasting ? [rule, answer, 'lasting'] : [rule, answer],
+    ),
     writes: omitIfEmpty(host.writes.map((write) => encodeWrite(write, servers))),
   };
 }

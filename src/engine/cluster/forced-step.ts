@@ -2,7 +2,7 @@ import type { BrokenRule } from '../broken-rules/broken-rule.ts';
 import { type DecideOrder, forceAnswer, forceDecision } from '../broken-rules/forced-answer.ts';
 import { stepServer } from './member.ts';
 import type { ServerContext } from './server-context.ts';
-import type { ClusterInput, ServerMember, ServerOutcome } from './types.ts';
+import type { ClusterHost, ClusterInput, ServerMember, ServerOutcome } from './types.ts';
 
 /** The step of a trial is thrown away, so nobody may explain or observe it. */
 type ContextFactory = (forcing: readonly Omit<BrokenRule, 'breaks'>[], isTrial: boolean) => ServerContext;
@@ -20,6 +20,16 @@ export function stepForcedServer(
   if (trial.length > 0) stepServer(member, input, createContext([...answer, ...trial], true));
   const flips = forced.filter((order) => used.has(order)).map((order) => forceDecision(order));
   const { state, effects } = stepServer(member, input, createContext([...answer, ...flips], false));
-  const pending = [...forced.filter((order) => !used.has(order)), ...(state.forced ?? [])];
+  const given = state.forced ?? [];
+  // A new order for a rule ends the lasting one, which it might contradict.
+  const isKept = (order: DecideOrder): boolean =>
+    order.isLasting === true ? given.every(({ rule }) => rule !== order.rule) : !used.has(order);
+  const pending = [...forced.filter(isKept), ...given];
   return { state: pending.length === 0 ? state : { ...state, forced: pending }, effects };
+}
+
+/** Returns the state after a crash, with the lasting orders of the state before it. */
+export function withLastingOrders(member: ServerMember, last: ClusterHost['state'] | undefined): ServerMember {
+  const forced = last?.kind === 'server' ? last.forced?.filter(({ isLasting }) => isLasting === true) : undefined;
+  return forced === undefined || forced.length === 0 ? member : { ...member, forced };
 }

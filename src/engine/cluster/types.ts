@@ -111,7 +111,7 @@ export interface ServerMember {
    */
   readonly ackSteps: readonly number[];
   readonly voteSteps: readonly number[];
-  /** Decisions that the user has forced and that the server has not made yet. A crash discards them. */
+  /** Decisions that the user has forced and that the server has not made yet. A crash discards all but the lasting ones. */
   readonly forced?: readonly DecideOrder[];
 }
 

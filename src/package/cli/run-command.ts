@@ -1,6 +1,7 @@
 import type { Json } from '../../base/canonical.ts';
 import { joinLines } from '../../base/escape-controls.ts';
 import { formatFixedMs } from '../../base/time.ts';
+import type { DecideOrder } from '../../engine/broken-rules/forced-answer.ts';
 import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import { encodeWorld, stateHash } from '../../engine/cluster/encode.ts';
 import { formatAddress } from '../../engine/cluster/names.ts';
@@ -268,8 +269,10 @@ class ActionTracker {
         if (!listForced(record.after).includes(order)) this.unused.delete(order);
     if (record.action === null) return;
     const index = this.unreached.get(record.action);
-    if (index !== undefined && record.action.do === 'tell' && listForced(record.after).includes(record.action.order))
-      this.unused.set(record.action.order, index);
+    const order = record.action.do === 'tell' ? record.action.order : null;
+    // A lasting order is never used up, so its state does not tell whether it has changed a decision.
+    const pending = listForced(record.after).find((other) => other === order && other.isLasting !== true);
+    if (index !== undefined && pending !== undefined) this.unused.set(pending, index);
     this.unreached.delete(record.action);
     for (const event of events) {
       const isIntervention = isOverruledDecision(event) || isManualChange(event);
@@ -282,7 +285,7 @@ class ActionTracker {
   }
 }
 
-function listForced(host: ClusterHost | null): readonly ClusterOrder[] {
+function listForced(host: ClusterHost | null): readonly DecideOrder[] {
   return host?.state.kind === 'server' ? (host.state.forced ?? []) : [];
 }
 

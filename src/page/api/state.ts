@@ -1,7 +1,7 @@
 /** What tools may import from the page. The store, the layout, commands and the plugin interface. */
 
 export { listServerAddresses } from '../commands/topology.ts';
-export { openQueryList, showRuleInSummary, toggleDebugger } from '../layout/panes.ts';
+export { openPane, openQueryList, showRuleInSummary, showStoryAbout, toggleDebugger } from '../layout/panes.ts';
 export { getLayout, useLayout } from '../layout/use-layout.ts';
 export { findOriginalSceneBranch, withNewBranch } from '../store/branching.ts';
 export {

@@ -36,7 +36,7 @@ import { ClusterRing, useClusterLayout } from './ring.tsx';
 /** In a container larger than this, the whole picture is scaled up, including text and messages. */
 const MAX_UNSCALED_SIZE = { width: 640, height: 540 };
 
-export function getClusterZoom({ width, height }: Size): number {
+function getClusterZoom({ width, height }: Size): number {
   return Math.max(1, Math.min(width / MAX_UNSCALED_SIZE.width, height / MAX_UNSCALED_SIZE.height));
 }
 

@@ -35,6 +35,13 @@ export function suggestOperation(world: World, offset = 0): Operation {
   return { kind: 'set', key: count % 2 === 0 ? 'x' : 'y', value: Math.max(1, count) };
 }
 
+/** Returns the key of the newest leader's last entry, which is the one that a stale read would miss. */
+export function findLastWrittenKey(world: World): string | null {
+  const log = findCurrentLeader(world)?.raft.log;
+  const command = log?.entryAt(log.lastIndex)?.command;
+  return command?.kind === 'client' && 'key' in command.operation ? command.operation.key : null;
+}
+
 /** Returns the actions with which a free client sends the operations. Empty if the cluster has no client. */
 export function buildSendActions(
   world: World,

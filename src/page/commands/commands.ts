@@ -1,25 +1,18 @@
 import { assertNever } from '../../base/assert.ts';
-import { weakMemoize } from '../../base/memoize.ts';
-import { formatAddress } from '../../engine/cluster/names.ts';
-import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
-import type { Address, MessageRef } from '../../engine/simulation/types.ts';
-import { formatMessageName, messagesInFlight } from '../../engine/simulation/world.ts';
-import { parseCondition } from '../../run/query/compile.ts';
-import { type QueryServers, renameServer } from '../../run/query/server-names.ts';
+import type { Address } from '../../engine/simulation/types.ts';
 import { StepMark } from '../../run/timeline/step-index.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { askWhyNot, openPane } from '../layout/panes.ts';
-import { createBreakpoint } from '../store/breakpoints.ts';
 import { type CommandContext, createCommand, isEnabled, type UiCommand, withOptions } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { isSelection } from '../store/open-menu.ts';
 import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
-import { getQueryServers } from '../store/query-servers.ts';
 import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { MenuTarget } from '../store/view-types.ts';
-import { createActionCommand, findActionRefusal } from './action-command.ts';
 import { createHealAllCommand, listActionMenuCommands } from './bar-commands.ts';
+import { listEventCommands } from './event-commands.ts';
+import { findMessageInFlight, listMessageCommands } from './message-commands.ts';
 import { listPageCommands } from './page-commands.ts';
 import { buildLinkActions, listServerCommands } from './server-commands.ts';
 import { isLinkCut } from './topology.ts';
@@ -45,7 +38,7 @@ function detailsCommands(target: MenuTarget, { store, text }: CommandContext): r
   if (!isSelection(target) || (isPresentationMode(store) && target.kind !== 'entry')) return [];
   const show = (): void => {
     store.select(target);
-    appStore.setState({ whyNot: null, isChoosing: false, hover: null });
+    appStore.setState({ whyNot: null });
     openPane(isPresentationMode(store) ? 'logs' : 'details');
   };
   return [createCommand('details', target.kind === 'entry' ? text.menus.showEntry : text.menus.details, show)];
@@ -65,11 +58,11 @@ function targetCommands(
     case 'link':
       return linkCommands(target.from, target.to, context);
     case 'message':
-      return messageCommands(target.ref, context);
+      return listMessageCommands(target.ref, context);
     case 'entry':
       return entryCommands(target.index, target.term, context);
     case 'event':
-      return eventCommands(target.step, target.i, context);
+      return listEventCommands(target.step, target.i, context);
     case 'messages':
       return [];
     case 'actions':
@@ -117,16 +110,6 @@ export function describeMenuTarget(target: MenuTarget, { world, text, name }: Co
   }
 }
 
-/** Returns the in-flight message with this reference, or null if it has been delivered or lost. */
-export function findMessageInFlight(world: World, ref: MessageRef): ClusterEnvelope | null {
-  return messagesByName(world).get(formatMessageName(ref, String)) ?? null;
-}
-
-/** Indexed once per world, because the command palette looks up every message and there can be thousands. */
-const messagesByName = weakMemoize(
-  (world: World) => new Map(messagesInFlight(world).map((envelope) => [formatMessageName(envelope, String), envelope])),
-);
-
 function clientCommands(client: Address, { item }: CommandContext): readonly UiCommand[] {
   return [item('sendCommand', () => openDialog({ kind: 'command', client, server: null }), { contextMenu: 'compact' })];
 }
@@ -158,30 +141,6 @@ function linkCommands(a: Address, b: Address, context: CommandContext): readonly
   ];
 }
 
-function messageCommands(ref: MessageRef, context: CommandContext): readonly UiCommand[] {
-  const { world, text, item, why } = context;
-  const envelope = findMessageInFlight(world, ref);
-  // A message in the inbox of a paused server has already left the network.
-  const isWaiting = world.hosts.some((host) => host.inbox.some((item) => item === envelope));
-  const gone = envelope === null || isWaiting ? why.arrived : null;
-  const action = (what: 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate'): UiCommand =>
-    createActionCommand(context, what, text.menus[what], [{ do: what, message: ref }], {
-      reasonIfNot: gone,
-      contextMenu: 'compact',
-    });
-  const delayRefusal = findActionRefusal(context, [{ do: 'delay', message: ref, byUs: 1 }]);
-  return [
-    { ...action('drop'), keys: ['Delete'] },
-    { ...action(envelope?.held === true ? 'release' : 'hold'), keys: ['H'] },
-    action('deliver'),
-    action('duplicate'),
-    createActionCommand(context, 'takeNext', text.menus.takeNext, [{ do: 'takeMessage', message: ref }], {
-      reasonIfNot: gone,
-    }),
-    item('delay', () => openDialog({ kind: 'delay', message: ref }), { reasonIfNot: delayRefusal ?? gone }),
-  ];
-}
-
 function entryCommands(index: number, term: number, { store, item }: CommandContext): readonly UiCommand[] {
   return [
     item('firstEvent', () => {
@@ -201,41 +160,6 @@ function findFirstStepWithEntry(index: number, term: number, timeline: Timeline)
   let step = timeline.index.nearest(0, StepMark.logChanged, 1);
   while (step !== null && !holds(step)) step = timeline.index.nearest(step, StepMark.logChanged, 1);
   return step;
-}
-
-function eventCommands(step: number, i: number, context: CommandContext): readonly UiCommand[] {
-  const { store, item, why } = context;
-  const go = (): void => {
-    store.seekStep(step);
-    store.select({ kind: 'event', step, i });
-  };
-  const timeline = currentTimeline(store);
-  const servers = getQueryServers(timeline, context.name);
-  const parsed = parseCondition(buildSimilarEventCondition(step, i, timeline, servers) ?? '', servers);
-  return [
-    item('goThere', go),
-    item(
-      'stopAtSuch',
-      () => {
-        if ('query' in parsed) store.setBreakpoints([...store.breakpoints, createBreakpoint(parsed.query)]);
-      },
-      { reasonIfNot: 'query' in parsed ? null : why.arrived },
-    ),
-    item('copyLink', () => {
-      go();
-      openDialog({ kind: 'share' });
-    }),
-  ];
-}
-
-/** Builds a breakpoint condition that matches events with the same type, server and message type as this one. */
-function buildSimilarEventCondition(step: number, i: number, timeline: Timeline, servers: QueryServers): string | null {
-  const event = timeline.eventsOf(step)[i];
-  if (event === undefined) return null;
-  const { fact, server } = event;
-  const at = server === null ? '' : ` && event.server == ${renameServer(servers, formatAddress(server))}`;
-  const message = 'envelope' in fact ? ` && event.message == "${fact.envelope.message.type}"` : '';
-  return `event.type == "${fact.type}"${at}${message}`;
 }
 
 /** Returns the "why not?" questions for a target, covering only things that have not happened to it. */

@@ -15,6 +15,8 @@ export type MenuEntry = (UiCommand | Submenu) & { readonly heading?: string };
 /** Id of the "more" entry that expands a compact menu to the full one. */
 export const FULL_MENU_ENTRY_ID = 'full';
 const MAX_COMPACT_ENTRIES = 5;
+/** An arrival can be changed in five ways, and the command that it brings in two more. */
+const MAX_COMPACT_EVENT_ENTRIES = 8;
 const MAX_FULL_ENTRIES = 12;
 
 /** Builds the menu for a target. `hasPlaces` adds the navigation links, for when the top bar is too narrow for them. */
@@ -33,8 +35,9 @@ export function buildMenuEntries(
   const compact = pick('compact');
   const more = pick('full');
   const full = limitEntries(MAX_FULL_ENTRIES, [...compact, ...more], context);
-  if (!isSmall || (full.length <= MAX_COMPACT_ENTRIES && more.length <= 1)) return full;
-  const shown = (compact.length === 0 ? full : compact).slice(0, MAX_COMPACT_ENTRIES - 1);
+  const max = target.kind === 'event' ? MAX_COMPACT_EVENT_ENTRIES : MAX_COMPACT_ENTRIES;
+  if (!isSmall || (full.length <= max && more.length <= 1)) return full;
+  const shown = (compact.length === 0 ? full : compact).slice(0, max - 1);
   return [...shown, { id: FULL_MENU_ENTRY_ID, label: context.text.menus.more, entries: full }];
 }
 

@@ -14,8 +14,9 @@ import { cancelMenu, closeMenu } from '../store/open-menu.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { MenuRequest, MenuTarget } from '../store/view-types.ts';
 import { placeCard } from './card-placement.ts';
-import { findMessageInFlight, listCommands } from './commands.ts';
+import { listCommands } from './commands.ts';
 import { runCommand, useDismissal } from './menu-lifecycle.ts';
+import { findMessageInFlight } from './message-commands.ts';
 import { listMessageFields } from './message-fields.ts';
 import { pinPreview, watchPreview } from './message-preview.ts';
 

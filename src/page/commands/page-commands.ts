@@ -153,7 +153,6 @@ function paneCommands({ store, text, item }: CommandContext): readonly UiCommand
     store.isChoosing
       ? createCommand('choose', choices.leave, stopManualScheduling, { keys: ['N'] })
       : item('choose', startManualScheduling, { keys: ['N'] }),
-    item('compare', toggleComparedEvent, { keys: ['='] }),
     ...(['breakpoints', ...queries] as const).map((kind) => item(kind, () => showQueries(kind))),
   ];
 }
@@ -168,12 +167,13 @@ function steppingCommands({ store, item, why }: CommandContext): readonly UiComm
   ];
 }
 
-function roomCommands({ item }: CommandContext): readonly UiCommand[] {
+function roomCommands({ store, item }: CommandContext): readonly UiCommand[] {
   return [
     item('goOn', () => navigateByArrowKey(1), { keys: ['Enter'] }),
     item('goBack', () => navigateByArrowKey(-1), { keys: ['Backspace'] }),
     item('pen', () => toggleAnnotationTool('pen'), { keys: ['I'] }),
     item('pointer', () => toggleAnnotationTool('pointer'), { keys: ['L'] }),
+    item('storySoFar', () => updateOverlay({ showsStory: !store.overlay.showsStory }), { keys: ['T'] }),
     item('leaveRoom', exitPresentationMode, { keys: ['Q'] }),
   ];
 }
@@ -207,7 +207,7 @@ function showQueries(kind: QueryKind): void {
 }
 
 /** The kinds of event that the "jump to next/previous" commands can seek to. */
-export const JUMP_EVENT_KINDS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
+const JUMP_EVENT_KINDS = ['roleChanged', 'delivered', 'committed', 'clientAnswered', 'violation'] as const;
 
 function jumpCommands({ store, text: { transport, logs } }: CommandContext): readonly UiCommand[] {
   const jumps = JUMP_EVENT_KINDS.flatMap((mark) => [
@@ -300,13 +300,6 @@ function switchToOtherBranch(): void {
   const current = branches.find((branch) => branch.id === branchId);
   const target = current?.parent ?? branches.at(-1)?.id;
   if (target !== undefined) switchBranch(target);
-}
-
-/** Makes the current event the comparison reference, or clears the reference if it already is. */
-function toggleComparedEvent(): void {
-  const { compared, branchId, cursor, setCompared } = appStore.getState();
-  const isCurrent = compared?.branchId === branchId && compared.step === cursor.step;
-  setCompared(isCurrent ? null : { branchId, step: cursor.step });
 }
 
 function closeOrLeave(): void {

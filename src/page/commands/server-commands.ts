@@ -23,7 +23,7 @@ import {
 import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
 import { createActionCommand } from './action-command.ts';
-import { createSendCommand, listLeaders } from './client-commands.ts';
+import { createSendCommand, findLastWrittenKey, listLeaders, pickClient } from './client-commands.ts';
 import { withAnotherServer } from './settings-form.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
@@ -173,15 +173,19 @@ function snapshotCommands(host: ClusterHost, context: CommandContext): readonly 
   return [item('snapshot', order, { reasonIfNot: getHostUnavailableReason(host, context) ?? covered })];
 }
 
-/** Offers reading at this server, unless reads go through the log, where the server makes no difference. */
-function readCommands(
-  { address: server }: ClusterHost,
-  { world, store, item, why }: CommandContext,
-): readonly UiCommand[] {
+/** Where reads go through the log, the server makes no difference, so only a leader offers a read by ReadIndex. */
+function readCommands({ address: server }: ClusterHost, context: CommandContext): readonly UiCommand[] {
+  const { world, store, text, item, why } = context;
   const { reads = 'log' } = store.scenario.raft ?? {};
-  if (reads === 'log') return [];
-  const open = (): void => openDialog({ kind: 'command', client: null, server, written: 'get x' });
-  return [item('readHere', open, { reasonIfNot: listClientAddresses(world).length === 0 ? why.noClient : null })];
+  const address = pickClient(world);
+  if (reads !== 'log') {
+    const open = (): void => openDialog({ kind: 'command', client: null, server, written: 'get x' });
+    return [item('readHere', open, { reasonIfNot: address === null ? why.noClient : null })];
+  }
+  if (address === null || !listLeaders(world).includes(server)) return [];
+  const key = findLastWrittenKey(world) ?? 'x';
+  const order = { operation: { kind: 'get', key }, server, read: 'readIndex' } as const;
+  return [createActionCommand(context, 'readByIndex', text.menus.readByIndex(key), [{ do: 'tell', address, order }])];
 }
 
 function hasSnapshot({ state }: ClusterHost): boolean {

@@ -1,6 +1,6 @@
 import { ModalDialog } from '../controls/modal-dialog.tsx';
 import { useText } from '../store/text.ts';
-import { WhatIfsPane } from './what-ifs-pane.tsx';
+import WhatIfsPane from './what-ifs-pane.tsx';
 
 export default function BranchesDialog() {
   return (

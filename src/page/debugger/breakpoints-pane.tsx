@@ -13,8 +13,8 @@ import { useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { Breakpoint } from '../store/types.ts';
-import { getPrincipalEvents } from './event-list.ts';
 import { useShowMoreList } from './inspector-components.tsx';
+import { getPrincipalEvents } from './principal-events.ts';
 import { QueryList } from './query-list.tsx';
 
 const MAX_HIT_COUNT = 999_999;

@@ -1,3 +1,4 @@
+import './inspector.css';
 import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react';
 import { formatMs } from '../../base/time.ts';
 import { ELECTION_TIMER, TIMER_NAMES, type World } from '../../engine/cluster/types.ts';

@@ -1,80 +1,136 @@
+import '../controls/controls.css';
 import './comparison.css';
-import { type CSSProperties, useMemo } from 'react';
-import { formatMs } from '../../base/time.ts';
-import { diffWorlds, type WorldDifference } from '../../engine/cluster/differences.ts';
-import { parseAddress } from '../../engine/cluster/names.ts';
-import { listLogRows } from '../../picture/figure/log-facts.ts';
-import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
+import { useLayoutEffect, useMemo, useState } from 'react';
+import { usToMs } from '../../base/time.ts';
+import { formatNotRaftWarning, listNotRaftReasons } from '../../picture/figure/not-raft.ts';
+import { computeStoryLayout, type StoryLayout } from '../../picture/story/layout.ts';
+import { findEventfulStep } from '../../run/story/navigation.ts';
+import {
+  buildStory,
+  listStepNumbers,
+  type Story,
+  type StoryItem,
+  splitAtFirstDifference,
+} from '../../run/story/story.ts';
 import type { FirstDifference } from '../../run/timeline/comparison.ts';
-import type { Messages } from '../../texts/index.ts';
-import type { HostNamer } from '../../texts/types.ts';
-import { ClusterView } from '../cluster/cluster-view.tsx';
 import { Button } from '../controls/button.tsx';
-import { type RenderedStep, useDisplayedStep } from '../controls/displayed-step.ts';
-import { describeStep } from '../headline/headline-content.ts';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { useElementSize } from '../controls/use-size.ts';
 import { getBranchScenario } from '../store/branching.ts';
 import { compareWith, getComparedBranches, switchSides } from '../store/comparison.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
+import { useText } from '../store/text.ts';
 import type { Branch } from '../store/types.ts';
-import { BesideRing, SideTable } from './comparison-side.tsx';
-import { DifferenceTable } from './inspector-components.tsx';
+import { StoryCanvas } from './story-canvas.tsx';
+import { findCurrentPosition, useStorySheet } from './story-sheet.ts';
+import { canTellFuture, getRangeAround } from './story-window.ts';
 import { getBesideStep, useBesideStep, useFirstDifference } from './use-comparison.ts';
 
 type Pair = readonly [Branch, Branch];
 
-/** Shows two what-ifs at the cursor's time, and where they first differ. Fills its container. */
+/** In a narrower container, the two rests stand one below the other. */
+const MIN_BESIDE_WIDTH = 560;
+const COLUMN_GAP = 12;
+
+/** Shows two what-ifs as two stories, with their common beginning drawn once. Fills its container. */
 export default function ComparisonView() {
   const pair = useAppStateShallow(getComparedBranches);
   return pair && <Comparison pair={pair} />;
 }
 
+/** Tells the part of a run around the cursor, without the heartbeats at its end. */
+function useSideStory({ timeline }: Branch, step: number, openFolds: ReadonlySet<number>): Story {
+  const showsFuture = useAppState(canTellFuture);
+  // The timeline grows in place.
+  const steps = useAppState(({ playing }) => (playing || !showsFuture ? 0 : timeline.steps));
+  const range = getRangeAround(step, Math.max(step, steps));
+  const { firstStep } = range;
+  const lastStep = Math.max(step, findEventfulStep(timeline, range.lastStep + 1, -1) ?? 0);
+  return useMemo(
+    () => buildStory(timeline, { firstStep, lastStep, openFolds }),
+    [timeline, firstStep, lastStep, openFolds],
+  );
+}
+
 function Comparison({ pair }: { readonly pair: Pair }) {
   const labels = useText().branches.side;
   const isFirstCurrent = useAppState((state) => state.branchId === pair[0].id);
-  const current = useDisplayedStep('picture');
-  const beside = useBesideStep(pair[isFirstCurrent ? 1 : 0].timeline);
-  const [first, second] = isFirstCurrent ? [current, beside] : [beside, current];
-  // Listing the differences encodes both worlds, which is too slow for every frame.
-  const playing = useAppState((state) => state.playing);
-  const differences = useMemo(
-    () => (playing ? [] : diffWorlds(first.world, second.world)),
-    [playing, first.world, second.world],
-  );
-  const rows = Math.max(listLogRows(first.world).length, listLogRows(second.world).length);
+  const { step } = useDisplayedStep();
+  const besideStep = useBesideStep(pair[isFirstCurrent ? 1 : 0].timeline);
+  const [firstStep, secondStep] = isFirstCurrent ? [step, besideStep] : [besideStep, step];
+  const found = useFirstDifference(pair);
+  const differsAt = found?.step ?? Infinity;
+  const [openFolds, setOpenFolds] = useState<ReadonlySet<number>>(new Set());
+  const first = useSideStory(pair[0], firstStep, openFolds);
+  const second = useSideStory(pair[1], secondStep, openFolds);
+  const [scroller, { width, height }] = useElementSize<HTMLDivElement>();
+  const isBeside = width >= MIN_BESIDE_WIDTH;
+  const { shared, rests, sharedLayout, restLayout } = useMemo(() => {
+    const [common, ...others] = splitAtFirstDifference(first, second, differsAt);
+    return {
+      shared: common,
+      rests: others,
+      sharedLayout: computeStoryLayout([common], width),
+      restLayout: computeStoryLayout(others, isBeside ? (width - COLUMN_GAP) / 2 : width),
+    };
+  }, [first, second, differsAt, width, isBeside]);
+  const lastShared = Math.max(0, ...shared.items.flatMap(listStepNumbers));
+  const isInShared =
+    step <= lastShared || rests.every((rest, side) => (side === 0 ? firstStep : secondStep) < rest.firstStep);
+  useLayoutEffect(() => {
+    if (height === 0 || step === 0) return;
+    const selector = isInShared
+      ? '.story-row[aria-current]'
+      : '.side[aria-current] .story-row[aria-current], .side[aria-current]';
+    const candidates = scroller.current?.querySelectorAll(selector) ?? [];
+    [...candidates].at(-1)?.scrollIntoView({ block: 'nearest' });
+  }, [scroller, height, step, isInShared]);
+  const onOpen = (item: StoryItem): void => {
+    if (item.kind === 'fold') setOpenFolds(new Set([...openFolds, Math.min(...listStepNumbers(item))]));
+  };
   return (
-    <section className="comparison" aria-label={labels.title} style={{ '--rows': rows } as CSSProperties}>
-      <div className="comparison-head">
-        <FirstDifferenceSentence pair={pair} />
-        <span className="text-buttons">
-          {!playing && (
-            <details className="comparison-values">
-              <summary>{labels.differences(differences.length)}</summary>
-              {differences.length > 0 && (
-                // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.
-                <div tabIndex={0}>
-                  <DifferenceTable found={differences} titles={[pair[0].name, pair[1].name]} />
-                </div>
-              )}
-            </details>
-          )}
-          <Button onClick={() => compareWith(null)}>{labels.close}</Button>
-        </span>
+    <section className="comparison" aria-label={labels.title}>
+      <div className="comparison-head text-buttons">
+        <FirstDifferenceSentence found={found} />
+        <Button onClick={() => compareWith(null)}>{labels.close}</Button>
       </div>
-      <div className="sides">
-        <Side branch={pair[0]} drawn={first} twin={second} differences={differences} isCurrent={isFirstCurrent} />
-        <Side branch={pair[1]} drawn={second} twin={first} differences={differences} isCurrent={!isFirstCurrent} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it. */}
+      <div ref={scroller} className="story-scroll" tabIndex={0}>
+        {width > 0 && shared.items.length > 0 && (
+          <Part
+            story={shared}
+            layout={sharedLayout}
+            step={isInShared ? step : -1}
+            onGo={appStore.getState().seekStep}
+            onOpen={onOpen}
+          />
+        )}
+        {width > 0 && (
+          <div className="sides" style={{ gridAutoFlow: isBeside ? 'column' : 'row', columnGap: COLUMN_GAP }}>
+            <Side
+              branch={pair[0]}
+              story={rests[0]}
+              layout={restLayout}
+              step={isInShared ? -1 : firstStep}
+              onOpen={onOpen}
+            />
+            <Side
+              branch={pair[1]}
+              story={rests[1]}
+              layout={restLayout}
+              step={isInShared ? -1 : secondStep}
+              onOpen={onOpen}
+            />
+          </div>
+        )}
       </div>
     </section>
   );
 }
 
-function FirstDifferenceSentence({ pair }: { readonly pair: Pair }) {
-  const text = useText();
-  const labels = text.branches.side;
-  const name = useHostNamer();
-  const found = useFirstDifference(pair);
+function FirstDifferenceSentence({ found }: { readonly found: FirstDifference | null }) {
+  const labels = useText().branches.side;
   if (found === null) return <p>{labels.together}</p>;
   const goThere = (): void => {
     const { seekStep, seekTime } = appStore.getState();
@@ -85,69 +141,54 @@ function FirstDifferenceSentence({ pair }: { readonly pair: Pair }) {
   };
   return (
     <p>
-      <Button onClick={goThere}>{labels.part(found.step, formatMs(found.atUs))}</Button>{' '}
-      {describeDifference(found, pair, text, name)}
+      <Button onClick={goThere}>{labels.part(found.step, String(Math.round(usToMs(found.atUs))))}</Button>
     </p>
   );
 }
 
-/** The values that the picture shows, most telling first. Others are told through the event that changes them. */
-const NAMED_VALUES = ['role', 'commitIndex', 'currentTerm', 'votedFor', 'lastApplied'];
-
-function describeDifference({ step, side, values }: FirstDifference, pair: Pair, text: Messages, name: HostNamer) {
-  const labels = text.branches.side;
-  for (const field of NAMED_VALUES) {
-    const value = values.find(({ path }) => path.split('.').at(-1) === field);
-    const host = value === undefined ? null : parseAddress(value.where);
-    if (value === undefined || host === null) continue;
-    return labels.value(name(host), field, value.one ?? labels.none, value.other ?? labels.none);
-  }
-  const { timeline } = pair[side];
-  return step > timeline.steps ? '' : labels.event(side, describeStep({ timeline, step }, text, name));
+interface PartProps {
+  readonly story: Story;
+  readonly layout: StoryLayout;
+  /** The cursor's step in this run, or -1 if it is in another part. */
+  readonly step: number;
+  readonly onOpen: (item: StoryItem) => void;
 }
 
-interface SideProps {
-  readonly branch: Branch;
-  readonly drawn: RenderedStep;
-  readonly twin: RenderedStep;
-  readonly differences: readonly WorldDifference[];
-  /** Steps, actions and the debugger's panes belong to the current side. */
-  readonly isCurrent: boolean;
+function Part({ story, layout, step, onGo, onOpen }: PartProps & { readonly onGo: (step: number) => void }) {
+  const sheet = useStorySheet(story, layout);
+  return <StoryCanvas sheet={sheet} current={findCurrentPosition(sheet, step)} onGo={onGo} onOpen={onOpen} />;
 }
 
-function Side({ branch, drawn, twin, differences, isCurrent }: SideProps) {
+/** The rest of one run. Steps, actions and the other panes belong to the current side, and a click makes a side current. */
+function Side({ branch, ...part }: PartProps & { readonly branch: Branch }) {
   const text = useText();
   const labels = text.branches.side;
-  const name = useHostNamer();
-  const { timeline, step } = drawn;
-  const isRaft = useAppState(
-    (state) => listNotRaftReasons(getBranchScenario(state, branch), timeline, step, text).length === 0,
+  const { id, name, timeline } = branch;
+  const isCurrent = useAppState((state) => state.branchId === id);
+  const warning = useAppState((state) =>
+    formatNotRaftWarning({
+      notRaft: listNotRaftReasons(getBranchScenario(state, branch), timeline, timeline.steps, text),
+      text,
+    }),
   );
-  const playing = useAppState((state) => state.playing);
-  const violation = timeline.violations.findLast((candidate) => candidate.step <= step);
-  const show = (): void => switchSides(getBesideStep(timeline));
+  const go = (step: number): void => {
+    appStore.getState().switchBranch(id);
+    appStore.getState().seekStep(step);
+  };
   return (
-    <section className="side" aria-label={branch.name} aria-current={isCurrent || undefined}>
-      <div className="side-head">
-        <div className="text-buttons">
-          <h2>{branch.name}</h2>
-          {!isRaft && <strong>{labels.notRaft}</strong>}
-          {isCurrent ? (
-            <span>{labels.current}</span>
-          ) : (
-            <Button aria-label={labels.goThereName(branch.name)} onClick={show}>
-              {labels.goThere}
-            </Button>
-          )}
-        </div>
-        {violation === undefined ? (
-          <p>{playing ? '' : describeStep(drawn, text, name)}</p>
+    <section className="side" aria-label={name} aria-current={isCurrent || undefined}>
+      <div className="side-head text-buttons">
+        <h2>{name}</h2>
+        {isCurrent ? (
+          <span>{labels.current}</span>
         ) : (
-          <p className="side-violation">{labels.violated(formatMs(violation.atUs), text.findingOf(violation, name))}</p>
+          <Button aria-label={labels.goThereName(name)} onClick={() => switchSides(getBesideStep(timeline))}>
+            {labels.goThere}
+          </Button>
         )}
       </div>
-      <div className="side-ring">{isCurrent ? <ClusterView /> : <BesideRing drawn={drawn} />}</div>
-      <SideTable title={branch.name} drawn={drawn} twin={twin.world} differences={differences} />
+      <p className="against-raft">{warning}</p>
+      <Part {...part} onGo={go} />
     </section>
   );
 }

@@ -3,6 +3,9 @@ import type { ReactNode } from 'react';
 import { Group, type Layout, Panel, Separator } from 'react-resizable-panels';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
+import { TabList } from '../controls/tab-list.tsx';
+import type { PaneSlot } from '../layout/layout.ts';
+import { bringTabToFront } from '../layout/panes.ts';
 import { useAppState } from '../store/hooks.ts';
 import type { DebuggerArea } from '../store/pane-choice.ts';
 import { persistedValue } from '../store/persisted.ts';
@@ -10,7 +13,7 @@ import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 
 /** The share of each split's first part, in percent. */
-const DEFAULT_SHARES = { columns: 68, left: 54, top: 35, right: 64 };
+const DEFAULT_SHARES = { story: 57, now: 48 };
 type SplitName = keyof typeof DEFAULT_SHARES;
 const MIN_SHARE = 15;
 
@@ -26,38 +29,53 @@ function getShare(name: SplitName): number {
 }
 
 interface Props {
-  readonly panes: { readonly [A in DebuggerArea]: ReactNode };
-  /** The answers to a question, and the cards of tools. They take their space from the left column. */
+  readonly story: ReactNode;
+  readonly now: ReactNode;
+  readonly event: ReactNode;
+  /** If not null, Now and the event are the tabs of this slot. */
+  readonly side: PaneSlot | null;
+  /** The answers to a question, and the cards of tools. They take their space from the story. */
   readonly asks: ReactNode;
-  /** Takes the place of the cluster, the servers and space and time, as a comparison does. */
-  readonly main?: ReactNode;
 }
 
-/** The debugger's layout: five areas that the user can resize and maximise. */
-export default function Debugger({ panes, asks, main }: Props) {
-  const maximised = useAppState((state) => state.maximised);
-  const isChoosing = useAppState((state) => state.isChoosing);
-  const area = (name: DebuggerArea): ReactNode => (
-    <Area name={name} isMaximised={name === maximised}>
-      {panes[name]}
-    </Area>
-  );
-  const top = <Split name="top" orientation="horizontal" first={area('cluster')} second={area('servers')} />;
+/** The debugger's layout: three areas that the user can resize and maximise. */
+export default function Debugger({ story, now, event, side, asks }: Props) {
+  const { areas } = useText().workbench;
   const left = (
     <div className="workbench-left">
-      {main ?? <Split name="left" orientation="vertical" first={top} second={area('time')} />}
+      <Area name="story">{story}</Area>
       {asks}
     </div>
   );
-  // The list of possible next events is long, so it gets the whole column.
-  const right = isChoosing ? (
-    area('event')
-  ) : (
-    <Split name="right" orientation="vertical" first={area('event')} second={area('lists')} />
-  );
+  const isEventActive = side?.active === 'details';
+  const tabs = [
+    { id: 'logs', title: areas.now },
+    { id: 'details', title: areas.event },
+  ] as const;
+  const right =
+    side === null ? (
+      <Split
+        name="now"
+        orientation="vertical"
+        first={
+          <Area name="now">
+            <h3 className="region-title">{areas.now}</h3>
+            {now}
+          </Area>
+        }
+        second={<Area name="event">{event}</Area>}
+      />
+    ) : (
+      <Area name={isEventActive ? 'event' : 'now'}>
+        <TabList label={areas.side} tabs={tabs} active={side.active} controls="side-pane" onSelect={bringTabToFront} />
+        <div className="workbench-tab" id="side-pane" role="tabpanel">
+          {isEventActive ? event : now}
+        </div>
+      </Area>
+    );
   return (
     <div className="workbench">
-      <Split name="columns" orientation="horizontal" first={left} second={right} />
+      <Split name="story" orientation="horizontal" first={left} second={right} />
     </div>
   );
 }
@@ -95,8 +113,8 @@ function Split({ name, orientation, first, second }: SplitProps) {
 }
 
 /** A maximised area covers the others, which stay mounted so that they keep their filters and scroll positions. */
-function Area(props: { readonly name: DebuggerArea; readonly isMaximised: boolean; readonly children: ReactNode }) {
-  const { name, isMaximised, children } = props;
+function Area({ name, children }: { readonly name: DebuggerArea; readonly children: ReactNode }) {
+  const isMaximised = useAppState((state) => state.maximised === name);
   const { maximise, restore, areas } = useText().workbench;
   const label = isMaximised ? restore : maximise(areas[name]);
   return (

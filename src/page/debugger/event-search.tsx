@@ -1,4 +1,5 @@
-import { useEffect, useId, useRef, useState } from 'react';
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { lowerBound } from '../../base/arrays.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { parseCondition, type Query } from '../../run/query/compile.ts';
@@ -11,116 +12,19 @@ import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { copyStateToClipboard, JUMP_EVENT_KINDS } from '../commands/page-commands.ts';
 import { Button } from '../controls/button.tsx';
-import { type ScanProgress, ScanProgressBar } from '../controls/scan-progress.tsx';
-import { startManualScheduling } from '../layout/panes.ts';
-import { createCommandContext } from '../store/command.ts';
-import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
+import { type ScanProgress, ScanProgressBar, useScans } from '../controls/scan-progress.tsx';
+import { useWork } from '../controls/use-work.ts';
+import { useAppState } from '../store/hooks.ts';
 import { getQueryServers } from '../store/query-servers.ts';
 import { appStore } from '../store/store.ts';
-import { useHostNamer, useText } from '../store/text.ts';
-import type { EventListFilter, EventSearchHit } from './event-list.ts';
+import { useText, useTextContext } from '../store/text.ts';
+import type { ListedEvent } from './story-sheet.ts';
 
-const KINDS = [
-  'all',
-  'roleChanged',
-  'committed',
-  'clientAnswered',
-  'action',
-  'lost',
-  'logChanged',
-  'violation',
-] as const;
 const MAX_COMPLETIONS = 12;
+const NO_HITS: readonly ListedEvent[] = [];
 
-interface Props {
-  readonly choice: EventListFilter;
-  readonly hosts: readonly number[];
-  readonly onChange: (choice: EventListFilter) => void;
-}
-
-/** Controls that filter the event list by kind and by host, and collapse consecutive heartbeats. */
-function EventFilters({ choice, hosts, onChange }: Props) {
-  const { events } = useText();
-  const name = useHostNamer();
-  return (
-    <>
-      <select
-        aria-label={events.host}
-        value={choice.host ?? ''}
-        onChange={({ target }) => onChange({ ...choice, host: target.value === '' ? null : Number(target.value) })}
-      >
-        <option value="">{events.anyHost}</option>
-        {hosts.map((host) => (
-          <option key={host} value={host}>
-            {name(host)}
-          </option>
-        ))}
-      </select>
-      <select
-        aria-label={events.kind}
-        value={choice.kind}
-        onChange={({ target }) => onChange({ ...choice, kind: KINDS.find((kind) => kind === target.value) ?? 'all' })}
-      >
-        {KINDS.map((kind) => (
-          <option key={kind} value={kind}>
-            {events.kinds[kind]}
-          </option>
-        ))}
-      </select>
-      <label>
-        <input type="checkbox" checked={choice.folds} onChange={() => onChange({ ...choice, folds: !choice.folds })} />
-        {events.fold}
-      </label>
-    </>
-  );
-}
-
-/** Toolbar of the event list: steps by event or by kind of event, and holds the filters and debugger commands. */
-export function EventListToolbar(filters: Props) {
-  const [areAllShown, setAllShown] = useState(false);
-  const { events, menus, transport } = useText();
-  const [mark, setMark] = useState<(typeof JUMP_EVENT_KINDS)[number] | null>(null);
-  const { jump, stepBack, stepForward } = appStore.getState();
-  const what = mark === null ? events.anyEvent : transport.kinds[mark];
-  const copy = (): void =>
-    void copyStateToClipboard(createCommandContext(getWorldAtCursor(appStore.getState()), appStore.getState()));
-  return (
-    <>
-      <Button className="events-more" aria-expanded={areAllShown} onClick={() => setAllShown(!areAllShown)}>
-        {events.tools}
-      </Button>
-      <div className="events-rare">
-        <span className="events-steps">
-          <Button aria-label={transport.jumpPrevious(what)} onClick={mark === null ? stepBack : () => jump([mark], -1)}>
-            <Icon name="back" size={16} />
-          </Button>
-          <Button aria-label={transport.jumpNext(what)} onClick={mark === null ? stepForward : () => jump([mark], 1)}>
-            <Icon name="forward" size={16} />
-          </Button>
-          <select
-            aria-label={transport.jumpTo}
-            value={mark ?? ''}
-            onChange={({ target }) => setMark(JUMP_EVENT_KINDS.find((kind) => kind === target.value) ?? null)}
-          >
-            <option value="">{events.by(events.anyEvent)}</option>
-            {JUMP_EVENT_KINDS.map((kind) => (
-              <option key={kind} value={kind}>
-                {events.by(transport.kinds[kind])}
-              </option>
-            ))}
-          </select>
-        </span>
-        <EventFilters {...filters} />
-        <Button onClick={startManualScheduling}>{menus.choose}</Button>
-        <Button onClick={copy}>{events.copyState}</Button>
-      </div>
-    </>
-  );
-}
-
-interface SearchProps {
+interface SearchState {
   readonly value: string;
   readonly onChange: (value: string) => void;
   readonly problem: QueryProblem | null;
@@ -128,12 +32,53 @@ interface SearchProps {
   /** Number of hits, or null if no search is active. */
   readonly count: number | null;
   readonly scanning: ScanProgress;
-  /** Seeks to the first hit. */
-  readonly onEnter: () => void;
+  /** The hits within the story's window. The list stays the same object for as long as it has the same hits. */
+  readonly hits: readonly ListedEvent[];
+  /** Seeks to the next or previous hit, wrapping around. */
+  readonly go: (direction: 1 | -1) => void;
 }
 
-/** Input field that searches all events of the run for words or a condition. */
-export function EventSearchField({ value, onChange, problem, servers, count, scanning, onEnter }: SearchProps) {
+/** Searches all events of a run for words or a condition. */
+export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: number): SearchState {
+  const { text, name } = useTextContext();
+  const [value, onChange] = useState('');
+  const { search, problem } = useMemo(
+    () => parseEventSearch(value, timeline, text, name),
+    [value, timeline, text, name],
+  );
+  const scanning = useScans(search === null ? [] : [search.scan], timeline.steps);
+  const sample = useMemo(() => (search === null ? null : () => search.glance.search()), [search]);
+  useWork(sample, { isPaused: scanning.progress === 1 || scanning.isStopped, renderSliceMs: 0 });
+  const found = search?.scan.hits ?? NO_HITS;
+  // The sampling finds hits in steps that the full scan has not reached yet.
+  const ahead = search?.glance.hits.filter(({ step }) => step > search.scan.step) ?? NO_HITS;
+  const findFirst = (step: number): number => lowerBound(0, found.length, (nth) => (found[nth]?.step ?? 0) < step);
+  const [from, to] = [findFirst(firstStep), findFirst(lastStep + 1)];
+  const hits = useMemo(
+    () => (search === null ? NO_HITS : found.slice(from, to).map(search.toListed)),
+    [search, found, from, to],
+  );
+  const go = (direction: 1 | -1): void => {
+    const { cursor, seekStep, select } = appStore.getState();
+    const next =
+      found[findFirst(cursor.step + 1)] ?? ahead.find(({ step }) => step > cursor.step) ?? found[0] ?? ahead[0];
+    const previous =
+      ahead.findLast(({ step }) => step < cursor.step) ??
+      found[findFirst(cursor.step) - 1] ??
+      ahead.at(-1) ??
+      found.at(-1);
+    const hit = direction === 1 ? next : previous;
+    if (hit === undefined || search === null) return;
+    const { step, i } = search.toListed(hit);
+    seekStep(step);
+    select(i < 0 ? null : { kind: 'event', step, i });
+  };
+  const count = search === null ? null : found.length + ahead.length;
+  return { value, onChange, problem, servers: getQueryServers(timeline, name), count, scanning, hits, go };
+}
+
+export function EventSearchField({ search }: { readonly search: SearchState }) {
+  const { value, onChange, problem, servers, count, scanning, go } = search;
   const text = useText();
   const { events } = text;
   const input = useRef<HTMLInputElement>(null);
@@ -153,7 +98,8 @@ export function EventSearchField({ value, onChange, problem, servers, count, sca
         aria-label={events.search}
         aria-invalid={problem !== null}
         aria-describedby={`${id}-said`}
-        placeholder={events.searchExample}
+        placeholder={events.find}
+        title={events.searchExample}
         autoComplete="off"
         spellCheck={false}
         value={value}
@@ -162,7 +108,7 @@ export function EventSearchField({ value, onChange, problem, servers, count, sca
           setCaret(target.selectionStart ?? target.value.length);
         }}
         onKeyDown={(event) => {
-          if (event.key === 'Enter') onEnter();
+          if (event.key === 'Enter') go(event.shiftKey ? -1 : 1);
           if (event.key === 'Escape' && value !== '') onChange('');
         }}
       />
@@ -180,6 +126,16 @@ export function EventSearchField({ value, onChange, problem, servers, count, sca
         )}
         {problem === null && count !== null && events.found(count)}
       </p>
+      {count !== null && count > 0 && (
+        <span className="story-hits">
+          <Button aria-label={events.previous} onClick={() => go(-1)}>
+            <Icon name="previous" />
+          </Button>
+          <Button aria-label={events.next} onClick={() => go(1)}>
+            <Icon name="next" />
+          </Button>
+        </span>
+      )}
       {count !== null && <ScanProgressBar scanning={scanning} />}
     </>
   );
@@ -197,11 +153,9 @@ function useFocusOnRequest(input: { readonly current: HTMLInputElement | null })
 
 /** A running search and its results so far. */
 interface EventSearch {
-  readonly scan: IncrementalScan;
-  readonly found: () => readonly EventSearchHit[];
+  readonly scan: IncrementalScan & { readonly hits: readonly ListedEvent[] };
   readonly glance: SamplingSearch;
-  /** Hits from the quick preview scan in steps that the full scan has not reached yet. */
-  readonly ahead: () => readonly EventSearchHit[];
+  readonly toListed: (hit: ListedEvent) => ListedEvent;
 }
 
 /** Input that matches this pattern is parsed as a condition. Other input is a full-text search. */
@@ -222,7 +176,7 @@ export function parseEventSearch(
   if (!CONDITION_SYNTAX.test(value) && value.trim() !== 'logsDiffer') {
     const scan = new WordScan(timeline, words, (event) => getSearchText(event, text, name));
     const glance = new SamplingSearch(timeline, EVERY_EVENT, (step) => {
-      let hits: EventSearchHit[] = [];
+      let hits: ListedEvent[] = [];
       timeline.visitEvents(step, step, (_, events) => (hits = scan.findHits(events.slice(0, EVENT_BATCH_SIZE))));
       return hits;
     });
@@ -236,18 +190,9 @@ export function parseEventSearch(
   };
 }
 
-function createSearch(
-  scan: IncrementalScan & { readonly hits: readonly EventSearchHit[] },
-  glance: SamplingSearch,
-): EventSearch {
-  const listed = (hits: readonly EventSearchHit[]) => (scan.query.usesEvents ? hits : hits.map(toStepHit));
-  const ahead = () => listed(glance.hits.filter(({ step }) => step > scan.step));
-  return { scan, glance, found: () => listed(scan.hits), ahead };
-}
-
 /** A condition on the state matches a whole step rather than one of its events. */
-function toStepHit({ step }: EventSearchHit): EventSearchHit {
-  return { step, i: -1 };
+function createSearch(scan: EventSearch['scan'], glance: SamplingSearch): EventSearch {
+  return { scan, glance, toListed: ({ step, i }) => ({ step, i: scan.query.usesEvents ? i : -1 }) };
 }
 
 function getSearchText(event: TraceEvent, text: Messages, name: HostNamer): string {
@@ -270,12 +215,12 @@ const EVENT_BATCH_SIZE = 1000;
 
 /** Finds the events whose description contains all the given words. */
 class WordScan extends IncrementalScan {
-  readonly hits: EventSearchHit[] = [];
+  readonly hits: ListedEvent[] = [];
   private readonly words: readonly string[];
   private readonly getSearchText: (event: TraceEvent) => string;
   /** Events after step `readTo` that are replayed but not yet searched, and the hits among those already searched. */
   private readonly unread: TraceEvent[] = [];
-  private readonly found: EventSearchHit[] = [];
+  private readonly found: ListedEvent[] = [];
   private readTo = -1;
 
   constructor(timeline: Timeline, words: readonly string[], getSearchText: (event: TraceEvent) => string) {
@@ -301,7 +246,7 @@ class WordScan extends IncrementalScan {
     for (const event of events) this.unread.push(event);
   }
 
-  findHits(events: readonly TraceEvent[]): EventSearchHit[] {
+  findHits(events: readonly TraceEvent[]): ListedEvent[] {
     return events.flatMap((event) => {
       const searchText = this.getSearchText(event);
       return this.words.every((word) => searchText.includes(word)) ? { step: event.step, i: event.i } : [];

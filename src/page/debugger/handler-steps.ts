@@ -1,8 +1,10 @@
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { RuleId, RuleValue } from '../../raft/rules.ts';
 import { followersOf, type Server } from '../../raft/server.ts';
-import { isAgainstRaft, listDecisionsAt, type StepDecision } from '../../run/timeline/decisions.ts';
+import { listStoryRows } from '../../run/story/rows.ts';
+import { isAgainstRaft, isRoutineDecision, listDecisionsAt, type StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
+import { describeNotes, describeViolations } from '../../texts/describe/story/notes.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 
@@ -11,26 +13,6 @@ export type HandlerLine = { readonly changes: readonly string[] } & (
   | { readonly kind: 'check'; readonly check: StepDecision; readonly isRoutine: boolean }
   | { readonly kind: 'append' | 'update' }
 );
-
-/** The outcome with which a rule lets the handler go on as usual. Such checks are hidden until asked for. */
-const ROUTINE_OUTCOMES: { readonly [R in RuleId]?: boolean } = {
-  newerTermRule: false,
-  staleRequestRule: false,
-  staleResponseRule: false,
-  conflictRule: false,
-  followerCommitRule: false,
-  leaderOnlyRule: false,
-  checkQuorumRule: false,
-  completedWriteRule: true,
-  pipelineWindowRule: true,
-  snapshotSizeRule: false,
-  snapshotNeededRule: false,
-  removedLeaderRule: false,
-  transferTimeoutRule: false,
-  transferPauseRule: false,
-  duplicateCommandRule: false,
-  sessionExpiryRule: false,
-};
 
 function getServer(timeline: Timeline, step: number, id: number | null): Server | null {
   const state = timeline.worldAt(step).hosts.find(({ address }) => address === id)?.state;
@@ -50,10 +32,13 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
     const changes = [...diffVariables(before, after, text, name), ...removed];
     const isEffect = check?.decision.outcome === true;
     if (check !== null) {
-      const { decision } = check;
-      const isUsual = ROUTINE_OUTCOMES[decision.rule] === decision.outcome && !isAgainstRaft(decision);
       const own = isEffect ? changes : [];
-      lines.push({ kind: 'check', check, changes: own, isRoutine: isUsual && own.length === 0 });
+      lines.push({
+        kind: 'check',
+        check,
+        changes: own,
+        isRoutine: isRoutineDecision(check.decision) && own.length === 0,
+      });
     }
     if (!isEffect && changes.length > 0) lines.push({ kind: 'update', changes });
     if (added.length > 0) lines.push({ kind: 'append', changes: added });
@@ -61,6 +46,27 @@ export function listHandlerLines(timeline: Timeline, step: number, text: Message
   addLines(null, first, checks[0]?.state ?? last);
   for (const [nth, check] of checks.entries()) addLines(check, check.state, checks[nth + 1]?.state ?? last);
   return lines;
+}
+
+/**
+ * Says how a step goes against Raft, unless one of its checks shows that, and which safety rules it violates. Many
+ * broken rules replace a part of the protocol that is no check.
+ */
+export function listFaults(
+  timeline: Timeline,
+  step: number,
+  lines: readonly HandlerLine[],
+  texts: Messages,
+  name: HostNamer,
+): string[] {
+  const isShown =
+    timeline.spec.secret !== true && lines.some((line) => line.kind === 'check' && isAgainstRaft(line.check.decision));
+  const steps = listStoryRows(timeline, step, step).flatMap((row) => row.steps);
+  const own = steps.filter((other) => other.step === step && other.isDeviation && !isShown);
+  const violations = timeline.violations.filter((violation) => violation.step === step);
+  const context = { timeline, name, texts };
+  const row = { kind: 'local', steps: own.map((other) => ({ ...other, violations: [] })), losses: [] } as const;
+  return [...describeNotes(row, context), ...describeViolations(violations, context)];
 }
 
 function diffVariables(before: Server, after: Server, { common }: Messages, name: HostNamer): string[] {

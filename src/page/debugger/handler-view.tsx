@@ -1,10 +1,13 @@
 import './handler.css';
 import { type ReactNode, useMemo, useState } from 'react';
-import type { ClusterEnvelope, TraceEvent } from '../../engine/cluster/types.ts';
+import { type ClusterEnvelope, ELECTION_TIMER, type TraceEvent } from '../../engine/cluster/types.ts';
+import { isClient } from '../../engine/simulation/types.ts';
 import { getMessageName } from '../../picture/figure/message-appearance.ts';
-import { flipDecision, isAgainstRaft, type StepDecision } from '../../run/timeline/decisions.ts';
+import { isAgainstRaft, type StepDecision } from '../../run/timeline/decisions.ts';
+import { findReceivedAt } from '../../run/timeline/move.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
+import { describeOutcome, flipDecision } from '../commands/edit-commands.ts';
 import { listMessageFields } from '../commands/message-fields.ts';
 import { Button } from '../controls/button.tsx';
 import type { TimelineStep } from '../controls/displayed-step.ts';
@@ -12,18 +15,18 @@ import { ToolSlot } from '../controls/tool-slot.tsx';
 import { showRuleInSummary } from '../layout/panes.ts';
 import { isCommitmentHidden } from '../scene/focus.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
-import { listStopsKept } from '../store/branching.ts';
 import { useAppState } from '../store/hooks.ts';
-import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import { formatComparedValues, type HandlerLine, listHandlerLines } from './handler-steps.ts';
+import { formatComparedValues, type HandlerLine, listFaults, listHandlerLines } from './handler-steps.ts';
 
-export function findReceivedMessage(events: readonly TraceEvent[]): ClusterEnvelope | undefined {
-  return events.flatMap(({ fact }) => (fact.type === 'MessageReceived' ? fact.envelope : []))[0];
+interface Props extends TimelineStep {
+  /** Describes the step. It is shown if it is wanted, or if there is no check that says the same. */
+  readonly sentence: string;
+  readonly isSentenceWanted: boolean;
 }
 
 /** Shows a step as a walk through its handler: the message, each check with its effect, and what was sent. */
-export function HandlerView({ timeline, step }: TimelineStep) {
+export function HandlerView({ timeline, step, sentence, isSentenceWanted }: Props) {
   const text = useText();
   const name = useHostNamer();
   const hidesAnswer = useAppState(isAwaitingAnswer);
@@ -33,18 +36,30 @@ export function HandlerView({ timeline, step }: TimelineStep) {
     [timeline, step, text, name, hidesAnswer],
   );
   const events = timeline.eventsOf(step);
-  const received = findReceivedMessage(events);
+  const received = findReceivedAt(timeline, step);
   const isRoutine = (line: HandlerLine): boolean => line.kind === 'check' && line.isRoutine;
   const routineCount = lines.filter(isRoutine).length;
+  const hasCheck = lines.some((line) => line.kind === 'check' && !line.isRoutine);
+  const faults = useMemo(
+    () => (hidesAnswer ? [] : listFaults(timeline, step, lines, text, name)),
+    [timeline, step, lines, text, name, hidesAnswer],
+  );
   return (
     <div className="handler">
       {received !== undefined && <MessageFields envelope={received} />}
+      {!hidesAnswer && (isSentenceWanted || !hasCheck) && <p className="insp-why">{sentence}</p>}
       <ol aria-label={text.workbench.checks}>
         {lines.map(
           (line, nth) =>
             // biome-ignore lint/suspicious/noArrayIndexKey: a rule can be asked twice, so only the position identifies a line.
             (showsRoutine || !isRoutine(line)) && <Line key={nth} timeline={timeline} step={step} line={line} />,
         )}
+        {faults.map((fault) => (
+          <li key={fault} className="handler-wrong">
+            <span aria-hidden="true">✗</span>
+            <div>{fault}</div>
+          </li>
+        ))}
       </ol>
       <div className="handler-end">
         <p>{!hidesAnswer && describeSentMessages(events, text, name)}</p>
@@ -104,20 +119,9 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
   const { workbench, common } = text;
   const { rule, outcome } = check.decision;
   const answer = outcome ? common.yes : common.no;
-  const title = text.ruleTitle(rule);
-  const statement =
-    workbench.outcomes[rule]?.[outcome ? 0 : 1] ??
-    workbench.outcome(title.charAt(0).toUpperCase() + title.slice(1), answer);
   // In a lab, finding the check that went wrong is the student's task.
   const isWrong = timeline.spec.secret !== true && isAgainstRaft(check.decision);
-  const flip = (): void => {
-    const store = appStore.getState();
-    const { timeline: flipped, sharedStep } = flipDecision(timeline, step, check);
-    const branchName = workbench.flipped(name(check.server), title, outcome ? common.no : common.yes);
-    store.openBranch(flipped, sharedStep, branchName, listStopsKept(store, sharedStep));
-    flipped.extendTo({ steps: step + 1 });
-    store.seekStep(step + 1);
-  };
+  const flip = (): void => flipDecision(step, check, false, { text, name });
   return (
     <li data-rule={rule} className={isWrong ? 'handler-wrong' : undefined}>
       <span role="img" aria-label={answer}>
@@ -125,7 +129,7 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
       </span>
       <div>
         <span>
-          {statement}{' '}
+          {describeOutcome(rule, outcome, text)}{' '}
           <Button className="handler-source" title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
             {text.ruleSource(rule)}
           </Button>{' '}
@@ -146,6 +150,11 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
   );
 }
 
+/** The timers of clients and of the small protocols have the same numbers. */
+function setsElectionTimer({ server, fact }: TraceEvent): boolean {
+  return fact.type === 'TimerSet' && fact.timer === ELECTION_TIMER && server !== null && !isClient(server);
+}
+
 function describeSentMessages(events: readonly TraceEvent[], text: Messages, name: HostNamer): string {
   const receivers = new Map<string, Set<string>>();
   for (const { fact } of events) {
@@ -154,6 +163,7 @@ function describeSentMessages(events: readonly TraceEvent[], text: Messages, nam
     receivers.set(kind, (receivers.get(kind) ?? new Set<string>()).add(name(fact.envelope.to)));
   }
   const sentences = [...receivers].map(([kind, hosts]) => text.workbench.sends(kind, [...hosts].join(', ')));
+  if (name.isLesson !== true && events.some(setsElectionTimer)) sentences.push(text.workbench.restartsTimer);
   if (events.some(({ fact }) => fact.type === 'MessagesHeldBack')) sentences.push(text.workbench.waitsForDisk);
   return sentences.join(text.betweenSentences);
 }

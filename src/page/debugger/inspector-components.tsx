@@ -2,7 +2,6 @@ import '../controls/controls.css';
 import './inspector.css';
 import { type ReactNode, useState } from 'react';
 import { formatMs } from '../../base/time.ts';
-import type { WorldDifference } from '../../engine/cluster/differences.ts';
 import { Button } from '../controls/button.tsx';
 import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
@@ -137,8 +136,6 @@ interface EventLink {
   readonly i: number;
   readonly title: string;
   readonly atUs?: number;
-  /** Marks an event at which a server did not follow Raft. */
-  readonly warning?: string | undefined;
 }
 
 /** A list of events. Clicking one seeks to it and selects it. */
@@ -148,7 +145,7 @@ export function EventLinkList({ links, current }: { readonly links: readonly Eve
   return (
     <>
       <ol className="row-buttons">
-        {shown.map(({ step, i, title, atUs, warning }) => (
+        {shown.map(({ step, i, title, atUs }) => (
           <li key={`${step}.${i}`}>
             <Button
               aria-current={step === current || undefined}
@@ -157,47 +154,12 @@ export function EventLinkList({ links, current }: { readonly links: readonly Eve
                 select({ kind: 'event', step, i });
               }}
             >
-              <b>#{step}</b>{' '}
-              <span>
-                {title} {warning !== undefined && <strong className="against-raft">{warning}</strong>}
-              </span>{' '}
-              {atUs !== undefined && <i>{formatMs(atUs)}</i>}
+              <b>#{step}</b> <span>{title}</span> {atUs !== undefined && <i>{formatMs(atUs)}</i>}
             </Button>
           </li>
         ))}
       </ol>
       {more}
-    </>
-  );
-}
-
-/** Differences beyond this number are only counted. */
-const MAX_LISTED_DIFFERENCES = 40;
-
-/** Truncates long values, such as the session table of a state machine. */
-const truncate = (value: string): string => (value.length > 200 ? `${value.slice(0, 200)}…` : value);
-
-/** Lists the values that differ between two states, side by side. */
-export function DifferenceTable(props: {
-  readonly found: readonly WorldDifference[];
-  /** Column titles for the two states. */
-  readonly titles: readonly [string, string];
-}) {
-  const { found, titles } = props;
-  const { order, common } = useText();
-  const shown = found.slice(0, MAX_LISTED_DIFFERENCES);
-  return (
-    <>
-      <InspectorTable
-        className="insp-differences"
-        head={[order.difference, ...titles]}
-        rows={shown.map(({ where, path, one, other }) => [
-          `${where === 'network' ? order.network : where} ${path}`,
-          truncate(one ?? common.none),
-          truncate(other ?? common.none),
-        ])}
-      />
-      {found.length > shown.length && <p className="insp-note">{order.moreDifferences(found.length - shown.length)}</p>}
     </>
   );
 }

@@ -18,28 +18,16 @@ import { InspectorHeader, NameValueSection } from './inspector-components.tsx';
 import { LinkPanel, MessagePanel } from './message-panel.tsx';
 import { ProcessPanel, ServerPanel } from './server-panel.tsx';
 
-const ChoicesPanel = lazyComponent(() => import('./choices-panel.tsx'));
 const WhyNotPanel = lazyComponent(() => import('./why-not-panel.tsx'));
 
-/**
- * The Details panel. Shows, in order of priority: an open "why not?" question, the manual scheduling list, the
- * selection, or the current event.
- */
+/** The Details panel. Shows, in order of priority: an open "why not?" question, the selection, or the current event. */
 export default function Inspector() {
   const { inspector } = useText();
   const selection = useDeferredIfRunIsLong(useAppState((state) => state.selection));
   const question = useAppState((state) => state.whyNot);
-  const isScheduling = useAppState((state) => state.isChoosing);
-  const overridePanel =
-    question === null ? (
-      isScheduling && <ChoicesPanel />
-    ) : (
-      <WhyNotPanel key={JSON.stringify(question)} question={question} />
-    );
   const box = useRef<HTMLElement>(null);
   // Scroll to the top when the subject changes. Stepping keeps the scroll position, so a value can be followed.
-  const compared = useAppState((state) => state.compared);
-  const subject = question ?? (isScheduling || (selection ?? compared));
+  const subject = question ?? selection;
   const shown = useRef(subject);
   useLayoutEffect(() => {
     if (box.current !== null && shown.current !== subject) box.current.scrollTop = 0;
@@ -47,7 +35,9 @@ export default function Inspector() {
   }, [subject]);
   return (
     <aside ref={box} className="inspector" aria-label={inspector.region}>
-      {overridePanel || (
+      {question !== null ? (
+        <WhyNotPanel key={JSON.stringify(question)} question={question} />
+      ) : (
         <>
           {selection !== null && selection.kind !== 'event' && (
             <p className="text-buttons insp-back">
@@ -61,15 +51,12 @@ export default function Inspector() {
   );
 }
 
-/** Follows the cursor, unless the user has pinned an event of this run. */
 function CurrentEvent() {
-  const { timeline, step, steps } = useDisplayedStep();
-  const pinned = useAppState((state) => state.pinned);
-  const shown = pinned?.timeline === timeline ? pinned.step : step;
+  const { timeline, step } = useDisplayedStep();
   const i = useAppState(({ selection }) =>
-    selection?.kind === 'event' && selection.step === shown ? selection.i : null,
+    selection?.kind === 'event' && selection.step === step ? selection.i : null,
   );
-  return <EventPanel timeline={timeline} step={shown} steps={steps} i={i} />;
+  return <EventPanel timeline={timeline} step={step} i={i} />;
 }
 
 function Selected({ selection }: { readonly selection: Selection }) {

@@ -3,7 +3,7 @@ import type { ClusterEnvelope, World } from '../../engine/cluster/types.ts';
 import type { Address, MessageRef } from '../../engine/simulation/types.ts';
 import { formatMessageName } from '../../engine/simulation/world.ts';
 import type { Messages } from '../../texts/index.ts';
-import { findMessageInFlight } from '../commands/commands.ts';
+import { findMessageInFlight } from '../commands/message-commands.ts';
 import { type Field, listMessageFields } from '../commands/message-fields.ts';
 import { findLink } from '../commands/topology.ts';
 import { isCommitmentHidden } from '../scene/focus.ts';

@@ -1,3 +1,5 @@
+import '../controls/controls.css';
+import './query-list.css';
 import { type ComponentProps, type ReactNode, type SubmitEvent, useEffect, useId, useRef, useState } from 'react';
 import { Icon } from '../../picture/marks/icons.tsx';
 import type { parseQuery, Query } from '../../run/query/compile.ts';

@@ -1,7 +1,8 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { US_PER_SECOND } from '../../base/time.ts';
 import { DifferenceFinder, type FirstDifference, findMatchingStep } from '../../run/timeline/comparison.ts';
+import { getSettledUs } from '../../run/timeline/forecast.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
-import type { RenderedStep } from '../controls/displayed-step.ts';
 import { subscribeFrame } from '../store/frame.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import type { Branch } from '../store/types.ts';
@@ -9,8 +10,10 @@ import type { Branch } from '../store/types.ts';
 /** Work per task, in steps. Comparing encodes both worlds, so it is much slower than simulating. */
 const SIMULATED_STEPS_PER_TASK = 500;
 const COMPARED_STEPS_PER_TASK = 20;
-/** Minimum wall-clock time between two renders during playback, as for the current run's picture. */
-const PLAYBACK_INTERVAL_MS = 30;
+/** A comparison looks at most this far beyond what has been played. */
+const MAX_AHEAD_US = 10 * US_PER_SECOND;
+/** Minimum wall-clock time between two renders during playback. */
+const PLAYBACK_INTERVAL_MS = 100;
 
 /** Returns the step of a run at the current run's moment, as far as it is simulated. */
 export function getBesideStep(beside: Timeline): number {
@@ -20,22 +23,21 @@ export function getBesideStep(beside: Timeline): number {
 }
 
 /** Follows the cursor in the run beside the current one. Playback pauses at its violations, too. */
-export function useBesideStep(beside: Timeline): RenderedStep {
+export function useBesideStep(beside: Timeline): number {
   const { subscribe, getSnapshot } = useMemo(() => followBeside(beside), [beside]);
   return useSyncExternalStore(subscribe, getSnapshot);
 }
 
 function followBeside(timeline: Timeline) {
-  const read = (step: number): RenderedStep => ({ timeline, step, world: timeline.worldAt(step) });
-  let drawn = read(getBesideStep(timeline));
+  let drawn = getBesideStep(timeline);
   const subscribe = (onChange: () => void): (() => void) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let wasPlaying = false;
     const update = (): void => {
       timer = undefined;
       const step = getBesideStep(timeline);
-      const before = drawn.step;
-      if (step !== before) drawn = read(step);
+      const before = drawn;
+      drawn = step;
       onChange();
       const { playing, seekTime } = appStore.getState();
       const broken = timeline.violations.find((violation) => before < violation.step && violation.step <= step);
@@ -58,7 +60,7 @@ function followBeside(timeline: Timeline) {
   return { subscribe, getSnapshot: () => drawn };
 }
 
-/** Simulates both runs equally far and looks for their first difference, which it also puts on the timeline bar. */
+/** Simulates both runs equally far, until both have settled, and looks for their first difference, which it also puts on the timeline bar. */
 export function useFirstDifference([first, second]: readonly [Branch, Branch]): FirstDifference | null {
   const a = first.timeline;
   const b = second.timeline;
@@ -67,16 +69,15 @@ export function useFirstDifference([first, second]: readonly [Branch, Branch]): 
   const [, setFound] = useState<FirstDifference | null>(null);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
+    const settledUs = Math.min(Math.max(getSettledUs(a), getSettledUs(b)), Math.max(a.endUs, b.endUs) + MAX_AHEAD_US);
     const work = (): void => {
-      const current = currentTimeline(appStore.getState());
-      const { steps } = current;
-      const limit = { atUs: Math.max(a.endUs, b.endUs), maxSteps: SIMULATED_STEPS_PER_TASK };
+      const limit = { atUs: Math.max(a.endUs, b.endUs, settledUs), maxSteps: SIMULATED_STEPS_PER_TASK };
       const hasGrown = a.extendTo(limit) + b.extendTo(limit) > 0;
       const hasMore = finder.advance(COMPARED_STEPS_PER_TASK);
       timer = hasGrown || hasMore ? setTimeout(work) : undefined;
       setFound(finder.found);
       appStore.setState({ firstDifferenceUs: finder.found?.atUs ?? null });
-      if (current.steps > steps) appStore.setState(({ revision }) => ({ revision: revision + 1 }));
+      if (hasGrown) appStore.setState(({ revision }) => ({ revision: revision + 1 }));
     };
     timer = setTimeout(work);
     const unsubscribe = appStore.subscribe(({ revision }, before) => {

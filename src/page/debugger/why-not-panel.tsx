@@ -25,7 +25,7 @@ import { describeExperiment, getActionsLabel } from '../../texts/describe/repair
 import { describeCondition } from '../../texts/describe/why-not.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
-import { findMessageInFlight } from '../commands/commands.ts';
+import { findMessageInFlight } from '../commands/message-commands.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { useWork } from '../controls/use-work.ts';

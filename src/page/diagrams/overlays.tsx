@@ -1,5 +1,4 @@
 import { useEffect, useRef } from 'react';
-import { isClient } from '../../engine/simulation/types.ts';
 import type { SpaceTimeDrawing } from '../../picture/figure/diagram.ts';
 import { captionAt } from '../../picture/figure/subject.ts';
 import {
@@ -13,7 +12,6 @@ import {
 import { getTruthIntervals } from '../../picture/layout/truth-strip.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
 import { getClaimScan } from '../../run/query/scan.ts';
-import { getLogicalClocks, type LogicalTimestamp } from '../../run/timeline/causality.ts';
 import type { CausalCones } from '../../run/timeline/cones.ts';
 import type { MessageTransit } from '../../run/timeline/message-transits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
@@ -47,12 +45,10 @@ export function CausalConeArea({
 
 interface HighlightsProps extends FrameProps, TimelineStep, Pick<SpaceTimeDrawing, 'slants'> {
   readonly cones: CausalCones | null;
-  /** The step of the reference event for comparisons. */
-  readonly comparedStep: number | null;
 }
 
 /** Highlights the current event and its messages, the selected message, and the messages in the causal cones. */
-export function DiagramHighlights({ frame, timeline: { index }, step, slants, cones, comparedStep }: HighlightsProps) {
+export function DiagramHighlights({ frame, timeline: { index }, step, slants, cones }: HighlightsProps) {
   const selection = useAppState((state) => state.selection);
   const highlight = (className: string, shouldHighlight: (passage: MessageTransit) => boolean) => {
     const paths = slants.filter(({ passage }) => shouldHighlight(passage)).map(formatMessageLinePath);
@@ -79,7 +75,6 @@ export function DiagramHighlights({ frame, timeline: { index }, step, slants, co
           : endStep === step || envelope.sentStep === step,
       )}
       {step > 0 && ring('st-here', step)}
-      {comparedStep !== null && ring('st-kept', comparedStep)}
     </g>
   );
 }
@@ -132,43 +127,4 @@ export function ClaimRows({ frame, timeline }: FrameProps) {
       </g>
     );
   });
-}
-
-const ORDER_SYMBOLS = { before: '<', after: '>', concurrent: '∥', same: '=' } as const;
-
-/**
- * Shows the causal order of the current and the reference event, and compares their vector clocks element by element.
- */
-export function CausalOrderVerdict({ timeline, step, comparedStep }: TimelineStep & { readonly comparedStep: number }) {
-  const nameOf = (other: number): string => nameOfStep(timeline, other);
-  const { spacetime } = useText();
-  const clocks = getLogicalClocks(timeline);
-  const a = clocks.getTimestamp(comparedStep);
-  const b = clocks.getTimestamp(step);
-  const verdict = clocks.compare(comparedStep, step);
-  if (a === null || b === null || verdict === null || verdict === 'same') return null;
-  const servers = timeline
-    .worldAt(step)
-    .hosts.map(({ address }) => address)
-    .filter((address) => !isClient(address));
-  const toVector = ({ vector }: LogicalTimestamp): number[] => servers.map((address) => vector.get(address) ?? 0);
-  const others = toVector(b);
-  const pairs = toVector(a).map((number, position) => {
-    const facing = others[position] ?? 0;
-    return `${number} ${number < facing ? '<' : number > facing ? '>' : '='} ${facing}`;
-  });
-  return (
-    <p className="st-verdict" role="status">
-      <strong>
-        {nameOf(comparedStep)} {ORDER_SYMBOLS[verdict]} {nameOf(step)}
-      </strong>{' '}
-      {spacetime.verdicts[verdict](nameOf(comparedStep), nameOf(step))} <span className="mono">{pairs.join(', ')}</span>
-    </p>
-  );
-}
-
-/** Returns the event's name in a lesson, or else its step number. */
-function nameOfStep(timeline: Timeline, step: number): string {
-  for (const { fact } of timeline.eventsOf(step)) if (fact.type === 'Did' && fact.event !== '') return fact.event;
-  return `#${step}`;
 }

@@ -46,7 +46,7 @@ import { openMenu } from '../store/open-menu.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { AppState } from '../store/types.ts';
-import { CausalConeArea, CausalOrderVerdict, ClaimRows, DiagramHighlights, TimeCursor } from './overlays.tsx';
+import { CausalConeArea, ClaimRows, DiagramHighlights, TimeCursor } from './overlays.tsx';
 
 /** A click within this many px of a message or event hits it. */
 const HIT_RADIUS = 9;
@@ -109,9 +109,7 @@ function useHighlights({ timeline, step }: TimelineStep, stamps: LogicalClockKin
   const selected = useSelectedCausalCones();
   // Logical clocks count an event's causal past, so show that past whenever timestamps are on.
   const cones = isEnabled ? (selected ?? (stamps === 'none' ? null : getCausalCones(timeline, step))) : null;
-  const compared = useAppState((state) => (state.compared?.branchId === state.branchId ? state.compared.step : null));
-  const comparedStep = isEnabled && compared !== null && compared <= timeline.steps ? compared : null;
-  return { selected, cones, ofSelected: selected && cones, kept: comparedStep };
+  return { selected, cones, ofSelected: selected && cones };
 }
 
 function Diagram() {
@@ -124,12 +122,7 @@ function Diagram() {
   const playing = useAppState((state) => state.playing);
   const asking = useAppState(isAwaitingAnswer);
   const { hasPaneControls, showsFuture } = useLayout();
-  const {
-    selected,
-    cones,
-    ofSelected,
-    kept: comparedStep,
-  } = useHighlights({ timeline, step }, stamps, !playing && !asking);
+  const { selected, cones, ofSelected } = useHighlights({ timeline, step }, stamps, !playing && !asking);
   const effects = showsFuture ? ofSelected : null;
   const { fromUs, spanUs } = frame.window;
   const { hosts } = timeline.worldAt(step);
@@ -161,7 +154,7 @@ function Diagram() {
           {cones !== null && <CausalConeArea frame={frame} timeline={timeline} cones={cones} side="past" />}
           {effects !== null && <CausalConeArea frame={frame} timeline={timeline} cones={effects} side="future" />}
           <MemoizedMarks marks={picture.marks} />
-          {!playing && <DiagramHighlights {...{ frame, timeline, step, slants, comparedStep }} cones={ofSelected} />}
+          {!playing && <DiagramHighlights {...{ frame, timeline, step, slants }} cones={ofSelected} />}
           <MemoizedMarks marks={picture.labels} />
           {!asking && <ClaimRows frame={frame} timeline={timeline} />}
           <g>
@@ -177,7 +170,6 @@ function Diagram() {
         <TimeCursor frame={frame} futureOpacity={asking || !showsFuture ? Number(playing) : 0.62} />
       </div>
       {range.passages === null && <p>{text.tooMany((range.toStep - range.fromStep).toLocaleString('en'))}</p>}
-      {comparedStep !== null && <CausalOrderVerdict timeline={timeline} step={step} comparedStep={comparedStep} />}
       {cones !== null && hasPaneControls && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}
     </div>
   );

@@ -1,5 +1,5 @@
 import type { PaneChoice, PaneId } from '../store/pane-choice.ts';
-import { PLAIN_PICTURE } from '../store/pane-choice.ts';
+import { LIST_PANES, PLAIN_PICTURE } from '../store/pane-choice.ts';
 import type { ViewState } from '../store/view.ts';
 import type { ScreenSize, Viewport } from '../store/view-types.ts';
 
@@ -15,11 +15,13 @@ export interface SceneFacts {
   readonly asksForTap: boolean;
   readonly isFirstVisit: boolean;
   readonly isComparing: boolean;
+  /** Whether the headline has more to say than the story: a stop's text, or that of a tool. */
+  readonly hasOwnHeadline: boolean;
 }
 
 type LayoutView = Pick<
   ViewState,
-  'view' | 'route' | 'isOpeningLink' | 'panes' | 'savedPanes' | 'tabs' | 'table' | 'diagram' | 'whyNot'
+  'view' | 'route' | 'isOpeningLink' | 'panes' | 'savedPanes' | 'tabs' | 'table' | 'diagram' | 'whyNot' | 'overlay'
 >;
 
 /** A region of the page. Several panes in one slot are tabs. */
@@ -42,8 +44,15 @@ export interface Layout {
   /** The slots of the plain picture. */
   readonly main: PaneSlot;
   readonly beside: readonly PaneSlot[];
-  /** The debugger's areas that can have tabs. If this is not null, the debugger replaces `main` and `beside`. */
-  readonly debugger: { readonly servers: PaneSlot; readonly time: PaneSlot } | null;
+  /** If this is not null, the debugger replaces `main` and `beside`. */
+  readonly debugger: {
+    readonly story: PaneSlot;
+    readonly table: PaneSlot;
+    /** Where Now and the event do not fit together, they are the tabs 'logs' and 'details' of this slot. */
+    readonly side: PaneSlot | null;
+  } | null;
+  /** In the debugger, the story's current row takes the headline's place. */
+  readonly hasHeadline: boolean;
   /** Whether panes show what a debugging user needs. Also true on a phone, where the debugger's panes are tabs. */
   readonly isDebugging: boolean;
   /** Whether the picture is read from a distance, so that it leaves out fine print. */
@@ -72,16 +81,16 @@ export const PANES_BY_LINK_NAME = new Map<string | undefined, PaneId>([
   ['cluster', 'cluster'],
   ['logs', 'logs'],
   ['spacetime', 'spaceTime'],
-  ['events', 'events'],
+  ['events', 'story'],
   ['inspector', 'details'],
 ]);
 
-export const DEBUGGER_PANES = ['logs', 'spaceTime', 'events', 'details'] as const;
+export const DEBUGGER_PANES = ['logs', 'story', 'spaceTime', 'details'] as const;
 
 /** The panes that share a slot when more than two stand beside the main one. */
 const TAB_GROUPS: readonly (readonly PaneId[])[] = [
   ['picture', 'logs', 'spaceTime'],
-  ['details', 'events', 'rules'],
+  ['details', 'story', 'rules'],
 ];
 
 /** Returns the user's choice of panes for this scene. Frames and the first visit ignore the saved one. */
@@ -126,10 +135,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const toSlot = (panes: readonly PaneId[]): PaneSlot => createSlot(panes, inputs);
   const [main = [], ...beside] = arrangePicture(open, inputs);
   const hasDebugger = choice.isDebuggerOpen && !isSmall;
-  const areas = {
-    servers: toSlot(open.includes('picture') ? ['picture', 'logs'] : ['logs']),
-    time: toSlot(open.includes('rules') ? ['spaceTime', 'rules'] : ['spaceTime']),
-  };
+  const hasHeadline = !hasDebugger || scene.hasOwnHeadline;
   return {
     shell: chooseShell(inputs),
     screen,
@@ -137,18 +143,33 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     hasComparisonAnswer: view.whyNot !== null && !hasDebugger && screen !== 'room',
     main: toSlot(main),
     beside: beside.map(toSlot),
-    debugger: hasDebugger ? areas : null,
+    debugger: hasDebugger ? arrangeDebugger(open, inputs) : null,
+    hasHeadline,
     isDebugging: choice.isDebuggerOpen,
     isEnlarged: isRoom,
     hasPaneControls: !isRoom,
     showsFuture: !isRoom,
-    headlineActions: isRoom ? null : isSmall ? 'asks' : 'head',
+    headlineActions: isRoom || !hasHeadline ? null : isSmall ? 'asks' : 'head',
     offersNextScene: !isFrame,
     hasCompactActionBar: isRoom || isSmall,
     hasDebuggerButton: !isRoom && !isSmall && !(isFrame && view.view.panels !== undefined),
-    hasLowTimeline: isFrame,
+    hasLowTimeline: isFrame || (!hasHeadline && screen !== 'wide'),
     table: describeTable(open.includes('logs'), inputs),
   };
+}
+
+function arrangeDebugger(open: readonly PaneId[], inputs: Inputs): NonNullable<Layout['debugger']> {
+  const rules = open.filter((pane) => pane === 'rules');
+  return {
+    story: createSlot(['story', 'spaceTime', ...listOfferedLists(inputs), ...rules], inputs),
+    table: createSlot(open.includes('picture') ? ['picture', 'logs'] : ['logs'], inputs),
+    side: inputs.isRoomy ? null : createSlot(['logs', 'details'], inputs),
+  };
+}
+
+/** The small protocols have no values to watch. */
+function listOfferedLists({ scene, choice }: Inputs): readonly PaneId[] {
+  return LIST_PANES.filter((pane) => choice.isDebuggerOpen && !(scene.isLesson && pane === 'list-watches'));
 }
 
 function chooseShell({ view: { route, isOpeningLink, view } }: Inputs): Layout['shell'] {
@@ -174,6 +195,7 @@ function isPaneOpen(pane: PaneId, { view, isRoom, choice, wanted }: Inputs): boo
 /** Distributes the open panes of the plain picture over slots, the main slot first. */
 function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (readonly PaneId[])[] {
   const { scene, screen, isSmall, given } = inputs;
+  if (inputs.isRoom && inputs.view.overlay.showsStory) return [['story']];
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((pane) => pane !== main);
   const hasOwnTable = !scene.isLesson && given.length === 0;
@@ -196,7 +218,7 @@ function arrangePhone(
 ): (readonly PaneId[])[] {
   const { scene, screen, isTall, isRoom, isFrame } = inputs;
   const offersAll = !isRoom && !isFrame;
-  const offered = listOfferedPanes(scene);
+  const offered = [...listOfferedPanes(scene), ...listOfferedLists(inputs)];
   const others = beside.filter((pane) => pane !== 'logs');
   const canStack =
     screen === 'phone' && isTall && hasOwnTable && others.every((pane) => offersAll && pane !== 'picture');
@@ -215,12 +237,16 @@ function createSlot(panes: readonly PaneId[], { view, scene, choice, given, want
   return { panes, active, isClosable: isUsers && !choice.isDebuggerOpen && choice.sidePanes.includes(active) };
 }
 
-function describeTable(isOpen: boolean, { scene, isRoom, isFrame, choice, given }: Inputs): Layout['table'] {
+function describeTable(isOpen: boolean, { view, scene, isRoom, isFrame, choice, given }: Inputs): Layout['table'] {
   const isDetailed = !scene.isFirstVisit && (choice.isDebuggerOpen || choice.sidePanes.includes('details'));
   return {
     isDetailed,
     canScale: !isDetailed && !isFrame,
     canFold: !isFrame && !choice.isDebuggerOpen,
-    canUnfold: !isOpen && !scene.isLesson && given.length === 0 && (!isRoom || scene.primaryPane === 'cluster'),
+    canUnfold:
+      !isOpen &&
+      !scene.isLesson &&
+      given.length === 0 &&
+      (!isRoom || (scene.primaryPane === 'cluster' && !view.overlay.showsStory)),
   };
 }

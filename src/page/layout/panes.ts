@@ -3,9 +3,9 @@ import type { PictureName } from '../../run/scenario/types.ts';
 import type { WhyNotQuestion } from '../../run/why-not/why-not.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { restoreFocusTo } from '../store/open-menu.ts';
-import type { ListPaneId, PaneChoice, PaneId } from '../store/pane-choice.ts';
-import { SIDE_PANES } from '../store/pane-choice.ts';
-import { appStore, isPresentationMode, updateStoredField } from '../store/store.ts';
+import type { PaneChoice, PaneId } from '../store/pane-choice.ts';
+import { LIST_PANES, SIDE_PANES } from '../store/pane-choice.ts';
+import { appStore, currentTimeline, isPresentationMode, updateStoredField } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import type { ViewState } from '../store/view.ts';
 import type { QueryKind } from '../store/view-types.ts';
@@ -29,11 +29,11 @@ export function bringTabToFront(name: string): void {
   appStore.setState({ tabs: withTabsInFront(name) });
 }
 
-/** Shows a pane: in the debugger if that is open, else beside the picture. The event list opens the debugger. */
+/** Shows a pane: in the debugger if that is open, else beside the picture. The story and the lists open the debugger. */
 export function openPane(pane: PaneId): void {
   editPanes(
     ({ isDebuggerOpen, sidePanes }) => ({
-      isDebuggerOpen: isDebuggerOpen || pane === 'events',
+      isDebuggerOpen: isDebuggerOpen || !SIDE_PANES.includes(pane),
       sidePanes: SIDE_PANES.filter((other) => other === pane || sidePanes.includes(other)),
     }),
     { tabs: withTabsInFront(pane), ...(pane === 'logs' && { table: 'unfolded' }) },
@@ -52,41 +52,44 @@ export function closePane(pane: PaneId): void {
 /** Returns whether a pane is the active one of its slot. */
 export function isPaneInView(state: AppState, pane: PaneId): boolean {
   const { main, beside, debugger: areas } = getLayout(state);
-  return (areas === null ? [main, ...beside] : [areas.servers, areas.time]).some(({ active }) => active === pane);
+  return (areas === null ? [main, ...beside] : [areas.story, areas.table]).some(({ active }) => active === pane);
 }
 
 /** Closing the debugger closes its panes too, except for those that the scene shows. */
 export function toggleDebugger(): void {
   const state = appStore.getState();
-  const isDebuggerOpen = !getLayout(state).isDebugging;
-  const isOwn = (name: string): boolean => DEBUGGER_PANES.some((pane) => pane === name);
+  const { isDebugging, screen } = getLayout(state);
+  const isDebuggerOpen = !isDebugging;
+  // A phone shows one pane at a time. Elsewhere the story is in front unless the scene has a diagram of its own.
+  const first = screen === 'phone' || screen === 'sideways' ? 'story' : 'logs';
+  const isOwn = (name: string): boolean => [...DEBUGGER_PANES, ...LIST_PANES].some((pane) => pane === name);
   editPanes(({ sidePanes }) => ({ isDebuggerOpen, sidePanes: sidePanes.filter((pane) => !isOwn(pane)) }), {
-    tabs: isDebuggerOpen ? withTabsInFront(...DEBUGGER_PANES) : state.tabs.filter((name) => !isOwn(name)),
+    tabs: isDebuggerOpen ? withTabsInFront(first) : state.tabs.filter((name) => !isOwn(name)),
     table: null,
   });
 }
 
-/** Opens the debugger at one of the tabs of its list pane. */
-export function openListPane(pane: ListPaneId): void {
-  openPane('events');
-  bringTabToFront(`list-${pane}`);
+/** Opens the story with an event as its subject. */
+export function showStoryAbout(step: number): void {
+  openPane('story');
+  appStore.setState((state) => ({ storySubject: { timeline: currentTimeline(state), step } }));
 }
 
 /** Presentation mode has no debugger, so it shows the what-ifs in a dialog. */
 export function openWhatIfs(): void {
   if (isPresentationMode(appStore.getState())) openDialog({ kind: 'branches' });
-  else openListPane('whatIfs');
+  else openPane('list-whatIfs');
 }
 
-/** Opens the event list and focuses its search field. */
+/** Opens the story and focuses its search field. */
 export function openEventSearch(): void {
-  openListPane('events');
+  openPane('story');
   appStore.setState({ requestedField: 'eventSearch' });
 }
 
 /** Opens a list of queries and focuses its input field. */
 export function openQueryList(kind: QueryKind): void {
-  openListPane(kind === 'properties' ? 'watches' : kind);
+  openPane(kind === 'breakpoints' ? 'list-breakpoints' : 'list-watches');
   appStore.setState({ requestedField: kind });
 }
 
@@ -118,12 +121,11 @@ export function closeWhyNotPanel(): void {
   restoreFocusTo(openers.whyNot);
 }
 
-/** Pauses playback and lists all possible next events in the debugger. */
+/** Pauses playback and lists all possible next events at the end of the story. */
 export function startManualScheduling(): void {
   const { playing, pause } = appStore.getState();
   if (playing) pause();
-  openPane('events');
-  openPane('details');
+  openPane('story');
   openers.choices = document.activeElement;
   appStore.setState({ isChoosing: true });
 }

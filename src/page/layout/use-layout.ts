@@ -1,3 +1,4 @@
+import { shallow } from 'zustand/vanilla/shallow';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getTablePlacement } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
@@ -6,6 +7,7 @@ import { useAppState } from '../store/hooks.ts';
 import type { PaneId } from '../store/pane-choice.ts';
 import { getLastReachedStop } from '../store/scene-stops.ts';
 import { appStore } from '../store/store.ts';
+import { getTools } from '../store/tool.ts';
 import type { AppState } from '../store/types.ts';
 import type { ScreenSize } from '../store/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
@@ -31,6 +33,9 @@ function getSceneFacts(state: AppState): SceneFacts {
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
     isFirstVisit: state.firstVisit,
     isComparing: getBesideBranch(state) !== null,
+    hasOwnHeadline:
+      state.scenario.beats !== undefined ||
+      getTools().some(({ headline }) => (headline?.(state, { main: '' }) ?? null) !== null),
   };
 }
 
@@ -61,7 +66,7 @@ function measureScreen(): ScreenSize {
 
 /** Stores the window's size class. It comes from media queries, so that it agrees with the style sheets at any zoom. */
 export function measureViewport(): void {
-  const viewport = { screen: measureScreen(), isTall: matches('(min-height: 600px)') };
-  const { screen, isTall } = appStore.getState().viewport;
-  if (viewport.screen !== screen || viewport.isTall !== isTall) appStore.setState({ viewport });
+  const isRoomy = matches('(min-width: 1100px) and (min-height: 620px)');
+  const viewport = { screen: measureScreen(), isTall: matches('(min-height: 600px)'), isRoomy };
+  if (!shallow(viewport, appStore.getState().viewport)) appStore.setState({ viewport });
 }

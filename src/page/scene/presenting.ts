@@ -1,5 +1,6 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
+import { lazyModule } from '../controls/lazy-module.ts';
 import { findOriginalSceneBranch } from '../store/branching.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
@@ -51,7 +52,7 @@ export function startPresenting(mode: 'stage' | 'speaker'): void {
 export function exitPresentationMode(): void {
   if (document.fullscreenElement) toggleFullScreen();
   if (isAudienceWindow(appStore.getState())) return;
-  updateOverlay({ blank: false, frozen: false, hand: 'none' });
+  updateOverlay({ blank: false, frozen: false, hand: 'none', showsStory: false });
   appStore.setState(({ view }) => ({ view: withViewMode(view) }));
 }
 
@@ -90,17 +91,25 @@ export function hasJustAutoPaused(): boolean {
   return performance.now() - appStore.playhead.stoppedMs <= KEY_GRACE_PERIOD_MS;
 }
 
-/** Handles the arrow keys: moves to the adjacent stop, or to the adjacent event if there is no such stop. */
+const rowStepping = lazyModule(() => import('./row-stepping.ts'));
+
+function stepByRow(direction: 1 | -1): void {
+  const loaded = rowStepping.peek();
+  if (loaded === null) void rowStepping.load().then(({ goToAdjacentRow }) => goToAdjacentRow(direction));
+  else loaded.goToAdjacentRow(direction);
+}
+
+/** Handles the arrow keys: moves to the adjacent stop, or to the adjacent row of the story if there is no such stop. */
 export function navigateByArrowKey(direction: 1 | -1): void {
   const state = appStore.getState();
   const isPresenting = isPresentationMode(state);
   const hasStops = state.scenario.beats !== undefined;
   if (appStore.getState().overlay.blank) updateOverlay({ blank: false });
   else if (getTools().some((tool) => tool.onArrowKey?.(direction))) return;
-  else if (direction === -1 && !hasStops) state.stepBack();
+  else if (direction === -1 && !hasStops) stepByRow(-1);
   else if (direction === -1 && !isPresenting && isAtFirstStop()) state.seekStep(0);
   else if (direction === -1) void rewindToPreviousStop();
-  else if (!hasStops || (!isPresenting && isAtSceneEnd(state))) state.stepForward();
+  else if (!hasStops || (!isPresenting && isAtSceneEnd(state))) stepByRow(1);
   else if (!isPresenting || !hasJustAutoPaused()) void advanceScene();
 }
 

@@ -12,7 +12,7 @@ import { askWhyNot } from '../layout/panes.ts';
 import { getBranchScenario } from '../store/branching.ts';
 import { switchSides } from '../store/comparison.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
-import { DEBUGGER_AREAS, SIDE_PANES } from '../store/pane-choice.ts';
+import { type DebuggerArea, SIDE_PANES } from '../store/pane-choice.ts';
 import { toScenarioWithActions } from '../store/scenario-actions.ts';
 import { appStore, currentBranch, currentTimeline, MAX_SYNC_SEEK_STEPS } from '../store/store.ts';
 import type { AppState, Branch, RunCursor } from '../store/types.ts';
@@ -42,14 +42,39 @@ function toLinkScreen({ view, panes, tabs, maximised, selection, whyNot }: Linke
   };
 }
 
+/** Links of version 0.2 name five areas. */
+const AREAS_BY_LINK_NAME = new Map<string | null, DebuggerArea>([
+  ['story', 'story'],
+  ['now', 'now'],
+  ['event', 'event'],
+  ['cluster', 'now'],
+  ['servers', 'now'],
+  ['time', 'story'],
+  ['lists', 'story'],
+]);
+
+/**
+ * The story succeeds the event list of version 0.2. That version showed Space and time beside the list, so the diagram
+ * comes to the front only if the link puts it first or maximises it.
+ */
+function toCurrentTabs(tabs: readonly string[], maximised: string | null): readonly string[] {
+  const renamed = [...new Set(tabs.map((name) => (name === 'events' || name === 'list-events' ? 'story' : name)))];
+  const others = renamed.filter((name) => name !== 'spaceTime');
+  if (maximised === 'time') return ['spaceTime', ...others];
+  if (!tabs.includes('events') || tabs[0] === 'spaceTime') return renamed;
+  // A list was in front of the events regardless of their order.
+  const list = tabs.find((name) => name.startsWith('list-'));
+  return list === undefined || list === 'list-events' ? others : [...new Set([list, ...others])];
+}
+
 /** Shows a link's panes in the current scene, without changing the saved ones. */
 function showPanes({ isOpen, tabs, maximised }: NonNullable<LinkScreen['panes']>): void {
   const state = appStore.getState();
   const { sidePanes } = getPaneChoice(state, state.firstVisit);
   appStore.setState({
     panes: { isDebuggerOpen: isOpen, sidePanes: SIDE_PANES.filter((pane) => [...tabs, ...sidePanes].includes(pane)) },
-    tabs,
-    maximised: DEBUGGER_AREAS.find((area) => area === maximised) ?? null,
+    tabs: toCurrentTabs(tabs, maximised),
+    maximised: AREAS_BY_LINK_NAME.get(maximised) ?? null,
     ...(tabs.includes('logs') && { table: 'unfolded' }),
   });
 }

@@ -11,7 +11,7 @@ export default function ComparisonPicture({ layout }: { readonly layout: Layout 
   return (
     <div className={`live live-${screen} live-comparison${areas === null ? '' : ' live-workbench'}`}>
       <ErrorBoundary>
-        {areas === null ? comparison : <DebuggerPanes areas={areas} asks={null} main={comparison} />}
+        {areas === null ? comparison : <DebuggerPanes areas={areas} asks={null} story={comparison} />}
       </ErrorBoundary>
       {layout.hasComparisonAnswer && (
         <div className="comparison-answer">

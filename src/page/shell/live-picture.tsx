@@ -59,7 +59,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
       style={{ '--rows': rows } as CSSProperties}
       {...useSwipe()}
     >
-      <div className="live-head">
+      <div className={layout.hasHeadline ? 'live-head' : 'live-head live-head-spoken'}>
         <ErrorBoundary>
           <Headline />
           {headlineActions === 'head' && <HeadlineActions />}

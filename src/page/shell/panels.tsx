@@ -1,4 +1,5 @@
-import { type ComponentType, type ReactNode, useDeferredValue } from 'react';
+import { type ComponentType, type CSSProperties, type ReactNode, useDeferredValue } from 'react';
+import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
 import { LogsView } from '../cluster/logs-view.tsx';
@@ -11,7 +12,7 @@ import type { Layout, PaneSlot } from '../layout/layout.ts';
 import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
-import { useAppState } from '../store/hooks.ts';
+import { getWorldAtCursor, useAppState } from '../store/hooks.ts';
 import type { PaneId } from '../store/pane-choice.ts';
 import { appStore, isRunLong } from '../store/store.ts';
 import { useText } from '../store/text.ts';
@@ -27,29 +28,28 @@ function LogsOrProcesses() {
 }
 
 const Debugger = preload(lazyComponent(() => import('../debugger/debugger.tsx')));
-const ListsPane = preload(lazyComponent(() => import('../debugger/lists-pane.tsx')));
-const EventsView = lazyComponent(() => import('../debugger/events-view.tsx'));
-
-/** A frame that asks for the events gets only those. A phone gets the other lists with them. */
-function EventsOrLists() {
-  return useLayout().isDebugging ? <ListsPane /> : <EventsView />;
-}
 
 const PANES: { readonly [P in PaneId]: ComponentType } = {
   cluster: ClusterView,
   picture: lazyComponent(() => import('../diagrams/picture-panel.tsx')),
   logs: LogsOrProcesses,
   spaceTime: preload(lazyComponent(() => import('../diagrams/space-time-view.tsx'))),
-  events: EventsOrLists,
+  story: preload(lazyComponent(() => import('../debugger/story-pane.tsx'))),
   details: preload(lazyComponent(() => import('../debugger/inspector.tsx'))),
   rules: lazyComponent(() => import('../debugger/summary-view.tsx')),
+  'list-breakpoints': lazyComponent(() => import('../debugger/breakpoints-pane.tsx')),
+  'list-watches': lazyComponent(() => import('../debugger/watches-pane.tsx')),
+  'list-whatIfs': lazyComponent(() => import('../debugger/what-ifs-pane.tsx')),
 };
 
 function useTitles(areShort = false): { readonly [P in PaneId]: string } {
-  const { shell, lessons, pictures } = useText();
+  const { shell, lessons, pictures, branches } = useText();
   const picture = useAppState(getSceneDiagram);
   return {
     ...shell,
+    'list-breakpoints': shell.breakpoints,
+    'list-watches': shell.watches,
+    'list-whatIfs': branches.title,
     ...(useAppState(isLesson) && { logs: lessons.processes }),
     ...(areShort && { spaceTime: shell.time, rules: shell.rulesTab }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
@@ -66,8 +66,8 @@ interface SlotProps {
   readonly isMain?: boolean;
 }
 
-/** Shows the active pane of a slot. */
-export function PaneRegion({ slot, isMain = false }: SlotProps) {
+/** Shows the active pane of a slot, or other content in its place. */
+export function PaneRegion({ slot, isMain = false, content }: SlotProps & { readonly content?: ReactNode }) {
   const { panes, active, isClosable } = slot;
   // In a long run, defer mounting the content to an interruptible render. Not during playback, whose updates would keep
   // interrupting it.
@@ -78,15 +78,19 @@ export function PaneRegion({ slot, isMain = false }: SlotProps) {
   const box = useEnterAnimation<HTMLElement>(isMain || isDebugging ? null : 'opened', slideInFromRight);
   const Content = PANES[active];
   return (
-    <section ref={box} className={`region region-${active.toLowerCase()}`} aria-label={title}>
+    <section ref={box} className={`region region-${active.replace('list-', '').toLowerCase()}`} aria-label={title}>
       {!isMain && (panes.length > 1 ? <PaneTabs slot={slot} /> : <h3 className="region-title">{title}</h3>)}
       {!isMain && isClosable && (
         <Button className="region-close" aria-label={close} title={close} onClick={() => closePane(active)}>
           <Icon name="close" size={14} />
         </Button>
       )}
-      <div className="region-content" id={`view-${panes[0]}`} role={panes.length > 1 ? 'tabpanel' : undefined}>
-        <ErrorBoundary key={active}>{isReady && <Content />}</ErrorBoundary>
+      <div
+        className={active.startsWith('list-') ? 'region-content list-pane' : 'region-content'}
+        id={`view-${panes[0]}`}
+        role={panes.length > 1 ? 'tabpanel' : undefined}
+      >
+        <ErrorBoundary key={active}>{isReady && (content ?? <Content />)}</ErrorBoundary>
       </div>
     </section>
   );
@@ -108,19 +112,30 @@ export function PaneTabs({ slot: { panes, active }, isMain = false }: SlotProps)
 interface DebuggerProps {
   readonly areas: NonNullable<Layout['debugger']>;
   readonly asks: ReactNode;
-  readonly main?: ReactNode;
+  /** Takes the place of the story, as a comparison does. */
+  readonly story?: ReactNode;
 }
 
 /** Fills the areas of the debugger. */
-export function DebuggerPanes({ areas, asks, main }: DebuggerProps) {
-  const panes = {
-    cluster: <PaneRegion slot={createFixedSlot('cluster')} />,
-    servers: <PaneRegion slot={areas.servers} />,
-    time: <PaneRegion slot={areas.time} />,
-    event: <PaneRegion slot={createFixedSlot('details')} />,
-    lists: <ListsPane />,
-  };
-  return <Debugger panes={panes} asks={asks} main={main} />;
+export function DebuggerPanes({ areas, asks, story }: DebuggerProps) {
+  const rows = useAppState((state) => listLogRows(getWorldAtCursor(state)).length);
+  const now = (
+    <div className="now" style={{ '--rows': rows } as CSSProperties}>
+      <div>
+        <PaneRegion slot={createFixedSlot('cluster')} />
+        <PaneRegion slot={areas.table} />
+      </div>
+    </div>
+  );
+  return (
+    <Debugger
+      story={<PaneRegion slot={areas.story} content={areas.story.active === 'story' ? story : undefined} />}
+      now={now}
+      event={<PaneRegion slot={createFixedSlot('details')} />}
+      side={areas.side}
+      asks={asks}
+    />
+  );
 }
 
 export function DebuggerButton() {

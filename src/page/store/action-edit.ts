@@ -8,7 +8,7 @@ import { listStopsKept } from './branching.ts';
 import { appStore, currentBranch, currentTimeline } from './store.ts';
 import { getHostNamer } from './text.ts';
 
-/** The notice names this many lapsed actions. The list of actions marks all of them. */
+/** The notice names this many lapsed actions. The pins mark all of them. */
 const MAX_NAMED_LAPSES = 3;
 
 /**
@@ -25,9 +25,9 @@ export class ActionEdit {
   }
 
   /** Replays the original run with these replacements, and shows the result at the same time as before. */
-  apply(replacements: ActionReplacements, name: string): void {
+  apply(replacements: ActionReplacements, name: string, added: readonly ClusterPlacedAction[] = []): void {
     const state = appStore.getState();
-    const { timeline, sharedStep } = replaceActionsInRun(this.original, replacements);
+    const { timeline, sharedStep } = replaceActionsInRun(this.original, replacements, added);
     if (this.shown === this.original) state.openBranch(timeline, sharedStep, name, listStopsKept(state, sharedStep));
     else state.reviseBranch(timeline, sharedStep, name);
     this.shown = timeline;
@@ -68,10 +68,14 @@ export async function describeLapses(
   return [text.pins.lapsed(lapsed.length), ...named];
 }
 
-/** Replaces or removes actions of the current run in a new what-if. */
-export function editActions(replacements: ActionReplacements, name: string): void {
+/** Replaces, removes or adds actions of the current run in a new what-if. */
+export function editActions(
+  replacements: ActionReplacements,
+  name: string,
+  added: readonly ClusterPlacedAction[] = [],
+): void {
   const edit = new ActionEdit();
-  edit.apply(replacements, name);
+  edit.apply(replacements, name, added);
   void edit.reportLapses();
 }
 

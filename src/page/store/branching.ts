@@ -2,6 +2,7 @@ import { at } from '../../base/assert.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { ActionTrigger } from '../../engine/simulation/types.ts';
 import type { Scenario, StopJson } from '../../run/scenario/types.ts';
+import { canReplayAfter, insertActions } from '../../run/timeline/edit.ts';
 import type { Variant } from '../../run/timeline/variant.ts';
 import type { Branch, RunCursor, UndoSnapshot } from './types.ts';
 
@@ -43,6 +44,12 @@ function withStops(scenario: Scenario, stops: readonly StopJson[] | undefined): 
   return stops.length === 0 ? rest : { ...rest, beats: stops };
 }
 
+interface ActionOptions {
+  readonly repeat?: { readonly everyUs: number; readonly forUs: number };
+  /** Whether the new branch keeps the actions that come later. */
+  readonly isInsertion?: boolean;
+}
+
 /**
  * Inserts actions right after the cursor's step or, if the cursor is between two steps, at its time. If later steps
  * were already simulated or scripted, they stay on the current branch and the actions start a new one.
@@ -54,21 +61,20 @@ export function applyActionsAtCursor(
   snapshot: UndoSnapshot,
   actions: readonly ClusterAction[],
   getBranchName: (count: number) => string,
-  repeat: { readonly everyUs: number; readonly forUs: number } | null = null,
+  { repeat, isInsertion = false }: ActionOptions = {},
 ): UndoSnapshot {
   const branch = getSnapshotBranch(snapshot);
   const { timeline } = branch;
   const { step, atUs } = snapshot.cursor;
   const place: ActionTrigger =
-    repeat !== null
+    repeat !== undefined
       ? { atUs, repeat: { everyUs: repeat.everyUs, untilUs: atUs + repeat.forUs } }
       : atUs > timeline.index.atUs(step)
         ? { atUs }
         : { afterStep: step };
-  const next = timeline.branch(
-    step,
-    actions.map((action) => ({ place, action })),
-  );
+  const placed = actions.map((action) => ({ place, action }));
+  const keepsFuture = isInsertion && canReplayAfter(timeline, step);
+  const next = keepsFuture ? insertActions(timeline, step, actions) : timeline.branch(step, placed);
   const last = step + actions.length;
   next.extendTo({ steps: last });
   const cursor: RunCursor = { step: last, atUs: Math.max(atUs, next.index.atUs(last)) };

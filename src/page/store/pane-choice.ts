@@ -1,14 +1,21 @@
 import { persistedValue } from './persisted.ts';
 
+/** The debugger's lists. They are tabs beside the story. */
+export const LIST_PANES = ['list-breakpoints', 'list-watches', 'list-whatIfs'] as const;
+
 /** What a region of the page can show. `picture` is the diagram that some scenes bring. These names appear in links. */
-export type PaneId = 'cluster' | 'picture' | 'logs' | 'spaceTime' | 'events' | 'details' | 'rules';
+export type PaneId =
+  | 'cluster'
+  | 'picture'
+  | 'logs'
+  | 'spaceTime'
+  | 'story'
+  | 'details'
+  | 'rules'
+  | (typeof LIST_PANES)[number];
 
-/** The tabs of the debugger's list pane. */
-export type ListPaneId = 'events' | 'breakpoints' | 'watches' | 'whatIfs';
-
-/** The areas of the debugger. Each shows one pane at a time. */
-export const DEBUGGER_AREAS = ['cluster', 'servers', 'time', 'event', 'lists'] as const;
-export type DebuggerArea = (typeof DEBUGGER_AREAS)[number];
+/** The areas of the debugger. */
+export type DebuggerArea = 'story' | 'now' | 'event';
 
 /** The panes that a command can open beside the plain picture. */
 export const SIDE_PANES: readonly PaneId[] = ['picture', 'logs', 'spaceTime', 'details', 'rules'];
@@ -30,7 +37,7 @@ interface StoredPanes {
 
 function read(text: string | null): PaneChoice {
   const { open, closed = [], first } = JSON.parse(text ?? '{}') as StoredPanes;
-  const isOpen = (pane: PaneId): boolean => {
+  const isOpen = (pane: PaneId | 'events'): boolean => {
     if (open !== undefined || closed.length === 0) return (open ?? [first]).includes(pane);
     return pane !== 'rules' && !closed.includes(pane === 'events' ? 'spaceTime' : pane);
   };

@@ -86,6 +86,13 @@ export function seekToCursor({ step, atUs }: RunCursor): void {
   appStore.getState().openAt(step, atUs - index.atUs(step));
 }
 
+/** Seeks to a place that the user has pointed at in the story, so that the next action is inserted there. */
+export function pointAtStep(step: number): void {
+  currentTimeline(appStore.getState()).extendTo({ steps: step });
+  appStore.getState().seekStep(step);
+  appStore.setState(({ cursor }) => ({ insertionPoint: cursor }));
+}
+
 /** Returns whether the page is in presentation mode or shows the speaker view. */
 export function isPresentationMode({ view }: AppState): boolean {
   return view.mode === 'stage' || view.mode === 'speaker';
@@ -372,10 +379,12 @@ function editActions() {
     },
     act: (...actions) => {
       if (actions.length === 0) return;
-      commit(applyActionsAtCursor(snapshot(), actions, texts().branchName));
+      const now = snapshot();
+      const isInsertion = now.cursor === appStore.getState().insertionPoint;
+      commit(applyActionsAtCursor(now, actions, texts().branchName, { isInsertion }));
     },
     repeat: (action, times) => {
-      commit(applyActionsAtCursor(snapshot(), [action], texts().branchName, times));
+      commit(applyActionsAtCursor(snapshot(), [action], texts().branchName, { repeat: times }));
     },
     openBranch: (timeline, forkStep, name, stops) =>
       showEditedRun(timeline, commit, (now, cursor) => withNewBranch(now, { timeline, forkStep, name, cursor }, stops)),
@@ -428,7 +437,6 @@ function cursorAt(timeline: Timeline, step: number): RunCursor {
 function viewActions() {
   return {
     select: (selection) => appStore.setState({ selection }),
-    setCompared: (compared) => appStore.setState({ compared }),
     setHover: (hover) => {
       if (!isSameSelection(appStore.getState().hover, hover)) appStore.setState({ hover });
     },

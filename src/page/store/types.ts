@@ -161,7 +161,7 @@ export interface AppActions {
   readonly seekTime: (atUs: number) => void;
   /**
    * Applies actions to the cluster at the cursor, as one undo step. In the past, this creates a branch and keeps the
-   * old future.
+   * old future. The branch has the later actions only if the cursor is the `insertionPoint`.
    */
   readonly act: (...actions: readonly ClusterAction[]) => void;
   /** Repeats an action at a fixed interval for the given duration, starting at the cursor. */
@@ -186,7 +186,6 @@ export interface AppActions {
   /** Cancels the long-running task and stays at the position reached so far. */
   readonly stopProgress: () => void;
   readonly select: (selection: Selection | null) => void;
-  readonly setCompared: (event: ViewState['compared']) => void;
   readonly setHover: (hover: Selection | null) => void;
   readonly setNotice: (notice: Notice | null) => void;
   readonly setPreferences: (change: Partial<Preferences>) => void;

@@ -90,6 +90,8 @@ export interface OverlayState {
   readonly blank: boolean;
   /** Freezes the audience's window and blocks its input, while the speaker's window continues. */
   readonly frozen: boolean;
+  /** Shows the story so far in place of the picture. */
+  readonly showsStory: boolean;
   /** The active annotation tool. */
   readonly hand: 'none' | 'pointer' | 'pen';
   readonly pointer: OverlayPoint | null;
@@ -122,6 +124,8 @@ export interface Viewport {
   readonly screen: ScreenSize;
   /** Whether a phone has the height for the server table below the cluster. */
   readonly isTall: boolean;
+  /** Whether the debugger's three panes fit side by side. */
+  readonly isRoomy: boolean;
 }
 
 export type QueryKind = 'breakpoints' | 'watches' | 'properties';

@@ -63,10 +63,10 @@ export interface ViewState {
   readonly bet: LeaderBet;
   /** True while the user picks each next event by hand. Playback ends this. */
   readonly isChoosing: boolean;
-  /** The event that other events are compared with. */
-  readonly compared: { readonly branchId: number; readonly step: number } | null;
-  /** The event that the event pane keeps showing while the cursor moves. */
-  readonly pinned: { readonly timeline: Timeline; readonly step: number } | null;
+  /** The event that the story is about, in the run that has it. Rows that did not lead to it fold. */
+  readonly storySubject: { readonly timeline: Timeline; readonly step: number } | null;
+  /** The cursor, for as long as it is where the user has pointed in the story. Actions there keep the later ones. */
+  readonly insertionPoint: { readonly step: number } | null;
   /** The time at which two runs side by side first differ, once it is known. */
   readonly firstDifferenceUs: number | null;
   /** The rule whose link the user last followed. A new object each time, so that the same rule can be shown again. */
@@ -101,18 +101,21 @@ const VIEW_FIELDS = {
   diagram: { home: 'nowhere', initial: null, isPerScene: true },
   timestamps: { home: 'nowhere', initial: null, isPerScene: true },
   columns: { home: 'nowhere', initial: {} },
-  viewport: { home: 'nowhere', initial: { screen: 'wide', isTall: true } },
+  viewport: { home: 'nowhere', initial: { screen: 'wide', isTall: true, isRoomy: true } },
   isOpeningLink: { home: 'nowhere', initial: false },
   dialog: { home: 'nowhere', initial: null },
   menu: { home: 'nowhere', initial: null },
   notice: { home: 'nowhere', initial: null },
   hover: { home: 'nowhere', initial: null },
-  overlay: { home: 'nowhere', initial: { blank: false, frozen: false, hand: 'none', pointer: null, strokes: [] } },
+  overlay: {
+    home: 'nowhere',
+    initial: { blank: false, frozen: false, hand: 'none', pointer: null, strokes: [], showsStory: false },
+  },
   clickedCard: { home: 'nowhere', initial: null },
   bet: { home: 'nowhere', initial: { after: 0, server: null } },
   isChoosing: { home: 'nowhere', initial: false },
-  compared: { home: 'nowhere', initial: null },
-  pinned: { home: 'nowhere', initial: null },
+  storySubject: { home: 'nowhere', initial: null },
+  insertionPoint: { home: 'nowhere', initial: null },
   firstDifferenceUs: { home: 'nowhere', initial: null },
   requestedRule: { home: 'nowhere', initial: null },
   commandDraft: { home: 'nowhere', initial: null },

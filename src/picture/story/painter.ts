@@ -19,6 +19,8 @@ export interface StoryPaintOptions extends Pick<StoryTextContext, 'name' | 'text
   readonly headings?: readonly StoryHeading[];
   /** The story goes on below its beginning, which has already labelled the leaders. */
   readonly isContinued?: boolean;
+  /** Leaves out the terms and leaders at the start, for a page that shows them elsewhere. */
+  readonly isCompact?: boolean;
   /** Returns the height to leave free below the item at a position, or above the first one for -1. */
   readonly getGap?: (position: number) => number;
 }
@@ -131,6 +133,7 @@ class StoryPainter {
     const terms = story.start.hosts.flatMap((host) => getRaftState(host) ?? []);
     const labels = terms.map(({ id, currentTerm }) => ({ id, text: context.texts.cluster.term(currentTerm) }));
     const hasTerms =
+      this.options.isCompact !== true &&
       terms.some(({ currentTerm }) => currentTerm > 0) &&
       labels.every(({ text }) => estimateTextWidth(text, 12) <= layout.laneWidth - 4);
     const marks = drawNames(layout, context.name, this.y);
@@ -145,8 +148,9 @@ class StoryPainter {
 
   private paintInitialState(): void {
     const { hosts } = this.story.start;
+    const { isContinued = false, isCompact = false } = this.options;
     const leaders = this.drawLeaderPills(
-      hosts.filter((host) => host.up && getRaftState(host)?.role === 'leader' && this.options.isContinued !== true),
+      isContinued || isCompact ? [] : hosts.filter((host) => host.up && getRaftState(host)?.role === 'leader'),
       this.y + 4,
     );
     const servers = hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));

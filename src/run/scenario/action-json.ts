@@ -141,8 +141,9 @@ function actionsFromJson(json: ScheduledActionJson): readonly ClusterAction[] {
     case 'takeTimer':
       return [{ do: 'takeTimer', server: parseAddressOrThrow(json.host), timer: TIMER_NAMES.indexOf(json.timer) }];
     case 'decide': {
-      const { message, server = 'leader', rule = 'voteRule', answer } = json;
-      if (message === undefined) return orderAction(server, { type: 'Decide', rule, answer });
+      const { message, server = 'leader', rule = 'voteRule', answer, lasting } = json;
+      if (message === undefined)
+        return orderAction(server, { type: 'Decide', rule, answer, ...(lasting === true && { isLasting: true }) });
       return [{ do: 'decide', message: parseMessageRefOrThrow(message), answer }];
     }
     case 'edit':
@@ -233,7 +234,7 @@ export function orderToJson(order: ClusterOrder): { readonly do: string; readonl
     case 'ChangeConfiguration':
       return configurationToJson(order.change);
     case 'Decide':
-      return { do: 'decide', rule: order.rule, answer: order.answer };
+      return { do: 'decide', rule: order.rule, answer: order.answer, ...(order.isLasting && { lasting: true }) };
     case 'Edit':
       return { do: 'edit', ...editToJson(order.edit) };
     case 'TakeSnapshot':

@@ -173,6 +173,18 @@ function checkRepeat({ at, every, until }: ScheduledActionJson, path: JsonPath, 
   }
 }
 
+function checkDecide(
+  action: Extract<ScheduledActionJson, { do: 'decide' }>,
+  path: JsonPath,
+  problems: ProblemCollector,
+): void {
+  const namesRule = action.server !== undefined && action.rule !== undefined;
+  const isValid = action.message === undefined ? namesRule : (action.server ?? action.rule) === undefined;
+  if (!isValid) problems.add(path, 'expected either "message", or both "server" and "rule"');
+  else if (!namesRule && action.lasting === true)
+    problems.add([...path, 'lasting'], 'a message is answered once; name "server" and "rule" instead');
+}
+
 /** Checks the constraints on an action that its schema cannot express. */
 function checkAction(action: ScheduledActionJson, path: JsonPath, known: KnownNames, problems: ProblemCollector): void {
   switch (action.do) {
@@ -184,12 +196,8 @@ function checkAction(action: ScheduledActionJson, path: JsonPath, known: KnownNa
       return checkGroups(action.groups, [...path, 'groups'], known, problems);
     case 'changeConfiguration':
       return checkNoDuplicates(action.voters, [...path, 'voters'], problems);
-    case 'decide': {
-      const namesRule = action.server !== undefined && action.rule !== undefined;
-      const isValid = action.message === undefined ? namesRule : (action.server ?? action.rule) === undefined;
-      if (!isValid) problems.add(path, 'expected either "message", or both "server" and "rule"');
-      return;
-    }
+    case 'decide':
+      return checkDecide(action, path, problems);
     case 'setClock':
       if (action.ratePpm === undefined && action.jumpMs === undefined) {
         problems.add(path, 'expected "ratePpm", "jumpMs" or both to say what happens to the clock');

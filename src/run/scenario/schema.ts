@@ -375,13 +375,14 @@ const action = taggedUnionSchema(
     deliver: { message: messageNameSchema },
     /**
      * With `message`, delivers it now and forces its receiver to accept or reject it. With `server` and `rule`, forces
-     * the answer of that rule the next time that it would give the other one.
+     * the answer of that rule the next time that it would give the other one or, with `lasting`, every time.
      */
     decide: {
       message: optionalSchema(messageNameSchema),
       server: optionalSchema(serverOrLeaderSchema),
       rule: optionalSchema(enumSchema(...DECIDING_RULES)),
       answer: booleanSchema,
+      lasting: optionalSchema(booleanSchema),
     },
     duplicate: { message: messageNameSchema },
     delay: { message: messageNameSchema, byMs: millisecondsSchema() },

@@ -64,10 +64,10 @@ function involvesClient({ transit, sent, after }: StoryStep): boolean {
 /** A cut or a crash already explains the losses that follow it, so only a loss by chance needs a row of its own. */
 function isSignificantTransit(step: StoryStep): boolean {
   if (step.transit === null) return false;
-  const { envelope, fate } = step.transit;
+  const { envelope, fate, wasDelayed = false } = step.transit;
   const { message } = envelope;
   const isLesson = message.type === 'Telling' && !message.isQuiet;
-  if (fate !== 'lost') return isLesson || getVerdict(step) === 'refused';
+  if (fate !== 'lost') return isLesson || wasDelayed || getVerdict(step) === 'refused';
   const hasPayload = message.type === 'AppendEntriesRequest' ? message.entries.count > 0 : isLesson;
   return hasPayload && findFact(step, 'MessageLost')?.reason === 'loss';
 }

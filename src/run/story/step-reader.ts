@@ -2,7 +2,9 @@ import { lowerBound } from '../../base/arrays.ts';
 import { at } from '../../base/assert.ts';
 import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
+import { isSameMessage } from '../../engine/simulation/choice.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
+import { isAgainstRaft, listDecisionsAt } from '../timeline/decisions.ts';
 import { StepMark } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
 import { RaftTwin } from './raft-twin.ts';
@@ -32,7 +34,7 @@ export class StepReader {
   read(run: ClusterRun): StoryStep {
     const { timeline } = this;
     const { step, atUs, address: host, before, after, action } = run.record;
-    const differs = this.twin?.differsAfter(run) === true || usesForcedDecision(run.record);
+    const differs = this.twin?.differsAfter(run) === true || usesForcedDecision(timeline, run.record);
     const events = !isQuietStep(timeline, step) ? run.events : differs ? timeline.eventsOf(step) : [];
     const facts = events.map(({ fact }) => fact);
     const isOverruled = facts.some((fact) => 'decision' in fact && fact.decision.brokenBy !== undefined);
@@ -62,7 +64,15 @@ export class StepReader {
     if (envelope === null || (action !== null && !('message' in action))) return null;
     if (kind === StepKind.loss || action?.do === 'drop') return { envelope, fate: 'lost', isLate: false };
     // A frozen server only queues the message. It is delivered again when the server resumes.
-    return before?.paused === true ? null : { envelope, fate: 'received', isLate: this.recordArrival(run, envelope) };
+    if (before?.paused === true) return null;
+    const isLate = this.recordArrival(run, envelope);
+    return { envelope, fate: 'received', isLate, ...(isLate && { wasDelayed: this.wasDelayed(envelope) }) };
+  }
+
+  private wasDelayed(envelope: ClusterEnvelope): boolean {
+    return this.timeline.appliedActions.some(
+      ({ action }) => (action.do === 'delay' || action.do === 'release') && isSameMessage(envelope, action.message),
+    );
   }
 
   /** Returns whether the message is late. */
@@ -77,10 +87,15 @@ export class StepReader {
   }
 }
 
-/** A crash also discards the forced decisions, without making them. */
-function usesForcedDecision({ before, after }: ClusterStep): boolean {
+/** A crash also discards the forced decisions, without making them. A lasting one stays, so the step is replayed. */
+function usesForcedDecision(timeline: Timeline, { step, before, after }: ClusterStep): boolean {
   if (before?.state.kind !== 'server' || after?.state.kind !== 'server' || !after.up) return false;
-  return (after.state.forced?.length ?? 0) < (before.state.forced?.length ?? 0);
+  const { forced = [] } = before.state;
+  if ((after.state.forced?.length ?? 0) < forced.length) return true;
+  return (
+    forced.some(({ isLasting }) => isLasting === true) &&
+    listDecisionsAt(timeline, step).some(({ decision }) => isAgainstRaft(decision))
+  );
 }
 
 function listNewlyHeldSends({ before, after }: ClusterStep): StoryStep['sent'] {

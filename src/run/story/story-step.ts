@@ -38,6 +38,8 @@ export interface Transit {
   readonly fate: 'received' | 'lost' | 'duplicated' | 'shortened';
   /** True if a later message on the same link arrived first, or the message took far longer than the link does. */
   readonly isLate: boolean;
+  /** True if it is late because the user has delayed it. */
+  readonly wasDelayed?: boolean;
 }
 
 export type FactOf<Type extends Fact['type']> = Extract<Fact, { readonly type: Type }>;

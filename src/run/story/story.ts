@@ -1,3 +1,4 @@
+import { at } from '../../base/assert.ts';
 import type { World } from '../../engine/cluster/types.ts';
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
@@ -35,20 +36,25 @@ export interface StoryOptions {
   readonly firstStep?: number;
   readonly lastStep: number;
   readonly subject?: StorySubject | null;
+  /** The first steps of the folds whose rows are shown instead. */
+  readonly openFolds?: ReadonlySet<number>;
 }
 
 /** Tells a window of the simulated part of a run. */
 export function buildStory(timeline: Timeline, options: StoryOptions): Story {
-  const { firstStep = 1, lastStep, subject = null } = options;
+  const { firstStep = 1, lastStep, subject = null, openFolds } = options;
   const rows = listStoryRows(timeline, firstStep, lastStep);
   const folded = subject === null ? foldRepetition(rows) : foldAround(rows, createRelevanceTest(timeline, subject));
+  const items = folded.flatMap<StoryRow | StoryFold>((item) =>
+    item.kind === 'fold' && openFolds?.has(getFirstStep(at(item.rows, 0)).step) === true ? item.rows : item,
+  );
   const before = Math.max(0, Math.min(firstStep - 1, lastStep));
   return {
     timeline,
     firstStep,
     start: getStartState(timeline.worldAt(before), rows),
     initialViolations: before === 0 ? timeline.violations.filter(({ step }) => step === 0) : [],
-    items: insertQuietStretches(timeline, folded, before, lastStep),
+    items: insertQuietStretches(timeline, items, before, lastStep),
   };
 }
 
@@ -113,20 +119,24 @@ export function sliceStory(story: Story, start: number, end?: number): Story {
   return { ...story, firstStep, start: { hosts, links: last.links }, initialViolations: [], items };
 }
 
-/** Returns the beginning that two stories have in common, and the rest of each. */
+/** Returns the beginning that two stories have in common, and the rest of each. Their runs first differ at `differsAt`. */
 export function splitAtFirstDifference(
   story: Story,
   other: Story,
+  differsAt = findDifferingStep(story.timeline, other.timeline),
 ): readonly [shared: Story, rest: Story, otherRest: Story] {
-  const count = countSharedItems(story, other);
+  const count = countSharedItems(story, other, differsAt);
   return [sliceStory(story, 0, count), sliceStory(story, count), sliceStory(other, count)];
 }
 
-/** Items are shared if they have the same steps, and end before the runs first differ. */
-function countSharedItems(story: Story, other: Story): number {
-  const finder = new DifferenceFinder(story.timeline, other.timeline);
+function findDifferingStep(timeline: Timeline, other: Timeline): number {
+  const finder = new DifferenceFinder(timeline, other);
   while (finder.advance(COMPARED_STEPS));
-  const differsAt = finder.found?.step ?? Infinity;
+  return finder.found?.step ?? Infinity;
+}
+
+/** Items are shared if they have the same steps, and end before the runs first differ. */
+function countSharedItems(story: Story, other: Story, differsAt: number): number {
   const isShared = (item: StoryItem, facing: StoryItem | undefined): boolean => {
     if (facing?.kind !== item.kind) return false;
     if (item.kind === 'quiet') return facing.kind === 'quiet' && item.toUs === facing.toUs;

@@ -1,6 +1,6 @@
 import { canBeFlipped } from '../../engine/broken-rules/forced-answer.ts';
 import { createEngine } from '../../engine/cluster/cluster.ts';
-import type { ClusterSpec } from '../../engine/cluster/types.ts';
+import type { ClusterAction, ClusterSpec } from '../../engine/cluster/types.ts';
 import {
   CUSTOM_RULE_NAMES,
   CUSTOM_RULES,
@@ -8,9 +8,8 @@ import {
   type RuleInputs,
 } from '../../engine/custom-rules/definitions.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import { type Decision, evaluate } from '../../raft/rules.ts';
+import { type Decision, evaluate, type RuleId } from '../../raft/rules.ts';
 import type { Server } from '../../raft/server.ts';
-import { type EditedRun, insertActionBeforeStep } from './edit.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A rule that a server asked in a step, whatever the outcome. Many that say no leave no event in the trace. */
@@ -45,8 +44,32 @@ export function isAgainstRaft({ rule, values, outcome }: Decision): boolean {
   return evaluate(rule, values) !== outcome;
 }
 
-/** Returns the run in which one decision of a step has the opposite outcome. It is then made at the step after `step`. */
-export function flipDecision(timeline: Timeline, step: number, { server, decision }: StepDecision): EditedRun {
+/** The outcome with which a rule lets the handler go on as usual. */
+const ROUTINE_OUTCOMES: { readonly [R in RuleId]?: boolean } = {
+  newerTermRule: false,
+  staleRequestRule: false,
+  staleResponseRule: false,
+  conflictRule: false,
+  followerCommitRule: false,
+  leaderOnlyRule: false,
+  checkQuorumRule: false,
+  completedWriteRule: true,
+  pipelineWindowRule: true,
+  snapshotSizeRule: false,
+  snapshotNeededRule: false,
+  removedLeaderRule: false,
+  transferTimeoutRule: false,
+  transferPauseRule: false,
+  duplicateCommandRule: false,
+  sessionExpiryRule: false,
+};
+
+export function isRoutineDecision(decision: Decision): boolean {
+  return ROUTINE_OUTCOMES[decision.rule] === decision.outcome && !isAgainstRaft(decision);
+}
+
+/** Returns the action that gives a decision the opposite outcome, if it is applied just before the decision's step. */
+export function toFlippingAction({ server, decision }: StepDecision, isLasting: boolean): ClusterAction {
   const order = { type: 'Decide', rule: decision.rule, answer: !decision.outcome } as const;
-  return insertActionBeforeStep(timeline, step, { do: 'tell', address: server, order });
+  return { do: 'tell', address: server, order: isLasting ? { ...order, isLasting } : order };
 }

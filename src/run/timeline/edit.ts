@@ -44,12 +44,16 @@ export interface EditedRun {
 export type ActionReplacements = ReadonlyMap<ClusterPlacedAction, readonly ClusterPlacedAction[]>;
 
 /**
- * Returns a copy of the run in which some actions are replaced or removed. Later actions placed by step number are
- * re-anchored to their original time, because that number means another moment in the new run.
+ * Returns a copy of the run in which some actions are replaced, removed or added. Later actions placed by step number
+ * are re-anchored to their original time, because that number means another moment in the new run.
  */
-export function replaceActionsInRun(timeline: Timeline, replacements: ActionReplacements): EditedRun {
+export function replaceActionsInRun(
+  timeline: Timeline,
+  replacements: ActionReplacements,
+  added: readonly ClusterPlacedAction[] = [],
+): EditedRun {
   const stepOf = getFirstStepByAction(timeline);
-  let sharedStep = timeline.steps;
+  let sharedStep = Math.min(timeline.steps, ...added.map((placed) => getLastSharedStep(timeline, placed)));
   for (const [target, replacement] of replacements) {
     assert(timeline.spec.actions.includes(target), 'the action must belong to this run');
     for (const placed of [target, ...replacement].filter(({ off }) => off !== true)) {
@@ -61,12 +65,11 @@ export function replaceActionsInRun(timeline: Timeline, replacements: ActionRepl
     const isShared = (stepOf.get(placed.action) ?? Infinity) <= sharedStep;
     return replacements.get(placed) ?? [isShared ? placed : anchorToTime(timeline, placed, sharedStep)];
   });
-  return { timeline: timeline.branchWithActionList(sharedStep, actions), sharedStep };
+  return { timeline: timeline.branchWithActionList(sharedStep, [...actions, ...added]), sharedStep };
 }
 
-/** Returns a copy of the run with an action just before a step. Later actions keep their time. */
-export function insertActionBeforeStep(timeline: Timeline, step: number, action: ClusterAction): EditedRun {
-  const sharedStep = step - 1;
+/** Returns a copy of the run with actions right after a step. Later actions keep their time. */
+export function insertActions(timeline: Timeline, sharedStep: number, inserted: readonly ClusterAction[]): Timeline {
   const taken = new Set(timeline.actionsUntil(sharedStep));
   const later = timeline.spec.actions
     .filter((placed) => !taken.has(placed))
@@ -77,8 +80,14 @@ export function insertActionBeforeStep(timeline: Timeline, step: number, action:
     (first, { place }) => Math.min(first, 'afterStep' in place ? place.afterStep : first),
     sharedStep,
   );
-  const actions = [...earlier, { place: { afterStep }, action }, ...later];
-  return { timeline: timeline.branchWithActionList(sharedStep, actions), sharedStep };
+  const placed = inserted.map((action) => ({ place: { afterStep }, action }));
+  return timeline.branchWithActionList(sharedStep, [...earlier, ...placed, ...later]);
+}
+
+/** Returns whether the run can be replayed from a step with its later actions. Chosen events would not fit a change. */
+export function canReplayAfter({ spec, appliedActions }: Timeline, step: number): boolean {
+  const isChoice = ({ do: what }: ClusterAction): boolean => ['takeMessage', 'takeTimer', 'takeWrite'].includes(what);
+  return spec.recorded === undefined && !appliedActions.some((other) => other.step > step && isChoice(other.action));
 }
 
 /** Returns the time of an action, or null if it waits for a step or an event that the run has not reached. */

@@ -1,5 +1,5 @@
 import { type LazyJson, LazyList, type LazyRecord } from '../../base/canonical.ts';
-import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
+import { BROKEN_RULE_NAMES, type BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import { advanceWorld, createEngine } from '../../engine/cluster/cluster.ts';
 import { encodeWorldLazily } from '../../engine/cluster/encode.ts';
 import type { World } from '../../engine/cluster/types.ts';
@@ -15,16 +15,30 @@ export function findBrokenRulesAffectingStep(timeline: Timeline, step: number): 
   const { spec } = timeline;
   const named = listRevealedBrokenRules(spec);
   if (step === 0 || named.length === 0 || spec.recorded !== undefined) return [];
+  const differs = createRuleTrial(timeline, step);
+  return named.filter((name) => differs(named.filter((other) => other !== name)));
+}
+
+/** Returns the rules that the run follows, and whose breaking would change this step. */
+export function findRulesToBreakAt(timeline: Timeline, step: number): readonly BrokenRuleName[] {
+  const { broken, secret, recorded, lesson } = timeline.spec;
+  if (step === 0 || secret === true || recorded !== undefined || lesson !== undefined) return [];
+  const differs = createRuleTrial(timeline, step);
+  return BROKEN_RULE_NAMES.filter((name) => !broken.includes(name) && differs([...broken, name]));
+}
+
+/** Returns a test of whether a step goes differently with other broken rules than its own. */
+function createRuleTrial(timeline: Timeline, step: number): (broken: readonly BrokenRuleName[]) => boolean {
   const [own, world] = timeline.getStateBeforeStep(step);
   const replayWith = (broken: readonly BrokenRuleName[]) =>
     advanceWorld(createEngine({ ...own.spec, broken }, own.plan), world);
-  const real = replayWith(named);
+  const real = replayWith(own.spec.broken);
   const toComparable = (taken: typeof real, beside: typeof real): LazyJson =>
     taken && [JSON.stringify(taken.events.map(traceEventToJson)), encodeWorldLazily(taken.world, beside?.world)];
-  return named.filter((name) => {
-    const without = replayWith(named.filter((other) => other !== name));
-    return !isEqualAtTail(toComparable(without, real), toComparable(real, without));
-  });
+  return (broken) => {
+    const other = replayWith(broken);
+    return !isEqualAtTail(toComparable(other, real), toComparable(real, other));
+  };
 }
 
 /** Returns whether two outcomes of one step are the same state. */

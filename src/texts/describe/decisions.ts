@@ -1,14 +1,11 @@
-import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
-import { BROKEN_BY_FORCED_ANSWER } from '../../engine/broken-rules/forced-answer.ts';
 import type { Fact } from '../../engine/cluster/types.ts';
-import { BROKEN_BY_CUSTOM_RULE } from '../../engine/custom-rules/definitions.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import { type ComparisonName, type ExplainedComparison, explainComparisons } from '../../raft/rules/explain.ts';
-import { type Decision, evaluate, type RuleId, type RuleValue, type rules } from '../../raft/rules.ts';
+import { type ComparisonName, explainComparisons } from '../../raft/rules/explain.ts';
+import { type Decision, evaluate, type RuleId, type rules } from '../../raft/rules.ts';
 import type { RaftGuaranteeCaveats } from '../../run/why-not/deviations.ts';
-import { fillTemplate, fillTemplateUnchecked, type PlaceholderNames } from '../text.ts';
+import { fillTemplateUnchecked, type PlaceholderNames } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
-import type { DecisionExplanation, RuleComparisonRow } from '../types.ts';
+import type { DecisionExplanation } from '../types.ts';
 import {
   describeEndangeredInvariant,
   getCautiousExplanation,
@@ -17,7 +14,7 @@ import {
   isDecisionOverruled,
 } from './deviations.ts';
 import type { EventTextContext } from './event-context.ts';
-import { formatDurationMs, toTemplateValues } from './template-values.ts';
+import { toTemplateValues } from './template-values.ts';
 
 type RuleInputs<R extends RuleId> = Parameters<(typeof rules)[R]>[0];
 type Explanations = TextTemplates['decisions']['whys'];
@@ -181,32 +178,12 @@ export function explainDecision(
 ): DecisionExplanation | null {
   const decision = 'decision' in fact ? fact.decision : undefined;
   if (decision === undefined) return null;
-  const { decisions } = context.texts;
-  const compared = explainComparisons(decision);
-  const { rule, brokenBy } = decision;
-  return {
-    rule,
-    why: formatExplanation(fact, decision, compared, context, doubts),
-    theirs: decisions.needed,
-    own: fillTemplate(decisions.own, { who: context.who }),
-    rows: compared.map((line) => toComparedRow(line, context)),
-    broken:
-      brokenBy === undefined
-        ? null
-        : fillTemplate(decisions.broken, { label: getBrokenRuleLabel(brokenBy, context.texts) }),
-  };
-}
-
-function getBrokenRuleLabel(broken: string, { brokenRules, decisions }: TextTemplates): string {
-  if (broken === BROKEN_BY_FORCED_ANSWER) return decisions.forcedLabel;
-  if (broken === BROKEN_BY_CUSTOM_RULE) return decisions.customLabel;
-  return Object.hasOwn(brokenRules, broken) ? brokenRules[broken as BrokenRuleName] : broken;
+  return { rule: decision.rule, why: formatExplanation(fact, decision, context, doubts) };
 }
 
 function formatExplanation(
   fact: Fact,
   decision: Decision,
-  compared: readonly ExplainedComparison[],
   context: EventTextContext,
   doubts: RaftGuaranteeCaveats | null,
 ): string {
@@ -215,7 +192,7 @@ function formatExplanation(
   const choice = EXPLANATION_BY_RULE[rule] as
     | keyof Explanations
     | ((evaluated: EvaluatedRule<RuleId>) => keyof Explanations);
-  const decisive = compared.find(({ weight }) => weight === 'decides')?.comparison;
+  const decisive = explainComparisons(decision).find(({ weight }) => weight === 'decides')?.comparison;
   // Evaluate the rule as correct Raft would, regardless of what the server actually decided.
   const evaluated = { outcome: evaluate(rule, values), decisive, values, self } as unknown as EvaluatedRule<RuleId>;
   const why = typeof choice === 'string' ? choice : choice(evaluated);
@@ -229,43 +206,4 @@ function formatExplanation(
   return doubts === null
     ? compose(texts.decisions.whys[why])
     : compose(getCautiousExplanation(why, texts), describeEndangeredInvariant(why, doubts, texts));
-}
-
-const COMPARES_SERVERS: ReadonlySet<ComparisonName> = new Set(['voteIsFree', 'voteWouldBeFree', 'transferPauseRule']);
-const COMPARES_TIMES: ReadonlySet<ComparisonName> = new Set([
-  'leaderIsSilent',
-  'leaderWasHeard',
-  'checkQuorumRule',
-  'makesNoProgress',
-  'roundWasTooLong',
-  'transferTimeoutRule',
-  'sessionIsIdle',
-  'leaseIsRunning',
-]);
-
-function toComparedRow(
-  { comparison, theirs, own, holds, weight }: ExplainedComparison,
-  context: EventTextContext,
-): RuleComparisonRow {
-  const { comparisons, yes, no, notCompared } = context.texts.decisions;
-  const kind = COMPARES_SERVERS.has(comparison) ? 'server' : COMPARES_TIMES.has(comparison) ? 'time' : 'plain';
-  return {
-    name: comparisons[comparison],
-    theirs: valueText(theirs, kind, context),
-    own: valueText(own, kind, context),
-    verdict: holds === null ? notCompared : holds ? yes : no,
-    weight,
-  };
-}
-
-/** Formats a compared value. Booleans are left blank, because the verdict column already shows them. */
-function valueText(
-  value: RuleValue,
-  kind: 'server' | 'time' | 'plain',
-  { name, texts }: EventTextContext,
-): string | number {
-  if (value === null) return texts.decisions.none;
-  if (typeof value !== 'number') return typeof value === 'boolean' ? '' : value;
-  if (kind === 'plain') return value;
-  return kind === 'server' ? name(value) : formatDurationMs(value);
 }

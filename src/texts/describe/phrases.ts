@@ -60,10 +60,10 @@ export function describeServerOrder(
   switch (order.type) {
     case 'TakeSnapshot':
       return orders.TakeSnapshot;
-    case 'Decide':
-      return fillTemplate(order.answer ? orders.decideYes : orders.decideNo, {
-        rule: context.texts.ruleTitle(order.rule),
-      });
+    case 'Decide': {
+      const [yes, no] = order.isLasting ? [orders.alwaysYes, orders.alwaysNo] : [orders.decideYes, orders.decideNo];
+      return fillTemplate(order.answer ? yes : no, { rule: context.texts.ruleTitle(order.rule) });
+    }
     case 'Act':
       return fillTemplate(orders.Act, order);
     case 'TransferLeadership':

@@ -1,5 +1,3 @@
-import { fillTemplate } from '../text.ts';
-
 /** Describes a user action in the imperative, such as `crash S1`. */
 export const actionTexts = {
   crash: 'crash {server}',
@@ -44,11 +42,10 @@ export const actionTexts = {
   duplicateMessage: 'duplicate {copy} of message {ordinal} from {from} to {to}',
 } as const;
 
-/** Texts for the branch tree, the action list and the side-by-side comparison. */
+/** Texts for the what-ifs and their comparison. */
 export const branches = {
   title: 'What-ifs',
-  about:
-    'When you change the past, a what-if begins and the old run is kept. Below you can also leave out anything that was done.',
+  about: 'When you change the past, a what-if begins and the old run is kept.',
   name: (name: string) => `Name of ${name}`,
   switchTo: 'Show',
   switchToName: (name: string) => `Show ${name}`,
@@ -60,21 +57,12 @@ export const branches = {
   remove: 'Delete',
   removeName: (name: string) => `Delete ${name}`,
 
-  actionsIn: (branch: string) => `What was done in ${branch}`,
-  noActions: 'Nothing was done yet.',
-  isOn: (action: string) => `Do “${action}”`,
   at: (time: string) => `${time} ms`,
-  repeated: (action: string, every: string, until: string) => `${action}, every ${every} ms until ${until} ms`,
+  notDone: 'Not done',
+  after: (step: number) => `after event ${step}`,
   waits: 'waits for its event',
-  toCome: 'to come',
-  off: 'off',
-  goTo: (step: number) => `Event ${step}`,
-  leaveOut: 'Leave out',
-  leaveOutThis: (action: string) => `Leave out “${action}”`,
   without: (action: string) => `without: ${action}`,
   with: (action: string) => `with: ${action}`,
-  opened: (branch: string, step: number, old: string) =>
-    `The what-if “${branch}” is the same as ${old} up to event ${step}, and was played again from there.`,
 
   variant: {
     opened: (old: string) => `This is a what-if with the same actions. The old run is kept as “${old}”.`,
@@ -94,21 +82,10 @@ export const branches = {
     title: 'Side by side',
     close: 'Stop comparing',
     part: (step: number, time: string) => `They first differ at event ${step}, ${time} ms.`,
-    value: (host: string, field: string, left: string, right: string) =>
-      `${host}’s ${field} is ${left} on the left and ${right} on the right.`,
-    none: 'not set',
-    event: (side: 0 | 1, sentence: string) => `On the ${side === 0 ? 'left' : 'right'}: ${sentence}`,
     together: 'The two runs are the same so far.',
     mark: 'The first difference',
-    notRaft: 'Not Raft',
-    violated: (time: string, finding: string) => `At ${time} ms: ${finding}`,
     current: 'You act here',
     goThere: 'Act here',
     goThereName: (name: string) => `Act here: ${name}`,
-    ring: (servers: readonly string[], messages: number) =>
-      `${servers.join('; ')}; ${fillTemplate('{messages} {messages:message|messages}', { messages })} on the way`,
-    log: (name: string, terms: string, differing: readonly string[]) =>
-      `${name}: ${terms === '' ? 'empty log' : `terms ${terms}`}${differing.length === 0 ? '' : `, differs at index ${differing.join(', ')}`}`,
-    differences: (count: number) => fillTemplate('{count} {count:value differs|values differ}', { count }),
   },
 };

@@ -116,5 +116,4 @@ export const departures = {
   behaviours,
   endangered: 'The safety rule “{title}” need not hold in this run, because a rule is broken: {labels}.',
   endangeredSomehow: 'The safety rule “{title}” does not hold in this run.',
-  differs: 'Not Raft: this event goes another way because a rule is broken on purpose. {label}.',
 } as const;

@@ -40,6 +40,8 @@ export const eventWords = {
     TransferLeadership: 'hand its leadership to {server}',
     decideYes: 'say yes once where “{rule}” says no',
     decideNo: 'say no once where “{rule}” says yes',
+    alwaysYes: 'say yes from here on where “{rule}” says no',
+    alwaysNo: 'say no from here on where “{rule}” says yes',
     TakeSnapshot: 'take a snapshot',
     Act: 'do “{what}”',
     addServer: 'add {server} as a voter',

@@ -62,7 +62,10 @@ export const shell = {
   rulesTab: 'Rules',
   cluster: 'Cluster',
   logs: 'Logs',
+  story: 'Story',
   events: 'Events',
+  breakpoints: 'Breakpoints',
+  watches: 'Watches',
   /** The long and short names of the space-time diagram. */
   spaceTime: 'Space and time',
   time: 'Time',
@@ -103,7 +106,6 @@ export const transport = {
   scrubber: 'Position in time',
   branchHere: (name: string) => `“${name}” begins here`,
   speed: 'speed',
-  jumpTo: 'Jump to',
   jumpPrevious: (what: string) => `Previous ${what}`,
   jumpNext: (what: string) => `Next ${what}`,
   kinds: {

@@ -9,12 +9,8 @@ export const inspector = {
   message: 'message',
   eventNumber: (step: number, ms: string) => `event ${step}, ${ms} ms`,
   startHint: 'Step forward or press play to see why each event happens.',
-  changedOn: (name: string) => `Changed on ${name}`,
   disk: 'Disk',
   memory: 'Memory',
-  because: 'What led to this',
-  leadsTo: 'What came of it',
-  alsoInStep: 'Also in this event',
   more: 'More…',
   back: 'To the current event',
   outdated: 'This message is not on its way at this moment.',
@@ -150,71 +146,12 @@ export const inspector = {
 
 /** Texts for the event list. */
 export const events = {
-  kinds: {
-    all: 'all events',
-    roleChanged: 'role changes',
-    delivered: 'messages delivered',
-    committed: 'commits',
-    clientAnswered: 'clients’ answers',
-    action: 'actions',
-    lost: 'losses',
-    logChanged: 'log changes',
-    violation: 'broken safety rules',
-  },
-  kind: 'Which events',
-  host: 'Whose events',
-  anyHost: 'everybody',
-  fold: 'fold heartbeats',
-  heartbeats: (count: number, to: number) => `${count} heartbeats, up to #${to}`,
-  eventsOf: (step: number) => `Events of #${step}`,
   search: 'Search the events',
-  searchExample: 'Search: vote S3, or event.term > 2',
+  find: 'Find…',
+  searchExample: 'Words such as vote S3, or a condition such as event.term > 2',
   found: (count: number) => (count === 0 ? 'Nothing found' : `${count} found`),
-  anyEvent: 'event',
-  by: (what: string) => `by ${what}`,
-  copyState: 'Copy the state',
-  tools: 'Tools',
-};
-
-/** Texts for logical clocks and the happens-before order of two events. */
-export const order = {
-  title: 'Order of events',
-  lamport: (time: number) => `Lamport ${time}`,
-  vector: 'How many events of each it knows of',
-  host: 'host',
-  event: (step: number) => `#${step}`,
-  cones: 'Past and future',
-  past: 'Possible causes',
-  future: 'Possible effects so far',
-  upTo: (host: string, step: number) => `${host} up to #${step}`,
-  from: (host: string, step: number) => `${host} from #${step}`,
-  nothingOf: (hosts: string) => `none on ${hosts}`,
-  notYetAt: (hosts: string) => `${hosts}: not yet`,
-  keep: 'Compare with another event',
-  kept: (step: number) => `Go to another event to compare it with #${step}.`,
-  stop: (step: number) => `Stop comparing with #${step}`,
-  before: (a: number, b: number) =>
-    `#${a} happened before #${b}: #${b} knew of everything that #${a} knew of, so #${a} may have caused it.`,
-  concurrent: (a: number, b: number, knowsMore: string, otherKnowsMore: string) =>
-    `#${a} and #${b} are concurrent: #${a} knew of more events of ${knowsMore}, and #${b} knew of more events of ${otherKnowsMore}. So neither can have caused the other.`,
-  /** Screen-reader header of the column of comparison signs between two vector clocks. */
-  knows: 'knows of',
-  less: 'fewer',
-  same: 'as many',
-  more: 'more',
-  differs: 'What differs between the two moments',
-  nothingDiffers: 'Only the time differs.',
-  difference: 'value',
-  moment: (step: number, branch: string) => `#${step} (${branch})`,
-  moreDifferences: (count: number) => `and ${count} more`,
-  network: 'network',
-  part: (step: number) => `The two runs first differ at #${step}.`,
-  chain: (messages: number) =>
-    messages === 0
-      ? 'Both happened on the same host'
-      : fillTemplate('The shortest chain: {messages} {messages:message|messages}', { messages }),
-  goesOn: (host: string) => `${host} goes on`,
-  arrives: (from: string, to: string) => `from ${from} to ${to}`,
+  previous: 'Previous hit',
+  next: 'Next hit',
 };
 
 /** Texts for properties, which are claims about the whole run. */

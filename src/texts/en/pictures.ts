@@ -153,11 +153,6 @@ export const spacetime = {
   reached: 'Shaded: what may have caused this event. Dashed: what it may affect.',
   stamps: (stamps: string) => `Logical clocks in Space and time: ${stamps}`,
   stampNames: { none: 'No clocks', lamport: 'Lamport clocks', vector: 'Vector clocks' },
-  verdicts: {
-    before: (a: string, b: string) => `${a} happened before ${b}:`,
-    after: (a: string, b: string) => `${a} happened after ${b}:`,
-    concurrent: (a: string, b: string) => `${a} and ${b} are concurrent:`,
-  },
   cut: 'cut',
   down: 'crashed',
   paused: 'frozen',

@@ -48,7 +48,7 @@ export const actionTexts = {
 /** The tree of what-ifs, what was done in each, and two of them side by side. */
 export const branches: Messages['branches'] = {
   title: '假设',
-  about: '在过去做的操作会开出一个假设，原来的未来仍然保留。运行中的每个操作都可以去掉。',
+  about: '在过去做的操作会开出一个假设，原来的未来仍然保留。',
   name: (name) => normalizeCjkSpacing(`假设${name}的名字`),
   switchTo: '显示',
   switchToName: (name) => normalizeCjkSpacing(`显示${name}`),
@@ -60,21 +60,12 @@ export const branches: Messages['branches'] = {
   remove: '删除',
   removeName: (name) => normalizeCjkSpacing(`删除假设${name}`),
 
-  actionsIn: (branch) => normalizeCjkSpacing(`${branch}中的操作`),
-  noActions: '还没有做过任何操作。',
-  isOn: (action) => `执行“${action}”`,
   at: (time) => `${time} ms`,
-  repeated: (action, every, until) => `${action}，每 ${every} ms 一次，直到 ${until} ms`,
+  notDone: '未执行',
+  after: (step) => `事件 ${step} 之后`,
   waits: '等待其事件',
-  toCome: '尚未到来',
-  off: '关',
-  goTo: (step) => `事件 ${step}`,
-  leaveOut: '去掉',
-  leaveOutThis: (action) => `去掉“${action}”`,
   without: (action) => `去掉：${action}`,
   with: (action) => `加上：${action}`,
-  opened: (branch, step, old) =>
-    normalizeCjkSpacing(`新假设“${branch}”：到事件 ${step} 为止与${old}相同，之后重新推演。`),
 
   variant: {
     opened: (old) => `这是一个操作相同的假设。原来的运行保留为“${old}”。`,
@@ -94,19 +85,10 @@ export const branches: Messages['branches'] = {
     title: '并排',
     close: '结束比较',
     part: (step, time) => `它们在事件 ${step} (${time} ms) 处首次不同。`,
-    value: (host, field, left, right) => `${host} 的 ${field} 在左边是 ${left}，在右边是 ${right}。`,
-    none: '未设置',
-    event: (side, sentence) => `${side === 0 ? '左' : '右'}边：${sentence}`,
     together: '到目前为止，两次运行相同。',
     mark: '第一处不同',
-    notRaft: '不是 Raft',
-    violated: (time, finding) => `在 ${time} ms 时：${finding}`,
     current: '操作作用于这边',
     goThere: '在这边操作',
     goThereName: (name) => `在这边操作：${name}`,
-    ring: (servers, messages) => `${servers.join('；')}；${messages} 条消息在途`,
-    log: (name, terms, differing) =>
-      `${name}：${terms === '' ? '空日志' : `任期 ${terms}`}${differing.length === 0 ? '' : `，在索引 ${differing.join('、')} 处不同`}`,
-    differences: (count) => `${count} 个值不同`,
   },
 };

@@ -97,5 +97,4 @@ export const departures = {
   behaviours,
   endangered: '安全规则“{title}”在这次运行中不一定成立，因为有规则被违反：{labels}。',
   endangeredSomehow: '安全规则“{title}”在这次运行中不成立。',
-  differs: '这不是 Raft：因为有规则被有意违反，这个事件的经过不同。{label}。',
 } as const;

@@ -37,6 +37,8 @@ export const eventWords = {
     TransferLeadership: '把领导权移交给 {server}',
     decideYes: '在“{rule}”说“否”时说一次“是”',
     decideNo: '在“{rule}”说“是”时说一次“否”',
+    alwaysYes: '从此在“{rule}”说“否”时都说“是”',
+    alwaysNo: '从此在“{rule}”说“是”时都说“否”',
     TakeSnapshot: '拍摄快照',
     Act: '做“{what}”',
     addServer: '把 {server} 加为投票者',

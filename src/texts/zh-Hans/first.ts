@@ -54,6 +54,9 @@ export const shell: Messages['shell'] = {
   cluster: '集群',
   logs: '日志',
   events: '事件',
+  story: '故事',
+  breakpoints: '断点',
+  watches: '监视',
   spaceTime: '时空图',
   time: '时空',
   details: '详情',
@@ -93,7 +96,6 @@ export const transport: Messages['transport'] = {
   scrubber: '时间位置',
   branchHere: (name) => `“${name}”从这里开始`,
   speed: '速度',
-  jumpTo: '跳转到',
   jumpPrevious: (what) => `上一个：${what}`,
   jumpNext: (what) => `下一个：${what}`,
   kinds: {

@@ -124,11 +124,6 @@ export const spacetime: Messages['spacetime'] = {
   hostLane: (host, state) => (state === '' ? `${host} 的泳道` : `${host} 的泳道：${state}`),
   stamps: (stamps) => `时空图中的逻辑时钟：${stamps}`,
   stampNames: { none: '不显示时钟', lamport: 'Lamport 时钟', vector: '向量时钟' },
-  verdicts: {
-    before: (a, b) => `${a} 先于 ${b} 发生：`,
-    after: (a, b) => `${a} 后于 ${b} 发生：`,
-    concurrent: (a, b) => `${a} 与 ${b} 是并发的：`,
-  },
   axis: '时间轴：拖动以移动时间光标',
   tick: (ms, isFirst) => (isFirst ? `${ms} ms` : ms),
   now: (ms) => `${ms} ms`,

@@ -39,12 +39,32 @@ describe('the action decide', () => {
     expect([forced.steps, listOverruledSteps(forced, forced.steps)]).toEqual([raft.steps, []]);
   });
 
+  it('lasts through a restart, until another order names its rule', () => {
+    const election = (at: number) => ({ at, do: 'fireTimer', server: 'S3', timer: 'election' }) as const;
+    const order = { do: 'decide', server: 'S2', rule: 'voteRule' } as const;
+    const timeline = simulate(
+      { at: 0, ...order, answer: false, lasting: true },
+      { at: 80, do: 'crash', server: 'S2' },
+      { at: 85, do: 'restart', server: 'S2' },
+      election(100),
+      { at: 140, ...order, answer: true },
+      { at: 150, do: 'fireTimer', server: 'S4', timer: 'election' },
+    );
+    const votes = [25, 115, 165].map((ms) => serverAt(timeline, timeline.index.stepAt(ms * 1000), 2).votedFor);
+    expect(votes).toEqual([null, null, 4]);
+  });
+
+  it('cannot last for one message', () => {
+    const parsed = parseScenario({ ...BASE, actions: [{ ...decide(20, 'S1>S2#1', false), lasting: true }] });
+    expect(JSON.stringify(parsed)).toContain('a message is answered once');
+  });
+
   it('makes one server refuse one vote, and marks the run as not Raft', () => {
     const timeline = simulate(decide(20, 'S1>S2#1', false));
     const [step = 0] = listOverruledSteps(timeline, timeline.steps);
     expect([2, 3].map((id) => serverAt(timeline, timeline.steps, id).votedFor)).toEqual([null, 1]);
     const vote = timeline.eventsOf(step).find(({ fact }) => fact.type === 'VoteDecided');
-    expect(vote && en.describe(vote, formatAddress).ruling?.broken).toMatch(/^Not Raft/);
+    expect(vote && en.describe(vote, formatAddress).ruling?.why).toMatch(/Raft would/);
   });
 
   it('makes a server refuse entries once, and accept them when they are resent', () => {

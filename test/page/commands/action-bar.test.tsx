@@ -10,7 +10,7 @@ import { practiseTool } from '../../../src/tools/practise/tool.tsx';
 import { app, applyActions, openDefaultRun, replaceFieldText, seekToMs, select, timeline } from '../page.tsx';
 
 function renderBar(isCompact = false): void {
-  appStore.setState({ viewport: { screen: isCompact ? 'phone' : 'wide', isTall: true } });
+  appStore.setState({ viewport: { screen: isCompact ? 'phone' : 'wide', isTall: true, isRoomy: true } });
   render(
     <>
       <ActionBar />

@@ -11,7 +11,15 @@ import { appStore } from '../../../src/page/store/store.ts';
 import { registerTools } from '../../../src/page/store/tool.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { TOOLS } from '../../../src/tools/list.ts';
-import { app, getFirstPaletteResult, openDefaultRun, renderDialog, world } from '../page.tsx';
+import {
+  app,
+  currentLeaderId,
+  factTypesAtCursor,
+  getFirstPaletteResult,
+  openDefaultRun,
+  renderDialog,
+  world,
+} from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
 stubElementSize(620, 460);
@@ -46,10 +54,20 @@ it('steps through the events after a server was clicked', async () => {
   render(<ClusterView />);
   const { step } = app().cursor;
   await userEvent.click(screen.getByRole('button', { name: /^S2, / }));
-  await userEvent.keyboard('{ArrowRight}');
+  await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
   await act(() => Promise.resolve(appStore.playhead.settle()));
   expect(app().selection).toEqual({ kind: 'server', id: 2 });
   expect(app().cursor.step).toBe(step + 1);
+});
+
+it('steps by the rows of the story in a run without stops', async () => {
+  openDefaultRun({ actions: [{ at: 400, do: 'crash', server: 'S4' }] });
+  await userEvent.keyboard('{ArrowRight}');
+  await expect.poll(currentLeaderId).toBe(1);
+  await userEvent.keyboard('{ArrowRight}');
+  expect(factTypesAtCursor()).toContain('Crashed');
+  await userEvent.keyboard('{ArrowLeft}{ArrowLeft}');
+  expect(app().cursor.step).toBe(0);
 });
 
 it('says why the command of a key is disabled', async () => {

@@ -2,7 +2,7 @@ import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { listStepChoices } from '../../../src/engine/simulation/choice.ts';
-import Inspector from '../../../src/page/debugger/inspector.tsx';
+import StoryPane from '../../../src/page/debugger/story-pane.tsx';
 import { startManualScheduling, stopManualScheduling } from '../../../src/page/layout/panes.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, select, timeline } from '../page.tsx';
@@ -13,7 +13,7 @@ beforeAll(() => import('../../../src/page/debugger/choices-panel.tsx'));
 beforeEach(() => {
   act(stopManualScheduling);
   openDefaultRun({ servers: 3 });
-  render(<Inspector />);
+  render(<StoryPane />);
 });
 
 const panel = () => screen.findByRole('region', { name: en.choices.region });

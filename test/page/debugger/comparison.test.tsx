@@ -3,7 +3,8 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import ComparisonView from '../../../src/page/debugger/comparison-view.tsx';
-import { askWhyNot, openListPane } from '../../../src/page/layout/panes.ts';
+import { askWhyNot, openPane } from '../../../src/page/layout/panes.ts';
+import { getLayout } from '../../../src/page/layout/use-layout.ts';
 import { getScreen } from '../../../src/page/sharing/link-screen.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { compareWith, getComparedBranches } from '../../../src/page/store/comparison.ts';
@@ -26,6 +27,9 @@ import {
   timeline,
   world,
 } from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(1200, 600);
 
 const { side } = en.branches;
 
@@ -75,20 +79,23 @@ describe('a change of settings', () => {
   });
 });
 
-it('shows a bug beside Raft: the first difference, every differing value, and the violation on one side', async () => {
-  const scenario = await openSceneAt('figure-8', 'off');
+it('shows a bug beside Raft as two stories with one beginning, and steps through both', async () => {
+  const { beats: _, ...scenario } = await openSceneAt('figure-8', 'off');
   act(() => void openBesideVariant({ scenario, change: withRaftRules, names: ['bug', 'Raft'] }));
   act(() => app().jump(['violation'], 1));
   render(<ComparisonView />);
-  expect(screen.getByRole('region', { name: 'bug' })).toHaveTextContent(/Not Raft.*At [\d.,]+ ms: /);
-  expect(screen.getByRole('region', { name: 'Raft' })).not.toHaveTextContent(/Not Raft|At [\d.,]+ ms: /);
   const first = await screen.findByRole('button', { name: /^They first differ at event/ }, { timeout: 5000 });
-  expect(first.parentElement).toHaveTextContent(/S1’s commitIndex is 2 on the left and \d on the right\./);
+  const rowsOf = (name: string) => within(screen.getByRole('region', { name }));
+  expect(screen.getByRole('region', { name: 'bug' })).toHaveTextContent('Not Raft');
+  expect(screen.getByRole('region', { name: 'Raft' })).not.toHaveTextContent('Not Raft');
+  expect(rowsOf('bug').getAllByRole('button', { name: /Raft would not commit/ })).not.toEqual([]);
+  expect(rowsOf('Raft').getByRole('button', { name: /but may not commit it/ })).toBeInTheDocument();
+  expect(screen.getAllByRole('button', { name: /^S5 wins term 3/ })).toHaveLength(1);
   await userEvent.click(first);
   expect(appStore.getState().firstDifferenceUs).toBe(app().cursor.atUs);
-  expect(screen.getByRole('row', { name: /^S1 commitIndex 2 \d$/, hidden: true })).toBeInTheDocument();
-  seekStep(app().cursor.step - 1);
-  expect(screen.getByText(side.differences(0))).toBeVisible();
+  expect(screen.getAllByRole('button', { current: 'step' })).toHaveLength(2);
+  seekStep(1);
+  expect(screen.getAllByRole('button', { current: 'step' })).toHaveLength(1);
   const { cursor } = app();
   await userEvent.click(screen.getByRole('button', { name: side.goThereName('Raft') }));
   expect(app()).toMatchObject({ cursor, branchId: 2, besideId: 1 });
@@ -154,8 +161,23 @@ describe('a link', () => {
     }
   });
 
+  it.each([
+    [['logs', 'spaceTime', 'events', 'details'], null, 'story', null],
+    [['details', 'list-whatIfs', 'events', 'logs', 'spaceTime'], 'lists', 'list-whatIfs', 'story'],
+    [['list-events', 'events', 'list-watches'], 'servers', 'story', 'now'],
+    [['logs', 'spaceTime', 'events', 'details'], 'time', 'spaceTime', 'story'],
+    [['spaceTime', 'logs', 'events', 'details'], 'event', 'spaceTime', 'event'],
+  ])(
+    'of five panes with the tabs %j, maximising %s, leads to their successors',
+    async (tabs, maximised, front, area) => {
+      const panes = { isOpen: true, tabs, maximised };
+      await reopen(await appendLinkScreen(await buildLinkHash(), { panes }, deflateCompression));
+      expect([getLayout(app()).debugger?.story.active, app().maximised]).toEqual([front, area]);
+    },
+  );
+
   it('carries the panes', async () => {
-    act(() => openListPane('watches'));
+    act(() => openPane('list-watches'));
     const view = getScreen();
     await reopen(await buildLinkHash());
     expect(getScreen()).toEqual(view);

@@ -1,12 +1,9 @@
-import { act, render, screen, within } from '@testing-library/react';
-import userEvent from '@testing-library/user-event';
+import { act, render } from '@testing-library/react';
 import { beforeEach, expect, it } from 'vitest';
 import { ClusterView } from '../../../src/page/cluster/cluster-view.tsx';
 import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
 import { toggleCurrentEventSelection } from '../../../src/page/commands/page-commands.ts';
-import Inspector from '../../../src/page/debugger/inspector.tsx';
 import { computeCausalCones } from '../../../src/run/timeline/cones.ts';
-import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, seekStep, select, timeline } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
 
@@ -18,12 +15,11 @@ beforeEach(() => {
   seekStep(2);
 });
 
-it('the selected event highlights its causal past and future in the ring, the logs and the text', async () => {
+it('the selected event highlights its causal past and future in the ring and the logs', () => {
   const { container } = render(
     <>
       <ClusterView />
       <LogsView />
-      <Inspector />
     </>,
   );
   act(() => toggleCurrentEventSelection(app()));
@@ -39,10 +35,6 @@ it('the selected event highlights its causal past and future in the ring, the lo
     expect(lit(selector, 'in-past'), selector).toEqual(servers(cones?.past.keys() ?? []));
     expect(lit(selector, 'in-future'), selector).toEqual(servers(cones?.future.keys() ?? []));
   }
-  const section = screen.getByRole('region', { name: en.order.cones });
-  const [host, first] = [...(cones?.future ?? [])].find(([, step]) => step > 2) ?? [];
-  await userEvent.click(within(section).getByRole('button', { name: `S${host} from #${first}` }));
-  expect(app().cursor.step).toBe(first);
   select(null);
   expect(lit('.server-node', 'in-past')).toEqual([]);
 });

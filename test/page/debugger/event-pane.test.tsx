@@ -1,15 +1,10 @@
 import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, onTestFinished } from 'vitest';
-import { runToCompletion } from '../../../src/base/work.ts';
 import Inspector from '../../../src/page/debugger/inspector.tsx';
-import ListsPane from '../../../src/page/debugger/lists-pane.tsx';
-import { openListPane } from '../../../src/page/layout/panes.ts';
-import { getScreen, showScreen } from '../../../src/page/sharing/link-screen.ts';
 import { getTools, registerTools, type ToolPlugin } from '../../../src/page/store/tool.ts';
 import { withoutIdleMessages } from '../../../src/picture/figure/idle-messages.ts';
 import { listMessageTransits } from '../../../src/run/timeline/message-transits.ts';
-import { findStepsAgainstRaft } from '../../../src/run/why-not/violation-causes.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, openDefaultRun, openSceneAt, seekStep, seekToFirstEvent, select, timeline } from '../page.tsx';
 
@@ -38,10 +33,6 @@ async function showOverwrite(changes: object): Promise<void> {
   render(<Inspector />);
 }
 
-function findMarkedCause(step: number): Promise<HTMLElement> {
-  return screen.findByText(`#${step}`, { selector: 'button:has(.against-raft) > b' });
-}
-
 it('walks through the handler: the fields, each check with its values and change, and the reply', async () => {
   showFirstVote();
   expect(document.querySelector('.handler-fields')).toHaveTextContent(/term1candidateIdS\dlastLogIndex0/);
@@ -61,15 +52,11 @@ it('lists the checks in a scene whose actions wait for events', async () => {
   expect(checks().map((line) => line.dataset['rule'])).toEqual(['newerTermRule', 'voteRule']);
 });
 
-it('follows the cursor although an event is selected, and stays only when pinned', async () => {
+it('follows the cursor although an event is selected', () => {
   const step = showFirstVote();
   select({ kind: 'event', step, i: 0 });
   seekStep(step - 1);
-  await press(workbench.pin);
-  seekStep(step);
   expect(screen.getByRole('heading', { level: 2 })).toHaveTextContent(workbench.event(step - 1));
-  await press(workbench.unpin);
-  expect(screen.getByRole('heading', { level: 2 })).toHaveTextContent(workbench.event(step));
 });
 
 it('decides otherwise in a what-if, and marks that decision', async () => {
@@ -77,23 +64,33 @@ it('decides otherwise in a what-if, and marks that decision', async () => {
   await userEvent.click(within(checks()[1] as HTMLElement).getByRole('button', { name: workbench.flip }));
   expect(app().branches).toHaveLength(2);
   expect(checks()[1]).toHaveTextContent(/Refuse the vote.*against Raft/);
-  const { step } = app().cursor;
-  expect(runToCompletion(findStepsAgainstRaft(timeline(), step))).toEqual([step]);
 });
 
 it.each([
   ['a broken rule', {}],
   ['a custom rule', { broken: [], rules: { commit: 'copies > servers / 2' } }],
-])('names the wrong commit of %s among the causes of a violation', async (_, changes) => {
+])('marks the wrong commit of %s', async (_, changes) => {
   await showOverwrite(changes);
-  await userEvent.click(await findMarkedCause(91));
+  seekStep(91);
   expect(document.querySelector('.handler-wrong')).toHaveAttribute('data-rule', 'commitRule');
 });
 
-it('leads to the event in a lab, but neither marks the check nor names the broken rule', async () => {
+it('shows a red check where the broken rule has replaced no check', () => {
+  const actions = [
+    { at: 200, do: 'submit', client: 'C1', server: 'S1', command: 'set k 1' },
+    { at: 400, do: 'submit', client: 'C1', server: 'S1', command: 'get k' },
+  ] as const;
+  openDefaultRun({ raft: { reads: 'readIndex' }, broken: ['answerBeforeRound'], actions });
+  seekToFirstEvent('ReadServed');
+  render(<Inspector />);
+  expect(document.querySelector('.handler-wrong')).toHaveTextContent(en.brokenRules.answerBeforeRound);
+});
+
+it('neither marks the check nor names the broken rule in a lab', async () => {
   await showOverwrite({ secret: true });
-  await userEvent.click(await findMarkedCause(91));
-  expect(document.querySelector('.handler-wrong')).toBeNull();
+  seekStep(91);
+  expect(document.querySelector('.handler-wrong[data-rule]')).toBeNull();
+  expect(document.body).not.toHaveTextContent('Raft would');
   expect(document.body).not.toHaveTextContent(en.brokenRules.commitOldTerm);
 });
 
@@ -101,16 +98,6 @@ it('shows what a tool puts beside a decision', () => {
   addTool({ parts: { decision: ({ decision }) => <i>rule {decision.custom?.name}</i> } });
   showFirstVote();
   expect(checks()[1]).toHaveTextContent('rule vote');
-});
-
-it('restores the tab of the list pane from a description', () => {
-  openDefaultRun();
-  render(<ListsPane />);
-  act(() => openListPane('whatIfs'));
-  const view = getScreen();
-  act(() => openListPane('events'));
-  act(() => void showScreen(view));
-  expect(screen.getByRole('tab', { selected: true })).toHaveTextContent(en.workbench.whatIfs);
 });
 
 it('hides idle heartbeats, but not those by which followers learn of the leader', () => {

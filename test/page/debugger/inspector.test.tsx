@@ -13,29 +13,18 @@ const value = (region: HTMLElement, name: string): string => {
   return term?.nextElementSibling?.textContent ?? '';
 };
 
-it('explains the current event: why, what was compared, what changed, what led to it', () => {
-  render(<Inspector />);
+it('says each thing about the current event once', () => {
+  const { container } = render(<Inspector />);
   seekToFirstEvent('VoteDecided');
   expect(screen.getByText(/^S\d receives “RequestVote” from S1$/)).toBeInTheDocument();
-  expect(screen.getByText(/^S\d’s log is empty, so S1 lacks nothing/)).toBeInTheDocument();
-  expect(screen.getByText('Vote rule, §5.2, §5.4.1')).toBeInTheDocument();
-  const decides = screen.getByRole('row', { name: /log is not shorter 0 0 yes$/ });
-  expect(decides).toHaveClass('decides');
-  const changed = screen.getByRole('region', { name: /^Changed on S\d$/ });
-  expect(value(changed, 'votedFor')).toBe('none S1');
-  const because = screen.getByRole('region', { name: en.inspector.because });
-  expect(within(because).getByRole('button', { name: /S1 starts an election/ })).toBeInTheDocument();
+  for (const thing of [/→ S1/g, /§5\.4\.1/g, /term 0 → 1/g]) expect(container.textContent.match(thing)).toHaveLength(1);
 });
 
-it('jumps to a cause and highlights it', async () => {
+it('makes the current event the subject of the story', async () => {
   render(<Inspector />);
   seekToFirstEvent('VoteDecided');
-  const before = app().cursor.step;
-  await userEvent.click(screen.getByRole('button', { name: /S1 starts an election/ }));
-  const { cursor, selection } = app();
-  expect(cursor.step).toBeLessThan(before);
-  expect(selection).toMatchObject({ kind: 'event', step: cursor.step });
-  expect(screen.getByText('S1 starts an election', { selector: '.insp-head *' })).toBeInTheDocument();
+  await userEvent.click(screen.getByRole('button', { name: en.menus.ledTo }));
+  expect(app()).toMatchObject({ storySubject: { step: app().cursor.step }, panes: { isDebuggerOpen: true } });
 });
 
 it('shows a server’s persistent and volatile state separately, and a leader’s view of its followers', () => {
@@ -108,8 +97,6 @@ it('shows a leadership transfer only while it is in progress', () => {
   const region = screen.getByRole('region', { name: en.inspector.transfer });
   expect(value(region, 'to')).toBe('S3');
   expect(value(region, 'target')).toBe(en.inspector.transferReady);
-  select(null);
-  expect(value(screen.getByRole('region', { name: 'Changed on S1' }), 'transfer')).toBe('none S3');
 });
 
 it('shows a leader’s lease, its rounds, and the pending reads', () => {

@@ -12,12 +12,13 @@ const SCENE: SceneFacts = {
   asksForTap: false,
   isFirstVisit: false,
   isComparing: false,
+  hasOwnHeadline: false,
 };
 
 type Given = Partial<ViewState> & { readonly scene?: Partial<SceneFacts>; readonly isTall?: boolean };
 
 function layOut(screen: ScreenSize, { scene, isTall = true, ...view }: Given): Layout {
-  return computeLayout({ ...createViewState(), ...view }, { ...SCENE, ...scene }, { screen, isTall });
+  return computeLayout({ ...createViewState(), ...view }, { ...SCENE, ...scene }, { screen, isTall, isRoomy: isTall });
 }
 
 /** Writes tabs as `a/*b`, where `b` is in front, and marks a pane that can be closed with `×`. */
@@ -27,7 +28,8 @@ function formatSlot({ panes, active, isClosable }: PaneSlot): string {
 }
 
 function formatSlots({ main, beside, debugger: areas }: Layout): string {
-  if (areas !== null) return `debugger: ${formatSlot(areas.servers)} | ${formatSlot(areas.time)}`;
+  if (areas !== null)
+    return `debugger: ${[areas.story, areas.table, areas.side ?? []].flat().map(formatSlot).join(' | ')}`;
   return [formatSlot({ ...main, isClosable: false }), ...beside.map(formatSlot)].join(' | ');
 }
 
@@ -39,7 +41,8 @@ const TABLE_ALONE = { scene: { isTableAlone: true } };
 const frame = (...panels: string[]): Given => ({ view: { mode: 'embed', ...(panels.length > 0 && { panels }) } });
 const opened = (...sidePanes: PaneId[]): Given => ({ panes: { isDebuggerOpen: false, sidePanes }, tabs: sidePanes });
 
-const ALL_TABS = '*cluster/logs/spaceTime/events/details/rules';
+const ALL_TABS = '*cluster/logs/story/spaceTime/details/rules';
+const LISTS = 'list-breakpoints/list-watches/list-whatIfs';
 
 /** A case, and its slots on a desk of any width, on a phone, and on a phone in landscape. */
 const CASES: readonly (readonly [string, Given, desk: string, phone: string, sideways: string])[] = [
@@ -60,45 +63,58 @@ const CASES: readonly (readonly [string, Given, desk: string, phone: string, sid
     'a diagram',
     DIAGRAM,
     'cluster | picture',
-    'cluster/*picture/logs/spaceTime/events/details/rules',
-    'cluster/*picture/logs/spaceTime/events/details/rules',
+    'cluster/*picture/logs/story/spaceTime/details/rules',
+    'cluster/*picture/logs/story/spaceTime/details/rules',
   ],
   [
     'a lesson',
     { scene: { isLesson: true } },
     'cluster | logs',
-    '*cluster/logs/spaceTime/events/details',
-    '*cluster/logs/spaceTime/events/details',
+    '*cluster/logs/story/spaceTime/details',
+    '*cluster/logs/story/spaceTime/details',
   ],
   [
     'a tap on the table',
     { scene: { asksForTap: true } },
     'cluster | logs',
     'cluster | logs',
-    'cluster/*logs/spaceTime/events/details/rules',
+    'cluster/*logs/story/spaceTime/details/rules',
   ],
   [
     'details',
     opened('details'),
     'cluster | logs | details×',
-    'cluster/spaceTime/events/*details/rules',
-    'cluster/logs/spaceTime/events/*details/rules',
+    'cluster/story/spaceTime/*details/rules',
+    'cluster/logs/story/spaceTime/*details/rules',
   ],
   [
     'the rules',
     opened('rules'),
     'cluster | logs/*rules×',
-    'cluster/spaceTime/events/details/*rules',
-    'cluster/logs/spaceTime/events/details/*rules',
+    'cluster/story/spaceTime/details/*rules',
+    'cluster/logs/story/spaceTime/details/*rules',
   ],
   [
     'three panes',
     opened('spaceTime', 'details', 'rules'),
     'cluster | logs/*spaceTime× | *details/rules×',
-    'cluster/*spaceTime/events/details/rules',
-    'cluster/logs/*spaceTime/events/details/rules',
+    'cluster/story/*spaceTime/details/rules',
+    'cluster/logs/story/*spaceTime/details/rules',
   ],
-  ['the debugger', DEBUGGER, 'debugger: logs | spaceTime', '*cluster/spaceTime/events/details/rules | logs', ALL_TABS],
+  [
+    'the debugger',
+    DEBUGGER,
+    `debugger: *story/spaceTime/${LISTS} | logs`,
+    `*cluster/story/spaceTime/details/rules/${LISTS} | logs`,
+    `${ALL_TABS}/${LISTS}`,
+  ],
+  [
+    'the debugger in a low window',
+    { ...DEBUGGER, isTall: false },
+    `debugger: *story/spaceTime/${LISTS} | logs | *logs/details`,
+    `${ALL_TABS}/${LISTS}`,
+    `${ALL_TABS}/${LISTS}`,
+  ],
   [
     'a saved debugger on a first visit',
     { ...DEBUGGER, scene: { isFirstVisit: true } },
@@ -107,7 +123,7 @@ const CASES: readonly (readonly [string, Given, desk: string, phone: string, sid
     ALL_TABS,
   ],
   ['a frame, with a saved debugger', { ...DEBUGGER, ...frame() }, 'cluster | logs', 'cluster | logs', '*cluster/logs'],
-  ['a frame with one pane', frame('events'), 'events', 'events', 'events'],
+  ['a frame with one pane', frame('events'), 'story', 'story', 'story'],
   [
     'a frame with two panes',
     frame('cluster', 'spacetime'),
@@ -137,6 +153,7 @@ describe.each(CASES)('%s', (_, given, desk, phone, sideways) => {
 it.each<[string, Given, landscape: string, portrait: string]>([
   ["none of the user's panes", { ...DEBUGGER, ...opened('details') }, 'cluster | logs', 'cluster | logs'],
   ['only the table of a scene about logs', TABLE_ALONE, 'logs', 'logs'],
+  ['the story so far', { overlay: { ...createViewState().overlay, showsStory: true } }, 'story', 'story'],
   ['an unfolded table', { ...FOLDED, table: 'unfolded' }, 'cluster | logs', 'cluster | logs'],
   ['no table beside a diagram', { ...DIAGRAM, table: 'unfolded' }, 'cluster | picture', 'cluster/*picture'],
 ])('the room shows %s', (_, given, landscape, portrait) => {
@@ -150,7 +167,9 @@ it.each<[string, Given, landscape: string, portrait: string]>([
 
 it("the debugger has a scene's diagram and the rules as tabs", () => {
   const panes = { isDebuggerOpen: true, sidePanes: ['rules'] } as const;
-  expect(formatSlots(layOut('laptop', { ...DIAGRAM, panes }))).toBe('debugger: *picture/logs | *spaceTime/rules');
+  expect(formatSlots(layOut('laptop', { ...DIAGRAM, panes }))).toBe(
+    `debugger: *story/spaceTime/${LISTS}/rules | *picture/logs`,
+  );
 });
 
 it.each<[string, ScreenSize, Given, Partial<Layout>]>([

@@ -8,8 +8,8 @@ import { readStoredView } from '../../../src/page/store/view.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { openDefaultRun, openSceneAt } from '../page.tsx';
 
-const { cluster, logs, spaceTime, events, details } = en.shell;
-const WORKBENCH = [cluster, logs, spaceTime, details, events];
+const { cluster, logs, spaceTime, story, details } = en.shell;
+const WORKBENCH = [story, cluster, logs, details];
 const all = en.actionBar.debugger;
 
 const shown = () => [...document.querySelectorAll('.region')].map((region) => region.getAttribute('aria-label'));
@@ -61,7 +61,7 @@ it('stacks cluster and table on a phone, and leaves out the cluster where logs a
   expect(shown()).toEqual([cluster, logs]);
 });
 
-it('opens four panels with one press, keeps them for the next scene, and hides them in presentation mode', async () => {
+it('opens the debugger with one press, keeps them for the next scene, and hides them in presentation mode', async () => {
   openDefaultRun();
   render(<LivePicture />);
   await press(all);

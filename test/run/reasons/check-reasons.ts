@@ -9,7 +9,7 @@ import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { ClusterRun, ClusterSpec, TraceEvent } from '../../../src/engine/cluster/types.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { explainEvent } from '../../../src/page/debugger/reason.ts';
+import { listFaults } from '../../../src/page/debugger/handler-steps.ts';
 import type { Decision } from '../../../src/raft/rules.ts';
 import type { Switches } from '../../../src/raft/switches.ts';
 import { traceEventToJson } from '../../../src/run/scenario/trace-json.ts';
@@ -141,10 +141,7 @@ export function checkDecisionReasons(timeline: Timeline): ReasonCheckResult {
     const kind = mistake.replace(/\d+/g, 'n');
     if (!mistakes.has(kind)) mistakes.set(kind, step);
   };
-  const names = (event: TraceEvent): boolean =>
-    explainEvent(event, timeline, en, formatAddress).broken.some((line) =>
-      labels.every((label) => line.includes(label)),
-    );
+  const names = ({ step }: TraceEvent): boolean => listFaults(timeline, step, [], en, formatAddress).length > 0;
   const toBeNamed: TraceEvent[] = [];
   let decisions = 0;
   const visit = (run: ClusterRun): undefined => {
@@ -166,10 +163,10 @@ export function checkDecisionReasons(timeline: Timeline): ReasonCheckResult {
   timeline.visitRuns(1, timeline.steps, visit, () => true);
   const divergence = findDivergenceStep(timeline);
   const [first] = divergence === null ? [] : timeline.eventsOf(divergence);
-  for (const event of toBeNamed) if (!names(event)) note('The broken rule is not named', event.step);
+  for (const event of toBeNamed) if (!names(event)) note('The step has no red check', event.step);
   // Some rules change a server without an event. Then an earlier step than the visible divergence names the rule.
   if (first !== undefined && !names(first) && !namedBefore(timeline, first.step, names))
-    note('The first departure is not named', first.step);
+    note('The first departure has no red check', first.step);
   return { decisions, overruled: toBeNamed.length, departs: divergence !== null, mistakes };
 }
 

@@ -1,20 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import type { Fact } from '../../../src/engine/cluster/types.ts';
-import { type EventExplanation, explainEvent } from '../../../src/page/debugger/reason.ts';
+import { listFaults } from '../../../src/page/debugger/handler-steps.ts';
+import { getGuaranteeCaveatsAt } from '../../../src/run/why-not/deviations.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { caseCount } from '../../full-suite.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { checkDecisionReasons, sampleBrokenRuleRun } from './check-reasons.ts';
 
 /** Returns the Details panel's explanation of each matching event in the first second. */
-function reasons(members: object, matches: (fact: Fact) => boolean): EventExplanation[] {
+function reasons(members: object, matches: (fact: Fact) => boolean) {
   const timeline = runTimeline(
     { raftlight: 1, servers: 3, network: { latencyMs: 10 }, ...members },
     { atUs: 1_000_000 },
   );
   const events = Array.from({ length: timeline.steps }, (_, before) => timeline.eventsOf(before + 1)).flat();
-  return events.filter(({ fact }) => matches(fact)).map((event) => explainEvent(event, timeline, en, formatAddress));
+  return events
+    .filter(({ fact }) => matches(fact))
+    .map((event) => ({
+      why: en.describe(event, formatAddress, getGuaranteeCaveatsAt(timeline, event)).ruling?.why,
+      broken: listFaults(timeline, event.step, [], en, formatAddress),
+    }));
 }
 
 const wins = (fact: Fact): boolean => fact.type === 'RoleChanged' && fact.to === 'leader';
@@ -32,7 +38,7 @@ describe('the reason names the broken rule', () => {
     expect(first?.why).toBe(
       'The leader has an entry of term 1 at this index, and so has S2. Raft would keep the entry, but S2 removes it and everything after it.',
     );
-    expect(first?.broken.join()).toContain(en.brokenRules.alwaysTruncate);
+    expect(first?.broken.join()).toContain('Raft would keep');
   });
 
   it('instead of the guarantee that a term has one leader', () => {

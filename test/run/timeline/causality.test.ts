@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { randomBits } from '../../../src/base/random.ts';
 import { runSwarm } from '../../../src/engine/safety/swarm/swarm.ts';
-import { findShortestCausalChain, LogicalClocks } from '../../../src/run/timeline/causality.ts';
+import { LogicalClocks } from '../../../src/run/timeline/causality.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { caseCount } from '../../full-suite.ts';
 import { runTimeline } from '../../run-timeline.ts';
@@ -63,29 +63,6 @@ describe('happens-before', () => {
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(0);
   });
 
-  test('the shortest chain links one event to the other, and there is none for unordered events', () => {
-    for (const seed of [1, 2, 3].slice(0, caseCount(1, 3))) {
-      const timeline = swarmTimeline(seed);
-      const { index } = timeline;
-      const clocks = new LogicalClocks(index, 9);
-      for (let nth = 0; nth < 300; nth++) {
-        const a = 1 + (randomBits(seed, 8, 3, 0, nth) % timeline.steps);
-        const b = 1 + (randomBits(seed, 8, 4, 0, nth) % timeline.steps);
-        const verdict = clocks.compare(a, b);
-        const chain = findShortestCausalChain(index, a, b);
-        expect(chain !== null, `seed ${seed}, ${a} to ${b}`).toBe(verdict === 'before' || verdict === 'same');
-        let at = a;
-        for (const { from, to, by } of chain ?? []) {
-          expect(from).toBe(at);
-          if (by === 'message') expect(index.sendStep(to)).toBe(from);
-          else expect(index.server(to)).toBe(index.server(from));
-          at = to;
-        }
-        if (chain !== null) expect(at).toBe(b);
-      }
-    }
-  });
-
   test('a message orders events, and events without communication stay concurrent', () => {
     const timeline = runTimeline(
       { raftlight: 1, seed: 1, servers: 3, network: { latencyMs: [10, 10] } },
@@ -102,7 +79,6 @@ describe('happens-before', () => {
     expect(clocks.compare(sent, first)).toBe('before');
     expect(clocks.compare(second, sent)).toBe('after');
     expect(clocks.compare(first, second)).toBe('concurrent');
-    expect(findShortestCausalChain(index, sent, second)).toEqual([{ from: sent, to: second, by: 'message' }]);
     const candidate = index.server(sent) ?? 0;
     const other = index.server(second) ?? 0;
     expect(clocks.getTimestamp(first)?.vector.get(candidate)).toBe(clocks.getTimestamp(sent)?.vector.get(candidate));

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { scheduledActionsFromJson, scheduledActionToJson } from '../../../src/run/scenario/action-json.ts';
-import { flipDecision, listDecisionsAt } from '../../../src/run/timeline/decisions.ts';
+import { listDecisionsAt, toFlippingAction } from '../../../src/run/timeline/decisions.ts';
+import { insertActions } from '../../../src/run/timeline/edit.ts';
 import { sampleRun } from '../../engine/custom-rules/random-run.ts';
 import { testSeeds } from '../../full-suite.ts';
 import { runTimeline } from '../../run-timeline.ts';
@@ -31,7 +32,7 @@ it.each(testSeeds([10, 28], 40))(
         const { rule, outcome } = listed.decision;
         if (!listed.canBeFlipped || seen.has(`${rule} ${outcome}`)) continue;
         seen.add(`${rule} ${outcome}`);
-        const { timeline } = flipDecision(run, step, listed);
+        const timeline = insertActions(run, step - 1, [toFlippingAction(listed, false)]);
         timeline.extendTo({ steps: step + 60 });
         const flipped = listDecisionsAt(timeline, step + 1).filter(({ decision }) => decision.rule === rule);
         expect(

@@ -47,6 +47,7 @@ test('a trace without a dangerous step opens at what kept the cluster from worki
   const headline = page.locator('.headline');
   const card = page.locator('.trace-card');
   await expect(headline).toContainText('S1 leads, but writes nothing after 0.9 s');
+  await expect(page.locator('.story-context')).toContainText(/What led to event \d+/);
   await expect(card).toContainText(words.stalls.silentLeader.hint);
   await expect(card).toContainText('S0 has started 20 elections');
   expect(await findAxeViolations(page)).toEqual([]);

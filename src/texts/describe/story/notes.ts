@@ -30,9 +30,11 @@ export function describeNotes({ steps }: StoryRow, context: StoryTextContext): s
     const lost = removed !== null && step.after?.up === true && findCommittedPart(timeline, step.step, removed);
     return lost && { entries: nameRemovedEntries(lost, context), size: countEntries(lost) };
   };
+  // In a lab, finding the broken rule is the student's task.
+  const isSecret = timeline.spec.secret === true;
   const deviations = steps
     .filter(({ isDeviation }) => isDeviation)
-    .map((step) => ({ step, values: describeDecisions(step, context) }));
+    .map((step) => ({ step, values: isSecret ? [] : describeDecisions(step, context) }));
   const described = deviations.flatMap(({ step, values }) =>
     listCauses(step, values, context).map((describe) => ({ host: step.host, describe })),
   );
@@ -122,7 +124,7 @@ function nameRules(step: StoryStep, { timeline, texts }: StoryTextContext): Desc
   // A rule that wrongly says no may leave no event.
   const asked = traced.length > 0 ? traced : listDecisionsAt(timeline, step.step).map(({ decision }) => decision);
   const rule = asked.find(isDecisionOverruled)?.rule;
-  if (rule === undefined) return [(who) => fillTemplate(deviations.other, who)];
+  if (rule === undefined || timeline.spec.secret === true) return [(who) => fillTemplate(deviations.other, who)];
   return [(who) => fillTemplate(deviations.rule, { ...who, rule: texts.ruleTitle(rule) })];
 }
 

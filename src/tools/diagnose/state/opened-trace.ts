@@ -1,5 +1,12 @@
 import { type AsyncWork, mapProgress, type Work } from '../../../base/work.ts';
-import { type AppState, appStore, closeRoute, currentTimeline } from '../../../page/api/state.ts';
+import {
+  type AppState,
+  appStore,
+  closeRoute,
+  currentTimeline,
+  openPane,
+  showStoryAbout,
+} from '../../../page/api/state.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { delay } from '../../../runner/run-work.ts';
 import { loadMessages } from '../../../texts/index.ts';
@@ -110,7 +117,10 @@ export async function openTraceAtLine(
   await delay();
   tracesByRecording.set(spec.recorded, { ...run, files, clusters, cluster });
   appStore.getState().openScenario(scenario, { kind: 'trace', openedMs: Date.now() }, timeline);
-  appStore.getState().seekStep(findStepOfTraceLine(run.played, nth));
+  const step = findStepOfTraceLine(run.played, nth);
+  appStore.getState().seekStep(step);
+  if (nth === cluster.place.nth) openPane('story');
+  else showStoryAbout(step);
   closeRoute();
 }
 

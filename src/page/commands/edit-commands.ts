@@ -1,0 +1,159 @@
+import { weakMemoize } from '../../base/memoize.ts';
+import { usToMs } from '../../base/time.ts';
+import { type BrokenRuleName, getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
+import { toMessageRef } from '../../engine/simulation/world.ts';
+import { findTimePastRow } from '../../run/story/navigation.ts';
+import {
+  isRoutineDecision,
+  listDecisionsAt,
+  type StepDecision,
+  toFlippingAction,
+} from '../../run/timeline/decisions.ts';
+import { canReplayAfter, insertActions } from '../../run/timeline/edit.ts';
+import { getForecast } from '../../run/timeline/forecast.ts';
+import {
+  findMovable,
+  findReceivedAt,
+  isEditable,
+  listActionsBehind,
+  type Movable,
+  planMove,
+} from '../../run/timeline/move.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { findRulesToBreakAt } from '../../run/why-not/broken-rule-effects.ts';
+import type { Messages } from '../../texts/index.ts';
+import { editActions } from '../store/action-edit.ts';
+import { listStopsKept } from '../store/branching.ts';
+import { type CommandContext, createCommand, type UiCommand, withOptions } from '../store/command.ts';
+import { appStore, currentTimeline, pointAtStep } from '../store/store.ts';
+import type { TextContext } from '../store/text.ts';
+import { openVariant } from '../store/variants.ts';
+import { findActionRefusal } from './action-command.ts';
+import { listMessageCommands } from './message-commands.ts';
+
+type Texts = Pick<TextContext, 'text' | 'name'>;
+
+/** Returns the commands that change a step of the current run. */
+export function listEditCommands(step: number, context: CommandContext): UiCommand[] {
+  const actions = listActionCommands(step, context);
+  // Delete removes the user's own action if there is one, and else loses the message.
+  const messages = listArrivalCommands(step, context).map((command) =>
+    actions.length > 0 ? { ...command, keys: [] } : command,
+  );
+  const others = [...listDecisionCommands(step, context), ...listMoveCommands(step, context)];
+  return withOptions({ contextMenu: 'compact' }, [...actions, ...messages, ...others]);
+}
+
+function listActionCommands(step: number, { store, text, name, item }: CommandContext): UiCommand[] {
+  const timeline = currentTimeline(store);
+  const actions = listActionsBehind(timeline, step);
+  const [first] = actions;
+  if (first === undefined || !isEditable(first) || !canReplayAfter(timeline, step)) return [];
+  const title = text.branches.without(text.actionText(first.action, name));
+  return [
+    item('switchOff', () => editActions(new Map(actions.map((placed) => [placed, [{ ...placed, off: true }]])), title)),
+    item('removeAction', () => editActions(new Map(actions.map((placed) => [placed, []])), title), {
+      keys: ['Delete'],
+    }),
+  ];
+}
+
+/** The commands of a message in flight, applied just before it arrives. */
+function listArrivalCommands(step: number, context: CommandContext): UiCommand[] {
+  const timeline = currentTimeline(context.store);
+  const envelope = findReceivedAt(timeline, step);
+  if (envelope === undefined) return [];
+  return listMessageCommands(toMessageRef(envelope), { ...context, world: timeline.worldAt(step - 1) })
+    .filter(({ id, group }) => ['drop', 'delay', 'duplicate'].includes(id) || group === 'shorten')
+    .map((command) => {
+      const run = (): void => {
+        pointAtStep(step - 1);
+        command.run();
+      };
+      return { ...command, contextMenu: 'compact', run };
+    });
+}
+
+/** Opens a what-if in which a decision of a step goes the other way, and goes to it. */
+export function flipDecision(step: number, check: StepDecision, isLasting: boolean, { text, name }: Texts): void {
+  const store = appStore.getState();
+  const flipped = insertActions(currentTimeline(store), step - 1, [toFlippingAction(check, isLasting)]);
+  const { rule, outcome } = check.decision;
+  const answer = outcome ? text.common.no : text.common.yes;
+  const title = text.workbench.flipped(name(check.server), text.ruleTitle(rule), answer);
+  store.openBranch(flipped, step - 1, title, listStopsKept(store, step - 1));
+  // The order itself takes a step.
+  store.seekStep(step + 1);
+}
+
+/** Says what a rule's yes or no means. */
+export function describeOutcome(rule: StepDecision['decision']['rule'], outcome: boolean, text: Messages): string {
+  const { workbench, common } = text;
+  const title = text.ruleTitle(rule);
+  return (
+    workbench.outcomes[rule]?.[outcome ? 0 : 1] ??
+    workbench.outcome(title.charAt(0).toUpperCase() + title.slice(1), outcome ? common.yes : common.no)
+  );
+}
+
+/** An open menu is rebuilt on every change of the store, and each broken rule costs a replay. */
+const getRulesToBreakCache = weakMemoize((_: Timeline) => new Map<number, readonly BrokenRuleName[]>());
+
+/** Offers the opposite of each decision, and the known mistakes that would change the step. */
+function listDecisionCommands(step: number, context: CommandContext): UiCommand[] {
+  const { store, text } = context;
+  const timeline = currentTimeline(store);
+  const checks = listDecisionsAt(timeline, step).filter(
+    ({ canBeFlipped, decision }) => canBeFlipped && !isRoutineDecision(decision),
+  );
+  const flips = [...new Map(checks.map((check) => [check.decision.rule, check])).values()].flatMap((check) =>
+    [false, true].map((isLasting) => {
+      const { rule, outcome } = check.decision;
+      const label = text.workbench[isLasting ? 'flipAlways' : 'flipOnce'](describeOutcome(rule, !outcome, text));
+      return createCommand(`decide.${rule}.${isLasting}`, label, () => flipDecision(step, check, isLasting, context), {
+        reasonIfNot: findActionRefusal(context, [toFlippingAction(check, isLasting)]),
+      });
+    }),
+  );
+  const cache = getRulesToBreakCache(timeline);
+  const rules = cache.get(step) ?? findRulesToBreakAt(timeline, step);
+  cache.set(step, rules);
+  const mistakes = rules.map((rule) =>
+    createCommand(`break.${rule}`, text.workbench.breakRule(text.brokenRules[rule]), () => {
+      const title = text.branches.variant.rule(text.ruleTitle(getBrokenRule(rule).breaks), true);
+      openVariant((scenario) => ({ ...scenario, broken: [...(scenario.broken ?? []), rule] }), title);
+    }),
+  );
+  return [...flips, ...mistakes].map((command) => ({ ...command, group: 'decide' }));
+}
+
+/** Names the what-if in which something has been moved. */
+export function describeMove(movable: Movable, atUs: number, { text, name }: Texts): string {
+  const action =
+    movable.kind === 'actions'
+      ? movable.actions[0].action
+      : ({ do: 'deliver', message: toMessageRef(movable.envelope) } as const);
+  return text.pins.at(text.actionText(action, name), String(usToMs(atUs)));
+}
+
+/** The equivalent of dragging, for the keyboard. */
+function listMoveCommands(step: number, context: CommandContext): UiCommand[] {
+  const { store, item, why } = context;
+  const timeline = currentTimeline(store);
+  const movable = findMovable(timeline, step);
+  if (movable === null) return [];
+  return ([-1, 1] as const).map((direction) => {
+    const atUs = findTimePastRow(getForecast(timeline), step, direction);
+    const isPossible = atUs !== null && (movable.kind === 'actions' || atUs > movable.envelope.sentAtUs);
+    const move = (): void => {
+      if (!isPossible) return;
+      const { replacements, added } = planMove(timeline, movable, atUs);
+      editActions(replacements, describeMove(movable, atUs, context), added);
+      store.seekTime(atUs);
+    };
+    return item(direction === 1 ? 'moveDown' : 'moveUp', move, {
+      reasonIfNot: isPossible ? null : why.notEarlier,
+      group: 'move',
+    });
+  });
+}

@@ -1,0 +1,50 @@
+import { formatAddress } from '../../engine/cluster/names.ts';
+import { parseCondition } from '../../run/query/compile.ts';
+import { type QueryServers, renameServer } from '../../run/query/server-names.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { showStoryAbout } from '../layout/panes.ts';
+import { createBreakpoint } from '../store/breakpoints.ts';
+import { type CommandContext, type UiCommand, withOptions } from '../store/command.ts';
+import { openDialog } from '../store/open-dialog.ts';
+import { getQueryServers } from '../store/query-servers.ts';
+import { currentTimeline, isPresentationMode } from '../store/store.ts';
+import { listEditCommands } from './edit-commands.ts';
+
+/** Returns the commands for an event. Those that change it make a what-if that keeps the later actions. */
+export function listEventCommands(step: number, i: number, context: CommandContext): readonly UiCommand[] {
+  const { store, item, why } = context;
+  const go = (): void => {
+    store.seekStep(step);
+    store.select({ kind: 'event', step, i });
+  };
+  const timeline = currentTimeline(store);
+  const servers = getQueryServers(timeline, context.name);
+  const parsed = parseCondition(buildSimilarEventCondition(step, i, timeline, servers) ?? '', servers);
+  const canEdit = step >= 1 && step <= timeline.steps && timeline.spec.recorded === undefined;
+  return [
+    ...(canEdit ? withOptions({ palette: 'hidden' }, listEditCommands(step, context)) : []),
+    ...(store.cursor.step === step ? [] : [item('goThere', go)]),
+    ...(isPresentationMode(store) ? [] : [item('ledTo', () => showStoryAbout(step))]),
+    item(
+      'stopAtSuch',
+      () => {
+        if ('query' in parsed) store.setBreakpoints([...store.breakpoints, createBreakpoint(parsed.query)]);
+      },
+      { reasonIfNot: 'query' in parsed ? null : why.arrived },
+    ),
+    item('copyLink', () => {
+      go();
+      openDialog({ kind: 'share' });
+    }),
+  ];
+}
+
+/** Builds a breakpoint condition that matches events with the same type, server and message type as this one. */
+function buildSimilarEventCondition(step: number, i: number, timeline: Timeline, servers: QueryServers): string | null {
+  const event = timeline.eventsOf(step)[i];
+  if (event === undefined) return null;
+  const { fact, server } = event;
+  const at = server === null ? '' : ` && event.server == ${renameServer(servers, formatAddress(server))}`;
+  const message = 'envelope' in fact ? ` && event.message == "${fact.envelope.message.type}"` : '';
+  return `event.type == "${fact.type}"${at}${message}`;
+}

@@ -1,0 +1,52 @@
+import { usToMs } from '../../base/time.ts';
+import type { ClusterPlacedAction } from '../../engine/cluster/types.ts';
+import { listActionsInRunOrder } from '../../run/timeline/edit.ts';
+import { toLeftOutLapse } from '../../run/timeline/lapsed-actions.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { editActions } from '../store/action-edit.ts';
+import { useAppState } from '../store/hooks.ts';
+import { currentBranch } from '../store/store.ts';
+import { useTextContext } from '../store/text.ts';
+import { useShowMoreList } from './inspector-components.tsx';
+import { canTellFuture } from './story-window.ts';
+
+/** The actions that have no place in the story: switched off, not reached, or left out by other settings. */
+export function OmittedActions({ run }: { readonly run: Timeline }) {
+  const { text, name } = useTextContext();
+  const labels = text.branches;
+  const { leftOut = [] } = useAppState(currentBranch);
+  const showsFuture = useAppState(canTellFuture);
+  const omitted = listActionsInRunOrder(run).filter(
+    ({ placed, step }) => step === null && (showsFuture || placed.off === true),
+  );
+  const [shown, more] = useShowMoreList(omitted);
+  if (omitted.length + leftOut.length === 0) return null;
+  const toggle = (placed: ClusterPlacedAction, description: string): void => {
+    const { off = false, ...on } = placed;
+    editActions(new Map([[placed, [off ? on : { ...on, off: true }]]]), labels[off ? 'with' : 'without'](description));
+  };
+  const describeTime = ({ place }: ClusterPlacedAction): string =>
+    'atUs' in place
+      ? labels.at(String(usToMs(place.atUs)))
+      : 'when' in place
+        ? labels.waits
+        : labels.after(place.afterStep);
+  return (
+    <section className="story-omitted" aria-label={labels.notDone}>
+      <h3>{labels.notDone}</h3>
+      {shown.map(({ placed }) => {
+        const description = text.actionText(placed.action, name);
+        return (
+          <label key={run.spec.actions.indexOf(placed)} className="check">
+            <input type="checkbox" checked={placed.off !== true} onChange={() => toggle(placed, description)} />
+            {description} <small>{describeTime(placed)}</small>
+          </label>
+        );
+      })}
+      {more}
+      {leftOut.length > 0 && (
+        <p>{leftOut.map((action) => text.lapsedText(toLeftOutLapse(action), name)).join(text.betweenSentences)}</p>
+      )}
+    </section>
+  );
+}

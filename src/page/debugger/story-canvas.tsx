@@ -1,0 +1,98 @@
+import './story.css';
+import { type MouseEvent, memo, type ReactNode } from 'react';
+import type { FigureMark } from '../../picture/figure/mark.ts';
+import type { Point } from '../../picture/layout/point.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import type { DrawnItem } from '../../picture/story/painter.ts';
+import type { StoryItem } from '../../run/story/story.ts';
+import { Button } from '../controls/button.tsx';
+import type { StorySheet } from './story-sheet.ts';
+
+/** A vertical range of a sheet, in px. */
+export interface VisibleRange {
+  readonly top: number;
+  readonly bottom: number;
+}
+
+interface Props {
+  readonly sheet: StorySheet;
+  /** The position of the current item, or -1. */
+  readonly current: number;
+  /** Items outside it are not rendered. */
+  readonly visible?: VisibleRange;
+  readonly onGo: (step: number) => void;
+  /** Called for a click on a fold or a quiet stretch. */
+  readonly onOpen: (item: StoryItem) => void;
+  /** Controls that lie over the drawing. */
+  readonly children?: ReactNode;
+}
+
+const EVERYTHING: VisibleRange = { top: 0, bottom: Infinity };
+
+export function isVisible(box: VisibleRange, visible: VisibleRange): boolean {
+  return box.bottom >= visible.top && box.top <= visible.bottom;
+}
+
+/** Returns the pointer's position in the sheet. The room scales the page, so its pixels may be larger than the sheet's. */
+export function toSheetPoint(
+  canvas: HTMLElement,
+  { clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>,
+): Point {
+  const { left, top, width } = canvas.getBoundingClientRect();
+  const scale = width / canvas.offsetWidth || 1;
+  return { x: (clientX - left) / scale, y: (clientY - top) / scale };
+}
+
+/** Returns the step that changed the log which a click is on, if any. */
+export function findClickedLogStep({ drawing }: StorySheet, click: MouseEvent<HTMLElement>): number | undefined {
+  const canvas = click.currentTarget.closest<HTMLElement>('.story-canvas');
+  if (canvas === null || click.detail === 0) return undefined;
+  const { x, y } = toSheetPoint(canvas, click);
+  return drawing.items
+    .flatMap(({ handles }) => handles)
+    .find((box) => box.kind === 'log' && x >= box.x && x < box.x + box.width && y >= box.y && y < box.y + box.height)
+    ?.step;
+}
+
+const Marks = memo(function Marks({ marks }: { readonly marks: readonly FigureMark[] }) {
+  return <SvgMarks marks={marks} />;
+});
+
+/** Draws a story, with a button over each item. For a screen reader, it is the list of these buttons. */
+export function StoryCanvas({ sheet, current, visible = EVERYTHING, onGo, onOpen, children }: Props) {
+  const { drawing, layout, targets } = sheet;
+  const shown = [...drawing.items.entries()].filter(
+    ([position, item]) => position === current || isVisible(item, visible),
+  );
+  const choose = ({ item }: DrawnItem, position: number, click: MouseEvent<HTMLElement>): void => {
+    const step = findClickedLogStep(sheet, click) ?? targets[position] ?? null;
+    if (item.kind === 'fold' || step === null) onOpen(item);
+    else onGo(step);
+  };
+  return (
+    <div className="story-canvas" style={{ width: layout.width, height: drawing.bottom }}>
+      <SvgCanvas width={layout.width} height={drawing.bottom} aria-hidden="true">
+        <Marks marks={drawing.lanes} />
+        <Marks marks={drawing.header} />
+        {shown.map(([position, { marks }]) => (
+          <Marks key={position} marks={marks} />
+        ))}
+      </SvgCanvas>
+      <ol className="story-rows">
+        {shown.map(([position, drawn]) => (
+          <li key={position} style={{ top: drawn.top - 2, height: drawn.bottom - drawn.top }}>
+            <Button
+              className="story-row"
+              tabIndex={-1}
+              aria-label={drawn.label}
+              aria-current={position === current ? 'step' : undefined}
+              onMouseDown={(event) => event.preventDefault()}
+              onClick={(click) => choose(drawn, position, click)}
+            />
+          </li>
+        ))}
+      </ol>
+      {children}
+    </div>
+  );
+}

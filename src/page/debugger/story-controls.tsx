@@ -1,0 +1,178 @@
+import type { HTMLAttributes, KeyboardEvent, MouseEvent, PointerEvent } from 'react';
+import { US_PER_MS } from '../../base/time.ts';
+import type { TraceEvent } from '../../engine/cluster/types.ts';
+import { getLaneX } from '../../picture/story/layout.ts';
+import { listRowsOf } from '../../run/story/story.ts';
+import { StepMark } from '../../run/timeline/step-index.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import { listEditCommands } from '../commands/edit-commands.ts';
+import { Button } from '../controls/button.tsx';
+import { getElementCentre } from '../controls/pointing.ts';
+import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
+import { getWorldAtCursor } from '../store/hooks.ts';
+import { openMenu } from '../store/open-menu.ts';
+import { appStore, pointAtStep } from '../store/store.ts';
+import { useTextContext } from '../store/text.ts';
+import type { MenuTarget } from '../store/view-types.ts';
+import { getPrincipalEvents } from './principal-events.ts';
+import { findClickedLogStep, isVisible, toSheetPoint, type VisibleRange } from './story-canvas.tsx';
+import { findStepAbove, LINE_HEIGHT, type StorySheet } from './story-sheet.ts';
+
+/** The controls that lie over a story: its lanes, its marks, and its lines of events. */
+
+interface Props {
+  readonly sheet: StorySheet;
+  readonly current: number;
+  /** The cursor's step. */
+  readonly step: number;
+  readonly visible: VisibleRange;
+  readonly onPress: (step: number, event: PointerEvent) => void;
+}
+
+export function goToStep(step: number): void {
+  appStore.getState().seekStep(step);
+  if (appStore.getState().selection?.kind === 'event') appStore.getState().select(null);
+}
+
+/** The story is redrawn by most commands, so the focus returns to the story and not to the mark. */
+function openStoryMenu(target: MenuTarget, click: MouseEvent<HTMLElement>): void {
+  const { currentTarget, clientX, clientY, detail, type } = click;
+  const at = detail === 0 && type === 'click' ? getElementCentre(currentTarget) : { x: clientX, y: clientY };
+  click.preventDefault();
+  openMenu(target, { x: at.x + 14, y: at.y - 14 }, target.kind === 'event' && type === 'click', {
+    opener: currentTarget.closest('.story-scroll'),
+  });
+}
+
+function showEventMenu(timeline: Timeline, step: number, click: MouseEvent<HTMLElement>): void {
+  goToStep(step);
+  const [event] = getPrincipalEvents(timeline, [step]);
+  openStoryMenu({ kind: 'event', step, i: event?.i ?? 0 }, click);
+}
+
+function deleteOnKey(step: number, event: KeyboardEvent<HTMLElement>): void {
+  if (event.key !== 'Delete' && event.key !== 'Backspace') return;
+  event.preventDefault();
+  event.currentTarget.closest<HTMLElement>('.story-scroll')?.focus();
+  goToStep(step);
+  const context = createCommandContext(getWorldAtCursor(appStore.getState()), appStore.getState());
+  listEditCommands(step, context)
+    .find((command) => hasKey(command, 'Delete') && isEnabled(command))
+    ?.run();
+}
+
+/** A mark opens its event's menu, and can be dragged and deleted. */
+function getMarkProps({ sheet, onPress }: Props, step: number): HTMLAttributes<HTMLButtonElement> {
+  const showMenu = (click: MouseEvent<HTMLElement>): void => showEventMenu(sheet.story.timeline, step, click);
+  return {
+    'aria-haspopup': 'menu',
+    onClick: showMenu,
+    onContextMenu: showMenu,
+    onPointerDown: (event) => onPress(step, event),
+    onKeyDown: (event) => deleteOnKey(step, event),
+  };
+}
+
+/** A click on a lane opens its server's menu at that height. By keyboard, it acts at the cursor. */
+export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
+  const { text, name } = useTextContext();
+  const { layout, drawing } = sheet;
+  const act = (server: number, click: MouseEvent<HTMLElement>): void => {
+    const logStep = findClickedLogStep(sheet, click);
+    if (logStep !== undefined) return goToStep(logStep);
+    const y = drawing.top + toSheetPoint(click.currentTarget, click).y;
+    const above = findStepAbove(sheet, y);
+    // The cursor may be in the quiet after the last row.
+    pointAtStep(click.detail === 0 ? step : y > drawing.bottom ? Math.max(step, above) : above);
+    openStoryMenu({ kind: 'server', id: server }, click);
+  };
+  return layout.servers.map((server) => (
+    <Button
+      key={server}
+      className="story-lane"
+      style={{ left: getLaneX(layout, server), top: drawing.top }}
+      aria-label={text.workbench.actHere(name(server))}
+      aria-haspopup="menu"
+      onClick={(click) => act(server, click)}
+      onPointerMove={(move) =>
+        move.currentTarget.style.setProperty('--y', `${toSheetPoint(move.currentTarget, move).y}px`)
+      }
+    />
+  ));
+}
+
+/** The ticks, diamonds and tags. Only those of the current row are tab stops. */
+export function Handles(props: Props) {
+  const { sheet, current, visible } = props;
+  const { text, name } = useTextContext();
+  const shown = [...sheet.drawing.items.entries()]
+    .filter(([, item]) => isVisible(item, visible) && listRowsOf(item.item).length > 0)
+    .flatMap(([position, { handles }]) =>
+      handles.flatMap((handle) => (handle.kind === 'log' ? [] : { position, handle })),
+    );
+  const steps = [...new Set(shown.map(({ handle }) => handle.step))].sort((a, b) => a - b);
+  const events = getPrincipalEvents(sheet.story.timeline, steps);
+  return shown.map(({ position, handle: { step, x, y, width, height } }) => {
+    const event = events[steps.indexOf(step)] ?? null;
+    const label = text.workbench.change(event === null ? text.workbench.event(step) : text.describe(event, name).title);
+    return (
+      <Button
+        key={`${position} ${x} ${y}`}
+        className="story-handle"
+        style={{ left: x + width / 2, top: y + height / 2, width }}
+        tabIndex={position === current ? 0 : -1}
+        aria-label={label}
+        title={`${label}\n${text.workbench.markHelp}`}
+        {...getMarkProps(props, step)}
+      />
+    );
+  });
+}
+
+/** A click on a line goes to its event. Its grip works like a mark. */
+export function EventLines(props: Props) {
+  const { sheet, step: cursorStep, visible } = props;
+  const { text, name } = useTextContext();
+  const { timeline } = sheet.story;
+  const lines = sheet.lines.filter(({ top }) => isVisible({ top, bottom: top + LINE_HEIGHT }, visible));
+  const steps = lines.map(({ step }) => step).sort((a, b) => a - b);
+  const principals = getPrincipalEvents(timeline, steps);
+  const getEvent = (step: number, i: number): TraceEvent | null =>
+    (i < 0 ? principals[steps.indexOf(step)] : timeline.eventsOf(step)[i]) ?? null;
+  if (lines.length === 0) return null;
+  return (
+    <ol className="story-lines row-buttons" aria-label={text.shell.events}>
+      {lines.map(({ step, i, top }) => {
+        const event = getEvent(step, i);
+        const { title = '', sentence = '' } = event === null ? {} : text.describe(event, name);
+        const isViolation = (timeline.index.marks(step) & StepMark.violation) !== 0;
+        const go = (): void => {
+          goToStep(step);
+          if (i >= 0) appStore.getState().select({ kind: 'event', step, i });
+        };
+        return (
+          <li key={`${step}.${i}`} style={{ top, height: LINE_HEIGHT }}>
+            <Button tabIndex={-1} aria-current={step === cursorStep ? 'step' : undefined} title={sentence} onClick={go}>
+              <b>#{step}</b> <i>{Math.floor(timeline.index.atUs(step) / US_PER_MS)}</i>{' '}
+              {/* A search matches the sentence, so a hit shows it. */}
+              <span className={isViolation ? 'story-event against-raft' : 'story-event'}>
+                {i < 0 ? title : sentence}
+              </span>
+            </Button>
+            {step > 0 && (
+              <Button
+                className="story-grip"
+                tabIndex={step === cursorStep ? 0 : -1}
+                aria-label={text.workbench.change(`#${step}`)}
+                title={text.workbench.markHelp}
+                {...getMarkProps(props, step)}
+              >
+                ⋮
+              </Button>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

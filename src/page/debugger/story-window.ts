@@ -1,0 +1,60 @@
+import { useState } from 'react';
+import type { StopJson } from '../../run/scenario/types.ts';
+import { findEventfulStep } from '../../run/story/navigation.ts';
+import { BLOCK_STEPS } from '../../run/story/rows.ts';
+import { getForecast } from '../../run/timeline/forecast.ts';
+import type { Timeline } from '../../run/timeline/timeline.ts';
+import type { TimelineStep } from '../controls/displayed-step.ts';
+import { getLayout } from '../layout/use-layout.ts';
+import { compareCursors, getActiveQuestion } from '../scene/quiz.ts';
+import { useAppState } from '../store/hooks.ts';
+import { findStopByIndex, getStopFinder } from '../store/scene-stops.ts';
+import type { AppState } from '../store/types.ts';
+
+/** The part of a run that the page tells. */
+export interface StoryWindow {
+  /** The run, or a copy of it that is simulated further. */
+  readonly run: Timeline;
+  readonly firstStep: number;
+  readonly lastStep: number;
+  /** These move the window to the nearest steps outside it that matter. Null at an end of the run. */
+  readonly showEarlier: (() => void) | null;
+  readonly showLater: (() => void) | null;
+}
+
+/** Returns whether a story may go on beyond the cursor. It would give away the answer to any question ahead. */
+export function canTellFuture(state: AppState): boolean {
+  const { cursor, guesses, scenario, isChoosing } = state;
+  const isOpen = ({ question }: StopJson, stopIndex: number): boolean => {
+    if (question === undefined || guesses[stopIndex] !== undefined) return false;
+    const stop = findStopByIndex(getStopFinder(state), stopIndex);
+    return stop === null || compareCursors(stop, cursor) >= 0;
+  };
+  const isRevealing = getActiveQuestion(state)?.stage === 'running';
+  return !isChoosing && getLayout(state).showsFuture && !isRevealing && !(scenario.beats ?? []).some(isOpen);
+}
+
+/** Returns the steps from the block before a step to the block after it. */
+export function getRangeAround(step: number, end: number): Pick<StoryWindow, 'firstStep' | 'lastStep'> {
+  const block = Math.floor(Math.max(0, step - 1) / BLOCK_STEPS);
+  return { firstStep: Math.max(0, block - 1) * BLOCK_STEPS + 1, lastStep: Math.min(end, (block + 2) * BLOCK_STEPS) };
+}
+
+/** Follows the cursor, unless the user has paged away since it last moved. */
+export function useStoryWindow({ timeline, step }: TimelineStep): StoryWindow {
+  const showsFuture = useAppState(canTellFuture);
+  const [page, setPage] = useState<{ readonly cursorStep: number; readonly step: number } | null>(null);
+  const run = showsFuture ? getForecast(timeline) : timeline;
+  const lastEventful = run === timeline ? 0 : (findEventfulStep(run, run.steps + 1, -1) ?? 0);
+  const end = showsFuture ? Math.max(timeline.steps, lastEventful) : step;
+  const { firstStep, lastStep } = getRangeAround(page?.cursorStep === step ? Math.min(end, page.step) : step, end);
+  const turn = (from: number, direction: 1 | -1, limit: number) => (): void =>
+    setPage({ cursorStep: step, step: findEventfulStep(run, from, direction) ?? limit });
+  return {
+    run,
+    firstStep,
+    lastStep,
+    showEarlier: firstStep > 1 ? turn(firstStep, -1, 1) : null,
+    showLater: lastStep < end ? turn(lastStep, 1, end) : null,
+  };
+}

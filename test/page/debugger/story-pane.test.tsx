@@ -1,0 +1,191 @@
+import { act, render, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
+import StoryPane from '../../../src/page/debugger/story-pane.tsx';
+import { showStoryAbout } from '../../../src/page/layout/panes.ts';
+import { appStore, currentBranch } from '../../../src/page/store/store.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { en } from '../../../src/texts/en/index.ts';
+import {
+  app,
+  factTypesAtCursor,
+  goToNextStop,
+  openDefaultRun,
+  openSceneAt,
+  seekStep,
+  seekToMs,
+  timeline,
+} from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(900, 900);
+
+const { workbench, menus, events } = en;
+
+const RUN = {
+  servers: 3,
+  actions: [
+    { at: 300, do: 'submit', client: 'C1', server: 'S1', command: 'set k 4' },
+    { at: 400, do: 'crash', server: 'S3' },
+    { at: 450, do: 'restart', server: 'S3' },
+  ],
+} as const satisfies Partial<Scenario>;
+
+const rows = () => [...document.querySelectorAll('.story-row')].map((row) => row.getAttribute('aria-label'));
+const currentRow = () => document.querySelector('.story-row[aria-current]')?.getAttribute('aria-label');
+const lines = () =>
+  [...document.querySelectorAll('.story-lines li')].map((line) => Number(/#(\d+)/.exec(line.textContent)?.[1]));
+const press = (name: string | RegExp) => userEvent.click(screen.getAllByRole('button', { name })[0] as HTMLElement);
+const doings = () => timeline().spec.actions.map(({ action, off }) => (off ? `off ${action.do}` : action.do));
+
+async function choose(...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) await userEvent.click(screen.getByRole('menuitem', { name }));
+}
+
+function show() {
+  return render(
+    <>
+      <StoryPane />
+      <ContextMenu />
+    </>,
+  );
+}
+
+describe('the story of a short run', () => {
+  beforeEach(() => {
+    openDefaultRun(RUN);
+    show();
+  });
+
+  it('is told to its end without playing the run, and a click goes to a row', async () => {
+    expect(rows()).toEqual([
+      'S1 wins term 1.',
+      'C1 sends k=4 to S1.',
+      expect.stringMatching(/^S1 copies k=4 to S2 and S3, and commits it/),
+      'S3 crashes.',
+      'S3 restarts.',
+    ]);
+    expect(timeline().steps).toBe(0);
+    await press('S3 crashes.');
+    expect(factTypesAtCursor()).toContain('Crashed');
+    await userEvent.keyboard('{ArrowUp}{ArrowUp}');
+    expect(currentRow()).toBe('C1 sends k=4 to S1.');
+    await userEvent.keyboard('{ArrowDown}');
+    expect(currentRow()).toMatch(/^S1 copies/);
+  });
+
+  it('lists the events of a row, or every event, on request', async () => {
+    await press('S1 wins term 1.');
+    await press(workbench.eventsOfRow);
+    expect(lines().slice(0, 3)).toEqual([1, 2, 3]);
+    await press(workbench.eventsOfRow);
+    expect(lines()).toEqual([]);
+    await userEvent.click(screen.getByRole('checkbox', { name: workbench.everyEvent }));
+    expect(lines().length).toBeGreaterThan(30);
+    await press(/^#20 /);
+    expect(app().cursor.step).toBe(20);
+  });
+
+  it('finds events by condition and by words, and reports an invalid condition', async () => {
+    await userEvent.click(screen.getByRole('combobox', { name: events.search }));
+    await userEvent.paste('event.type == "VoteDecided"');
+    expect(await screen.findByText(events.found(2))).toBeInTheDocument();
+    expect(lines()).toEqual([2, 3]);
+    await userEvent.keyboard('{Enter}{Enter}');
+    expect(app().selection).toMatchObject({ kind: 'event', step: 3 });
+    await userEvent.keyboard('{Enter}');
+    expect(app().cursor.step).toBe(2);
+    await userEvent.keyboard('{Escape}');
+    await userEvent.paste('S3 crashed');
+    await expect.poll(() => lines().length).toBeGreaterThan(0);
+    await userEvent.keyboard('{Escape}');
+    await userEvent.paste('event.tipe == 3');
+    expect(screen.getByText('tipe', { selector: 'mark' })).toBeInTheDocument();
+  });
+
+  it('folds what did not lead to its subject, and opens a fold on a click', async () => {
+    await press('C1 sends k=4 to S1.');
+    act(() => showStoryAbout(app().cursor.step));
+    expect(rows()).toEqual(['S1 wins term 1.', 'C1 sends k=4 to S1.', '3 other rows']);
+    await press('3 other rows');
+    expect(rows()).toHaveLength(5);
+  });
+
+  it('inserts an action on a lane, and keeps the later ones', async () => {
+    await press('S1 wins term 1.');
+    screen.getByRole('button', { name: workbench.actHere('S2') }).focus();
+    await userEvent.keyboard('{Enter}');
+    await choose(menus.crash);
+    expect(rows().slice(0, 3)).toEqual(['S1 wins term 1.', 'S2 crashes.', 'C1 sends k=4 to S1.']);
+    expect(doings()).toEqual(['crash', 'tell', 'crash', 'restart']);
+    await press(en.branches.compare);
+    expect(app().besideId).toBe(1);
+  });
+
+  it('switches an action off and on again', async () => {
+    await press(workbench.change('S3 restarts'));
+    await choose(menus.switchOff);
+    expect([currentBranch(app()).name, doings()]).toEqual(['without: restart S3', ['tell', 'crash', 'off restart']]);
+    expect(rows()).not.toContain('S3 restarts.');
+    await userEvent.click(within(screen.getByRole('region', { name: en.branches.notDone })).getByRole('checkbox'));
+    expect(rows()).toContain('S3 restarts.');
+  });
+
+  it('moves and deletes an action by keyboard', async () => {
+    await press(workbench.change('S3 crashes'));
+    await choose(menus.groups.move, menus.moveUp);
+    expect(rows().slice(1, 3)).toEqual(['C1 sends k=4 to S1.', 'S3 crashes.']);
+    screen.getByRole('button', { name: workbench.change('S3 restarts') }).focus();
+    await userEvent.keyboard('{Delete}');
+    expect(doings()).toEqual(['tell', 'crash']);
+  });
+
+  it.each([
+    [[/^Drop/], /AppendEntries to S2 is lost/],
+    [[menus.shorten(0)], /no entries|shortened/],
+    [[menus.groups.move, menus.moveDown], /A late AppendEntries from S1 reaches S2|^S1 copies k=4 to S2\./],
+  ])('changes an arrival by %s', async (path, row) => {
+    await press(/^Change: S2 (appends|stores)/);
+    await choose(...path);
+    expect(rows()).toContainEqual(expect.stringMatching(row));
+    expect(rows()).toContain('S3 restarts.');
+  });
+
+  it('lets a server decide otherwise from here on', async () => {
+    await press(/^Change: S2 votes/);
+    await choose(menus.groups.decide, workbench.flipAlways('Refuse the vote.'));
+    expect(timeline().spec.actions[0]?.action).toMatchObject({
+      order: { rule: 'voteRule', answer: false, isLasting: true },
+    });
+    expect(rows()).toContainEqual(expect.stringContaining('Under Raft, S2 would agree.'));
+  });
+});
+
+it('shows every event in a frame that asks for the events', () => {
+  openDefaultRun(RUN);
+  appStore.setState({ view: { mode: 'embed', panels: ['events'] } });
+  show();
+  expect(lines().slice(0, 3)).toEqual([1, 2, 3]);
+});
+
+it('tells only a window of a long run, and pages over its quiet part', async () => {
+  openDefaultRun(RUN);
+  seekStep(20_000);
+  show();
+  expect(rows()).toEqual([expect.stringMatching(/heartbeats$/)]);
+  await press(workbench.earlier);
+  expect(rows()).toContain('S3 restarts.');
+});
+
+it('is hidden by a question, and tells nothing that a later one asks about', async () => {
+  await openSceneAt('old-term-trap');
+  show();
+  while (screen.queryByText(workbench.hidden) === null) {
+    expect(document.querySelector('.story-rows li:last-child .story-row:not([aria-current])')).toBeNull();
+    goToNextStop();
+  }
+  expect(rows()).toEqual([]);
+  seekToMs(10_000);
+  expect(rows()).not.toEqual([]);
+});
