@@ -1,10 +1,10 @@
 import '@testing-library/jest-dom/vitest';
 import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
+import { narrator } from '../src/page/scene/narration.ts';
 import { appStore } from '../src/page/store/store.ts';
 import { registerTools } from '../src/page/store/tool.ts';
 import { createViewState } from '../src/page/store/view.ts';
-import { loadMessages } from '../src/texts/index.ts';
 import { TOOLS } from '../src/tools/list.ts';
 
 // Simulates a large screen with a mouse. Modules query this when they load, so it is set before the imports.
@@ -18,7 +18,7 @@ vi.hoisted(() => {
   });
 });
 
-await loadMessages('en');
+await narrator.load();
 registerTools(TOOLS);
 
 // A generous timeout, because a panel loads when it is first shown and the machine may be busy.

@@ -266,8 +266,10 @@ async function bench(browser) {
   await page.addInitScript(markSteps);
   await open(page);
   const rest = (ms) => () => page.waitForTimeout(ms);
+  // From the automatic pace, the keys first reach 1/200x.
+  await page.keyboard.press('[');
   for (const [label, faster] of [
-    ['1/100x', 0],
+    ['1/100x', 1],
     ['1/10x', 3],
     ['1x', 3],
   ]) {

@@ -6,6 +6,7 @@ import { ErrorBoundary } from './controls/error-boundary.tsx';
 import { preloadAll } from './controls/lazy-component.ts';
 import { measureViewport } from './layout/use-layout.ts';
 import { openFirstVisitRun } from './scene/first-run.ts';
+import { narrator } from './scene/narration.ts';
 import { removeFirstFrame, waitForCompletePicture } from './shell/first-frame.ts';
 import { startFrameLoop } from './shell/frame-loop.ts';
 import { AppShell } from './shell/shell.tsx';
@@ -29,8 +30,8 @@ function startFirstVisit(): void {
 }
 
 /**
- * Loads what the first render does not need: the tools, shortcuts, link and file handling, the console API and the
- * remaining texts. `hash` is the URL's hash at the time of that render.
+ * Loads what the first render does not need: the tools, shortcuts, link and file handling, the console API, the
+ * story and the remaining texts. `hash` is the URL's hash at the time of that render.
  */
 async function loadDeferredModules(isHome: boolean, hash: string): Promise<void> {
   // Read from the URL, because a link that fails to open loses its view settings and the host page must still be told.
@@ -39,7 +40,7 @@ async function loadDeferredModules(isHome: boolean, hash: string): Promise<void>
   const [deferred, { TOOLS }] = await Promise.all([
     loadWithRetry('rest', () => import('./shell/deferred.ts')),
     loadWithRetry('rest', () => import('../tools/list.ts')),
-    loadWithRetry('rest', () => loadMessages('en')),
+    loadWithRetry('rest', narrator.load),
   ]);
   registerTools(TOOLS);
   deferred.installKeyboardShortcuts();

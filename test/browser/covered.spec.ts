@@ -27,6 +27,8 @@ const SCREENS: readonly (readonly [name: string, width: number, height: number, 
   ['1366x768', 1366, 768, {}],
   ['1920x1080', 1920, 1080, {}],
   ['the room', 1920, 1080, { mode: 'stage' }],
+  ['768x1024', 768, 1024, {}],
+  ['1366x768 at 150 percent', 911, 512, {}],
 ];
 
 const isAll = process.env['EVERY_STOP'] !== undefined;

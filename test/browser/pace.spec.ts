@@ -115,3 +115,32 @@ test('a step is animated unless reduced motion is requested', async ({ page }) =
     else expect(drawn, 'frames of a glide').toBeGreaterThan(0);
   }
 });
+
+test('on a slow processor, a request is never drawn beside the entry that it brings', async ({ page }) => {
+  const scenario = defaultScenarioWith([{ at: 235, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' }]);
+  await openMoment(page, await createMomentLink(scenario, 251));
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send('Emulation.setCPUThrottlingRate', { rate: 6 });
+  // Counts, for each painted frame, the followers that have the entry and those to which it is on its way.
+  const counting = page.evaluate(
+    () =>
+      new Promise<number[][]>((resolve) => {
+        const counts: number[][] = [];
+        const marker = document.body.appendChild(document.createElement('div'));
+        // A resize observer runs after all animation frame callbacks and their microtasks, right before the paint.
+        new ResizeObserver(() => {
+          const stored = document.querySelectorAll('.log-table [data-entry="1 1"]').length - 1;
+          const requests = [...document.querySelectorAll<SVGElement>('.message[data-message^="1 "]')]
+            .filter((message) => message.textContent.includes('x=1'))
+            .reduce((sum, { dataset }) => sum + Number(dataset['count']), 0);
+          counts.push([stored, requests]);
+          if (stored === 4) resolve(counts);
+          else requestAnimationFrame(() => (marker.style.width = `${counts.length}px`));
+        }).observe(marker);
+      }),
+  );
+  await page.keyboard.press('Space');
+  const counts = await counting;
+  expect(counts[0]).toEqual([0, 4]);
+  expect(counts.filter(([stored = 0, requests = 0]) => stored + requests !== 4)).toEqual([]);
+});

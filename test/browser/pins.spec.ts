@@ -49,3 +49,12 @@ test('a long run is replayed on release', async ({ page }) => {
   const moved = await createMomentLink(withCrashAt(atMs), 60_000);
   await expect.poll(() => getStateHash(page)).toBe(moved.stateHash);
 });
+
+test('a click on a pin goes there, and its button deletes it', async ({ page }) => {
+  await openMoment(page, await createMomentLink(withCrashAt(300), 900));
+  const pin = page.getByRole('slider', { name: 'crash S1' });
+  await pin.click();
+  await expect(page.locator('.headline-main')).toHaveText('S1 crashes.');
+  await page.getByRole('button', { name: 'Leave out “crash S1”' }).click();
+  await expect(pin).toHaveCount(0);
+});

@@ -176,3 +176,19 @@ for (let first = 0; first < SAMPLED_SCENES.length; first += SCENES_PER_TEST) {
     expect(problems).toEqual([]);
   });
 }
+
+test('the menu of a server opens beside it, under its name', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.goto('./#/run?servers=5&at=400ms&m=stage');
+  for (const id of [1, 2, 3, 4, 5]) {
+    const server = page.locator(`.cluster-drawing [data-server="${id}"]`);
+    await server.click();
+    await expect(page.locator('.menu-title')).toHaveText(`S${id}`);
+    const [a, b] = [await server.boundingBox(), await page.getByRole('menu').boundingBox()];
+    if (a === null || b === null) throw new Error('the server or its menu is not visible');
+    const gap = Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
+    expect(gap).toBeGreaterThanOrEqual(0);
+    expect(gap).toBeLessThan(40);
+    await page.keyboard.press('Escape');
+  }
+});

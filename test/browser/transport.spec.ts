@@ -108,7 +108,7 @@ testWithInputMethod('pointer', 'scrubbing', async (input, page) => {
 
 testWithInputMethod('keys', 'speed', async (input, page) => {
   await openMoment(page, await createMomentLink(defaultScenarioWith(), 200));
-  await expect(page.locator('.transport-speed b')).toHaveText('1/100×');
+  await expect(page.locator('.transport-speed b')).toHaveText('Auto');
   if (input.name === 'keys') {
     await page.keyboard.press(']');
     await expect(page.locator('.transport-speed b')).toHaveText('1/50×');

@@ -49,6 +49,7 @@ import {
   isCommitmentHidden,
   listSceneColumns,
 } from '../scene/focus.ts';
+import { isNarrated, narrator } from '../scene/narration.ts';
 import { isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
@@ -84,6 +85,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   const playing = useAppState((state) => state.playing);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
   const isAlone = useAppState((state) => getTablePlacement(state) === 'alone');
+  const story = useAppState((state) => (isNarrated(state) ? narrator.peek() : null));
   const progress = scenario.raft?.pipelining === true || (isDebugging && selected !== null);
   return {
     ...drawn,
@@ -97,6 +99,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     name: useHostNamer(),
     text,
     events: useMemo(() => (playing ? [] : timeline.eventsOf(step)), [playing, timeline, step]),
+    erased: useMemo(() => (story === null ? [] : story.listErasedEntries({ timeline, step })), [story, timeline, step]),
     broken: timeline.violations.filter((violation) => violation.step === step),
     selected,
     isWhole: scenario.beats !== undefined,
@@ -105,7 +108,6 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
     isVoteHidden: useAppState(getHiddenByQuestion) === 'votedFor',
     areLogsHidden: useAppState(getHiddenByQuestion) === 'logs',
     isNeutral: useAppState(areCellsNeutral) && !isDebugging,
-    locksOnlyKnownCommits: useAppState((state) => state.firstVisit),
     isCommitFinal: listNotRaftReasons(scenario, timeline, step, text).length === 0,
     focus: useAppState(getStopFocus),
   };

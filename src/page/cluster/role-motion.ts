@@ -24,7 +24,7 @@ export function useRoleChangeMotion(disc: ServerDiscStyle | null): RefObject<SVG
     if (!hasChanged || disc === null) return;
     const { playing, speed } = appStore.getState();
     const shape = node.current?.querySelector('.server-disc');
-    if (!shape || appStore.playhead.reducedMotion() || (playing && speed > MAX_ANIMATED_SPEED)) return;
+    if (!shape || appStore.playhead.reducedMotion() || (playing && (speed ?? 0) > MAX_ANIMATED_SPEED)) return;
     // Each role has a disc element of its own, so an unfinished animation ends with its element.
     animate(shape, { transform: [...(KEYFRAMES[disc] ?? DEFAULT_KEYFRAMES)] }, { duration: 0.4, ease: 'easeOut' });
   }, [disc]);

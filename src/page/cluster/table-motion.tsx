@@ -36,7 +36,8 @@ const ANIMATIONS: { readonly [K in CellChange['kind']]: TargetAndTransition } = 
  */
 export function TableMotion(props: Props) {
   const isInstant =
-    useAppState(({ playing, speed }) => playing && speed > MAX_ANIMATED_SPEED) || appStore.playhead.reducedMotion();
+    useAppState(({ playing, speed }) => playing && (speed ?? 0) > MAX_ANIMATED_SPEED) ||
+    appStore.playhead.reducedMotion();
   const [{ before, changes }, setState] = useState({ before: props, changes: [] as readonly CellChange[] });
   if (before.picture !== props.picture) {
     const isForward = props.timeline === before.timeline && props.step >= before.step;
@@ -95,7 +96,7 @@ function listCellChanges(before: LogsDrawing, { picture, step }: Props): CellCha
       const key = `${step} ${address} ${cell.index}`;
       const oldCell = old && { ...cell, term: old.term, command: old.command, look: old.look };
       if (oldCell !== undefined && (!isStored || oldCell.term !== cell.term))
-        return [{ key, kind: 'truncated', cell: oldCell }];
+        return [{ key, kind: 'truncated', cell: { ...oldCell, replacedTerm: undefined } }];
       if (oldCell?.look === 'uncommitted' && cell.look === 'committed')
         return [{ key, kind: 'committed', cell: oldCell }];
       const isNew = isStored && cell.index > (oldRow?.member.raft.log.lastIndex ?? 0);

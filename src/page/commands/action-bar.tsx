@@ -26,7 +26,7 @@ import { listLeaders, pickClient, suggestOperation } from './client-commands.ts'
  * the room has no command field, and shows Heal in place of Partition.
  */
 export function ActionBar() {
-  const { hasCompactActionBar: isCompact, isEnlarged } = useLayout();
+  const { hasCompactActionBar: isCompact, isEnlarged, hasImproviseButton } = useLayout();
   const { actionBar: text, menus } = useText();
   const context = useCommandContext();
   const isResting = usePointerRest(isEnlarged);
@@ -51,6 +51,7 @@ export function ActionBar() {
         <MenuButton menu="partition" label={text.partition} reasonIfNot={createPartitionCommand(context).reasonIfNot} />
       )}
       {heal !== null && <CommandButton command={heal} />}
+      {hasImproviseButton && <MenuButton menu="improvise" label={text.improvise.open} />}
     </fieldset>
   );
 }
@@ -164,7 +165,7 @@ function MenuButton({ menu, label, reasonIfNot = null }: MenuButtonProps) {
   };
   return (
     <BarButton
-      className={label === undefined ? 'action-arrow' : undefined}
+      className={label === undefined ? 'action-arrow' : `action-${menu}`}
       aria-label={label === undefined ? title : undefined}
       aria-haspopup="menu"
       aria-expanded={isOpen}

@@ -86,7 +86,10 @@ export function createPartitionCommand(context: CommandContext): UiCommand {
   return context.item('partition', () => openDialog({ kind: 'partition' }), { reasonIfNot });
 }
 
-export function listActionMenuCommands(menu: ActionMenuName, context: CommandContext): readonly UiCommand[] {
+export function listActionMenuCommands(
+  menu: Exclude<ActionMenuName, 'improvise'>,
+  context: CommandContext,
+): readonly UiCommand[] {
   return { send: sendCommands, crash: serverCommands, partition: partitionCommands }[menu](context);
 }
 

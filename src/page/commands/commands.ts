@@ -6,12 +6,13 @@ import { askWhyNot, openPane } from '../layout/panes.ts';
 import { type CommandContext, createCommand, isEnabled, type UiCommand, withOptions } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { isSelection } from '../store/open-menu.ts';
-import { formatPlaybackSpeed, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
-import { appStore, currentTimeline, isPresentationMode } from '../store/store.ts';
+import { formatPlaybackSpeed, getFixedSpeed, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
+import { appStore, currentTimeline, isEmbedded, isPresentationMode } from '../store/store.ts';
 import { getTools } from '../store/tool.ts';
 import type { MenuTarget } from '../store/view-types.ts';
 import { createHealAllCommand, listActionMenuCommands } from './bar-commands.ts';
 import { listEventCommands } from './event-commands.ts';
+import { listImproviseCommands } from './improvise-commands.ts';
 import { findMessageInFlight, listMessageCommands } from './message-commands.ts';
 import { listPageCommands } from './page-commands.ts';
 import { buildLinkActions, listServerCommands } from './server-commands.ts';
@@ -66,16 +67,22 @@ function targetCommands(
     case 'messages':
       return [];
     case 'actions':
-      return listActionMenuCommands(target.menu, context);
+      return target.menu === 'improvise'
+        ? listImproviseCommands(context)
+        : listActionMenuCommands(target.menu, context);
     case 'speed':
-      return PLAYBACK_SPEEDS.toReversed().map((speed) =>
-        createCommand(`speed.${speed}`, formatPlaybackSpeed(speed), () => context.store.setSpeed(speed), {
-          isChosen: speed === context.store.speed,
-        }),
-      );
+      return speedCommands(context);
     default:
       return assertNever(target);
   }
+}
+
+function speedCommands({ store, text }: CommandContext): readonly UiCommand[] {
+  return [...(isEmbedded(store) ? [] : [null]), ...PLAYBACK_SPEEDS.toReversed()].map((speed) => {
+    const label = speed === null ? text.menus.automatic : formatPlaybackSpeed(speed);
+    const isChosen = speed === getFixedSpeed(store);
+    return createCommand(`speed.${speed ?? 'automatic'}`, label, () => store.setSpeed(speed), { isChosen });
+  });
 }
 
 /** Returns the display name of a menu's target. */

@@ -74,13 +74,11 @@ function Menu({ request }: { readonly request: MenuRequest }) {
         </Button>
       )}
       {entries.map((entry, index) => {
-        // Links and messages are easy to confuse with their neighbours, so even their compact menu has a title.
-        const isNamed = !isInGroup && !isPage && (!isSmall || target.kind === 'link' || target.kind === 'message');
-        const heading = index === 0 && isNamed ? targetName : entry.heading;
+        const heading = index === 0 && !isInGroup && !isPage ? targetName : entry.heading;
         return (
           <Fragment key={entry.id}>
             {heading !== undefined && (
-              <div className="menu-title" aria-hidden="true">
+              <div className="menu-title" data-kind={target.kind} aria-hidden="true">
                 {heading}
               </div>
             )}
@@ -180,7 +178,10 @@ function useMenuPlacement(
 /** Copies a DOMRect into a plain object, because its getters are slow and are read thousands of times. */
 const toPlainRect = ({ left, right, top, bottom }: DOMRect) => ({ left, right, top, bottom });
 
-/** Finds the menu position that minimizes a cost made of the distance to the target and the content covered. */
+/** A menu stays this close to its target, in px, even if it then covers something. */
+const MAX_GAP = 4 * MARGIN;
+
+/** Finds the position beside the target that minimizes a cost made of the distance and the content covered. */
 function findBestPosition(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
   const { offsetWidth: width, offsetHeight: height } = menu;
   const anchor = toPlainRect(beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1));
@@ -193,14 +194,12 @@ function findBestPosition(menu: HTMLElement, { at, beside }: MenuRequest): MenuR
     Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);
   let best = { ...at, cost: Infinity };
   const columns = Array.from({ length: (innerWidth - width) / MARGIN - 1 }, (_, nth) => (nth + 1) * MARGIN);
-  const offCentre = (x: number): number => Math.abs(x + width / 2 - at.x);
-  // Try the nearest columns first, so that most of the others can be pruned.
-  for (const x of columns.sort((a, b) => offCentre(a) - offCentre(b))) {
-    if (Math.max(anchor.left - x - width, x - anchor.right, 0) + offCentre(x) / 4 >= best.cost) continue;
+  for (const x of columns) {
+    if (Math.max(anchor.left - x - width, x - anchor.right) > MAX_GAP) continue;
     const inColumn = others.filter(({ box }) => box.left < x + width && box.right > x);
     for (let y = MARGIN; y + height + MARGIN <= innerHeight; y += MARGIN) {
       const gap = gapTo(anchor, x, y);
-      if (gap < MARGIN || gap >= best.cost) continue;
+      if (gap < MARGIN || gap > MAX_GAP) continue;
       let cost = gap + Math.hypot(x + width / 2 - at.x, y + height / 2 - at.y) / 4;
       for (const { box, weight } of inColumn) {
         if (cost >= best.cost) break;

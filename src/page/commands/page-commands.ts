@@ -35,7 +35,7 @@ import {
   withOptions,
 } from '../store/command.ts';
 import { openDialog } from '../store/open-dialog.ts';
-import { PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
+import { DEFAULT_SPEED, PLAYBACK_SPEEDS } from '../store/playback-speed.ts';
 import { toggleAnnotationTool, updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { closeRoute } from '../store/route.ts';
@@ -44,7 +44,13 @@ import { getTools } from '../store/tool.ts';
 import type { AppStore } from '../store/types.ts';
 import type { QueryKind } from '../store/view-types.ts';
 import { createHealAllCommand, createPartitionCommand } from './bar-commands.ts';
-import { listAddServerCommands } from './server-commands.ts';
+import {
+  createAddServerCommand,
+  listImproviseCommands,
+  listWaitingServerCommands,
+  openImproviseMenu,
+  startNewCluster,
+} from './improvise-commands.ts';
 import { runToBreakpointHit, runToFirstLogDivergence, stepOut, stepOver } from './stepping.ts';
 import { askWhyNotAboutSelection } from './why-not.ts';
 
@@ -81,6 +87,7 @@ function playbackCommands({ store, item }: CommandContext): readonly UiCommand[]
     item('toEnd', () => store.seekStep(Number.MAX_SAFE_INTEGER), { keys: ['End'] }),
     item('slower', () => changeSpeed(-1), { keys: ['['] }),
     item('faster', () => changeSpeed(1), { keys: [']'] }),
+    item('automaticPace', () => store.setSpeed(null), { keys: ['0'] }),
   ];
 }
 
@@ -101,8 +108,18 @@ function clusterCommands(context: CommandContext): readonly UiCommand[] {
     ...withOptions({ contextMenu: 'compact' }, [
       createPartitionCommand(context),
       createHealAllCommand(context),
-      ...listAddServerCommands(context),
+      ...(isRaft ? [createAddServerCommand(context)] : []),
     ]),
+    ...withOptions({ contextMenu: 'full' }, listWaitingServerCommands(context)),
+    item('improvise', openImproviseMenu, {
+      keys: ['M'],
+      contextMenu: 'full',
+      mainMenu: ['picture', 2],
+      needsLargeScreen: true,
+      reasonIfNot: isRaft ? null : why.onlyRaft,
+    }),
+    // The palette finds the menu's commands too. Their keys work only in the menu.
+    ...listImproviseCommands(context).flatMap(({ keys: _, ...command }) => (command.id === 'newServer' ? [] : command)),
     ...withOptions({ mainMenu: ['picture', 4], group: 'whatIfs' }, [
       item('branches', openWhatIfs),
       item('undo', store.undo, {
@@ -116,7 +133,7 @@ function clusterCommands(context: CommandContext): readonly UiCommand[] {
       item('startAgain', () => store.openScenario(store.scenario, store.source), { reasonIfNot }),
     ]),
     ...(isRaft ? [settings] : []),
-    item('newCluster', startNewCluster, { mainMenu: ['create', 3] }),
+    item('newCluster', () => startNewCluster(defaultScenario), { mainMenu: ['create', 3] }),
     item('copyState', () => void copyStateToClipboard(context)),
   ];
 }
@@ -289,7 +306,7 @@ function togglePlay(): void {
 
 function changeSpeed(direction: 1 | -1): void {
   const { speed, setSpeed } = appStore.getState();
-  const index = PLAYBACK_SPEEDS.findIndex((other) => other >= speed);
+  const index = PLAYBACK_SPEEDS.findIndex((other) => other >= (speed ?? DEFAULT_SPEED));
   const next = PLAYBACK_SPEEDS[Math.max(0, index) + direction];
   if (next !== undefined) setSpeed(next);
 }
@@ -318,9 +335,4 @@ function toggleTheme(): void {
   appStore
     .getState()
     .setPreferences({ theme: document.documentElement.dataset['theme'] === 'dark' ? 'light' : 'dark' });
-}
-
-function startNewCluster(): void {
-  appStore.getState().openScenario(defaultScenario, { kind: 'custom' });
-  appStore.getState().play();
 }

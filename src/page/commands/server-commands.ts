@@ -9,14 +9,12 @@ import {
 import { getClockRate, NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type Address, type DiskSpeed, isClient } from '../../engine/simulation/types.ts';
 import { type ConfigurationChange, isVoter } from '../../raft/configuration.ts';
-import { findOriginalSceneBranch } from '../store/branching.ts';
 import {
   type CommandContext,
   createCommand,
   getHostUnavailableReason,
   isEnabled,
   type MenuLabelKey,
-  replayBlockedReason,
   type UiCommand,
   withOptions,
 } from '../store/command.ts';
@@ -24,7 +22,6 @@ import { openDialog } from '../store/open-dialog.ts';
 import { currentTimeline } from '../store/store.ts';
 import { createActionCommand } from './action-command.ts';
 import { createSendCommand, findLastWrittenKey, listLeaders, pickClient } from './client-commands.ts';
-import { withAnotherServer } from './settings-form.ts';
 import { isLinkCut, listClientAddresses, listServerAddresses } from './topology.ts';
 
 /** Returns the actions that cut or heal the given directed links, skipping those already in that state. */
@@ -65,7 +62,7 @@ export function listServerCommands(host: ClusterHost, context: CommandContext): 
     ...withOptions({ group: 'connections' }, others),
     ...withOptions({ group: 'clock' }, [freeze, ...clockCommands(host, context)]),
     ...withOptions({ group: 'disk' }, [
-      ...snapshotCommands(host, context),
+      createSnapshotCommand(host, context),
       ...diskCommands(host, context),
       item('edit', () => openDialog({ kind: 'edit', server }), { reasonIfNot, unsafe: true }),
       item('wipe', () => store.act({ do: 'wipe', server }), { unsafe: true }),
@@ -162,15 +159,13 @@ function transferCommands(
   return [createCommand('takeOver', menus.takeOverFrom(name(address)), order, { reasonIfNot: paused ?? already })];
 }
 
-/** Offers "take snapshot" only if snapshots are enabled or some server already has one. */
-function snapshotCommands(host: ClusterHost, context: CommandContext): readonly UiCommand[] {
-  const { world, store, item, why } = context;
-  const concerned = (store.scenario.raft?.snapshotEntries ?? 0) > 0 || world.hosts.some(hasSnapshot);
-  if (host.state.kind !== 'server' || !concerned) return [];
-  const { lastApplied, snapshot } = host.state.raft;
-  const covered = lastApplied > (snapshot?.lastIndex ?? 0) ? null : why.nothingApplied;
-  const order = (): void => store.act({ do: 'tell', address: host.address, order: { type: 'TakeSnapshot' } });
-  return [item('snapshot', order, { reasonIfNot: getHostUnavailableReason(host, context) ?? covered })];
+export function createSnapshotCommand(host: ClusterHost, context: CommandContext): UiCommand {
+  const { address, state } = host;
+  const hasApplied = state.kind === 'server' && state.raft.lastApplied > (state.raft.snapshot?.lastIndex ?? 0);
+  const order: ClusterAction = { do: 'tell', address, order: { type: 'TakeSnapshot' } };
+  return createActionCommand(context, 'snapshot', context.text.menus.snapshot, [order], {
+    reasonIfNot: getHostUnavailableReason(host, context) ?? (hasApplied ? null : context.why.nothingApplied),
+  });
 }
 
 /** Where reads go through the log, the server makes no difference, so only a leader offers a read by ReadIndex. */
@@ -186,10 +181,6 @@ function readCommands({ address: server }: ClusterHost, context: CommandContext)
   const key = findLastWrittenKey(world) ?? 'x';
   const order = { operation: { kind: 'get', key }, server, read: 'readIndex' } as const;
   return [createActionCommand(context, 'readByIndex', text.menus.readByIndex(key), [{ do: 'tell', address, order }])];
-}
-
-function hasSnapshot({ state }: ClusterHost): boolean {
-  return state.kind === 'server' && state.raft.snapshot !== null;
 }
 
 /** `toggle` cuts the server off or, if it is cut off already, restores its connections. */
@@ -229,20 +220,18 @@ function buildCutOffActions(world: World, server: Address): ClusterAction[] {
   return buildLinkActions(world, 'cut', links);
 }
 
-const MAX_SERVERS = 9;
-
-function isMembershipChangeEnabled({ store }: CommandContext): boolean {
+export function isMembershipChangeEnabled({ store }: CommandContext): boolean {
   return (store.scenario.raft?.membership ?? 'off') !== 'off';
 }
 
 /** Returns why the leader cannot take a request right now, or null if it can. */
-function getLeaderUnavailableReason({ world, why }: CommandContext): string | null {
+export function getLeaderUnavailableReason({ world, why }: CommandContext): string | null {
   const leader = findCurrentLeader(world);
   if (leader === null) return why.noLeaderToAsk;
   return leader.host.paused ? why.leaderPaused : null;
 }
 
-function requestChange({ world }: CommandContext, change: ConfigurationChange): ClusterAction[] {
+export function requestChange({ world }: CommandContext, change: ConfigurationChange): ClusterAction[] {
   const leader = findCurrentLeader(world);
   if (leader === null) return [];
   return [{ do: 'tell', address: leader.host.address, order: { type: 'ChangeConfiguration', change } }];
@@ -266,37 +255,6 @@ function membershipCommands(host: ClusterHost, context: CommandContext): readonl
     return [ask('promote', menus.promote), ask('removeServer', menus.removeServer)];
   }
   return [ask('addServer', menus.addServer), ask('addLearner', menus.addLearner)];
-}
-
-/**
- * Commands that start a new server and ask the leader to add it. If membership changes are off, the run restarts with
- * one more server instead.
- */
-export function listAddServerCommands(context: CommandContext): readonly UiCommand[] {
-  if (context.store.scenario.lesson !== undefined) return [];
-  const { world, store, text, item, why } = context;
-  const next: Address = listServerAddresses(world).length + 1;
-  const full = next > MAX_SERVERS ? why.noMoreServers : replayBlockedReason(context);
-  if (!isMembershipChangeEnabled(context)) {
-    const startLarger = (): void => {
-      store.changeScenario(withAnotherServer);
-      store.play();
-    };
-    const isScene = store.scenario.beats !== undefined || findOriginalSceneBranch(store) !== null;
-    return [
-      createCommand('newServer', text.menus.startLarger, startLarger, {
-        reasonIfNot: isScene ? why.fixedServers : full,
-      }),
-    ];
-  }
-  const joins: ClusterAction = { do: 'join', server: next };
-  const change: ConfigurationChange = { kind: 'addServer', server: next };
-  return [
-    item('newServer', () => store.act(joins, ...requestChange(context, change)), {
-      reasonIfNot: full ?? getLeaderUnavailableReason(context),
-    }),
-    item('newWaitingServer', () => store.act(joins), { reasonIfNot: full, contextMenu: 'full' }),
-  ];
 }
 
 /**

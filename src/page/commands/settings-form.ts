@@ -103,11 +103,6 @@ export function withSettings(scenario: Scenario, settings: Settings, broken: rea
   };
 }
 
-/** Returns a copy of the scenario with one more server. */
-export function withAnotherServer(scenario: Scenario): Scenario {
-  return withServers(scenario, serverCount(scenario) + 1);
-}
-
 /**
  * Resizes the cluster. Existing servers keep their labels and state, and new ones start empty. Drops the default title,
  * which states the number of servers.

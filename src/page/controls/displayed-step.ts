@@ -20,8 +20,11 @@ export interface DisplayedStep extends RenderedStep {
   readonly steps: number;
 }
 
-/** Minimum wall-clock time between two renders during playback: slow enough to follow, read or hear. */
-const PLAYBACK_INTERVAL_MS = { picture: 30, text: 500, speech: 3000 };
+/**
+ * Minimum wall-clock time between two renders during playback: slow enough to read or hear. The picture renders in the
+ * frame of each step, because the messages do, and the two must agree.
+ */
+const PLAYBACK_INTERVAL_MS = { picture: null, text: 500, speech: 3000 };
 
 type ViewKind = keyof typeof PLAYBACK_INTERVAL_MS;
 

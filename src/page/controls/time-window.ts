@@ -14,6 +14,7 @@ import {
 } from '../../run/timeline/message-transits.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { subscribeFrame } from '../store/frame.ts';
+import { DEFAULT_SPEED } from '../store/playback-speed.ts';
 import { appStore } from '../store/store.ts';
 
 /** The initial time span of a diagram in microseconds, long enough for an election and a few heartbeats. */
@@ -71,7 +72,7 @@ export function useTimeWindow(
       if (displayUs === shown) return;
       shown = displayUs;
       const { playing, speed } = appStore.getState();
-      const minSpanUs = playing ? speed * MIN_WINDOW_SECONDS * 1e6 : 0;
+      const minSpanUs = playing ? (speed ?? DEFAULT_SPEED) * MIN_WINDOW_SECONDS * 1e6 : 0;
       const { current } = latest;
       const wide = current.spanUs < minSpanUs ? { ...current, spanUs: minSpanUs } : current;
       const next = scrollWindowToTime(wide, displayUs, playing);

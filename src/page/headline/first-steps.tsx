@@ -1,5 +1,5 @@
 import './first-steps.css';
-import { useEffect, useLayoutEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
 import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { fillTemplate } from '../../texts/text.ts';
@@ -12,29 +12,12 @@ import { useAppState } from '../store/hooks.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import {
+  chooseInvitation,
   findFirstElection,
-  getTutorialState,
+  findWorkingLeader,
+  type Invitation,
   listReachableServers,
-  suggestNextAction,
-  type TutorialAction,
-  type TutorialState,
-} from './tutorial-state.ts';
-
-/**
- * Playback speeds in virtual seconds per real second: while only a timer runs, while a response is pending, and
- * otherwise (slow enough to read).
- */
-const WAITING_SPEED = 0.05;
-const RESPONSE_SPEED = 0.02;
-const READING_SPEED = 0.01;
-
-const SPEED_BY_PHASE: { readonly [S in TutorialState['phase']]?: number } = {
-  noHeartbeats: WAITING_SPEED,
-  candidate: READING_SPEED,
-  restarted: RESPONSE_SPEED,
-  sent: RESPONSE_SPEED,
-  reconnected: RESPONSE_SPEED,
-};
+} from './invitations.ts';
 
 /** The row below the headline of a first visit: a bet on the next leader, and then what to try next. */
 export function FirstSteps() {
@@ -44,15 +27,14 @@ export function FirstSteps() {
   const bet = useAppState((state) => state.bet);
   const isAsking = useAppState((state) => isLeaderBetOpen(state, bet));
   const favourite = useAppState((state) => getPredictedLeader(state, bet));
-  const tutorial = getTutorialState(timeline, step);
-  const { phase, leader } = tutorial;
-  useAutomaticSpeed(isAsking ? READING_SPEED : (SPEED_BY_PHASE[phase] ?? READING_SPEED));
-  const outcome = leader === undefined ? 'placed' : leader === favourite ? 'won' : 'lost';
+  const leader = findWorkingLeader(world);
+  const outcome = leader === null ? 'placed' : leader === favourite ? 'won' : 'lost';
+  const hasTakenOver = leader !== null && findFirstElection(timeline, step) !== null;
   return (
     <fieldset className="ways first-steps" aria-label={firstSteps.region} {...useFocusKeeper()}>
-      {isAsking && leader !== undefined && <Bet leader={leader} servers={listReachableServers(world, leader)} />}
+      {isAsking && leader !== null && <Bet leader={leader} servers={listReachableServers(world, leader)} />}
       {favourite !== null && <p>{fillTemplate(firstSteps.bet[outcome], { who: name(favourite) })}</p>}
-      {!isAsking && <NextSteps tutorial={tutorial} next={suggestNextAction(timeline, step, tutorial)} />}
+      {!isAsking && <NextSteps next={chooseInvitation(timeline, step)} hasTakenOver={hasTakenOver} />}
     </fieldset>
   );
 }
@@ -104,38 +86,39 @@ function Bet({ leader, servers }: { readonly leader: Address; readonly servers: 
 }
 
 interface NextStepsProps {
-  readonly tutorial: TutorialState;
-  readonly next: TutorialAction | null;
+  readonly next: ReturnType<typeof chooseInvitation>;
+  /** Whether the last action has led to a new leader. */
+  readonly hasTakenOver: boolean;
 }
 
 /** Offers the next of the five tutorial steps and, after the last one, the ten-scene learning path. */
-function NextSteps({ tutorial: { phase }, next }: NextStepsProps) {
+function NextSteps({ next, hasTakenOver }: NextStepsProps) {
   const { firstSteps } = useText();
   const name = useHostNamer();
-  const hasTakenOver = phase === 'elected' || phase === 'electedLater';
-  const betAgain = (restart: TutorialAction): void => {
+  if (next === 'wait') return <div className="ways" />;
+  const betAgain = (restart: Invitation): void => {
     // Restart the crashed server first, so that repeated bets never exhaust the cluster.
-    runTutorialAction(restart);
+    acceptInvitation(restart);
     reopenBet();
   };
   return (
     <div className="ways">
-      {next !== null && (
-        <Button className="way" onClick={() => runTutorialAction(next)}>
+      {next !== 'done' && (
+        <Button className="way" onClick={() => acceptInvitation(next)}>
           {fillTemplate(firstSteps.next[next.name], { who: name(next.who) })}
         </Button>
       )}
-      {next === null && SPEED_BY_PHASE[phase] === undefined && (
+      {next === 'done' && (
         <Button className="way primary" onClick={() => void openPlaylist(NAMED_PLAYLISTS.path)}>
           {firstSteps.toPath}
         </Button>
       )}
-      {hasTakenOver && next?.name === 'restart' && (
+      {hasTakenOver && next !== 'done' && next.name === 'restart' && (
         <Button className="way" onClick={() => betAgain(next)}>
           {firstSteps.bet.again}
         </Button>
       )}
-      {(hasTakenOver || phase === 'cutLeader') && (
+      {hasTakenOver && (
         <Button className="quiet" onClick={showElection}>
           {firstSteps.seeVote}
         </Button>
@@ -145,7 +128,7 @@ function NextSteps({ tutorial: { phase }, next }: NextStepsProps) {
 }
 
 /** Applies the action and resumes playback, so that its effect is visible. */
-function runTutorialAction({ action }: TutorialAction): void {
+function acceptInvitation({ action }: Invitation): void {
   const { act, play } = appStore.getState();
   act(action);
   play();
@@ -156,19 +139,6 @@ function showElection(): void {
   const state = appStore.getState();
   const election = findFirstElection(currentTimeline(state), state.cursor.step);
   state.pause();
-  if (election !== null) state.seekStep(election.step);
+  if (election !== null) state.seekStep(election);
   openPane('details');
-}
-
-/** Sets the playback speed automatically until the user picks one, and restores it when the first visit ends. */
-function useAutomaticSpeed(pace: number): void {
-  useEffect(() => {
-    const { speed, setSpeed } = appStore.getState();
-    if (speed !== READING_SPEED) return;
-    setSpeed(pace);
-    return () => {
-      const { speed: current, scenario } = appStore.getState();
-      if (current === pace && scenario.view?.speed === undefined) setSpeed(READING_SPEED);
-    };
-  }, [pace]);
 }

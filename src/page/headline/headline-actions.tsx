@@ -7,7 +7,8 @@ import { ToolSlot } from '../controls/tool-slot.tsx';
 import { askWhyNot, openPane } from '../layout/panes.ts';
 import { returnToOriginalScene } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
-import { findOriginalSceneBranch } from '../store/branching.ts';
+import { findOriginalBranch, findOriginalSceneBranch } from '../store/branching.ts';
+import { compareWith } from '../store/comparison.ts';
 import { getWorldAtCursor, useAppState, useCurrentTimeline } from '../store/hooks.ts';
 import { openDialog } from '../store/open-dialog.ts';
 import { sceneHasQuestions } from '../store/scene-stops.ts';
@@ -77,7 +78,7 @@ export function SceneBranchActions() {
   const stallKey = useAppState(getStallCauseKey);
   const { recorded } = useCurrentTimeline().spec;
   const { play, pause } = appStore.getState();
-  if (!isWhatIf) return null;
+  if (!isWhatIf) return <OriginalRunActions />;
   return (
     <>
       {stallKey !== null && <RepairSuggestions key={stallKey} />}
@@ -93,5 +94,22 @@ export function SceneBranchActions() {
         </Button>
       </div>
     </>
+  );
+}
+
+/** Shown once the user has acted in the past of a run that is no scene. */
+function OriginalRunActions() {
+  const { scenePlayback, branches } = useText();
+  const id = useAppState((state) => (state.scenario.beats === undefined ? findOriginalBranch(state)?.id : undefined));
+  if (id === undefined) return null;
+  return (
+    <div className="ways original-run">
+      <Button className="quiet" aria-keyshortcuts="R" onClick={() => returnToOriginalScene()}>
+        {scenePlayback.toOriginal}
+      </Button>
+      <Button className="quiet" onClick={() => compareWith(id)}>
+        {branches.compare}
+      </Button>
+    </div>
   );
 }

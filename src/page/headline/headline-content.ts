@@ -5,12 +5,15 @@ import type { Violation } from '../../engine/safety/invariants.ts';
 import { isGuessCorrect, type QuestionGuess } from '../../run/questions/answer.ts';
 import { isClaimChoice, type StopJson } from '../../run/scenario/types.ts';
 import { getGuaranteeCaveatsAt } from '../../run/why-not/deviations.ts';
-import { detectStallAt, getLeadershipStatus, type LeadershipStatus } from '../../run/why-not/stall.ts';
+import { detectStallAt } from '../../run/why-not/stall.ts';
 import type { Messages } from '../../texts/index.ts';
 import { pickPrincipalEvent } from '../../texts/principal.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import type { TimelineStep } from '../controls/displayed-step.ts';
 import { getLayout } from '../layout/use-layout.ts';
+import { FIRST_MOMENT_US } from '../scene/first-run.ts';
+import { isEventRequested, isNarrated, narrator } from '../scene/narration.ts';
+import { isAtSceneEnd } from '../scene/presenting.ts';
 import {
   compareCursors,
   computeCorrectAnswer,
@@ -20,13 +23,13 @@ import {
 } from '../scene/quiz.ts';
 import { findOriginalSceneBranch } from '../store/branching.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
+import { getFixedSpeed } from '../store/playback-speed.ts';
 import { getStopAtCursor, getStopFinder, sceneHasQuestions } from '../store/scene-stops.ts';
 import { currentTimeline } from '../store/store.ts';
 import type { TextContext } from '../store/text.ts';
 import { getTools } from '../store/tool.ts';
 import type { AppState, AppStore } from '../store/types.ts';
-import { describeLeaderActivity } from './activity.ts';
-import { describeFirstVisit } from './first-headline.ts';
+import { describeSituation, type Offer } from './situation.ts';
 
 /** Returns the scene's feedback on a wrong guess, and names the broken rule under which the guess would be correct. */
 export function listWrongGuessFeedback(
@@ -46,7 +49,7 @@ export function listWrongGuessFeedback(
 
 /** The headline's content: one large main text, with optional smaller texts above and below it. */
 export interface HeadlineContent {
-  readonly kind: 'broken' | 'question' | 'answer' | 'whatIf' | 'opening' | 'stop' | 'event' | 'state';
+  readonly kind: 'broken' | 'question' | 'answer' | 'whatIf' | 'opening' | 'stop' | 'row' | 'event' | 'state';
   /** Whether the user's answer was right. Absent if the answer was revealed without a guess. */
   readonly verdict?: 'right' | 'wrong';
   /** A short label displayed before the `above` text. */
@@ -54,16 +57,21 @@ export interface HeadlineContent {
   readonly above?: string;
   readonly main: string;
   readonly below?: string;
+  /** Whether `below` gives way to a main text that needs its line. */
+  readonly isBelowOptional?: boolean;
+  /** A move that is offered after the texts. */
+  readonly offer?: Offer;
 }
 
-/**
- * Builds the headline and lets tools modify it. During playback it names the leader, because a stop's text holds only
- * at that stop and events pass too quickly to read. Lesson protocols have no leader, so for them it describes the event
- * at `paced`, a throttled step that changes slowly enough to read.
- */
+/** Builds the headline and lets tools modify it. `paced` is a throttled step that changes slowly enough to read. */
 export function buildHeadline(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
   return getTools().reduce(
-    (content, { headline }) => Object.assign(content, headline?.(state, content)),
+    (content, { headline }) => {
+      const changes = headline?.(state, content);
+      // An offer belongs to the texts that a tool may replace.
+      const { offer: _, isBelowOptional: __, ...rest } = content;
+      return changes === undefined || changes === null ? content : { ...rest, ...changes };
+    },
     buildBaseHeadline(state, texts, paced),
   );
 }
@@ -139,78 +147,57 @@ function describeQuestion(
   return { kind: 'answer', ...judged, above: question, main: localize(json.because) };
 }
 
-/** True for a recorded run. It has no information on cut links, so it is unknown whether its leader can commit. */
-function isRecordedRun(state: AppState): boolean {
-  return currentTimeline(state).spec.recorded !== undefined && findOriginalSceneBranch(state) === null;
-}
-
-/** Builds a headline from the state of the run, for positions without narration. */
+/** Builds a headline from the run itself, for positions without a scene's text. */
 function describeRun(state: AppStore, texts: TextContext, paced: TimelineStep): HeadlineContent {
   const { text, name } = texts;
   const { playing, scenario } = state;
   const timeline = currentTimeline(state);
-  const { step } = state.cursor;
-  if (timeline.isFull && step === timeline.steps) return { kind: 'stop', main: text.narration.full };
-  const firstVisit = describeFirstVisit(state, text, name);
-  if (firstVisit !== null) return { kind: 'state', main: firstVisit };
+  const here = { timeline, step: state.cursor.step };
+  if (timeline.isFull && here.step === timeline.steps) return { kind: 'stop', main: text.narration.full };
   const whatIf = describeUserChanges(state, texts);
-  const event = (): string => describeStep(playing ? paced : { timeline, step }, text, name);
+  // The automatic pace leaves time to read. At a fixed speed, the text follows the picture at intervals.
+  const moment = playing && (getFixedSpeed(state) !== null || scenario.lesson !== undefined) ? paced : here;
+  const event = (): string => describeStep(moment, text, name);
   if (scenario.lesson !== undefined) return { kind: 'event', ...whatIf, main: event() };
-  // Do not reveal whether the leader can commit: the scene may be about to ask that.
-  if (scenario.beats !== undefined || isRecordedRun(state)) {
-    const above = sceneHasQuestions(state) ? '' : describeStall({ timeline, step }, texts);
-    return playing
-      ? { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), texts) }
-      : { kind: 'event', above, main: event() };
+  // A recorded run is read event by event. It has no information on cut links, so its leader may or may not commit.
+  const isRecorded = timeline.spec.recorded !== undefined && whatIf === null;
+  // A scene may be about to ask whether the leader can commit.
+  if (isRecorded || (scenario.beats !== undefined && !isAtSceneEnd(state))) {
+    const above = sceneHasQuestions(state) ? '' : describeStall(here, texts);
+    return isEventRequested(state) || (isRecorded && !playing)
+      ? { kind: 'event', above, main: event() }
+      : { kind: 'state', above, main: describeRoles(getWorldAtCursor(state), texts) };
   }
-  return describeFreePlay(state, texts, whatIf, event);
+  return { ...describeFreePlay(state, texts, moment), ...whatIf };
 }
 
-/** Describes a run that has no narration to respect, so the headline may say whether its leader can commit. */
-function describeFreePlay(
-  state: AppStore,
-  texts: TextContext,
-  whatIf: Omit<HeadlineContent, 'main'> | null,
-  event: () => string,
-): HeadlineContent {
+/** Tells the story's current row or the event that the user has stepped to, and the situation that it has led to. */
+function describeFreePlay(state: AppStore, texts: TextContext, moment: TimelineStep): HeadlineContent {
   const { text, name } = texts;
-  const { playing } = state;
-  const timeline = currentTimeline(state);
-  const { step } = state.cursor;
-  const leadership = getLeadershipStatus(timeline.spec, getWorldAtCursor(state));
-  const truth = text.leadershipText(leadership, name);
-  if (whatIf !== null) {
-    const isUserAction = timeline.appliedActions.some((action) => action.step === step);
-    return { ...whatIf, main: truth, below: playing || isUserAction ? '' : event() };
+  const { timeline, step } = moment;
+  const { sentence, isRemarkable, offer } = describeSituation(moment, texts);
+  const above = describeStall(moment, texts);
+  const ahead = state.playing ? 0 : timeline.spec.actions.length - timeline.actionsUntil(step).length;
+  const recorded = ahead > 0 ? text.narration.ahead(ahead) : '';
+  const join = (...parts: string[]): string => parts.filter(Boolean).join(text.betweenSentences);
+  if (step === 0 || isEventRequested(state)) {
+    const below = join(isRemarkable && step > 0 ? sentence : '', recorded);
+    return { kind: 'event', above, main: describeStep(moment, text, name), below };
   }
-  const waiting = describeStall({ timeline, step }, texts);
-  const isBetweenEvents = state.cursor.atUs > timeline.index.atUs(step);
-  if (playing || (state.firstVisit && isBetweenEvents))
-    return { kind: 'state', above: waiting, ...describeState(state, leadership, texts) };
-  const ahead = timeline.spec.actions.length - timeline.actionsUntil(step).length;
-  const isUnstable = leadership.cause !== null || leadership.leaders.some(({ state }) => state !== 'followed');
-  const above = `${waiting} ${isUnstable && step > 0 ? truth : ''}`.trim();
-  return { kind: 'event', above, main: event(), below: ahead > 0 ? text.narration.ahead(ahead) : '' };
+  const row = describeRow(state, texts, moment);
+  // The first visit has its invitations, and a scene's what-if its suggested repairs.
+  const hasOwnOffers = state.firstVisit || (offer !== 'send' && findOriginalSceneBranch(state) !== null);
+  const common = { above, ...(offer !== undefined && !hasOwnOffers && { offer }) };
+  if (row === null) return { kind: 'state', ...common, main: sentence, below: recorded };
+  return { kind: 'row', ...common, main: row, below: join(sentence, recorded), isBelowOptional: !isRemarkable };
 }
 
-/** Above this speed, a command is committed before a sentence about it can be read. */
-const MAX_NARRATED_SPEED = 0.02;
-
-/** Says what the leader is doing, with any stale leaders and candidates below, or else why no leader works. */
-function describeState(
-  state: AppState,
-  leadership: LeadershipStatus,
-  { text, name }: TextContext,
-): Pick<HeadlineContent, 'main' | 'below'> {
-  const activity =
-    state.playing && state.speed > MAX_NARRATED_SPEED
-      ? null
-      : describeLeaderActivity(getWorldAtCursor(state), leadership, text.narration, name);
-  if (activity === null) return { main: text.leadershipText(leadership, name) };
-  const leaders = leadership.leaders.slice(1);
-  if (leaders.length > 0) return { main: activity, below: text.leadershipText({ ...leadership, leaders }, name) };
-  const { candidates } = leadership;
-  return { main: activity, below: candidates.length === 0 ? '' : text.narration.candidates(candidates.map(name)) };
+/** Null if there is no current row, or none is told. */
+function describeRow(state: AppState, { text, name }: TextContext, moment: TimelineStep): string | null {
+  if (!isNarrated(state)) return null;
+  // The first screen shows before the story has loaded, and must not change when it has.
+  const sinceUs = state.firstVisit && state.cursor.atUs >= FIRST_MOMENT_US ? FIRST_MOMENT_US - 1 : -1;
+  return narrator.peek()?.describeCurrentRow(moment, text, name, sinceUs) ?? null;
 }
 
 /** The headline names only this many of the user's most recent changes. */

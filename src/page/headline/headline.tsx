@@ -19,6 +19,7 @@ import type { AppStore } from '../store/types.ts';
 import type { Selection } from '../store/view-types.ts';
 import { FirstSteps } from './first-steps.tsx';
 import { buildHeadline, type HeadlineContent } from './headline-content.ts';
+import { OfferButton } from './offer-button.tsx';
 import { Sentence } from './sentence.tsx';
 
 /** Number of characters that fill two lines in the large font. */
@@ -39,11 +40,12 @@ export function Headline() {
   // Re-render when the loaded tools change, because they can modify the headline.
   useTools();
   const content = useAppStateShallow((state) => buildHeadline(state, texts, paced));
-  const { kind, tag = '', above = '', main, below = '' } = content;
+  const { kind, tag = '', above = '', main, offer } = content;
   const [large, small] = splitMainText(main);
-  // Only scene narration is animated in; event and state texts change too often during playback.
+  const below = small !== '' && content.isBelowOptional === true ? '' : (content.below ?? '');
+  // Only scene narration is animated in; the other texts change too often during playback.
   const box = useEnterAnimation<HTMLElement>(
-    ['event', 'state', 'whatIf', 'broken'].includes(kind) ? null : main,
+    ['row', 'event', 'state', 'whatIf', 'broken'].includes(kind) ? null : main,
     growFromClickedCard,
   );
   const isFirstVisit = useAppState((state) => state.firstVisit);
@@ -66,9 +68,10 @@ export function Headline() {
           {kind === 'broken' && <ViolationIcon size={24} />}
           <Sentence>{large}</Sentence>
         </h2>
-        {small + below !== '' && (
+        {(small + below !== '' || offer !== undefined) && (
           <p className="headline-below">
             <Sentence>{`${small} ${below}`}</Sentence>
+            {offer !== undefined && <OfferButton offer={offer} />}
           </p>
         )}
         {isFirstVisit && <FirstSteps />}

@@ -1,5 +1,5 @@
 import './sentence.css';
-import { getTermCssVariables } from '../../picture/figure/term-pattern.ts';
+import { getTermCssVariables, isPaleTerm } from '../../picture/figure/term-pattern.ts';
 import { listMentions, type Mention, splitMentions } from '../../picture/layout/mentions.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { isCommitmentHidden } from '../scene/focus.ts';
@@ -25,6 +25,7 @@ export function Sentence({ children }: { readonly children: string }) {
         key={position}
         className={`mention mention-${part.kind}`}
         data-look={part.look}
+        data-pale={isPaleTerm(part.term)}
         style={getTermCssVariables(part.term)}
         ref={clearHoverOnRemoval}
         onPointerEnter={() => setHover(toSelection(part))}

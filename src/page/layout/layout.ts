@@ -13,6 +13,8 @@ export interface SceneFacts {
   readonly isTableAlone: boolean;
   /** Whether the question is answered by tapping something in the primary pane. */
   readonly asksForTap: boolean;
+  /** Whether the run has no stops and belongs to no tool, so that no answers or cards need space. */
+  readonly isFreePlay: boolean;
   readonly isFirstVisit: boolean;
   readonly isComparing: boolean;
   /** Whether the headline has more to say than the story: a stop's text, or that of a tool. */
@@ -65,6 +67,8 @@ export interface Layout {
   readonly headlineActions: 'head' | 'asks' | null;
   readonly offersNextScene: boolean;
   readonly hasCompactActionBar: boolean;
+  /** Elsewhere, the main menu and a key open the menu for improvising. */
+  readonly hasImproviseButton: boolean;
   readonly hasDebuggerButton: boolean;
   readonly hasLowTimeline: boolean;
   readonly table: {
@@ -152,6 +156,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     headlineActions: isRoom || !hasHeadline ? null : isSmall ? 'asks' : 'head',
     offersNextScene: !isFrame,
     hasCompactActionBar: isRoom || isSmall,
+    hasImproviseButton: hasImproviseButton(inputs),
     hasDebuggerButton: !isRoom && !isSmall && !(isFrame && view.view.panels !== undefined),
     hasLowTimeline: isFrame || (!hasHeadline && screen !== 'wide'),
     table: describeTable(open.includes('logs'), inputs),
@@ -170,6 +175,12 @@ function arrangeDebugger(open: readonly PaneId[], inputs: Inputs): NonNullable<L
 /** The small protocols have no values to watch. */
 function listOfferedLists({ scene, choice }: Inputs): readonly PaneId[] {
   return LIST_PANES.filter((pane) => choice.isDebuggerOpen && !(scene.isLesson && pane === 'list-watches'));
+}
+
+/** Only the room and the plain picture of a large screen have the width for it. */
+function hasImproviseButton({ scene, screen, choice, isRoom, isFrame, isSmall }: Inputs): boolean {
+  if (scene.isLesson || isFrame || isSmall) return false;
+  return isRoom || (screen !== 'tablet' && !choice.isDebuggerOpen);
 }
 
 function chooseShell({ view: { route, isOpeningLink, view } }: Inputs): Layout['shell'] {
@@ -209,7 +220,10 @@ function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (read
   return [[main], ...slots.filter((panes) => panes.length > 0)];
 }
 
-/** A phone has tabs. If it is tall, the table goes below the cluster, and tabs appear only once another pane is open. */
+/**
+ * A phone has tabs. If it is tall, the table goes below the cluster, and tabs appear only once another pane is open. In
+ * landscape, the table fits beside the cluster in free play.
+ */
 function arrangePhone(
   main: PaneId,
   beside: readonly PaneId[],
@@ -220,8 +234,9 @@ function arrangePhone(
   const offersAll = !isRoom && !isFrame;
   const offered = [...listOfferedPanes(scene), ...listOfferedLists(inputs)];
   const others = beside.filter((pane) => pane !== 'logs');
-  const canStack =
-    screen === 'phone' && isTall && hasOwnTable && others.every((pane) => offersAll && pane !== 'picture');
+  const hasSpace =
+    screen === 'phone' ? isTall : scene.isFreePlay && offersAll && others.length === 0 && beside.length > 0;
+  const canStack = hasSpace && hasOwnTable && others.every((pane) => offersAll && pane !== 'picture');
   if (!canStack) return [[main, ...(offersAll ? offered : beside)]];
   const tabs: PaneId[] = ['cluster', ...(others.length > 0 ? offered.filter((pane) => pane !== 'logs') : [])];
   return beside.includes('logs') && createSlot(tabs, inputs).active === 'cluster' ? [tabs, ['logs']] : [tabs];

@@ -2,6 +2,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getTablePlacement } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
+import { isOwnRun } from '../store/branching.ts';
 import { getBesideBranch } from '../store/comparison.ts';
 import { useAppState } from '../store/hooks.ts';
 import type { PaneId } from '../store/pane-choice.ts';
@@ -31,6 +32,7 @@ function getSceneFacts(state: AppState): SceneFacts {
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone',
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,
+    isFreePlay: state.scenario.beats === undefined && isOwnRun(state),
     isFirstVisit: state.firstVisit,
     isComparing: getBesideBranch(state) !== null,
     hasOwnHeadline:

@@ -11,7 +11,7 @@ import type { OverlayState } from '../store/view-types.ts';
  */
 const CHANNEL = getStorageKey('audience');
 
-interface ShowMessage extends Pick<AppState, 'playing' | 'speed' | 'playUntil'> {
+interface ShowMessage extends Pick<AppState, 'playing' | 'speed' | 'hasStepped' | 'playUntil'> {
   readonly kind: 'show';
   readonly session: SerializedSession;
   readonly display: OverlayState;
@@ -47,10 +47,14 @@ export function syncPresentationWindows(): () => void {
   const broadcast = (): void => {
     timer = undefined;
     if (!leads) return;
-    const { playing, speed, playUntil } = appStore.getState();
+    const { playing, speed, hasStepped, playUntil } = appStore.getState();
     const session = serializeSession(appStore.getState(), appStore.playhead.position());
     const shown = appStore.getState().overlay;
-    send(shown.frozen ? { kind: 'frozen' } : { kind: 'show', session, playing, speed, playUntil, display: shown });
+    send(
+      shown.frozen
+        ? { kind: 'frozen' }
+        : { kind: 'show', session, playing, speed, hasStepped, playUntil, display: shown },
+    );
   };
   const scheduleBroadcast = (): void => {
     timer ??= setTimeout(broadcast, BATCH_DELAY_MS);
@@ -93,7 +97,7 @@ function getRunKey({ scenario, branches, branchId, besideId }: SerializedSession
   return JSON.stringify([scenario, branches.map(({ id, actions }) => [id, actions]), branchId, besideId]);
 }
 
-function show({ session, playing, speed, playUntil, display: shown }: ShowMessage): void {
+function show({ session, playing, speed, hasStepped, playUntil, display: shown }: ShowMessage): void {
   const { cursor, guesses = {}, told: dismissedStop = null } = session;
   const own = appStore.getState();
   if (getRunKey(session) !== getRunKey(serializeSession(own, cursor))) {
@@ -104,5 +108,5 @@ function show({ session, playing, speed, playUntil, display: shown }: ShowMessag
   }
   currentTimeline(appStore.getState()).extendTo({ steps: cursor.step });
   seekToCursor(cursor);
-  appStore.setState({ guesses, dismissedStop, speed, playing, playUntil, overlay: shown });
+  appStore.setState({ guesses, dismissedStop, speed, hasStepped, playing, playUntil, overlay: shown });
 }

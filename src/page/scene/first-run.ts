@@ -14,7 +14,7 @@ const firstVisitScenario: Scenario = {
   ],
 };
 
-const FIRST_MOMENT_US = 468_000;
+export const FIRST_MOMENT_US = 468_000;
 
 const firstVisitSpec = scenarioToSpec(firstVisitScenario);
 const scriptedActions = new Set(firstVisitSpec.actions.map((placed) => JSON.stringify(placed)));

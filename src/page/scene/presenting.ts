@@ -1,7 +1,7 @@
 import type { SceneRef } from '../../run/scenario/playlist.ts';
 import type { SceneStop } from '../../run/timeline/stop-finder.ts';
 import { lazyModule } from '../controls/lazy-module.ts';
-import { findOriginalSceneBranch } from '../store/branching.ts';
+import { findOriginalBranch, findOriginalSceneBranch } from '../store/branching.ts';
 import { updateOverlay } from '../store/presentation-overlay.ts';
 import { withLoadError } from '../store/resource-loading.ts';
 import { getStopFinder } from '../store/scene-stops.ts';
@@ -224,9 +224,11 @@ export function findStopAtOrBeforeCursor(): SceneStop | null {
   );
 }
 
-/** Returns from a branch to the point where it left the scene. In the scene itself, returns to the latest stop. */
+/** Returns from a branch to the point where it left its scene or run. In a scene, returns to the latest stop. */
 export function returnToOriginalScene(): void {
-  const original = findOriginalSceneBranch(appStore.getState());
+  const state = appStore.getState();
+  const original =
+    findOriginalSceneBranch(state) ?? (state.scenario.beats === undefined ? findOriginalBranch(state) : null);
   if (original !== null) appStore.getState().switchBranch(original.id);
   else if (appStore.getState().scenario.beats !== undefined)
     seekToCursor(findStopAtOrBeforeCursor() ?? { step: 0, atUs: 0 });

@@ -7,5 +7,5 @@ export function goToAdjacentRow(direction: 1 | -1): void {
   const state = appStore.getState();
   const found = findAdjacentRowStep(currentTimeline(state), step, direction);
   if (found === null && direction === 1) state.stepForward();
-  else state.seekStep(found ?? 0);
+  else state.openAt(found ?? 0, 0);
 }

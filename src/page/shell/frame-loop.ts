@@ -1,5 +1,8 @@
 import { appStore } from '../store/store.ts';
 
+/** Each step renders the whole picture, so fast playback skips the frames that follow one too closely. */
+const MIN_RENDER_INTERVAL_MS = 30;
+
 /**
  * Starts the page's only requestAnimationFrame loop, which runs while something moves and the page is visible. Returns
  * a cleanup function.
@@ -7,11 +10,16 @@ import { appStore } from '../store/store.ts';
 export function startFrameLoop(): () => void {
   let last: number | null = null;
   let pending = false;
+  let hasRendered = false;
 
   const frame = (now: number): void => {
     pending = false;
-    appStore.playhead.frame(last === null ? 0 : now - last);
-    last = now;
+    if (last === null || !hasRendered || now - last >= MIN_RENDER_INTERVAL_MS) {
+      const { cursor } = appStore.getState();
+      appStore.playhead.frame(last === null ? 0 : now - last);
+      hasRendered = appStore.getState().cursor.step !== cursor.step;
+      last = now;
+    }
     request();
   };
   const request = (): void => {

@@ -116,6 +116,21 @@ export function findOriginalSceneBranch({
   return branch ?? null;
 }
 
+/** Returns whether the run is the user's own, and not one of the library or of a tool. */
+export function isOwnRun({ source }: Pick<UndoSnapshot, 'source'>): boolean {
+  return ['first', 'link', 'file', 'custom'].includes(source.kind);
+}
+
+/**
+ * Returns the run whose past the user has changed to get the current one, or null. Runs that differ in their settings
+ * do not count, nor do those of tools, which have their own ways back.
+ */
+export function findOriginalBranch(snapshot: UndoSnapshot): Branch | null {
+  const { parent, setup } = getSnapshotBranch(snapshot);
+  const original = snapshot.branches.find(({ id }) => id === parent);
+  return isOwnRun(snapshot) && original !== undefined && original.setup?.scenario === setup?.scenario ? original : null;
+}
+
 export function getSnapshotBranch(snapshot: UndoSnapshot): Branch {
   return snapshot.branches.find(({ id }) => id === snapshot.branchId) ?? at(snapshot.branches, 0);
 }

@@ -1,9 +1,11 @@
 import type { StoreApi } from 'zustand/vanilla';
-import { US_PER_SECOND } from '../../base/time.ts';
+import { US_PER_MS } from '../../base/time.ts';
 import type { AsyncWork, Work } from '../../base/work.ts';
+import type { Pace } from '../../run/story/pace.ts';
 import type { SimulationLimit, Timeline } from '../../run/timeline/timeline.ts';
 import { runSlice, runWork } from '../../runner/run-work.ts';
 import { notifyFrameListeners } from './frame.ts';
+import { DEFAULT_SPEED, getFixedSpeed } from './playback-speed.ts';
 import { getStopFinder } from './scene-stops.ts';
 import { precomputeStepData } from './step-data.ts';
 import type { AppStore, RunCursor } from './types.ts';
@@ -34,7 +36,7 @@ interface Glide {
 }
 
 /** Extends the timeline up to the limit, and yields the progress from 0 to 1. */
-function* extendTimeline(timeline: Timeline, limit: SimulationLimit): Work<void, number> {
+export function* extendTimeline(timeline: Timeline, limit: SimulationLimit): Work<void, number> {
   const { steps = Infinity, atUs = Infinity } = limit;
   while (timeline.extendTo({ ...limit, maxSteps: STEPS_PER_BUDGET_CHECK }) === STEPS_PER_BUDGET_CHECK) {
     precomputeStepData(timeline);
@@ -44,6 +46,10 @@ function* extendTimeline(timeline: Timeline, limit: SimulationLimit): Work<void,
 
 function* withCallback<Result>(work: Work<Result, number>, onDone: (result: Result) => void): Work<void, number> {
   onDone(yield* work);
+}
+
+function toConstantPace(speed: number): Pace {
+  return { usPerMs: speed * US_PER_MS, untilUs: Infinity };
 }
 
 /** Clamps a cursor to the simulated steps, and its time to the interval between its step and the next. */
@@ -67,6 +73,10 @@ export class Playhead {
   /** Wall-clock time in ms at which playback last stopped automatically. */
   stoppedMs = -Infinity;
   reducedMotion: () => boolean = () => false;
+  /** Replaced once the story has loaded (scene/narration.ts). */
+  getAutomaticPace: (timeline: Timeline, position: RunCursor) => Pace = () => toConstantPace(DEFAULT_SPEED);
+  /** What playback has advanced beyond `atUs`, less than a microsecond. A slow pace covers no whole one in a frame. */
+  private remainderUs = 0;
 
   constructor(api: StoreApi<AppStore>) {
     this.api = api;
@@ -157,7 +167,7 @@ export class Playhead {
     this.settle();
     this.task?.controller?.abort();
     this.task = task;
-    this.api.setState({ playing: false, progress: 0 });
+    this.api.setState({ playing: false, hasStepped: false, progress: 0 });
     this.wake();
   }
 
@@ -222,9 +232,9 @@ export class Playhead {
   }
 
   private advancePlayback(ms: number): void {
-    const { cursor, speed } = this.api.getState();
+    const { cursor } = this.api.getState();
     const timeline = this.timeline();
-    const goalUs = this.atUs + Math.round((ms * speed * US_PER_SECOND) / 1000);
+    const goalUs = this.getFrameGoalUs(ms);
     // If the frame's budget does not suffice, later frames do the rest.
     runSlice(extendTimeline(timeline, { atUs: goalUs }), SIMULATION_BUDGET_PER_FRAME_MS);
     const broken = timeline.violations.find((violation) => violation.step > cursor.step && violation.atUs <= goalUs);
@@ -234,7 +244,7 @@ export class Playhead {
     }
     const hit = this.findNextBreakpointHit(goalUs);
     if (hit !== null) {
-      this.stopAt(hit);
+      this.stopAt(hit, true);
       return;
     }
     const { playUntil, scenario } = this.api.getState();
@@ -258,6 +268,15 @@ export class Playhead {
     else this.api.setState((state) => ({ cursor: { step, atUs: this.atUs }, revision: state.revision + 1 }));
   }
 
+  private getFrameGoalUs(ms: number): number {
+    const speed = getFixedSpeed(this.api.getState());
+    const { usPerMs, untilUs } =
+      speed === null ? this.getAutomaticPace(this.timeline(), this.position()) : toConstantPace(speed);
+    const advanceUs = this.remainderUs + ms * usPerMs;
+    this.remainderUs = advanceUs - Math.round(advanceUs);
+    return Math.min(this.atUs + Math.round(advanceUs), untilUs);
+  }
+
   /** Returns the earliest breakpoint hit up to `goalUs`, or null. */
   private findNextBreakpointHit(goalUs: number): RunCursor | null {
     const { breakpoints, cursor } = this.api.getState();
@@ -278,10 +297,16 @@ export class Playhead {
   }
 
   /** Pauses playback at the cursor: for a violation, a breakpoint, a scene stop or the run's size limit. */
-  private stopAt(cursor: RunCursor): void {
+  private stopAt(cursor: RunCursor, hasStepped = false): void {
     this.stoppedMs = performance.now();
     this.atUs = cursor.atUs;
-    this.api.setState((state) => ({ cursor, playing: false, playUntil: null, revision: state.revision + 1 }));
+    this.api.setState((state) => ({
+      cursor,
+      hasStepped,
+      playing: false,
+      playUntil: null,
+      revision: state.revision + 1,
+    }));
   }
 
   private setCursor(cursor: RunCursor): void {

@@ -23,7 +23,6 @@ export function useRoute(): RouteLocation | null {
 /** Opens a route page. The run is paused and keeps its position. */
 export function openRoute(place: RouteName, part = ''): void {
   appStore.getState().pause();
-  appStore.getState().setNotice(null);
   appStore.setState({ route: { place, part } });
 }
 

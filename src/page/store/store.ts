@@ -55,6 +55,8 @@ export const appStore: StoreApi<AppStore> & { readonly playhead: Playhead } = Ob
 appStore.subscribe((state, before) => {
   if (state.source !== before.source) appStore.setState(PER_SCENE_DEFAULTS);
   if (state.whyNot !== null && state.selection !== before.selection) appStore.setState({ whyNot: null });
+  if (state.route !== before.route && state.notice !== null && state.notice === before.notice)
+    appStore.setState({ notice: null });
   if (state.isChoosing && state.playing) appStore.setState({ isChoosing: false, hover: null });
 });
 
@@ -128,7 +130,8 @@ function createInitialState(): AppState {
     ...viewState,
     revision: 0,
     playing: false,
-    speed: 0.01,
+    speed: null,
+    hasStepped: false,
     firstVisit: true,
     ...initialLanguage,
     breakpoints: [],
@@ -163,16 +166,18 @@ function createInitialSnapshot(
 
 function navigationActions() {
   const timeline = (): Timeline => currentTimeline(appStore.getState());
-  const moveTo = (cursor: RunCursor): void => {
+  const moveTo = (cursor: RunCursor, hasStepped = false): void => {
     appStore.playhead.settle();
-    appStore.setState((state) => ({ cursor, playing: false, notice: null, revision: state.revision + 1 }));
+    appStore.setState((state) => ({ cursor, hasStepped, playing: false, notice: null, revision: state.revision + 1 }));
   };
   const seekStep = (step: number): void => {
     if (step === Number.MAX_SAFE_INTEGER) moveTo(cursorAt(timeline(), timeline().steps));
-    else if (step > timeline().steps + MAX_SYNC_SEEK_STEPS) appStore.playhead.playTo({ step, atUs: 0 });
-    else {
+    else if (step > timeline().steps + MAX_SYNC_SEEK_STEPS) {
+      appStore.playhead.playTo({ step, atUs: 0 });
+      appStore.setState({ hasStepped: true });
+    } else {
       timeline().extendTo({ steps: step });
-      moveTo(cursorAt(timeline(), step));
+      moveTo(cursorAt(timeline(), step), true);
     }
   };
   const notify = (text: string | null): void =>
@@ -181,18 +186,18 @@ function navigationActions() {
     stopProgress: () => appStore.playhead.stopTask(),
     play: () => {
       appStore.playhead.settle();
-      appStore.setState({ playing: true, notice: null, playUntil: null });
+      appStore.setState({ playing: true, hasStepped: false, notice: null, playUntil: null });
     },
     pause: () => {
       const cursor = appStore.playhead.settle();
       appStore.setState({ playing: false, cursor });
     },
-    setSpeed: (speed) => appStore.setState({ speed: Math.min(1, Math.max(0.001, speed)) }),
+    setSpeed: (speed) => appStore.setState({ speed: speed === null ? null : Math.min(1, Math.max(0.001, speed)) }),
     stepForward: () => {
       const { step } = appStore.playhead.settle();
       timeline().extendTo({ steps: step + 1 });
       if (timeline().steps > step) {
-        appStore.setState({ playing: false, notice: null });
+        appStore.setState({ playing: false, hasStepped: true, notice: null });
         appStore.playhead.glideTo(step + 1);
       } else notify(timeline().isFull ? null : texts().nothingLeft);
     },
@@ -302,7 +307,13 @@ function restore(next: UndoSnapshot, overrides: Partial<AppState> = {}): void {
     return;
   }
   run?.extendTo({ steps: next.cursor.step });
-  appStore.setState(({ revision }) => ({ ...next, revision: revision + 1, notice: null, ...overrides }));
+  appStore.setState(({ revision }) => ({
+    ...next,
+    revision: revision + 1,
+    hasStepped: false,
+    notice: null,
+    ...overrides,
+  }));
   appStore.playhead.refresh();
 }
 
@@ -355,7 +366,10 @@ function editActions() {
   return {
     openScenario: (scenario, source, timeline) => {
       const next = createInitialSnapshot(scenario, source, texts(), timeline);
-      const speed = scenario.view?.speed ?? appStore.getState().speed;
+      const before = appStore.getState();
+      // A speed that the user has chosen stays. That of a scenario ends with it, except in a frame.
+      const isKept = before.speed !== before.scenario.view?.speed || isEmbedded(before);
+      const speed = scenario.view?.speed ?? (isKept ? before.speed : null);
       const apply = source.kind === 'first' ? restore : commit;
       apply(next, {
         playing: false,

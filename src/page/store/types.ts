@@ -80,8 +80,10 @@ export interface AppState extends ViewState {
    */
   readonly revision: number;
   readonly playing: boolean;
-  /** Virtual seconds per real second: 1 to 0.001. */
-  readonly speed: number;
+  /** Virtual seconds per real second, 1 to 0.001, or null for the automatic pace. Read it with `getFixedSpeed`. */
+  readonly speed: number | null;
+  /** True if the cursor was last moved to a particular event, and not by playback, an action or to a time. */
+  readonly hasStepped: boolean;
   /** True during the first visit: free play, with a bet and one suggestion at a time below the headline. */
   readonly firstVisit: boolean;
   /** The current UI language. */
@@ -146,7 +148,7 @@ export interface AppActions {
   readonly changeScenario: (change: (scenario: Scenario) => Scenario) => void;
   readonly play: () => void;
   readonly pause: () => void;
-  readonly setSpeed: (speed: number) => void;
+  readonly setSpeed: (speed: number | null) => void;
   /** Moves one step forward (extending the run if needed) or back, and pauses playback. */
   readonly stepForward: () => void;
   readonly stepBack: () => void;

@@ -1,8 +1,9 @@
 import './pins.css';
-import { type CSSProperties, useId, useMemo, useState } from 'react';
+import { type CSSProperties, Fragment, useId, useMemo, useState } from 'react';
 import { usToMs } from '../../base/time.ts';
 import { layOutPins, type PinExtent } from '../../picture/layout/pins.ts';
 import { estimateTextWidth, truncateWithEllipsis } from '../../picture/layout/text-metrics.ts';
+import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useLapsedActions } from '../controls/use-lapsed-actions.ts';
 import { openWhatIfs } from '../layout/panes.ts';
@@ -11,17 +12,25 @@ import { useAppState } from '../store/hooks.ts';
 import { currentBranch } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { Pin } from './pin-list.ts';
-import { usePinEditing } from './use-pin-editing.ts';
+import { goToPin, usePinEditing } from './use-pin-editing.ts';
 
 /** Sizes of a label in px. */
 const FONT_SIZE = 12;
 const PADDING = 14;
-const COUNT_WIDTH = 32;
 const MAX_LABEL_LETTERS = 14;
 /** A count of up to this many pins fans out when it is clicked. A larger one opens the list of actions. */
 const MAX_FANNED_PINS = 8;
 
 type LabelledPin = Pin & PinExtent & { readonly label: string };
+
+function measureLabel(label: string): number {
+  return estimateTextWidth(label, FONT_SIZE) + PADDING;
+}
+
+/** Names the first of several pins, and counts the others. */
+function formatMergedLabel(pins: readonly LabelledPin[]): string {
+  return `${pins[0]?.label} +${pins.length - 1}`;
+}
 
 interface Props {
   readonly pins: readonly Pin[];
@@ -35,7 +44,7 @@ export function Pins({ pins, span, width }: Props) {
   const name = useHostNamer();
   const helpId = useId();
   const lapsed = useLapsedActions(useAppState(currentBranch));
-  const { dragged, getHandlers } = usePinEditing(span, width);
+  const { dragged, getHandlers, remove } = usePinEditing(span, width);
   const [focusedId, setFocusedId] = useState<number | null>(null);
   const [fannedId, setFannedId] = useState<number | null>(null);
   const groups = useMemo(() => {
@@ -44,12 +53,12 @@ export function Pins({ pins, span, width }: Props) {
       const atUs = pin.id === dragged?.id ? dragged.atUs : pin.atUs;
       const short = truncateWithEllipsis(text.actionLabel(action, name), MAX_LABEL_LETTERS);
       const label = 'repeat' in place ? `${short} ↻` : short;
-      return { ...pin, atUs, label, x: (atUs / span) * width, width: estimateTextWidth(label, FONT_SIZE) + PADDING };
+      return { ...pin, atUs, label, x: (atUs / span) * width, width: measureLabel(label) };
     });
     return layOutPins(
       labelled.sort((a, b) => a.x - b.x),
       width,
-      COUNT_WIDTH,
+      (merged) => measureLabel(formatMergedLabel(merged)),
     );
   }, [pins, dragged, span, width, text, name]);
 
@@ -60,26 +69,38 @@ export function Pins({ pins, span, width }: Props) {
     const time = `${usToMs(pin.atUs)} ms`;
     const style = { left, width: pin.width, '--stem': `${pin.x - left}px`, '--row': row } as CSSProperties;
     const element = (
-      <div
-        key={pin.id}
-        className={lapse === undefined ? 'pin' : 'pin lapsed'}
-        style={style}
-        role="slider"
-        tabIndex={0}
-        title={`${description}, ${time}\n${text.pins.help}`}
-        aria-label={description}
-        aria-describedby={helpId}
-        aria-valuemin={0}
-        aria-valuemax={usToMs(span)}
-        aria-valuenow={usToMs(pin.atUs)}
-        aria-valuetext={time}
-        aria-readonly={!isEditable(placed)}
-        onFocus={() => setFocusedId(pin.id)}
-        {...(isEditable(placed) && getHandlers(pin))}
-      >
-        {pin.label}
-        {pin.id === dragged?.id && <span className="pin-time">{dragged.isLive ? time : text.pins.onRelease}</span>}
-      </div>
+      <Fragment key={pin.id}>
+        <div
+          className={lapse === undefined ? 'pin' : 'pin lapsed'}
+          style={style}
+          role="slider"
+          tabIndex={0}
+          title={`${description}, ${time}\n${text.pins.help}`}
+          aria-label={description}
+          aria-describedby={helpId}
+          aria-valuemin={0}
+          aria-valuemax={usToMs(span)}
+          aria-valuenow={usToMs(pin.atUs)}
+          aria-valuetext={time}
+          aria-readonly={!isEditable(placed)}
+          onFocus={() => setFocusedId(pin.id)}
+          {...(isEditable(placed) ? getHandlers(pin) : { onPointerUp: () => goToPin(pin) })}
+        >
+          {pin.label}
+          {pin.id === dragged?.id && <span className="pin-time">{dragged.isLive ? time : text.pins.onRelease}</span>}
+        </div>
+        {isEditable(placed) && dragged === null && (
+          <Button
+            className="pin-delete"
+            style={{ ...style, left: left + pin.width, width: undefined }}
+            tabIndex={-1}
+            aria-label={text.pins.remove(description)}
+            onClick={() => remove(pin)}
+          >
+            <Icon name="close" />
+          </Button>
+        )}
+      </Fragment>
     );
     return { order: pin.id, element };
   };
@@ -96,7 +117,11 @@ export function Pins({ pins, span, width }: Props) {
         key={`count ${first.id}`}
         className="pin pin-count"
         style={{ left, width: labelWidth, '--stem': `${first.x - left}px` } as CSSProperties}
-        aria-label={text.pins.several(members.length)}
+        title={members
+          .slice(0, MAX_FANNED_PINS)
+          .map(({ actions }) => text.actionText(actions[0].action, name))
+          .join('\n')}
+        aria-description={text.pins.several(members.length)}
         aria-expanded={isFanned}
         onFocus={() => setFocusedId(null)}
         onClick={() => {
@@ -104,7 +129,7 @@ export function Pins({ pins, span, width }: Props) {
           else setFannedId(isFanned ? null : first.id);
         }}
       >
-        {members.length > 99 ? '99+' : members.length}
+        {formatMergedLabel(members)}
       </Button>
     );
     return [

@@ -79,9 +79,10 @@ function* locateStops(timeline: Timeline, stops: readonly StopJson[]): Work<Pick
   return { run, stops: finder.all() };
 }
 
-/**
- * Returns the scrubber's time range in microseconds. It doubles when the run outgrows it, so that marks rarely move.
- */
+/** Leaves at most a fifth of the track empty. */
+const SPAN_GROWTH = 1.25;
+
+/** Returns the scrubber's time range in µs. It grows in steps, so that marks rarely move. */
 function useSpan(timeline: Timeline, plan: SceneProgress | null, lastPinUs: number): number {
   const run = plan?.run ?? timeline;
   const [widest, setWidest] = useState({ run, span: 0 });
@@ -89,7 +90,7 @@ function useSpan(timeline: Timeline, plan: SceneProgress | null, lastPinUs: numb
   let span = last === undefined ? US_PER_SECOND : Math.round(last.atUs * 1.06) + 10 * US_PER_MS;
   // In a scene, ignore how far the run is simulated, because the search for the next stop runs ahead of the user.
   const endUs = Math.max(plan?.isLeft === false ? 0 : timeline.endUs, appStore.getState().cursor.atUs, lastPinUs);
-  while (span < endUs) span *= 2;
+  while (span < endUs) span = Math.round(span * SPAN_GROWTH);
   if (plan?.isLeft !== false) return span;
   if (widest.run === run && widest.span >= span) return widest.span;
   setWidest({ run, span });
@@ -172,7 +173,7 @@ function onKey(event: KeyboardEvent): void {
     ArrowUp: store.stepForward,
     ArrowDown: store.stepBack,
     Home: () => store.seekStep(0),
-    End: () => store.seekStep(currentTimeline(store).steps),
+    End: () => store.seekStep(Number.MAX_SAFE_INTEGER),
     // In a scene, leave PageUp and PageDown to the global shortcuts, because presentation clickers send them.
     ...(store.scenario.beats === undefined && {
       PageUp: () => store.seekStep(step + PAGE_STEPS),

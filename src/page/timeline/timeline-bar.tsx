@@ -1,5 +1,5 @@
 import './timeline-bar.css';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
@@ -9,7 +9,7 @@ import { goToNextStopOrEvent, goToPreviousStopOrEvent } from '../scene/step-butt
 import { subscribeFrame } from '../store/frame.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
-import { formatPlaybackSpeed } from '../store/playback-speed.ts';
+import { formatPlaybackSpeed, getFixedSpeed } from '../store/playback-speed.ts';
 import { appStore, currentBranch } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 import { type SceneProgress, TimelineScrubber, useSceneProgress } from './scrubber.tsx';
@@ -22,7 +22,6 @@ export function PlaybackBar() {
   const { transport } = useText();
   const plan = useSceneProgress();
   const playing = useAppState((state) => state.playing);
-  const rate = formatPlaybackSpeed(useAppState((state) => state.speed));
   const hasStops = plan?.isLeft === false;
   const atStart = useAppState((state) => state.cursor.step === 0 && !state.playing) && !hasStops;
   const { play, pause } = appStore.getState();
@@ -50,17 +49,42 @@ export function PlaybackBar() {
       </Button>
       <Position plan={plan} />
       <TimelineScrubber plan={plan} />
-      <Button
-        className="transport-speed"
-        aria-haspopup="menu"
-        onClick={({ currentTarget }) => {
-          const { right, top } = currentTarget.getBoundingClientRect();
-          openMenu({ kind: 'speed' }, { x: right, y: top });
-        }}
-      >
-        <b>{rate}</b> {transport.speed}
-      </Button>
+      <SpeedButton />
     </section>
+  );
+}
+
+/** Wall-clock ms for which a new speed stands out. In the room, the button shows only then. */
+const SPEED_CHANGE_MS = 2000;
+
+function SpeedButton() {
+  const { transport } = useText();
+  const speed = useAppState(getFixedSpeed);
+  const [isNew, setNew] = useState(false);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const unsubscribe = appStore.subscribe((state, before) => {
+      if (state.speed === before.speed || state.scenario !== before.scenario) return;
+      setNew(true);
+      clearTimeout(timer);
+      timer = setTimeout(setNew, SPEED_CHANGE_MS, false);
+    });
+    return () => {
+      unsubscribe();
+      clearTimeout(timer);
+    };
+  }, []);
+  return (
+    <Button
+      className={isNew ? 'transport-speed changed' : 'transport-speed'}
+      aria-haspopup="menu"
+      onClick={({ currentTarget }) => {
+        const { right, top } = currentTarget.getBoundingClientRect();
+        openMenu({ kind: 'speed' }, { x: right, y: top });
+      }}
+    >
+      <b>{speed === null ? transport.automatic : formatPlaybackSpeed(speed)}</b> {transport.speed}
+    </Button>
   );
 }
 

@@ -33,6 +33,12 @@ interface DraggedPin {
 interface PinEditing {
   readonly dragged: DraggedPin | null;
   readonly getHandlers: (pin: Pin) => HTMLAttributes<HTMLElement>;
+  readonly remove: (pin: Pin) => void;
+}
+
+/** Seeks to the moment right after a pin's actions. */
+export function goToPin({ atUs }: Pin): void {
+  appStore.getState().seekTime(atUs);
 }
 
 /** Moves and removes pins by pointer and keyboard. `span` is the duration that `width` px stand for. */
@@ -92,6 +98,18 @@ export function usePinEditing(span: number, width: number): PinEditing {
     void current.edit.reportLapses();
   };
 
+  const remove = (pin: Pin): void =>
+    editActions(new Map(pin.actions.map((placed) => [placed, []])), text.branches.without(describe(pin)));
+
+  const onPointerUp = ({ currentTarget }: PointerEvent<HTMLElement>, pin: Pin): void => {
+    const isClick = move.current?.fromX !== undefined && dragged === null;
+    end();
+    if (!isClick) return;
+    // Without the focus, the arrow keys step through the run from here, and do not move the pin.
+    currentTarget.blur();
+    goToPin(pin);
+  };
+
   const onKeyDown = (event: KeyboardEvent<HTMLElement>, pin: Pin): void => {
     const { key, currentTarget } = event;
     if (event.ctrlKey || event.metaKey || event.altKey) return;
@@ -100,8 +118,8 @@ export function usePinEditing(span: number, width: number): PinEditing {
     } else if (key === 'Delete' || key === 'Backspace') {
       // The pin is about to unmount, so hand the focus to the timeline.
       currentTarget.closest('.transport')?.querySelector<HTMLElement>('.scrubber')?.focus();
-      editActions(new Map(pin.actions.map((placed) => [placed, []])), text.branches.without(describe(pin)));
-    } else if (key === 'Enter') appStore.getState().seekTime(pin.atUs);
+      remove(pin);
+    } else if (key === 'Enter') goToPin(pin);
     else if (key === 'Escape') {
       if (dragged === null) currentTarget.blur();
       else cancel();
@@ -118,10 +136,10 @@ export function usePinEditing(span: number, width: number): PinEditing {
       begin(pin, { fromX: event.clientX });
     },
     onPointerMove,
-    onPointerUp: end,
+    onPointerUp: (event) => onPointerUp(event, pin),
     onPointerCancel: cancel,
     onBlur: end,
     onKeyDown: (event) => onKeyDown(event, pin),
   });
-  return { dragged, getHandlers };
+  return { dragged, getHandlers, remove };
 }

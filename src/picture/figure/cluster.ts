@@ -1,7 +1,10 @@
 import { formatFixedMs } from '../../base/time.ts';
+import { formatConfigurationLabel } from '../../engine/cluster/command-text.ts';
 import type { ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
 import { isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
 import type { Address } from '../../engine/simulation/types.ts';
+import { isVoter } from '../../raft/configuration.ts';
+import type { Server } from '../../raft/server.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import {
   getAreasOccupiedByHosts,
@@ -10,7 +13,7 @@ import {
   type OccupiedAreas,
 } from '../layout/cluster-layout.ts';
 import { distance, type Point, type Size } from '../layout/point.ts';
-import { SERVER_RADIUS } from '../layout/ring.ts';
+import { LARGE_CLUSTER_SIZE, SERVER_RADIUS } from '../layout/ring.ts';
 import {
   AnnotationLayout,
   addDiskAnnotation,
@@ -121,7 +124,8 @@ export function buildClusterAnnotations(
     notes.add(server, 'long-name', buildTextAnnotationVariants(name(server), STRONG_TEXT));
   }
   if (spec.raft.membership !== 'off') {
-    for (const { raft } of servers) notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft)]);
+    for (const raft of listServersWithBadge(servers))
+      notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft)]);
   }
   for (const server of scene.servers.filter((address) => highlights.atFault.includes(address)))
     notes.add(server, 'octagon', [VIOLATION_OCTAGON]);
@@ -155,6 +159,26 @@ export function buildClusterAnnotations(
   ];
   addTimeoutLabel(notes, world, highlights.timeline, setting);
   return { lines, notes };
+}
+
+/**
+ * Returns the servers that show their configuration: all of them while it is joint or they disagree about it. In a
+ * large cluster, those that agree with the newest leader leave it to that leader.
+ */
+function listServersWithBadge(hosts: readonly { readonly up: boolean; readonly raft: Server }[]): readonly Server[] {
+  // A server that is removed and shut down never learns of it.
+  const isMember = ({ id }: Server): boolean =>
+    hosts.some(({ raft }) => raft.id !== id && isVoter(raft.configuration, id));
+  const servers = hosts.filter(({ up, raft }) => up || isMember(raft)).map(({ raft }) => raft);
+  const getLabel = ({ configuration }: Server): string => formatConfigurationLabel(configuration);
+  // A server that waits to be added has no configuration yet, which its disc shows.
+  const members = servers.filter(({ configuration }) => configuration.voters.length > 0);
+  const isSettled =
+    new Set(members.map(getLabel)).size < 2 && members.every(({ configuration }) => configuration.old === null);
+  if (isSettled) return [];
+  const leader = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
+  if (leader === undefined || servers.length < LARGE_CLUSTER_SIZE) return servers;
+  return servers.filter((server) => server === leader || getLabel(server) !== getLabel(leader));
 }
 
 /** Labels each partition line at the end, or each circle at the side, that is farthest from all hosts. */

@@ -10,7 +10,7 @@ const YELLOW_HUE = 3;
 
 /**
  * `committed` (solid) and `uncommitted` (dashed) show what one server knows. `neutral` makes no claim about commitment.
- * `removed` is an entry that the current event has truncated.
+ * `removed` is an entry that has just been erased.
  */
 export type EntryLook = 'committed' | 'uncommitted' | 'neutral' | 'removed';
 

@@ -203,14 +203,18 @@ export function fitsBelowServerName(caption: string, scale: number): boolean {
   return fitsInDisc(caption, scale, Math.max(11, 14 * scale));
 }
 
-/** Chooses the lines below the name. With space for only one, a follower shows its term and the others their role. */
+/**
+ * Chooses the lines below the name. With space for only one, followers and leaders show their term, which tells two
+ * leaders apart, and the others their role.
+ */
 function chooseDiscLines(
   { disc, role = '', below }: ServerAppearance,
   scale: number,
 ): { readonly role?: string | undefined; readonly last?: string | undefined } {
   if (role !== '' && scale >= THREE_LINE_SCALE && fitsInDisc(role, scale, 6))
     return { role, last: below.find((caption) => fitsInDisc(caption, scale, 1.65 * getCaptionFontSize(scale))) };
-  if (role !== '' && disc !== 'follower' && fitsBelowServerName(role, scale)) return { role };
+  const prefersTerm = disc === 'follower' || (disc === 'leader' && below.length > 0);
+  if (role !== '' && !prefersTerm && fitsBelowServerName(role, scale)) return { role };
   return { last: below.find((caption) => fitsBelowServerName(caption, scale)) };
 }
 

@@ -104,7 +104,7 @@ export function findFirstConflictIndex(log: Log, reference: Log | null): number 
   return index + 1;
 }
 
-/** Entries that the current step truncated from a log. They are still drawn, as outlines. */
+/** Entries that have just been erased from a log. They are still drawn, as outlines. */
 export interface TruncatedEntries {
   readonly address: Address;
   readonly fromIndex: number;

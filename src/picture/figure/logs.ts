@@ -15,6 +15,8 @@ import {
   type LogGrid,
   type LogGridRequirements,
   layOutLogGrid,
+  MIN_TWO_LINE_CELL_HEIGHT,
+  MONO_LETTER_WIDTH,
   pickLabelledIndexes,
   type SideColumn,
 } from '../layout/log-grid.ts';
@@ -46,6 +48,7 @@ import {
   listTruncatedEntries,
   pickDisplayedLeader,
   pickReferenceLog,
+  type TruncatedEntries,
 } from './log-facts.ts';
 import {
   drawCommitBar,
@@ -70,6 +73,8 @@ export interface LogViewOptions
   readonly twins?: readonly World[];
   /** The events of the current step, which may have compared or truncated entries. */
   readonly events?: readonly TraceEvent[];
+  /** Entries that earlier steps have erased, and that stay in view, struck out. */
+  readonly erased?: readonly TruncatedEntries[];
   readonly broken?: readonly Violation[];
   /** The selected server. If there are two leaders, the selected one's `nextIndex` and `matchIndex` are shown. */
   readonly selected?: number | null;
@@ -83,8 +88,6 @@ export interface LogViewOptions
   readonly areLogsHidden?: boolean;
   /** Draws neutral cells and no counts, for scenes that only compare terms. */
   readonly isNeutral?: boolean;
-  /** Locks an entry only once some server knows that it is committed. */
-  readonly locksOnlyKnownCommits?: boolean;
   /** Lets the key say that a committed entry is never lost. Only for runs of correct Raft. */
   readonly isCommitFinal?: boolean;
   /** Leaves out the key for solid cells and locks, where a speaker explains them. */
@@ -98,6 +101,9 @@ export interface LogViewOptions
 export interface LogCell extends Box, EntryCell {
   readonly index: number;
   readonly isDimmed: boolean;
+  /** The erased entry that this one has replaced, if it is still shown. */
+  readonly replacedTerm?: number | undefined;
+  readonly replacedCommand?: string;
 }
 
 /** The drawn table, in layers from the bottom up. Rows are separate, because the page makes their parts buttons. */
@@ -127,7 +133,7 @@ const ORIGIN = { x: 0, y: 0 };
 export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   const { timeline, world, name, text, isCommitmentHidden = false, isVoteHidden = false, selected = null } = options;
   const rows = listLogRows(world);
-  const committed = findLockedPrefix(options);
+  const committed = isCommitmentHidden ? null : timeline.commitments.getActualCommitPoint(timeline.spec, world);
   const hasLongLogs = rows.some(({ member }) => member.raft.log.lastIndex > 6);
   const hasPreVote = timeline.spec.raft.preVote;
   const showsDiskVote = options.columns?.votedFor === true;
@@ -166,12 +172,8 @@ export function drawLogs(options: LogViewOptions, size: Size): LogsDrawing {
   };
 }
 
-function findLockedPrefix(options: LogViewOptions): CommittedPrefix | null {
-  const { commitments, spec } = options.timeline;
-  if (options.isCommitmentHidden) return null;
-  return options.locksOnlyKnownCommits
-    ? commitments.at(options.step)
-    : commitments.getActualCommitPoint(spec, options.world);
+function listErased({ erased = [], events = [] }: LogViewOptions): readonly TruncatedEntries[] {
+  return erased.length > 0 ? erased : listTruncatedEntries(events);
 }
 
 export function isLogHidden({ areLogsHidden, focus }: LogViewOptions, address: number): boolean {
@@ -189,9 +191,9 @@ function listCells(
   indexes: readonly number[],
   letters: number,
 ): LogCell[] {
-  const { grid, events = [], isCommitmentHidden, isNeutral } = table;
+  const { grid, isCommitmentHidden, isNeutral } = table;
   const { log, commitIndex } = rowData.member.raft;
-  const removed = listTruncatedEntries(events).find(({ address }) => address === rowData.address);
+  const removed = listErased(table).filter(({ address }) => address === rowData.address);
   // A stop that names only entries dims all other cells. One that names servers dims the other rows.
   const entries = table.focus?.servers.length === 0 ? table.focus.entries : [];
   const isDimmed = (index: number, term: number): boolean =>
@@ -205,7 +207,8 @@ function listCells(
   return indexes
     .filter((index) => index > log.baseIndex)
     .map((index) => {
-      const entry = log.entryAt(index) ?? removed?.entries[index - removed.fromIndex];
+      const erased = removed.flatMap(({ fromIndex, entries }) => entries[index - fromIndex] ?? [])[0];
+      const entry = log.entryAt(index) ?? erased;
       const term = entry?.term ?? 0;
       const command = entry === undefined ? '' : formatCommandLabel(entry.command);
       return {
@@ -216,6 +219,8 @@ function listCells(
         letters,
         look: getLook(index),
         isDimmed: isDimmed(index, term),
+        ...(erased !== undefined &&
+          erased.term !== term && { replacedTerm: erased.term, replacedCommand: formatCommandLabel(erased.command) }),
       };
     });
 }
@@ -238,6 +243,7 @@ function computeGridRequirements(
   const { twins = [], columns = {} } = options;
   const allRows = [...rows, ...twins.flatMap(listLogRows)];
   const logs = allRows.map(({ member }) => member.raft.log);
+  const erasedEnds = listErased(options).map(({ fromIndex, entries }) => fromIndex + entries.length - 1);
   const lengths = logs.map(({ lastIndex }) => lastIndex);
   // Runs shown side by side display the same index range, around where their logs diverge.
   const isCompared = twins.length > 0 && options.recording === undefined;
@@ -256,8 +262,8 @@ function computeGridRequirements(
   const ids = Object.keys(shown) as SideColumn[];
   return {
     rows: rows.length,
-    lastIndex: Math.max(0, ...lengths),
-    endIndex: Math.max(0, ...(isCompared ? lengths : lengths.slice(0, rows.length))),
+    lastIndex: Math.max(0, ...lengths, ...erasedEnds),
+    endIndex: Math.max(0, ...(isCompared ? lengths : lengths.slice(0, rows.length)), ...erasedEnds),
     anchor: getAnchorIndex(options, equal, isCompared ? null : committed),
     // The frames of a recording must share one layout, which a passing conflict would change.
     conflictIndex: conflicts.length === 0 || options.recording !== undefined ? null : Math.min(...conflicts),
@@ -280,12 +286,9 @@ function computeGridRequirements(
  * Returns the index to keep in view: a violating, truncated or focused entry, or else the end of the committed or
  * common prefix.
  */
-function getAnchorIndex(
-  { broken = [], events = [], focus }: LogViewOptions,
-  equal: number,
-  committed: CommittedPrefix | null,
-): number {
-  const subject = broken[0]?.index ?? listTruncatedEntries(events)[0]?.fromIndex ?? focus?.entries[0]?.index;
+function getAnchorIndex(options: LogViewOptions, equal: number, committed: CommittedPrefix | null): number {
+  const { broken = [], focus } = options;
+  const subject = broken[0]?.index ?? listErased(options)[0]?.fromIndex ?? focus?.entries[0]?.index;
   return subject ?? Math.max(equal, committed?.index ?? 0);
 }
 
@@ -440,8 +443,19 @@ function drawViolations(table: Table): FigureMark[] {
   );
 }
 
-export function drawLogCell(cell: EntryCell): FigureMark[] {
-  return cell.term === 0 ? drawEmptyLogCell(cell) : drawEntryCell(cell);
+/** An entry shares its cell with the one that it has replaced: below it or, in a low row, beside it. */
+export function drawLogCell(cell: EntryCell & Pick<LogCell, 'replacedTerm' | 'replacedCommand'>): FigureMark[] {
+  const { width, height, replacedTerm, replacedCommand = '' } = cell;
+  if (cell.term === 0) return drawEmptyLogCell(cell);
+  const isStacked = height >= MIN_TWO_LINE_CELL_HEIGHT;
+  const half = isStacked ? { width, height: height / 2 } : { width: width / 2, height };
+  const digits = String(Math.max(cell.term, replacedTerm ?? 0)).length;
+  if (replacedTerm === undefined || half.width < digits * MONO_LETTER_WIDTH + 4) return drawEntryCell(cell);
+  const old = drawEntryCell({ ...cell, ...half, term: replacedTerm, command: replacedCommand, look: 'removed' });
+  return [
+    groupAt(ORIGIN, old, { className: 'replaced-entry' }),
+    groupAt({ x: width - half.width, y: height - half.height }, drawEntryCell({ ...cell, ...half })),
+  ];
 }
 
 function drawPositionedLogCell(cell: LogCell): FigureMark {

@@ -86,10 +86,10 @@ export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
 }
 
 /**
- * The symbol in front of a message: two bars while it is held, an arrowhead at a bar if a cut will stop it, or an
+ * The symbol in front of a message: two bars while it is held, a cross if a cut will stop it, or an
  * arrowhead in a crowd, where messages have no arrows.
  */
-const POINTERS = { moves: 'l5 4.5l-5 4.5', held: 'v9m5 -9v9', stopped: 'l4 4.5l-4 4.5m6.5 -10v11' };
+const POINTERS = { moves: 'l5 4.5l-5 4.5', held: 'v9m5 -9v9', stopped: 'm0 1l7 7m0 -7l-7 7' };
 export type MessagePointerKind = keyof typeof POINTERS;
 
 export function drawMessagePointer(

@@ -130,9 +130,9 @@ export const TERM_COLOURS = [
   '#0072b2',
   '#f0e442',
   '#009e73',
-  '#56b4e9',
-  '#d55e00',
   '#cc79a7',
+  '#d55e00',
+  '#56b4e9',
 ] as const;
 
 /** The terms whose colours are dark enough to need white text. */

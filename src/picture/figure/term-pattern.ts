@@ -18,7 +18,7 @@ export function getTermPatternStyle(term: number): { readonly pattern?: Exclude<
 export type DisplayRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'down';
 
 /** Yellow and sky blue. */
-const PALE_HUES: readonly number[] = [3, 5];
+const PALE_HUES: readonly number[] = [3, 7];
 
 /** Returns whether a term's colour needs a dark casing to stand out from a light page. */
 export function isPaleTerm(term: number): boolean {

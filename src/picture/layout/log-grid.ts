@@ -17,6 +17,9 @@ const COLUMN_COUNT_STEPS = [3, 4, 6, 8, 12, 16];
 /** Optional columns are dropped if they would leave space for fewer entries than this. */
 const MIN_VISIBLE_ENTRIES = 4;
 
+/** Unless this many entries fit with their commands, a long log shows only terms, and so more entries. */
+const MIN_ENTRIES_WITH_COMMANDS = 8;
+
 /** The columns beside the logs, from left to right. `flow` is the leader's flow control for each follower. */
 const SIDE_COLUMNS = [
   'name',
@@ -209,7 +212,9 @@ function layOutIndexColumns(available: number, { full, compact, termOnly }: Cell
   const maxWidth = Math.max(76, full + 24);
   const differing = conflictIndex === null ? 0 : lastIndex - conflictIndex + 2;
   const mustAllShow = isWhole || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
-  if (lastIndex * (mustAllShow ? termOnly : compact) <= available) {
+  const dropsCommands = available - foldWidth < MIN_ENTRIES_WITH_COMMANDS * compact;
+  const minWidth = dropsCommands ? termOnly + 6 : compact;
+  if (lastIndex * (mustAllShow ? termOnly : minWidth) <= available) {
     const fitting = Math.floor(available / full);
     const round = COLUMN_COUNT_STEPS.find((count) => count > lastIndex && count * maxWidth >= available * 0.8);
     const last = Math.max(1, lastIndex, Math.min(round ?? fitting, fitting));
@@ -218,7 +223,11 @@ function layOutIndexColumns(available: number, { full, compact, termOnly }: Cell
   }
   const placeRange = (folds: number) => {
     const space = available - folds * foldWidth;
-    const count = Math.max(2, Math.floor(space / full), Math.min(Math.max(3, differing), Math.floor(space / termOnly)));
+    const count = Math.max(
+      2,
+      Math.floor(space / (dropsCommands ? minWidth : full)),
+      Math.min(Math.max(3, differing), Math.floor(space / termOnly)),
+    );
     const showsAllDiffering = conflictIndex !== null && differing <= count && anchor > lastIndex - count;
     const start = from ?? (showsAllDiffering ? lastIndex : anchor - Math.floor((count - 1) / 3));
     return { first: Math.max(1, Math.min(endIndex - count + 1, start)), count };

@@ -15,12 +15,12 @@ const GAP = 3;
 
 /**
  * Places the labels of pins, which are sorted by `x`, in one row. A label slides sideways as long as it still touches its
- * stem. Pins that have no room merge into a label of `countWidth`.
+ * stem. Pins that have no room merge into one label.
  */
 export function layOutPins<Pin extends PinExtent>(
   pins: readonly Pin[],
   rowWidth: number,
-  countWidth: number,
+  getMergedWidth: (pins: readonly Pin[]) => number,
 ): PinGroup<Pin>[] {
   // The first pass pushes every label as far left as it can go, which leaves the most room for the next one.
   const packed: { pins: Pin[]; x: number; left: number; width: number }[] = [];
@@ -33,7 +33,7 @@ export function layOutPins<Pin extends PinExtent>(
       if (previous === undefined || group.left <= Math.min(group.x, rowWidth - group.width)) break;
       packed.pop();
       for (const member of group.pins) previous.pins.push(member);
-      group = { ...previous, width: countWidth };
+      group = { ...previous, width: getMergedWidth(previous.pins) };
     }
     packed.push(group);
   }

@@ -62,8 +62,12 @@ export function isRefusal(step: StoryStep): boolean {
   return getVerdict(step) === 'refused' || findFact(step, 'CandidateIgnored') !== undefined;
 }
 
-/** Returns whether the term has several candidates, and none can win even with all votes that are still free. */
-export function isSplitVote({ hosts }: StoryStep, term: number): boolean {
+/**
+ * Returns whether the term has rival candidates, and none can win even with all free votes that it can reach. Candidates
+ * that are cut off from each other are no rivals: the partition is why they fail.
+ */
+export function isSplitVote({ hosts, links }: StoryStep, term: number): boolean {
+  const reaches = (from: Address, to: Address): boolean => links[(from - 1) * hosts.length + to - 1]?.cut !== true;
   const servers = hosts.flatMap((host) => {
     const raft = getRaftState(host);
     return raft === null ? [] : [{ up: host.up, raft }];
@@ -73,13 +77,16 @@ export function isSplitVote({ hosts }: StoryStep, term: number): boolean {
   // A server that has moved on may have voted in this term, and nothing says for whom.
   const mayVoteFor = (candidate: Address): Address[] =>
     servers
-      .filter(({ up, raft: { currentTerm, votedFor } }) =>
-        currentTerm === term && votedFor !== null ? votedFor === candidate : up || currentTerm > term,
+      .filter(({ up, raft: { id, currentTerm, votedFor } }) =>
+        currentTerm === term && votedFor !== null
+          ? votedFor === candidate
+          : (up && reaches(candidate, id)) || currentTerm > term,
       )
       .map(({ raft }) => raft.id);
   const canWin = ({ id, configuration }: Server): boolean =>
     votersOf(configuration).length === 0 || isQuorum(configuration, mayVoteFor(id));
-  return candidates.length > 1 && !inTerm.some(({ role }) => role === 'leader') && !candidates.some(canWin);
+  const hasRivals = candidates.some((one) => candidates.some(({ id }) => id !== one.id && reaches(one.id, id)));
+  return hasRivals && !inTerm.some(({ role }) => role === 'leader') && !candidates.some(canWin);
 }
 
 /** Returns the entries at the start of a span that were committed before a step, or null if there are none. */

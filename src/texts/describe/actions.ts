@@ -2,6 +2,7 @@ import { formatCommandLabel, formatOperation } from '../../engine/cluster/comman
 import { type ClusterAction, isClientOrder, isEditOrder, type WireMessage } from '../../engine/cluster/types.ts';
 import { NOMINAL_CLOCK_RATE_PPM } from '../../engine/simulation/clock.ts';
 import { type Address, LEADER_PLACEHOLDER, type MessageRef } from '../../engine/simulation/types.ts';
+import type { Order } from '../../raft/command.ts';
 import type { LapsedAction } from '../../run/timeline/lapsed-actions.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
@@ -51,8 +52,23 @@ export function describeUserAction(
 export function getShortActionLabel(action: ClusterAction, name: HostNamer, { pins }: TextTemplates): string {
   if (action.do === 'tell' && isClientOrder(action.order))
     return formatCommandLabel({ kind: 'client', operation: action.order.operation });
+  if (action.do === 'tell' && isAdminOrder(action.order)) return getOrderLabel(action.order, name, pins);
+  if (action.do === 'cut' || action.do === 'heal')
+    return `${pins.labels[action.do]} ${name(action.from)}–${name(action.to)}`;
   const host = 'server' in action ? action.server : 'address' in action ? action.address : LEADER_PLACEHOLDER;
   return host === LEADER_PLACEHOLDER ? pins.labels[action.do] : `${pins.labels[action.do]} ${name(host)}`;
+}
+
+function isAdminOrder(order: Extract<ClusterAction, { do: 'tell' }>['order']): order is Order {
+  return 'type' in order && ['TakeSnapshot', 'TransferLeadership', 'ChangeConfiguration'].includes(order.type);
+}
+
+function getOrderLabel(order: Order, name: HostNamer, { orders }: TextTemplates['pins']): string {
+  if (order.type !== 'ChangeConfiguration') return orders[order.type];
+  const { change } = order;
+  return change.kind === 'addServer' || change.kind === 'removeServer'
+    ? `${orders[change.kind]} ${name(change.server)}`
+    : orders.change;
 }
 
 /** Says what an action does in an edited run instead of what it did before. */

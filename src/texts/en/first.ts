@@ -106,6 +106,7 @@ export const transport = {
   scrubber: 'Position in time',
   branchHere: (name: string) => `“${name}” begins here`,
   speed: 'speed',
+  automatic: 'Auto',
   jumpPrevious: (what: string) => `Previous ${what}`,
   jumpNext: (what: string) => `Next ${what}`,
   kinds: {
@@ -151,27 +152,9 @@ export const sayings: Readonly<Record<string, string>> = {};
 
 export const thingOf = (message: WireMessage): string => describeWireMessage(message, words);
 
-/** Texts for the first-visit tutorial: what each action showed, and what to try next. */
+/** Texts for the first visit: the bet, and what to try next. */
 export const firstSteps = {
   region: 'First steps',
-  noMajority: 'Only {count} of {servers} servers reach each other. No server can win without the votes of a majority.',
-  noHeartbeats: 'Nobody hears from a leader. The grey arcs show how long they wait.',
-  candidate: '{other} has waited long enough and asks the others for their votes.',
-  elected: '{leader} takes over. It was the first to miss {other}, and {voters} voted for it.',
-  electedLater:
-    '{leader} takes over with the votes of {voters}. {first} was the first to miss {other}, but did not win that election.',
-  goesOn: '{leader} still reaches {count} of {servers} servers. That is a majority, so it goes on leading.',
-  restarted: '{other} runs again, with what it had saved on its disk. It waits to hear from a leader.',
-  follows:
-    '{other} follows {leader}, the leader of term {term}. Each election starts a new term, and a term has at most one leader.',
-  sent: '{other} sends a command to {leader}. The leader adds it to its log, the list of all commands, and sends it to the others.',
-  committed:
-    '{count} of {servers} servers store the command in the leader’s own term {term}, so it is committed. It survives the crash of any two servers.',
-  cutLeader:
-    '{leader} won with {count} of {servers} votes. {other} is cut off: without a majority it can commit nothing.',
-  reconnected: 'All servers reach each other again. {leader} tells them that it leads.',
-  followsAgain: 'All servers follow {leader}, because its term {term} is the newest.',
-
   bet: {
     question: 'If {leader} crashes, who takes over? Bet on',
     on: 'Bet on {who}',

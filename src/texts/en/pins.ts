@@ -36,9 +36,17 @@ export const pins = {
     setSwitches: 'settings',
     tell: 'tell',
   } satisfies Record<ClusterAction['do'], string>,
+  orders: {
+    TakeSnapshot: 'snapshot',
+    TransferLeadership: 'hand over',
+    addServer: 'add',
+    removeServer: 'remove',
+    change: 'change',
+  },
   at: (action: string, ms: string) => `${action} at ${ms} ms`,
+  remove: (action: string) => `Leave out “${action}”`,
   several: (count: number) => `${count} actions`,
-  help: 'Drag the pin or use the arrow keys to move it. Delete removes it, and Enter goes to it.',
+  help: 'Click the pin or press Enter to go there. Drag it or use the arrow keys to move it. Delete removes it.',
   onRelease: 'This run is long, so it is replayed when you let go.',
   lapsed: (count: number) =>
     fillTemplate('{count} {count:action does|actions do} something else in this what-if.', { count }),

@@ -189,12 +189,10 @@ const conditions = {
 
 /** Reasons why no server can become leader, however long the run continues. */
 const causes = {
-  tooFewRun: 'There is no majority: {needed} of {all} servers are needed.',
+  tooFewRun: 'There is no majority: {needed} of {all} {all:server|servers} {needed:is|are} needed.',
   joint: 'The configuration is joint, so it takes a majority of {old}, and also one of {voters}.',
-  tooFewNew:
-    'The configuration is joint, and its new half has no majority: {needed} of its {all} servers ({voters}) are needed.',
-  tooFewOld:
-    'The configuration is joint, and its old half has no majority: {needed} of its {all} servers ({voters}) are needed.',
+  tooFewNew: 'The configuration is joint, and its new half ({voters}) has no majority: it takes {needed} of {all}.',
+  tooFewOld: 'The configuration is joint, and its old half ({voters}) has no majority: it takes {needed} of {all}.',
   crashed: '{names} {count:has|have} crashed.',
   frozen: '{names} {count:is|are} frozen.',
   neverStarted: '{names} {count:was|were} never started.',

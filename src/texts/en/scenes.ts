@@ -54,13 +54,19 @@ export const narration = {
     help: 'What helps?',
   },
   leads: (server: string, term: number) => `${server} leads term ${term}.`,
-  /** What a leader is doing while a majority follows it. */
-  activity: {
+  /** The state of the cluster, below the story's current row. */
+  situation: {
     idle: (leader: string, term: number) => `${leader} leads term ${term}, and sends heartbeats to the others.`,
     copies: (leader: string, what: string) => `${leader} leads, and copies ${what} to the others with AppendEntries.`,
+    entry: (index: number) => `entry ${index}`,
     entries: (count: number) => `${count} entries`,
-    commits: (leader: string, entry: string, stored: number, voters: number) =>
-      `${leader} commits ${entry}: it is from ${leader}’s term, and ${stored} of ${voters} servers store it.`,
+    timers: 'The grey arcs show how long each server waits for one.',
+    nobodyKnows: (entry: string) => `No running server knows yet that ${entry} is committed.`,
+    cannotKnow: (leader: string, entry: string) =>
+      `${leader} cannot know yet that ${entry} is committed: it needs an entry of its own term.`,
+    needsOwnEntry: (leader: string, entry: string) =>
+      `${leader} can commit ${entry} only together with an entry of its own term.`,
+    send: 'Send a command',
   },
   candidates: (servers: readonly string[]) =>
     `${listed(servers)} ${fillTemplate('{count:asks|ask}', { count: servers.length })} for votes with RequestVote.`,
@@ -107,6 +113,7 @@ export const scenePlayback = {
   whatIf: 'What if',
   toRecord: 'Back to the recorded run',
   toScene: 'Back to the scene',
+  toOriginal: 'Back to the original',
   goOn: 'Go on',
   ahead: 'In this scene',
   skip: 'Skip the question',

@@ -96,6 +96,7 @@ export const transport: Messages['transport'] = {
   scrubber: '时间位置',
   branchHere: (name) => `“${name}”从这里开始`,
   speed: '速度',
+  automatic: '自动',
   jumpPrevious: (what) => `上一个：${what}`,
   jumpNext: (what) => `下一个：${what}`,
   kinds: {
@@ -139,24 +140,9 @@ export { titles as sayings } from './titles.ts';
 
 export const thingOf: Messages['thingOf'] = (message) => describeWireMessage(message, words as unknown as MessageTexts);
 
-/** 第一次来访的人通过尝试学到的东西：每一步说明了什么，接下来试什么。 */
+/** The first visit: the bet, and what to try next. */
 export const firstSteps: Messages['firstSteps'] = {
   region: '第一步',
-  noMajority: '{servers} 台服务器中只有 {count} 台能互相通信。没有多数派的投票，谁也不能当选。',
-  noHeartbeats: '谁也收不到领导者的消息。灰色弧线显示它们还会等多久。',
-  candidate: '{other} 等得够久了，于是请求其他服务器投票。',
-  elected: '{leader} 接替了。它最先发现 {other} 不在了，{voters} 投票给它。',
-  electedLater: '{leader} 凭 {voters} 的选票接替了。{first} 最先发现 {other} 不在了，但没有赢得那次选举。',
-  goesOn: '{leader} 仍然能联系到 {servers} 台服务器中的 {count} 台。这是多数派，所以它继续领导。',
-  restarted: '{other} 重新运行，并读回了存在磁盘上的内容。它在等待领导者的消息。',
-  follows: '{other} 跟随任期 {term} 的领导者 {leader}。每次选举都开始一个新任期，每个任期最多有一个领导者。',
-  sent: '{other} 向 {leader} 发送一条命令。领导者把它写入自己的日志，即所有命令的列表，再发给其他服务器。',
-  committed:
-    '{servers} 台服务器中有 {count} 台在领导者自己的任期 {term} 内存下了这条命令，所以它已提交。任意两台服务器崩溃，它也不会丢失。',
-  cutLeader: '{leader} 以 {servers} 票中的 {count} 票当选。{other} 被隔离：没有多数派，它什么也提交不了。',
-  reconnected: '所有服务器又能互相通信了。{leader} 告诉它们自己是领导者。',
-  followsAgain: '所有服务器都跟随 {leader}，因为它的任期 {term} 最新。',
-
   bet: {
     question: '如果 {leader} 崩溃，谁会接替？猜一猜：',
     on: '看好 {who}',

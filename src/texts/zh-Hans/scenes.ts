@@ -49,12 +49,16 @@ export const narration: Messages['narration'] = {
     help: '怎样解决？',
   },
   leads: (server, term) => `${server} 是任期 ${term} 的领导者。`,
-  activity: {
+  situation: {
     idle: (leader, term) => `${leader} 是任期 ${term} 的领导者，正在向其他服务器发送心跳。`,
     copies: (leader, what) => `${leader} 是领导者，正在用 AppendEntries 把 ${what} 复制给其他服务器。`,
+    entry: (index) => `${index} 号条目`,
     entries: (count) => `${count} 个条目`,
-    commits: (leader, entry, stored, voters) =>
-      `${leader} 提交 ${entry}：它来自 ${leader} 的任期，而且 ${voters} 台服务器中有 ${stored} 台存有它。`,
+    timers: '灰色弧线显示每台服务器还会等多久。',
+    nobodyKnows: (entry) => `运行中的服务器都还不知道 ${entry} 已提交。`,
+    cannotKnow: (leader, entry) => `${leader} 还无法知道 ${entry} 已提交：它需要一个自己任期的条目。`,
+    needsOwnEntry: (leader, entry) => `${leader} 只能把 ${entry} 和自己任期的条目一起提交。`,
+    send: '发送一条命令',
   },
   candidates: (servers) => `${servers.join('、')} 正在用 RequestVote 请求投票。`,
   event: (step) => `事件 ${step}`,
@@ -99,6 +103,7 @@ export const scenePlayback: Messages['scenePlayback'] = {
   whatIf: '假如',
   toRecord: '回到所记录的运行',
   toScene: '回到场景',
+  toOriginal: '回到原来的运行',
   goOn: '继续',
   ahead: '本场景',
   skip: '跳过问题',

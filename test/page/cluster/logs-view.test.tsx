@@ -61,13 +61,15 @@ it('shows the columns that the viewer asks for, and the leader’s matchIndex an
   expect(screen.getByRole('img', { name: 'S1 knows match 1 and tries next 2' })).toBeInTheDocument();
 });
 
-it('shows removed entries as ghosts for one event, and the comparison that removed them', () => {
+it('shows removed entries as ghosts until the next row, and the comparison that removed them', () => {
   render(<LogsView />);
   seekToFirstEvent('LogTruncated');
   expect(within(row('S3')).getByRole('gridcell', { name: /^index 3, term 2, z=9, removed/ })).toBeInTheDocument();
   expect(screen.getByRole('img', { name: /^S3 checks: it had term 2 here, and now has 3/ })).toBeInTheDocument();
   act(() => app().stepForward());
+  expect(within(row('S3')).getByRole('gridcell', { name: /removed/ })).toBeInTheDocument();
   seekStep(app().cursor.step + 1);
+  act(() => app().act({ do: 'crash', server: 2 }));
   expect(within(row('S3')).queryByRole('gridcell', { name: /removed/ })).toBeNull();
 });
 
@@ -196,5 +198,5 @@ it.each([
   openPane('details');
   render(<LogsView />);
   await userEvent.click(screen.getByRole('button', { name: en.logs.toDifference }));
-  expect([app().notice?.text, app().selection]).toEqual([said, entry]);
+  await expect.poll(() => [app().notice?.text, app().selection], { timeout: 30_000 }).toEqual([said, entry]);
 });

@@ -84,6 +84,9 @@ it.each(['off', 'single'] as const)(
     const add = small({ kind: 'cluster' })[2];
     if (add !== undefined && 'run' in add) add.run();
     expect(listServerAddresses(world())).toHaveLength(6);
-    expect(app().cursor.step === 0).toBe(membership === 'off');
+    expect([app().cursor.atUs, app().scenario.raft?.membership]).toEqual([
+      300_000,
+      membership === 'off' ? 'joint' : 'single',
+    ]);
   },
 );

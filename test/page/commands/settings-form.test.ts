@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { getScenarioSettings, withAnotherServer, withSettings } from '../../../src/page/commands/settings-form.ts';
+import { getScenarioSettings, withSettings } from '../../../src/page/commands/settings-form.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { runTimeline } from '../../run-timeline.ts';
@@ -16,6 +16,10 @@ it('adds a steady load, and removing it restores the original actions', () => {
 });
 
 it('adds an empty server after those with an explicit initial state', () => {
+  const withAnotherServer = (scenario: Scenario): Scenario => {
+    const settings = getScenarioSettings(scenario);
+    return withSettings(scenario, { ...settings, servers: settings.servers + 1 }, []);
+  };
   expect(withAnotherServer(defaultScenario)).toMatchObject({ servers: 6 });
   expect(withAnotherServer(defaultScenario).title, 'it says five').toBeUndefined();
   const named: Scenario = { raftlight: 1, servers: [{ id: 'S1', label: 'a' }] };

@@ -38,11 +38,9 @@ it('follows the cursor at once while paused', () => {
 it('follows at the interval of each kind during playback, and then shows the newest step', () => {
   playTo(5);
   playTo(7);
-  expect(displayed()).toEqual([3, 3, 3]);
-  wait(30);
   expect(displayed()).toEqual([7, 3, 3]);
   playTo(9);
-  wait(470);
+  wait(500);
   expect(displayed()).toEqual([9, 9, 3]);
   wait(2500);
   expect(displayed()).toEqual([9, 9, 9]);

@@ -5,6 +5,7 @@ import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { Headline } from '../../../src/page/headline/headline.tsx';
 import { openFirstVisitRun } from '../../../src/page/scene/first-run.ts';
 import { persistedPanes } from '../../../src/page/store/pane-choice.ts';
+import { appStore } from '../../../src/page/store/store.ts';
 import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { app, currentLeaderId, factTypesAtCursor, getRaftState, timeline, world } from '../page.tsx';
 
@@ -22,13 +23,24 @@ const statusText = () =>
   [...document.querySelectorAll('.headline-main, .headline-below')].map((line) => line.textContent.trim()).join(' ');
 const rowText = () => screen.getByRole('group', { name: 'First steps' }).textContent;
 
-/** Advances the run until the status text matches, for at most one virtual second. */
-function playUntilText(pattern: RegExp): void {
-  for (let waited = 0; waited < 1000 && !pattern.test(statusText()); waited += 5) {
+/** Advances the run until the condition holds, for at most one virtual second. */
+function playUntil(holds: () => boolean): void {
+  for (let waited = 0; waited < 1000 && !holds(); waited += 5) {
     act(() => app().seekTime(app().cursor.atUs + 5000));
     act(() => app().play());
   }
+}
+
+function playUntilText(pattern: RegExp): void {
+  for (let frames = 0; frames < 300 && !pattern.test(statusText()); frames++) act(() => appStore.playhead.frame(100));
   expect(statusText()).toMatch(pattern);
+}
+
+const playUntilOffered = (name: RegExp): void => playUntil(() => screen.queryByRole('button', { name }) !== null);
+
+async function accept(name: RegExp): Promise<void> {
+  playUntilOffered(name);
+  await press(name);
 }
 
 const press = async (name: RegExp) => userEvent.click(await screen.findByRole('button', { name }, { timeout: 5000 }));
@@ -45,7 +57,7 @@ it('keeps the keyboard focus in the row from the bet to the next step', async ()
   screen.getByRole('button', { name: 'Bet on S3' }).focus();
   await userEvent.keyboard('{Enter}');
   expect(screen.getByRole('group', { name: 'First steps' })).toHaveFocus();
-  playUntilText(/takes over/);
+  playUntilOffered(/^Restart S1$/);
   expect(await screen.findByRole('button', { name: 'Restart S1' })).toHaveFocus();
 });
 
@@ -53,16 +65,16 @@ it('guides through a crash, a restart, a command and a cut, and explains each re
   openFirst();
   expect(rowText()).toContain('If S1 crashes, who takes over?');
   act(() => app().act({ do: 'crash', server: 1 }));
-  expect(statusText()).toContain('Nobody hears from a leader.');
-  playUntilText(/^S\d takes over\. It was the first to miss S1, and S\d and S\d voted for it\.$/);
-  await press(/^Restart S1$/);
-  playUntilText(/^S1 follows S\d, the leader of term 2\./);
-  await press(/^Send a command from C1$/);
-  playUntilText(/servers store the command in the leader’s own term 2, so it is committed/);
-  await press(/^Cut S\d off from the others$/);
-  playUntilText(/won with 3 of 5 votes\. S\d is cut off: without a majority it can commit nothing\.$/);
-  await press(/^Connect S\d again$/);
-  playUntilText(/^All servers follow S\d, because its term 3 is the newest\.$/);
+  expect(statusText()).toMatch(/^S1 crashes\. No server leads\./);
+  await accept(/^Restart S1$/);
+  playUntilText(/^S1 (follows|rejects) S\d/);
+  await accept(/^Send a command from C1$/);
+  playUntilText(/commits/);
+  await accept(/^Cut S\d off from the others$/);
+  playUntilText(/^S\d wins term 3\..* but cannot commit: no server can answer it\.$/);
+  await accept(/^Connect S\d again$/);
+  playUntilText(/steps down/);
+  playUntilOffered(/in ten scenes$/);
   timeline().extendTo({ atUs: 5_000_000 });
   expect([app().firstVisit, timeline().violations]).toEqual([true, []]);
   await press(/in ten scenes$/);
@@ -80,9 +92,9 @@ it('crashes the leader after a bet, and reports whether the bet was won', async 
     await press(new RegExp(`^Bet on S${favourite}$`));
     expect(factTypesAtCursor()).toContain('Crashed');
     expect(rowText()).toContain(`You bet on S${favourite}.`);
-    playUntilText(/takes over/);
-    expect(statusText()).toMatch(new RegExp(`^S${currentLeaderId()} takes over.*miss S${before}`));
-    await screen.findByRole('button', { name: 'Bet again' });
+    playUntilText(/wins term/);
+    expect(statusText()).toContain(`S${currentLeaderId()} wins term`);
+    playUntilOffered(/^Bet again$/);
     expect(rowText().includes('You won')).toBe(currentLeaderId() === favourite);
     outcomes.add(currentLeaderId() === favourite);
     await press(/^Bet again$/);
@@ -90,23 +102,35 @@ it('crashes the leader after a bet, and reports whether the bet was won', async 
   expect(outcomes.size).toBe(2);
 });
 
-it('reports that no server can win when a majority is down, and offers to restart one', async () => {
+it('says that a leader without a majority still leads, and offers to restart a server', async () => {
   openFirst();
-  act(() => app().act({ do: 'crash', server: 2 }));
-  expect(statusText()).toBe('S1 still reaches 4 of 5 servers. That is a majority, so it goes on leading.');
-  act(() => app().act({ do: 'crash', server: 3 }, { do: 'crash', server: 1 }));
-  expect(statusText()).toBe('Only 2 of 5 servers reach each other. No server can win without the votes of a majority.');
-  await press(/^Restart S1$/);
-  expect(statusText()).toContain('Nobody hears from a leader.');
-  // The restarted server has the longest log and wins, so it follows nobody.
-  playUntilText(/^S1 leads/);
+  act(() => app().act({ do: 'crash', server: 2 }, { do: 'crash', server: 3 }, { do: 'crash', server: 4 }));
+  expect(statusText()).toMatch(/^S2, S3 and S4 crash\. S1 leads term 1 but cannot commit: only S5 can answer it\./);
+  await press(/^Restart S2$/);
+  playUntilText(/S1 .*commits (x=7|it)/);
+  expect(statusText()).not.toContain('5 of 5');
+});
+
+it('says who still hears from a leader that is left with a minority', () => {
+  openFirst();
+  act(() =>
+    app().act({
+      do: 'partition',
+      groups: [
+        [1, 2],
+        [3, 4, 5],
+      ],
+    }),
+  );
+  expect(statusText()).toBe(
+    'The network splits: S1, S2 | S3, S4, S5. S1 leads term 1 but cannot commit: only S2 can answer it.',
+  );
 });
 
 it('leads from an election back to its first event, with the details beside it', async () => {
   openFirst();
   act(() => app().act({ do: 'crash', server: 1 }));
-  playUntilText(/takes over\./);
-  await press(/^See the vote step by step$/);
+  await accept(/^See the vote step by step$/);
   expect(factTypesAtCursor()).toContain('RoleChanged');
   expect([currentLeaderId(), app().firstVisit, persistedPanes.get().sidePanes]).toEqual([0, false, ['details']]);
 });

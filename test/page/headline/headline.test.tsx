@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it } from 'vitest';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import { AppShell } from '../../../src/page/shell/shell.tsx';
+import { appStore } from '../../../src/page/store/store.ts';
 import type { Scenario } from '../../../src/run/scenario/types.ts';
 import { app, openDefaultRun, seekStep, seekToMs } from '../page.tsx';
 
@@ -15,9 +16,10 @@ it('describes the current event in one sentence', () => {
   expect(screen.getByText('All 20 safety rules hold')).toBeInTheDocument();
 });
 
-it('shows the leader during playback, when events pass too fast to read', () => {
+it('shows the leader during fast playback, when rows pass too fast to read', () => {
   render(<LivePicture />);
   seekToMs(300);
+  act(() => app().setSpeed(1));
   act(() => app().play());
   expect(
     screen.getByRole('heading', { name: 'S1 leads term 1, and sends heartbeats to the others.' }),
@@ -38,9 +40,9 @@ it('announces upcoming recorded actions until they have happened', () => {
     ],
   });
   render(<LivePicture />);
-  expect(screen.getByText('2 recorded actions follow.')).toBeInTheDocument();
+  expect(screen.getByText(/2 recorded actions follow\.$/, { selector: '.headline *' })).toBeInTheDocument();
   seekToMs(250);
-  expect(screen.getByText('1 recorded action follows.')).toBeInTheDocument();
+  expect(screen.getByText(/1 recorded action follows\.$/, { selector: '.headline *' })).toBeInTheDocument();
   seekToMs(350);
   expect(screen.queryByText(/recorded action/)).toBeNull();
 });
@@ -51,6 +53,12 @@ it('shows a notice until it is closed', async () => {
   expect(screen.getByRole('alert')).toHaveTextContent('The link is damaged.');
   await userEvent.click(screen.getByRole('button', { name: 'Close' }));
   expect(screen.queryByRole('alert')).not.toBeInTheDocument();
+});
+
+it('drops a notice when the user goes to another page', () => {
+  app().setNotice({ kind: 'info', text: 'The link is copied.' });
+  appStore.setState({ route: { place: 'learn', part: '' } });
+  expect(app().notice).toBeNull();
 });
 
 it('explains why a run that has become too large stops', () => {

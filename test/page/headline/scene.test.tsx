@@ -49,7 +49,7 @@ it('describes a what-if accurately, offers repairs, and returns to the open ques
   const asked = headline().textContent;
   applyActions({ do: 'crash', server: 4 });
   expect(headline()).toHaveTextContent(
-    /^What if you crash S4.S3 leads term 2 but cannot commit: only S5 can answer it/,
+    /^What if you crash S4.*S4 crashes\. S3 leads term 2 but cannot commit: only S5 can answer it/,
   );
   await screen.findByRole('button', { name: en.menus.healAll });
   const repairs = within(screen.getByRole('group', { name: en.narration.standstill.help }));

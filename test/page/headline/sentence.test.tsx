@@ -37,10 +37,10 @@ it('highlights what the pointer is on', async () => {
 });
 
 it.each([
-  [190, 'S1 leads term 1, and sends heartbeats to the others.'],
-  [215, 'S1 leads, and copies x=7 to the others with AppendEntries.'],
-  [246, 'S1 commits x=7: it is from S1’s term, and 5 of 5 servers store it.'],
-])('during playback at %i ms, says and announces what the leader does', (atMs, sentence) => {
+  [190, 'S1 wins term 1.'],
+  [215, 'C1 sends x=7 to S1.'],
+  [246, 'S1 copies x=7 to S2, S3, S4 and S5, and commits it.'],
+])('during playback at %i ms, says and announces the current row', (atMs, sentence) => {
   openDefaultRun({ actions }, atMs);
   act(() => app().play());
   render(<Headline />);

@@ -6,6 +6,7 @@ import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts'
 import { messagesInFlight } from '../../../src/engine/simulation/world.ts';
 import { isLinkCut, listServerAddresses } from '../../../src/page/commands/topology.ts';
 import { buildHeadline, describeStep } from '../../../src/page/headline/headline-content.ts';
+import { describeSituation } from '../../../src/page/headline/situation.ts';
 import { returnToOriginalScene } from '../../../src/page/scene/presenting.ts';
 import { findAllSceneStops } from '../../../src/page/scene/quiz.ts';
 import { seekToCursor } from '../../../src/page/store/store.ts';
@@ -61,10 +62,17 @@ const each =
   (id, others) =>
     [id, ...others].every(holds);
 
-/** Every sentence that the headline can show on a branch, with a check of whether it is true. */
+/** Every sentence with which the headline describes the state of a branch, with a check of whether it is true. */
 const CLAIMS: readonly (readonly [RegExp, Check])[] = [
+  [/^The grey arcs/, () => all().every((id) => !works(id) || getRaftState(id).role !== 'candidate')],
+  [/^No running server knows/, () => leaders().length === 0],
+  [/and copies/, (id) => isMajorityFor(id) && getRaftState(id).commitIndex < getRaftState(id).log.lastIndex],
   [
-    /and reaches a majority/,
+    /an entry of its own term/,
+    (id) => leaders().includes(id) && getRaftState(id).log.lastTerm < getRaftState(id).currentTerm,
+  ],
+  [
+    /and reaches a majority|and sends heartbeats/,
     (id, _, term) =>
       leads(id, term) &&
       works(id) &&
@@ -128,9 +136,10 @@ function findFalseSentencesAtCursor(): string[] {
     localize: () => expect.unreachable('a planned text is said'),
   };
   const here = { timeline: timeline(), step: app().cursor.step };
-  const { kind, main, above = '' } = buildHeadline(app(), words, here);
+  const { main } = buildHeadline(app(), words, here);
   if (app().scenario.lesson !== undefined) return main === describeStep(here, words.text, formatAddress) ? [] : [main];
-  return findFalseSentences(kind === 'broken' ? above : main);
+  // The story's tests check its rows.
+  return findFalseSentences(describeSituation(here, words).sentence);
 }
 
 /** Returns the moments in the next ten seconds at which the headline's facts may change, plus each full second. */

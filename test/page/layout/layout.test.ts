@@ -10,6 +10,7 @@ const SCENE: SceneFacts = {
   primaryPane: 'logs',
   isTableAlone: false,
   asksForTap: false,
+  isFreePlay: false,
   isFirstVisit: false,
   isComparing: false,
   hasOwnHeadline: false,
@@ -47,6 +48,7 @@ const LISTS = 'list-breakpoints/list-watches/list-whatIfs';
 /** A case, and its slots on a desk of any width, on a phone, and on a phone in landscape. */
 const CASES: readonly (readonly [string, Given, desk: string, phone: string, sideways: string])[] = [
   ['a plain run', {}, 'cluster | logs', 'cluster | logs', ALL_TABS],
+  ['free play', { scene: { isFreePlay: true } }, 'cluster | logs', 'cluster | logs', 'cluster | logs'],
   ['a low window', { isTall: false }, 'cluster | logs', ALL_TABS, ALL_TABS],
   ['a folded table', FOLDED, 'cluster', 'cluster', ALL_TABS],
   ['an unfolded table', { ...FOLDED, table: 'unfolded' }, 'cluster | logs', 'cluster | logs', ALL_TABS],

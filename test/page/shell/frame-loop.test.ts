@@ -29,3 +29,16 @@ it('requests no frames after it was stopped', () => {
   appStore.getState().play();
   expect(request).not.toHaveBeenCalled();
 });
+
+it('skips the frame that closely follows a step, and makes up for its time', () => {
+  const waiting: FrameRequestCallback[] = [];
+  vi.spyOn(window, 'requestAnimationFrame').mockImplementation((callback) => waiting.push(callback));
+  resetAppStore({ raftlight: 1, servers: 3 });
+  const frames = vi.spyOn(appStore.playhead, 'frame').mockImplementation(() => {
+    appStore.getState().seekStep(appStore.getState().cursor.step + 1);
+  });
+  vi.spyOn(appStore.playhead, 'isMoving', 'get').mockReturnValue(true);
+  onTestFinished(startFrameLoop());
+  for (const now of [0, 16, 32, 48, 64]) for (const draw of waiting.splice(0, 1)) draw(now);
+  expect(frames.mock.calls).toEqual([[0], [32], [32]]);
+});

@@ -5,6 +5,7 @@ import { runToBreakpointHit } from '../../../src/page/commands/stepping.ts';
 import { openScenarioFile } from '../../../src/page/sharing/share.ts';
 import { createBreakpoint } from '../../../src/page/store/breakpoints.ts';
 import { subscribeFrame } from '../../../src/page/store/frame.ts';
+import { DEFAULT_SPEED } from '../../../src/page/store/playback-speed.ts';
 import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { appStore, currentBranch, currentTimeline } from '../../../src/page/store/store.ts';
 import type { Breakpoint } from '../../../src/page/store/types.ts';
@@ -29,7 +30,8 @@ const factsAt = (step: number): string[] =>
 /** Plays for the given virtual time, in frames of `frameMs`. */
 function playFor(virtualMs: number, frameMs: number): void {
   state().play();
-  for (let elapsed = 0; elapsed < virtualMs / state().speed; elapsed += frameMs) appStore.playhead.frame(frameMs);
+  for (let elapsed = 0; elapsed < virtualMs / (state().speed ?? DEFAULT_SPEED); elapsed += frameMs)
+    appStore.playhead.frame(frameMs);
   state().pause();
 }
 

@@ -2,6 +2,7 @@ import { act, render, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { SceneBranchActions } from '../../../src/page/headline/headline-actions.tsx';
 import { toggleDebugger } from '../../../src/page/layout/panes.ts';
 import { appStore } from '../../../src/page/store/store.ts';
 import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
@@ -9,7 +10,7 @@ import { defaultScenario } from '../../../src/run/scenario/defaults.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
 import type { ScheduledActionJson } from '../../../src/run/scenario/types.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
-import { app, openDefaultRun, openSceneAt, serverUpStates, world } from '../page.tsx';
+import { app, applyActions, openDefaultRun, openSceneAt, serverUpStates, world } from '../page.tsx';
 
 const crashAt = (at: number): ScheduledActionJson => ({ at, do: 'crash', server: 'S1' });
 const command: ScheduledActionJson = { at: 700, do: 'submit', client: 'C1', command: 'set x 7' };
@@ -31,7 +32,7 @@ it('labels each action, and shows a connection that is cut both ways as one pin'
     { at: 100, do: 'cut', from: 'S3', to: 'S2' },
   ] as const;
   show([...cuts, crashAt(300), command], 0);
-  expect(pinLabels()).toEqual(['cut', 'crash S1', 'x=7']);
+  expect(pinLabels()).toEqual(['cut S2–S3', 'crash S1', 'x=7']);
 });
 
 it('moves a pin with the arrow keys, as one what-if and one undo step, and keeps the other times', async () => {
@@ -71,12 +72,12 @@ it('names an action that does nothing after the edit', async () => {
   await waitFor(() => expect(document.querySelector('.pin.lapsed')).toHaveTextContent('restart S1'));
 });
 
-it('merges close pins into a count that fans out', async () => {
+it('merges close pins into one that names the first, and fans out', async () => {
   show(
     [1, 2, 3, 4].map((value) => ({ ...command, at: 700 + value, command: `set x ${value}` })),
     0,
   );
-  await userEvent.click(screen.getByRole('button', { name: /^\d actions$/ }));
+  await userEvent.click(screen.getByRole('button', { name: /^x=\d \+\d$/ }));
   expect(pinLabels()).toEqual(expect.arrayContaining(['x=1', 'x=2', 'x=3', 'x=4']));
 });
 
@@ -90,4 +91,25 @@ it('shows a scene’s script only in the debugger, and drops its narration when 
   expect(app().branches).toHaveLength(2);
   expect(app().scenario.beats).toBeUndefined();
   act(() => toggleDebugger());
+});
+
+it('goes to a pin on a click, and removes it with its button', async () => {
+  Object.assign(HTMLElement.prototype, { setPointerCapture: () => undefined });
+  show([crashAt(300), command], 900);
+  await userEvent.click(screen.getByRole('slider', { name: 'crash S1' }));
+  expect([app().cursor.atUs, serverUpStates()[0], app().branches.length]).toEqual([300_000, false, 1]);
+  await userEvent.click(screen.getByRole('button', { name: 'Leave out “crash S1”' }));
+  expect([pinLabels(), serverUpStates()[0]]).toEqual([['x=7'], true]);
+});
+
+it('offers the original run and a comparison after an action in the past', async () => {
+  show([crashAt(300), command], 250);
+  render(<SceneBranchActions />);
+  expect(screen.queryByRole('button', { name: 'Side by side' })).toBeNull();
+  applyActions({ do: 'crash', server: 2 });
+  expect(pinLabels()).toEqual(['crash S2']);
+  await userEvent.click(screen.getByRole('button', { name: 'Side by side' }));
+  expect(app().besideId).toBe(1);
+  await userEvent.click(screen.getByRole('button', { name: 'Back to the original' }));
+  expect(pinLabels()).toEqual(['crash S1', 'x=7']);
 });

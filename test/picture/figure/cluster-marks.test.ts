@@ -54,11 +54,27 @@ describe('servers', () => {
     expect(readAt(defaultScenario, 200, 'server-term', size)).toEqual(Array<string>(5).fill('term 1'));
   });
 
-  it.each([3, 4, 5, 6, 7, 8, 9])('keep their names, and the leader its word, in a small ring of %i', (servers) => {
-    const read = (className: string) =>
-      readAt({ ...defaultScenario, servers }, 400, className, { width: 300, height: 270 });
-    expect(read('server-name')).toHaveLength(servers);
-    expect([...read('server-role'), ...read('role-word')]).toContain('leader');
+  it.each([3, 4, 5, 6, 7, 8, 9])(
+    'keep their names, and the leader its word and term, in a small ring of %i',
+    (servers) => {
+      const read = (className: string) =>
+        readAt({ ...defaultScenario, servers }, 400, className, { width: 300, height: 270 });
+      expect(read('server-name')).toHaveLength(servers);
+      expect([...read('server-role'), ...read('role-word')]).toContain('leader');
+      expect(read('server-term')).toHaveLength(servers);
+    },
+  );
+
+  it('show their configuration only while they disagree about it', () => {
+    const change = { at: 400, do: 'removeServer', server: 'leader', remove: 'S2' } as const;
+    const count = (servers: number, atMs: number): number =>
+      readAt(
+        { ...defaultScenario, servers, raft: { membership: 'single' }, actions: [change] },
+        atMs,
+        'membership-badge',
+      ).length;
+    expect([count(5, 399), count(5, 401)]).toEqual([0, 5]);
+    expect([count(9, 399), count(9, 440)], 'the leader and the removed server').toEqual([0, 2]);
   });
 
   it('name a frozen server and a partition', () => {

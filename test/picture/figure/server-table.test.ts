@@ -220,7 +220,7 @@ it('reads "3 of 5, older term" without a lock in Figure 8, in every box', async 
   }
 });
 
-it('can hold back the lock until the leader knows', () => {
+it('locks an entry once a majority stores it, before the leader knows', () => {
   const actions = [{ at: 200, do: 'submit', client: 'C1', command: 'set x 1', server: 'S1' }];
   const scenario = {
     raftlight: 1,
@@ -229,11 +229,11 @@ it('can hold back the lock until the leader knows', () => {
     timers: { scriptMs: { S1: [100] } },
     actions,
   };
-  const hasLock = (atMs: number, locksOnlyKnownCommits: boolean): boolean | undefined => {
+  const hasLock = (atMs: number): boolean | undefined => {
     const timeline = runTimeline(scenario, { atUs: atMs * 1000 });
-    return readCounts(drawAt(timeline, timeline.steps, { locksOnlyKnownCommits }))[0]?.hasLock;
+    return readCounts(drawAt(timeline, timeline.steps, {}))[0]?.hasLock;
   };
-  expect([hasLock(225, false), hasLock(225, true), hasLock(235, true)]).toEqual([true, false, true]);
+  expect([hasLock(215), hasLock(225), hasLock(235)]).toEqual([false, true, true]);
 });
 
 it('drops votedFor, state, term and role in this order, unless they are asked for', async () => {
@@ -258,5 +258,15 @@ it('shows only terms rather than fold entries that differ', () => {
     return { id: `S${last}`, state: { currentTerm: 2, log } };
   });
   const { grid } = drawAt(runTimeline({ raftlight: 1, servers }, { steps: 0 }), 0, {}, { width: 358, height: 200 });
-  expect([grid.first, grid.last]).toEqual([40, 47]);
+  expect([grid.first, grid.last]).toEqual([39, 47]);
+});
+
+it('drops the commands before the entries of a long log, and keeps the commit bar in view', () => {
+  const load = { at: 300, every: 20, until: 800, do: 'submit', client: 'C1', command: 'set x 15', server: 'S1' };
+  const scenario = { raftlight: 1, servers: 3, timers: { scriptMs: { S1: [20] } }, actions: [load] };
+  const timeline = runTimeline(scenario, { atUs: 1_000_000 });
+  const { grid, rows, pointers } = drawAt(timeline, timeline.steps, {}, { width: 320, height: 260 });
+  expect(grid.last - grid.first + 1).toBeGreaterThanOrEqual(7);
+  expect(rows[0]?.cells.flatMap((cell) => listTexts(drawLogCell(cell)))).not.toContain('x=15');
+  expect(pointers).toHaveLength(3);
 });

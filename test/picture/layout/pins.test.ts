@@ -5,12 +5,12 @@ import { layOutPins } from '../../../src/picture/layout/pins.ts';
 const pinsAt = (...xs: number[]) => xs.map((x) => ({ x, width: 50 }));
 
 it('puts a label to the right of its stem, and slides it left to make room', () => {
-  expect(layOutPins(pinsAt(100, 300), 600, 30).map(({ left }) => left)).toEqual([100, 300]);
-  expect(layOutPins(pinsAt(100, 110), 600, 30).map(({ left }) => left)).toEqual([57, 110]);
+  expect(layOutPins(pinsAt(100, 300), 600, () => 30).map(({ left }) => left)).toEqual([100, 300]);
+  expect(layOutPins(pinsAt(100, 110), 600, () => 30).map(({ left }) => left)).toEqual([57, 110]);
 });
 
 it('merges pins that have no room', () => {
-  expect(layOutPins(pinsAt(100, 101, 102, 400), 600, 30).map(({ pins }) => pins.length)).toEqual([3, 1]);
+  expect(layOutPins(pinsAt(100, 101, 102, 400), 600, () => 30).map(({ pins }) => pins.length)).toEqual([3, 1]);
 });
 
 it('keeps every pin, in labels that touch their stems and neither overlap nor leave the row', () => {
@@ -18,7 +18,7 @@ it('keeps every pin, in labels that touch their stems and neither overlap nor le
   fc.assert(
     fc.property(fc.array(pin, { maxLength: 40 }), (pins) => {
       pins.sort((a, b) => a.x - b.x);
-      const groups = layOutPins(pins, 600, 30);
+      const groups = layOutPins(pins, 600, () => 30);
       expect(groups.flatMap((group) => group.pins)).toEqual(pins);
       let end = 0;
       for (const { left, width, pins: members } of groups) {

@@ -87,7 +87,7 @@ it('says what came of the second votes, until the next stop', async () => {
   expect(getKind()).toBe('broken');
   for (const [atUs, kind] of [
     [99_000, 'stop'],
-    [105_000, 'event'],
+    [105_000, 'state'],
   ] as const) {
     act(() => appStore.getState().seekTime(atUs));
     expect([getKind(), headline()]).toEqual([kind, null]);

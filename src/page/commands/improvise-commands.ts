@@ -1,0 +1,187 @@
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import { type ClusterAction, ELECTION_TIMER } from '../../engine/cluster/types.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { isQuorum } from '../../raft/configuration.ts';
+import { defaultScenario, emptyClusterScenario } from '../../run/scenario/defaults.ts';
+import { createMessyLogsScenario } from '../../run/scenario/messy-logs.ts';
+import { formatScenarioProblem } from '../../run/scenario/problem.ts';
+import type { Scenario } from '../../run/scenario/types.ts';
+import { createVariant } from '../../run/timeline/variant.ts';
+import { type CommandContext, createCommand, replayBlockedReason, type UiCommand } from '../store/command.ts';
+import { openMenu } from '../store/open-menu.ts';
+import { extendTimeline } from '../store/playhead.ts';
+import { appStore, currentTimeline, seekToCursor } from '../store/store.ts';
+import { createActionCommand, findActionRefusal } from './action-command.ts';
+import {
+  createSnapshotCommand,
+  getLeaderUnavailableReason,
+  isMembershipChangeEnabled,
+  requestChange,
+} from './server-commands.ts';
+import { findSplitVoteActions } from './split-vote.ts';
+import { listServerAddresses } from './topology.ts';
+
+/** What a lecturer asks for on the spur of the moment. Each is ordinary actions or settings, so a link carries it. */
+
+const MAX_SERVERS = 9;
+const CLUSTER_SIZES = [3, 5, 7];
+
+/** Their keys work while the menu is open. Small protocols have none of these. */
+export function listImproviseCommands(context: CommandContext): readonly UiCommand[] {
+  if (context.store.scenario.lesson !== undefined) return [];
+  const { world, text } = context;
+  const startAgain = (id: string, label: string, key: string, scenario: Scenario): UiCommand =>
+    createCommand(id, label, () => startNewCluster(scenario), { keys: [key] });
+  const { messyLogs, cluster } = text.actionBar.improvise;
+  return [
+    { ...createSplitVoteCommand(context), keys: ['V'] },
+    { ...createRestartAllCommand(context), keys: ['R'] },
+    { ...createLeaderSnapshotCommand(context), keys: ['S'] },
+    { ...createAddServerCommand(context), keys: ['A'] },
+    { ...createRemoveServerCommand(context), keys: ['X'] },
+    startAgain('messyLogs', messyLogs, 'L', createMessyLogsScenario(listServerAddresses(world).length)),
+    ...CLUSTER_SIZES.map((size) =>
+      startAgain(
+        `cluster.${size}`,
+        cluster(size),
+        String(size),
+        size === defaultScenario.servers ? defaultScenario : emptyClusterScenario(size),
+      ),
+    ),
+  ];
+}
+
+/** Opens the menu above its button or, where the action bar has none, at the bottom of the window. */
+export function openImproviseMenu(): void {
+  const { left = innerWidth / 2, top = innerHeight } =
+    document.querySelector('.action-improvise')?.getBoundingClientRect() ?? {};
+  openMenu({ kind: 'actions', menu: 'improvise' }, { x: left, y: top - 4 });
+}
+
+export function startNewCluster(scenario: Scenario): void {
+  appStore.getState().openScenario(scenario, { kind: 'custom' });
+  appStore.getState().play();
+}
+
+/** Plays on, also after work that has paused the run, because the point of these actions is what follows them. */
+function actAndPlay(actions: readonly ClusterAction[]): void {
+  appStore.getState().act(...actions);
+  appStore.getState().play();
+}
+
+function createSplitVoteCommand(context: CommandContext): UiCommand {
+  const { splitVote, noSplitVote } = context.text.actionBar.improvise;
+  const run = (): void => {
+    appStore.getState().pause();
+    appStore.playhead.runTask(findSplitVoteActions(appStore.getState()), (actions) => {
+      if (actions === null) appStore.getState().setNotice({ kind: 'info', text: noSplitVote });
+      else actAndPlay(actions);
+    });
+  };
+  const refusal = findActionRefusal(context, [
+    { do: 'fireTimer', server: 1, timer: ELECTION_TIMER },
+    { do: 'crash', server: 1 },
+  ]);
+  return createCommand('splitVote', splitVote, run, { reasonIfNot: refusal ?? replayBlockedReason(context) });
+}
+
+/** Restarts the crashed servers. If there are none, all crash first, as in a power failure. */
+function createRestartAllCommand(context: CommandContext): UiCommand {
+  const { restartAll, crashAndRestartAll } = context.text.actionBar.improvise;
+  const crashed = context.world.hosts.filter(({ up }) => !up).map(({ address }) => address);
+  const all = listServerAddresses(context.world);
+  const toActions = (what: 'crash' | 'restart', servers: readonly Address[]): ClusterAction[] =>
+    servers.map((server) => ({ do: what, server }));
+  return crashed.length > 0
+    ? createActionCommand(context, 'restartAll', restartAll, toActions('restart', crashed))
+    : createActionCommand(context, 'restartAll', crashAndRestartAll, [
+        ...toActions('crash', all),
+        ...toActions('restart', all),
+      ]);
+}
+
+function getSelectedServer({ store: { selection } }: CommandContext): Address | undefined {
+  return selection?.kind === 'server' ? selection.id : undefined;
+}
+
+/** The selected server takes the snapshot, or else the leader. */
+function createLeaderSnapshotCommand(context: CommandContext): UiCommand {
+  const { world, text, name, item, why } = context;
+  const host =
+    world.hosts.find(({ address }) => address === getSelectedServer(context)) ?? findCurrentLeader(world)?.host;
+  if (host === undefined) return item('snapshot', () => undefined, { reasonIfNot: why.noLeaderToAsk });
+  return { ...createSnapshotCommand(host, context), label: text.actionBar.improvise.snapshot(name(host.address)) };
+}
+
+export function createAddServerCommand(context: CommandContext): UiCommand {
+  const server: Address = listServerAddresses(context.world).length + 1;
+  const actions: ClusterAction[] = [{ do: 'join', server }, ...requestChange(context, { kind: 'addServer', server })];
+  const command = createMembershipCommand(context, 'newServer', context.text.menus.newServer, actions);
+  return server > MAX_SERVERS ? { ...command, reasonIfNot: context.why.noMoreServers } : command;
+}
+
+/** Empty unless membership changes are on, because only then can the server be added later. */
+export function listWaitingServerCommands(context: CommandContext): readonly UiCommand[] {
+  if (!isMembershipChangeEnabled(context)) return [];
+  const server: Address = listServerAddresses(context.world).length + 1;
+  const reasonIfNot = server > MAX_SERVERS ? context.why.noMoreServers : replayBlockedReason(context);
+  return [context.item('newWaitingServer', () => context.store.act({ do: 'join', server }), { reasonIfNot })];
+}
+
+/**
+ * Removes the selected server, or else the last voter that does not lead. A follower is shut down, if the others are a
+ * majority: it would not learn of its removal, and would depose every leader with its elections.
+ */
+function createRemoveServerCommand(context: CommandContext): UiCommand {
+  const { world, text, name, why } = context;
+  const leader = findCurrentLeader(world)?.raft;
+  const voters = leader?.configuration.voters ?? listServerAddresses(world);
+  const selected = voters.find((id) => id === getSelectedServer(context));
+  const server = selected ?? voters.findLast((id) => id !== leader?.id) ?? voters[0] ?? 1;
+  const running = world.hosts.filter(({ up }) => up).map(({ address }) => address);
+  const others = running.filter((id) => id !== server);
+  const shutsDown =
+    leader !== undefined && server !== leader.id && running.includes(server) && isQuorum(leader.configuration, others);
+  const actions: ClusterAction[] = [
+    ...(shutsDown ? [{ do: 'crash', server } as const] : []),
+    ...requestChange(context, { kind: 'removeServer', server }),
+  ];
+  const label = text.actionBar.improvise[shutsDown ? 'shutDownAndRemove' : 'remove'](name(server));
+  const command = createMembershipCommand(context, 'removeServer', label, actions);
+  return voters.length < 2 ? { ...command, reasonIfNot: why.alone } : command;
+}
+
+/** A leader refuses a change until the last one is committed. */
+function getChangeBlockedReason(context: CommandContext): string | null {
+  const leader = findCurrentLeader(context.world)?.raft;
+  const isChanging = leader !== undefined && leader.configurationIndex > leader.commitIndex;
+  return getLeaderUnavailableReason(context) ?? (isChanging ? context.why.changeUnderWay : null);
+}
+
+/** If membership changes are off, the command first continues in the same run with joint consensus switched on. */
+function createMembershipCommand(
+  context: CommandContext,
+  id: string,
+  label: string,
+  actions: readonly ClusterAction[],
+): UiCommand {
+  const reasonIfNot =
+    replayBlockedReason(context) ?? findActionRefusal(context, actions) ?? getChangeBlockedReason(context);
+  const run = (): void => {
+    if (isMembershipChangeEnabled(context)) return actAndPlay(actions);
+    appStore.getState().pause();
+    const state = appStore.getState();
+    const variant = createVariant(state.scenario, currentTimeline(state), (scenario) => ({
+      ...scenario,
+      raft: { ...scenario.raft, membership: 'joint' },
+    }));
+    if (!variant.ok)
+      return state.setNotice({ kind: 'problem', text: variant.error.map(formatScenarioProblem).join(' ') });
+    appStore.playhead.runTask(extendTimeline(variant.value.timeline, { steps: state.cursor.step }), () => {
+      state.openVariantBranch(variant.value, context.text.actionBar.improvise.withMembership);
+      seekToCursor(state.cursor);
+      actAndPlay(actions);
+    });
+  };
+  return createCommand(id, label, run, { reasonIfNot });
+}

@@ -1,0 +1,35 @@
+import { getHealCommand, getRestartCommand, getSendCommand } from '../commands/bar-commands.ts';
+import { suggestOperation } from '../commands/client-commands.ts';
+import { Button } from '../controls/button.tsx';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { type CommandContext, createCommandContext, isEnabled, type UiCommand } from '../store/command.ts';
+import { appStore } from '../store/store.ts';
+import type { Offer } from './situation.ts';
+
+const COMMANDS: { readonly [O in Offer]: (context: CommandContext) => UiCommand | null } = {
+  send: (context) => ({
+    ...getSendCommand(context, suggestOperation(context.world), false),
+    label: context.text.narration.situation.send,
+  }),
+  restart: getRestartCommand,
+  heal: (context) => getHealCommand(context, false),
+};
+
+/** The next move, inside the headline. It also resumes playback, so that its effect shows. */
+export function OfferButton({ offer }: { readonly offer: Offer }) {
+  const { world } = useDisplayedStep('picture');
+  const command = COMMANDS[offer](createCommandContext(world, appStore.getState()));
+  if (command === null || !isEnabled(command)) return null;
+  return (
+    <Button
+      className="quiet headline-offer"
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => {
+        command.run();
+        appStore.getState().play();
+      }}
+    >
+      {command.label}
+    </Button>
+  );
+}

@@ -1,0 +1,82 @@
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
+import type { World } from '../../engine/cluster/types.ts';
+import type { Server } from '../../raft/server.ts';
+import { getLeadershipStatus, type LeadershipStatus } from '../../run/why-not/stall.ts';
+import type { Messages } from '../../texts/index.ts';
+import type { TimelineStep } from '../controls/displayed-step.ts';
+import type { TextContext } from '../store/text.ts';
+
+/** A move that resolves what the picture shows. */
+export type Offer = 'send' | 'restart' | 'heal';
+
+/** The state of the cluster in a sentence or two. */
+export interface Situation {
+  readonly sentence: string;
+  /** False while one leader works or an ordinary election runs, which the picture shows well enough. */
+  readonly isRemarkable: boolean;
+  readonly offer?: Offer;
+}
+
+/** Says who leads and what keeps the cluster from committing, or else what the leader is doing. */
+export function describeSituation({ timeline, step }: TimelineStep, { text, name }: TextContext): Situation {
+  const { situation } = text.narration;
+  const world = timeline.worldAt(step);
+  const status = getLeadershipStatus(timeline.spec, world);
+  const running = world.hosts.flatMap(({ state, up }) => (up && state.kind === 'server' ? [state.raft] : []));
+  const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
+  const leadership = text.leadershipText(status, name);
+  const [newest, ...others] = status.leaders;
+  if (newest === undefined && status.cause === null) {
+    if (committed !== null && running.every(({ commitIndex }) => commitIndex < committed.index)) {
+      const unknown = situation.nobodyKnows(nameEntry(committed.log, committed.index, situation));
+      return { sentence: text.whyNotTexts.notHappened.anyLeader + text.betweenSentences + unknown, isRemarkable: true };
+    }
+    const timers = status.candidates.length === 0 ? text.betweenSentences + situation.timers : '';
+    return { sentence: leadership + timers, isRemarkable: false };
+  }
+  const leader = running.find(({ id }) => id === newest?.server);
+  if (leader === undefined || newest?.state !== 'followed' || others.length > 0)
+    return { sentence: leadership, isRemarkable: true, ...findRepair(status, world) };
+  if (leader.commitIndex < leader.log.lastIndex && leader.log.lastTerm < leader.currentTerm) {
+    const followers = running.filter(({ id }) => newest.answers.includes(id));
+    const sentence = explainOlderEntries(leader, followers, committed?.index ?? 0, { text, name });
+    return sentence === null
+      ? { sentence: leadership, isRemarkable: false }
+      : { sentence, isRemarkable: true, offer: 'send' };
+  }
+  if (status.candidates.length > 0 || newest.answers.length === 0)
+    return { sentence: leadership, isRemarkable: status.candidates.length > 0 };
+  return { sentence: describeWork(leader, name(leader.id), situation), isRemarkable: false };
+}
+
+type SituationTexts = Messages['narration']['situation'];
+
+/** A leader commits entries of older terms only together with one of its own. Null while it still repairs logs. */
+function explainOlderEntries(
+  { id, log, commitIndex }: Server,
+  followers: readonly Server[],
+  committedIndex: number,
+  { text, name }: Omit<TextContext, 'localize'>,
+): string | null {
+  const { situation } = text.narration;
+  if (committedIndex > commitIndex) return situation.cannotKnow(name(id), nameEntry(log, committedIndex, situation));
+  const isCopied = followers.every((follower) => follower.log.termAt(log.lastIndex) === log.lastTerm);
+  return isCopied ? situation.needsOwnEntry(name(id), nameEntry(log, log.lastIndex, situation)) : null;
+}
+
+function describeWork({ log, commitIndex, currentTerm }: Server, leader: string, texts: SituationTexts): string {
+  const count = log.lastIndex - commitIndex;
+  if (count <= 0) return texts.idle(leader, currentTerm);
+  return texts.copies(leader, count === 1 ? nameEntry(log, log.lastIndex, texts) : texts.entries(count));
+}
+
+function nameEntry(log: Server['log'], index: number, texts: SituationTexts): string {
+  const command = log.entryAt(index)?.command;
+  return command?.kind === 'client' ? formatCommandLabel(command) : texts.entry(index);
+}
+
+/** Offers a repair only if no leader can be elected without one. */
+function findRepair({ cause }: LeadershipStatus, { hosts, links }: World): Pick<Situation, 'offer'> {
+  if (cause?.key === 'tooFewRun') return hosts.some(({ up }) => !up) ? { offer: 'restart' } : {};
+  return cause !== null && cause.key !== 'leaderHangs' && links.some(({ cut }) => cut) ? { offer: 'heal' } : {};
+}

@@ -1,0 +1,149 @@
+import type { Page } from '@playwright/test';
+import { en } from '../../src/texts/en/index.ts';
+import { isEveryWay } from '../every-way.ts';
+import { expect, test } from './fixture.ts';
+import { createMomentLink, defaultScenarioWith } from './moments.ts';
+import {
+  getCursorPosition,
+  getCursorStep,
+  getEventsBetween,
+  getPageScenario,
+  getStateHash,
+  openMoment,
+  type TraceLine,
+} from './raftlight.ts';
+
+/** Plays a lecturer's demonstration at the automatic pace, on a virtual clock, and times what the headline says. */
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const FRAME_MS = 100;
+
+interface Frame {
+  readonly ms: number;
+  readonly step: number;
+  /** The large text, and the whole headline. */
+  readonly main: string;
+  readonly all: string;
+}
+
+interface VirtualClock {
+  /** Draws frames until the large text has not changed for `calmMs` and the headline matches the pattern. */
+  playUntil(pattern: string, calmMs: number): Promise<Frame[]>;
+}
+
+/** Runs in the page. Animation frames come only when the test asks for them. */
+function installVirtualClock(frameMs: number): void {
+  let waiting: FrameRequestCallback[] = [];
+  let ms = 0;
+  window.requestAnimationFrame = (callback) => waiting.push(callback);
+  const read = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
+  const clock: VirtualClock = {
+    async playUntil(pattern, calmMs) {
+      const { raftlight } = window as unknown as { raftlight: { position(): { step: number } } };
+      const frames: Frame[] = [];
+      for (let changedMs = ms; frames.length < 2000; ms += frameMs) {
+        const frame = { ms, step: raftlight.position().step, main: read('.headline-main'), all: read('.headline') };
+        if (frame.main !== frames.at(-1)?.main) changedMs = ms;
+        frames.push(frame);
+        if (ms - changedMs >= calmMs && new RegExp(pattern).test(frame.all)) return frames;
+        const due = waiting;
+        waiting = [];
+        for (const callback of due) callback(ms);
+        // React renders in a microtask.
+        await Promise.resolve();
+      }
+      throw new Error(`the headline never settled on ${pattern}: ${read('.headline')}`);
+    },
+  };
+  Object.assign(window, { clock });
+}
+
+function playUntil(page: Page, pattern: RegExp, calmMs: number): Promise<Frame[]> {
+  return page.evaluate(
+    ([source, calm]) => (window as unknown as { clock: VirtualClock }).clock.playUntil(source, calm),
+    [pattern.source, calmMs] as const,
+  );
+}
+
+/** Lists what must be told, from the trace alone: the step, and the words that tell it. */
+function listOutcomes(events: readonly TraceLine[]): (readonly [step: number, words: RegExp])[] {
+  const roleChanges = events.filter(({ type }) => type === 'RoleChanged');
+  const wonTerms = new Set(roleChanges.filter(({ to }) => to === 'leader').map(({ term }) => term));
+  const splitTerms = new Set<unknown>();
+  return events.flatMap((event): (readonly [number, RegExp])[] => {
+    const { type, step, server, from, to, term } = event;
+    if (type === 'RoleChanged' && from === 'leader') return [[step, new RegExp(`${server}.* steps? down`)]];
+    if (type === 'LogTruncated') return [[step, new RegExp(`(replaces|erases?) .*${server}|${server}.* erases?`)]];
+    const role = events.findLast(
+      (other) => other.server === server && other.step <= step && ['RoleChanged', 'Crashed'].includes(other.type),
+    )?.['to'];
+    if (type === 'CommitDecided' && from !== to && role === 'leader') return [[step, /commits /]];
+    if (type !== 'RoleChanged' || to !== 'candidate' || wonTerms.has(term) || splitTerms.has(term)) return [];
+    const hasRival = roleChanges.some((other) => other.step < step && other['to'] === to && other['term'] === term);
+    if (hasRival) splitTerms.add(term);
+    return hasRival ? [[step, /Split vote/]] : [];
+  });
+}
+
+/** Returns for how long the words stay in the headline, from when they first appear at or after the step. */
+function measureReadingMs(frames: readonly Frame[], step: number, words: RegExp): number {
+  const start = frames.findIndex((frame) => frame.step >= step && words.test(frame.all));
+  const end = frames.find((frame, nth) => nth > start && !words.test(frame.all)) ?? frames.at(-1);
+  return start < 0 ? 0 : (end?.ms ?? 0) - (frames[start]?.ms ?? 0);
+}
+
+/** Seed 10 is that of a new cluster. */
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 100);
+const SEEDS = [10, ...Array.from({ length: isEveryWay ? 20 : 1 }, (_, nth) => FIRST_SEED + nth)];
+
+for (const seed of SEEDS) {
+  test(`with seed ${seed}, consequences come within six seconds and outcomes stay for two`, async ({ page }) => {
+    await page.addInitScript(installVirtualClock, FRAME_MS);
+    await openMoment(page, await createMomentLink(defaultScenarioWith([], { seed }), 0));
+    const bar = page.getByRole('group', { name: en.actionBar.region });
+    const press = (name: string | RegExp) => bar.getByRole('button', { name }).click();
+    const choose = (name: RegExp, nth = 0) => page.getByRole('menuitem', { name }).nth(nth).click();
+    const frames: Frame[] = [];
+    const waits: number[] = [];
+    const demonstrate = async (act: () => Promise<unknown>, end: RegExp): Promise<void> => {
+      await act();
+      const played = await playUntil(page, end, 5000);
+      const [first] = played;
+      waits.push((played.find(({ main }) => main !== first?.main)?.ms ?? Infinity) - (first?.ms ?? 0));
+      frames.push(...played);
+    };
+    const sendTo = (state: RegExp) => async () => {
+      const [, leader] = state.exec(frames.at(-1)?.all ?? '') ?? [];
+      await press(en.actionBar.menus.send);
+      await choose(new RegExp(`^Send to ${leader}`));
+    };
+    await demonstrate(() => page.keyboard.press('Space'), /sends heartbeats/);
+    await demonstrate(() => press(en.actionBar.send), /is done/);
+    await demonstrate(() => press(/^Crash S/), /sends heartbeats|cannot know/);
+    await demonstrate(() => press(/^Restart S/), /follows/);
+    await demonstrate(() => press(/^Partition$/).then(() => choose(/with a minority/)), /reaches a majority/);
+    await demonstrate(sendTo(/(S\d) leads term \d+ but cannot commit/), /too few to commit/);
+    await demonstrate(sendTo(/(S\d) leads term \d+ and reaches/), /is done/);
+    await demonstrate(() => press(en.actionBar.heal), /never committed/);
+
+    const step = await getCursorStep(page);
+    const outcomes = listOutcomes(await getEventsBetween(page, 0, step));
+    const times = outcomes.map(([at, words]) => ({ at, words, ms: measureReadingMs(frames, at, words) }));
+    if (isEveryWay) {
+      const shortest = Math.min(...times.map(({ ms }) => ms));
+      const splits = outcomes.filter(([, words]) => words.test('Split vote')).length;
+      process.stdout.write(
+        `seed ${seed}: longest wait ${Math.max(...waits)} ms, shortest reading ${shortest} ms, ${splits} split votes\n`,
+      );
+    }
+    expect(outcomes.length, 'two commits, a step-down and two erasures').toBeGreaterThanOrEqual(5);
+    expect(times.filter(({ ms }) => ms < 2000)).toEqual([]);
+    expect(Math.max(...waits), `waits: ${waits.join(', ')}`).toBeLessThanOrEqual(6000);
+
+    // The pace and its lookahead leave no trace in the run.
+    const { atUs, branch } = await getCursorPosition(page);
+    const replayed = await createMomentLink(await getPageScenario(page), atUs / 1000);
+    expect([await getStateHash(page), branch]).toEqual([replayed.stateHash, 1]);
+  });
+}

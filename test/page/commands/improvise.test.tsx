@@ -1,0 +1,109 @@
+import { act, render } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it, onTestFinished } from 'vitest';
+import { stateHash } from '../../../src/engine/cluster/encode.ts';
+import { findCurrentLeader } from '../../../src/engine/cluster/leader.ts';
+import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
+import { installKeyboardShortcuts } from '../../../src/page/commands/keyboard-shortcuts.ts';
+import { listServerAddresses } from '../../../src/page/commands/topology.ts';
+import { serializeActions } from '../../../src/page/store/scenario-actions.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import { listRowUpdates } from '../../../src/run/story/current-row.ts';
+import { runTimeline } from '../../run-timeline.ts';
+import {
+  app,
+  applyActions,
+  getRaftState,
+  openDefaultRun,
+  seekToMs,
+  serverUpStates,
+  timeline,
+  world,
+} from '../page.tsx';
+
+function open(changes: Partial<Scenario> = {}, atMs = 900): void {
+  openDefaultRun(
+    { actions: [{ at: 700, do: 'submit', client: 'C1', command: 'set x 1', server: 'leader' }], ...changes },
+    atMs,
+  );
+  render(<ContextMenu />);
+  onTestFinished(installKeyboardShortcuts());
+}
+
+/** Presses a key in the menu and plays on. Checks that the scenario and the actions, which a link holds, give this run. */
+async function improvise(key: string, forMs: number): Promise<void> {
+  await userEvent.keyboard(`m${key}`);
+  act(() => {
+    while (app().progress !== null) appStore.playhead.frame(0);
+  });
+  seekToMs(app().cursor.atUs / 1000 + forMs);
+  const { step } = app().cursor;
+  const replayed = runTimeline({ ...app().scenario, actions: serializeActions(timeline().spec) }, { steps: step });
+  expect([stateHash(replayed.worldAt(step)), timeline().violations]).toEqual([stateHash(world()), []]);
+}
+
+const getVoters = () => findCurrentLeader(world())?.raft.configuration.voters;
+
+it.each([3, 4, 5, 7, 9].flatMap((servers) => [1, 2, 3].map((seed) => ({ servers, seed }))))(
+  'causes a split vote among $servers servers with seed $seed',
+  async (changes) => {
+    open(changes);
+    const { step } = app().cursor;
+    await improvise('v', 100);
+    expect(listRowUpdates(timeline(), step, app().cursor.step).some(({ splitsVote }) => splitsVote)).toBe(true);
+    expect(findCurrentLeader(world())).toBeNull();
+  },
+);
+
+it('says so if no timeouts split the vote, and changes nothing', async () => {
+  open({ servers: 1 });
+  await userEvent.keyboard('mv');
+  expect([app().notice?.text, timeline().spec.actions.length]).toEqual([expect.stringMatching(/^No timeouts/), 1]);
+});
+
+it('restarts the crashed servers, or else crashes and restarts all', async () => {
+  open();
+  applyActions({ do: 'crash', server: 2 }, { do: 'crash', server: 4 });
+  await improvise('r', 0);
+  expect([serverUpStates().includes(false), getRaftState(1).commitIndex]).toEqual([false, 1]);
+  await improvise('r', 0);
+  expect([serverUpStates().includes(false), getRaftState(1).commitIndex]).toEqual([false, 0]);
+});
+
+it('takes a snapshot on the leader, although none is taken automatically', async () => {
+  open();
+  await improvise('s', 20);
+  expect(getRaftState(1).log.baseIndex).toBe(1);
+});
+
+it('adds and removes a server in the run so far, however long, without a notice', async () => {
+  open({}, 900);
+  for (const atMs of [9000, 18_000]) seekToMs(atMs);
+  await improvise('a', 0);
+  await userEvent.keyboard('mx{Escape}');
+  expect(serverUpStates(), 'no removal during a change').not.toContain(false);
+  seekToMs(18_400);
+  expect([getVoters(), getRaftState(6).log.entryAt(1)?.command.kind]).toEqual([[1, 2, 3, 4, 5, 6], 'client']);
+  act(() => app().select({ kind: 'server', id: 3 }));
+  await improvise('x', 1000);
+  expect([getVoters(), getRaftState(1).currentTerm, app().notice]).toEqual([[1, 2, 4, 5, 6], 1, null]);
+});
+
+it.each([2, 3, 4, 5, 7, 9])('starts again with logs that a leader repairs, for %i servers', async (servers) => {
+  open({ servers });
+  await improvise('l', 0);
+  const listEnds = () =>
+    listServerAddresses(world()).map((id) => `${getRaftState(id).log.lastIndex} ${getRaftState(id).log.lastTerm}`);
+  expect(new Set(listEnds()).size).toBeGreaterThanOrEqual(3);
+  seekToMs(1000);
+  expect([new Set(listEnds()), timeline().violations]).toEqual([new Set(['6 4']), []]);
+});
+
+it.each([3, 5, 7])('starts again with %i servers, which can be undone', async (size) => {
+  open({ servers: 4 });
+  await improvise(String(size), 0);
+  expect(listServerAddresses(world())).toHaveLength(size);
+  act(() => app().undo());
+  expect(listServerAddresses(world())).toHaveLength(4);
+});

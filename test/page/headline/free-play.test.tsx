@@ -1,0 +1,146 @@
+import { act, render, screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, it } from 'vitest';
+import { LogsView } from '../../../src/page/cluster/logs-view.tsx';
+import { Headline } from '../../../src/page/headline/headline.tsx';
+import { getFixedSpeed } from '../../../src/page/store/playback-speed.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { PlaybackBar } from '../../../src/page/timeline/timeline-bar.tsx';
+import type { Scenario } from '../../../src/run/scenario/types.ts';
+import {
+  app,
+  applyActions,
+  getRaftState,
+  openDefaultRun,
+  openSceneAt,
+  seekStep,
+  seekToMs,
+  timeline,
+} from '../page.tsx';
+import { stubElementSize } from '../stub-element-size.ts';
+
+stubElementSize(700, 400);
+
+const read = (part: 'main' | 'below') => document.querySelector(`.headline-${part}`)?.textContent.trim() ?? '';
+
+/** S1 leads from 40 ms on, and S2 is the next to time out. */
+const THREE: Partial<Scenario> = {
+  servers: 3,
+  network: { latencyMs: 10 },
+  timers: { scriptMs: { S1: [20], S2: [160, 160, 160, 160, 160, 160], S3: [290, 290, 290, 290, 290, 290] } },
+};
+
+/** S1 takes x=8 while it is cut off, and S2 commits x=9 at the same index. */
+const TWO_LEADERS: Partial<Scenario> = {
+  ...THREE,
+  actions: [
+    { at: 100, do: 'partition', groups: [['S1'], ['S2', 'S3']] },
+    { at: 110, do: 'submit', client: 'C1', server: 'S1', command: 'set x 8' },
+    { at: 400, do: 'submit', client: 'C1', server: 'S2', command: 'set x 9' },
+    { at: 600, do: 'healAll' },
+  ],
+};
+
+/** Plays at the current speed, and returns for how many wall-clock ms each main text showed. */
+function play(untilMs: number): Map<string, number> {
+  const shown = new Map<string, number>();
+  act(() => app().play());
+  while (appStore.playhead.displayUs < untilMs * 1000) {
+    act(() => appStore.playhead.frame(100));
+    const text = `${read('main')} ${read('below')}`;
+    shown.set(text, (shown.get(text) ?? 0) + 100);
+  }
+  return shown;
+}
+
+const sumMs = (shown: Map<string, number>, words: RegExp): number =>
+  [...shown].reduce((sum, [text, ms]) => sum + (words.test(text) ? ms : 0), 0);
+
+it('keeps the last row through the heartbeats after it, and names an event only after a step', () => {
+  openDefaultRun(TWO_LEADERS);
+  seekStep(3500);
+  seekToMs(app().cursor.atUs / 1000);
+  render(<Headline />);
+  expect(read('main')).toBe(
+    'S2 replaces x=8 with x=9 on S1. x=8 was never committed. S1 learns of term 2 from S2 and steps down.',
+  );
+  expect(read('below')).toBe('S2 leads term 2, and sends heartbeats to the others.');
+  act(() => app().stepForward());
+  expect(document.querySelector('.headline')).toHaveAttribute('data-kind', 'event');
+  act(() => app().play());
+  act(() => app().pause());
+  expect(read('main')).toMatch(/^S2 replaces x=8/);
+});
+
+it('leaves a replaced entry in the table, struck out, until the next row', () => {
+  openDefaultRun(TWO_LEADERS, 900);
+  render(<LogsView />);
+  expect([...document.querySelectorAll('.replaced-entry')].map(({ textContent }) => textContent)).toEqual(['1x=8']);
+  applyActions({ do: 'crash', server: 3 });
+  expect(document.querySelector('.replaced-entry')).toBeNull();
+});
+
+it('tells rows of the same instant together', () => {
+  openDefaultRun(THREE, 100);
+  render(<Headline />);
+  applyActions({ do: 'crash', server: 2 }, { do: 'pause', server: 3 });
+  expect(read('main')).toBe('S2 crashes. S3 is frozen.');
+});
+
+it('explains a lock that no server knows of, and offers the command that ends it', async () => {
+  const actions: Scenario['actions'] = [
+    { at: 100, do: 'submit', client: 'C1', server: 'S1', command: 'set x 4' },
+    { at: 135, do: 'crash', server: 'S1' },
+  ];
+  openDefaultRun({ ...THREE, actions }, 150);
+  render(<Headline />);
+  expect(read('below')).toBe('No server leads. No running server knows yet that x=4 is committed.');
+  seekToMs(500);
+  expect(read('below')).toMatch(/^S2 cannot know yet that x=4 is committed/);
+  await userEvent.click(screen.getByRole('button', { name: 'Send a command' }));
+  play(600);
+  expect([getRaftState(2).commitIndex, screen.queryByRole('button')]).toEqual([2, null]);
+});
+
+it('names a split vote behind a partition, and holds it long enough to be read', () => {
+  const timers = { scriptMs: { S1: [20], S3: [200, 200, 200], S4: [290, 290, 290], S5: [203, 203, 203] } };
+  const actions: Scenario['actions'] = [
+    {
+      at: 45,
+      do: 'partition',
+      groups: [
+        ['S1', 'S2'],
+        ['S3', 'S4', 'S5'],
+      ],
+    },
+  ];
+  openDefaultRun({ network: { latencyMs: 10 }, timers, actions }, 50);
+  render(<Headline />);
+  const shown = play(420);
+  expect(sumMs(shown, /Split vote: nobody has 3 votes/)).toBeGreaterThanOrEqual(3000);
+  expect(sumMs(shown, /^The network splits/), 'the wait for the first candidate').toBeLessThan(4000);
+});
+
+it('plays the same run at the automatic pace as at a fixed speed, without simulating ahead', () => {
+  const runs = [null, 1].map((speed) => {
+    openDefaultRun(TWO_LEADERS);
+    app().setSpeed(speed);
+    play(800);
+    expect(timeline().steps).toBe(app().cursor.step);
+    return timeline().worldAt(timeline().index.stepAt(800_000));
+  });
+  expect(runs[0]).toEqual(runs[1]);
+});
+
+it('is automatic unless the scenario, the user or a frame fixes the speed', async () => {
+  await openSceneAt('split-vote');
+  expect(getFixedSpeed(app())).toBe(0.02);
+  openDefaultRun();
+  expect(getFixedSpeed(app())).toBeNull();
+  expect(getFixedSpeed({ ...app(), view: { mode: 'embed' } })).toBe(0.01);
+  render(<PlaybackBar />);
+  expect(screen.getByRole('button', { name: 'Auto speed' })).not.toHaveClass('changed');
+  act(() => app().setSpeed(0.5));
+  openDefaultRun();
+  expect(screen.getByRole('button', { name: '1/2× speed' })).toHaveClass('changed');
+});
