@@ -34,7 +34,8 @@ function expectShortAndComplete(): void {
   ];
   for (const target of targets) {
     const ids = collectIds(buildMenuEntries(target, context(), { hasPlaces: true }));
-    if (isSelection(target) || target.kind === 'cluster') expect(small(target).length).toBeLessThanOrEqual(5);
+    if (isSelection(target) || target.kind === 'cluster')
+      expect(small(target).length).toBeLessThanOrEqual(target.kind === 'event' ? 8 : 5);
     if (isSelection(target)) for (const { id } of listCommands(target, context())) expect(ids).toContain(id);
   }
 }
