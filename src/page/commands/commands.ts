@@ -24,11 +24,13 @@ export function listCommands(target: MenuTarget, context: CommandContext): reado
   if (target.kind === 'page' || target.kind === 'cluster')
     return [...listPageCommands(context), ...whyNotCommands({ kind: 'cluster' }, context)];
   const details = detailsCommands(target, context);
-  const others = [
+  const questions = whyNotCommands(target, context);
+  const commands = [
     ...targetCommands(target, context),
-    ...getTools().flatMap(({ commands }) => commands?.(target, context) ?? []),
-    ...whyNotCommands(target, context),
+    ...getTools().flatMap((tool) => tool.commands?.(target, context) ?? []),
   ];
+  // An event has a question only if it is a refusal, and then the question matters most.
+  const others = target.kind === 'event' ? [...questions, ...commands] : [...commands, ...questions];
   // Seeing who has an entry is the main reason to click on it.
   if (target.kind === 'entry') return withOptions({ contextMenu: 'compact' }, [...details, ...others]);
   return withOptions({ contextMenu: 'full' }, [...others, ...details]);

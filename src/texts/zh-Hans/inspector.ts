@@ -145,7 +145,7 @@ export const inspector: Messages['inspector'] = {
 export const events: Messages['events'] = {
   search: '搜索事件',
   find: '查找…',
-  searchExample: '词语（如 投票 S3）或条件（如 event.term > 2）',
+  searchExample: '词语（如“投票 S3”）或条件（如 event.term > 2）',
   found: (count) => (count === 0 ? '未找到' : `找到 ${count} 个`),
   previous: '上一个结果',
   next: '下一个结果',

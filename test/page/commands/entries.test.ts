@@ -40,7 +40,7 @@ function expectShortAndComplete(): void {
   }
 }
 
-it('has at most twelve entries in a menu and five in a small one, and loses no command, with all extensions on', () => {
+it('has at most twelve entries in a menu and five in a small one (eight for an event), and loses no command, with all extensions on', () => {
   const raft = {
     membership: 'joint',
     leadershipTransfer: true,

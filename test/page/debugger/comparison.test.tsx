@@ -84,7 +84,7 @@ it('shows a bug beside Raft as two stories with one beginning, and steps through
   act(() => void openBesideVariant({ scenario, change: withRaftRules, names: ['bug', 'Raft'] }));
   act(() => app().jump(['violation'], 1));
   render(<ComparisonView />);
-  const first = await screen.findByRole('button', { name: /^They first differ at event/ }, { timeout: 5000 });
+  const first = await screen.findByRole('button', { name: /^They first differ at event/ });
   const rowsOf = (name: string) => within(screen.getByRole('region', { name }));
   expect(screen.getByRole('region', { name: 'bug' })).toHaveTextContent('Not Raft');
   expect(screen.getByRole('region', { name: 'Raft' })).not.toHaveTextContent('Not Raft');

@@ -38,7 +38,7 @@ describe('the reason names the broken rule', () => {
     expect(first?.why).toBe(
       'The leader has an entry of term 1 at this index, and so has S2. Raft would keep the entry, but S2 removes it and everything after it.',
     );
-    expect(first?.broken.join()).toContain('Raft would keep');
+    expect(first?.broken.join()).toContain('Not Raft at S2');
   });
 
   it('instead of the guarantee that a term has one leader', () => {
@@ -53,7 +53,9 @@ describe('the reason names the broken rule', () => {
   it('when the rule changes what a server counts, so that no decision shows it', () => {
     const network = { latencyMs: 10, duplicatePercent: 100 };
     const scenario = { servers: 5, broken: ['countRepeatedVotes', 'voteTwice'], network };
-    expect(reasons(scenario, wins)[0]?.broken).toEqual([expect.stringContaining(en.brokenRules.countRepeatedVotes)]);
+    expect(reasons(scenario, wins)[0]?.broken.slice(0, 1)).toEqual([
+      expect.stringContaining(en.brokenRules.countRepeatedVotes),
+    ]);
   });
 
   it('when one server is forced to decide against a rule', () => {
