@@ -79,7 +79,7 @@ const served = {
         'page/headline/next-button.tsx',
         'page/headline/repair-suggestions.tsx',
         'tools/list.ts',
-        'page/controls/lazy-module.ts', // only the tools import it, through the page's entry modules
+        'page/scene/narrator.ts',
       ),
       chunkGroup(
         'panels',
