@@ -8,6 +8,7 @@ import { type FocusJson, getChoiceText } from '../../run/scenario/types.ts';
 import { formatGuess, toCorrectGuess } from '../../texts/describe/guess.ts';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { growFromClickedCard, useEnterAnimation } from '../controls/motion.ts';
+import { isLeaderBetOpen } from '../scene/bet.ts';
 import { computeCorrectAnswer, getDisplayedQuestion, isAwaitingAnswer } from '../scene/quiz.ts';
 import { useAppState, useAppStateShallow } from '../store/hooks.ts';
 import { getStopAtCursor } from '../store/scene-stops.ts';
@@ -42,7 +43,9 @@ export function Headline() {
   const content = useAppStateShallow((state) => buildHeadline(state, texts, paced));
   const { kind, tag = '', above = '', main, offer } = content;
   const [large, small] = splitMainText(main);
-  const below = small !== '' && content.isBelowOptional === true ? '' : (content.below ?? '');
+  // The bet takes the place of an optional line, so that its buttons do not move.
+  const isBetOpen = useAppState((state) => isLeaderBetOpen(state, state.bet));
+  const below = (small !== '' || isBetOpen) && content.isBelowOptional === true ? '' : (content.below ?? '');
   // Only scene narration is animated in; the other texts change too often during playback.
   const box = useEnterAnimation<HTMLElement>(
     ['row', 'event', 'state', 'whatIf', 'broken'].includes(kind) ? null : main,
