@@ -23,15 +23,15 @@ function demonstrate(seed: number): { readonly waits: number[]; readonly reading
   const play = (action?: ClusterAction): void => {
     if (action !== undefined) timeline = timeline.branch(timeline.steps, [{ place: { atUs }, action }]);
     const pacer = new Pacer(timeline);
-    let shown: { row: number; step: number; outcomeMs: number | null } | null = null;
+    let shown: { row: number; step: number; outcomeMs: number | null } = { row: -1, step: 0, outcomeMs: null };
     const changes: number[] = [];
     for (let ms = 0, updatedMs = 0; ms - updatedMs < CALM_MS || getLeader() === 0; ms += FRAME_MS) {
       timeline.extendTo({ atUs });
       const update = findCurrentRows(timeline, timeline.steps).at(-1);
       const row = update === undefined ? 0 : getFirstStep(update.row).step;
-      if (shown?.row !== row) {
-        if (shown !== null && shown.outcomeMs !== null) readings.push(ms - shown.outcomeMs);
-        if (shown !== null) changes.push(ms);
+      if (shown.row !== row) {
+        if (shown.outcomeMs !== null) readings.push(ms - shown.outcomeMs);
+        if (ms > 0) changes.push(ms);
         shown = { row, step: 0, outcomeMs: null };
       }
       if (update !== undefined && update.step.step !== shown.step) {
