@@ -1,5 +1,6 @@
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import type { World } from '../../engine/cluster/types.ts';
+import type { CommittedPrefix } from '../../picture/figure/log-facts.ts';
 import type { Server } from '../../raft/server.ts';
 import { getLeadershipStatus, type LeadershipStatus } from '../../run/why-not/stall.ts';
 import type { Messages } from '../../texts/index.ts';
@@ -26,14 +27,8 @@ export function describeSituation({ timeline, step }: TimelineStep, { text, name
   const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
   const leadership = text.leadershipText(status, name);
   const [newest, ...others] = status.leaders;
-  if (newest === undefined && status.cause === null) {
-    if (committed !== null && running.every(({ commitIndex }) => commitIndex < committed.index)) {
-      const unknown = situation.nobodyKnows(nameEntry(committed.log, committed.index, situation));
-      return { sentence: text.whyNotTexts.notHappened.anyLeader + text.betweenSentences + unknown, isRemarkable: true };
-    }
-    const timers = status.candidates.length === 0 ? text.betweenSentences + situation.timers : '';
-    return { sentence: leadership + timers, isRemarkable: false };
-  }
+  if (newest === undefined && status.cause === null)
+    return describeElection(status, running, committed, { text, name });
   const leader = running.find(({ id }) => id === newest?.server);
   if (leader === undefined || newest?.state !== 'followed' || others.length > 0)
     return { sentence: leadership, isRemarkable: true, ...findRepair(status, world) };
@@ -47,6 +42,22 @@ export function describeSituation({ timeline, step }: TimelineStep, { text, name
   if (status.candidates.length > 0 || newest.answers.length === 0)
     return { sentence: leadership, isRemarkable: status.candidates.length > 0 };
   return { sentence: describeWork(leader, name(leader.id), situation), isRemarkable: false };
+}
+
+/** No server leads, and nothing keeps one from winning. */
+function describeElection(
+  status: LeadershipStatus,
+  running: readonly Server[],
+  committed: CommittedPrefix | null,
+  { text, name }: Omit<TextContext, 'localize'>,
+): Situation {
+  const { situation } = text.narration;
+  if (committed !== null && running.every(({ commitIndex }) => commitIndex < committed.index)) {
+    const unknown = situation.nobodyKnows(nameEntry(committed.log, committed.index, situation));
+    return { sentence: text.whyNotTexts.notHappened.anyLeader + text.betweenSentences + unknown, isRemarkable: true };
+  }
+  const timers = status.candidates.length === 0 ? text.betweenSentences + situation.timers : '';
+  return { sentence: text.leadershipText(status, name) + timers, isRemarkable: false };
 }
 
 type SituationTexts = Messages['narration']['situation'];
