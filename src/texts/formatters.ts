@@ -2,7 +2,7 @@ import type { BrokenRuleName } from '../engine/broken-rules/broken-rules.ts';
 import type { EditProblem, ServerEdit } from '../engine/cluster/edit.ts';
 import type { CommandResult } from '../engine/cluster/sessions.ts';
 import type { ClusterAction, FinishedOperation, TraceEvent, WireMessage } from '../engine/cluster/types.ts';
-import type { ProcessValues as Remembered } from '../engine/protocols/process.ts';
+import type { ProcessMessage, ProcessNote, ProcessValues as Remembered } from '../engine/protocols/process.ts';
 import type { Violation } from '../engine/safety/invariants.ts';
 import type { Address } from '../engine/simulation/types.ts';
 import type { ClaimVerdict } from '../run/query/scan.ts';
@@ -68,6 +68,9 @@ export function createTextFormatters(texts: TextTemplates) {
       getLessonFormatters().summarizeProcessState(values, leads, { name, texts }),
     fieldsOf: (values: Remembered, name: HostNamer) =>
       getLessonFormatters().formatProcessFields(values, { name, texts }),
+    payloadOf: (message: ProcessMessage, name: HostNamer) =>
+      getLessonFormatters().describePayload(message, { name, texts }),
+    labelOf: (note: ProcessNote) => getLessonFormatters().labelLessonEvent(note, texts),
     chosenText: (values: readonly string[]) => getLessonFormatters().describePaxosChosenValues(values, texts),
     moneyText: (balances: number, onTheWay: number, writtenDown: number | null) =>
       getLessonFormatters().describeMoneyTotals(balances, onTheWay, writtenDown, texts),

@@ -1,5 +1,10 @@
 import type { ProcessValues } from './process.ts';
 
+/** Returns whether these are the values of a process on a ring, in Chord or in the ring election. */
+export function formsRing(values: ProcessValues): boolean {
+  return 'successors' in values || ('coordinator' in values && 'pending' in values);
+}
+
 /** Returns whether these are the values of a Chord ring position that no node occupies. */
 export function isEmptyChordPosition(values: ProcessValues): boolean {
   return String(values['successors'] ?? ' ') === '';

@@ -1,6 +1,11 @@
 import { memo, useLayoutEffect, useMemo } from 'react';
 import { createPortal } from 'react-dom';
-import { buildClusterAnnotations, buildProcessFigure, listViolatingServers } from '../../picture/figure/cluster.ts';
+import {
+  type AddLessonMarks,
+  buildClusterAnnotations,
+  buildProcessFigure,
+  listViolatingServers,
+} from '../../picture/figure/cluster.ts';
 import { buildNetworkFigure, type LinkFigure, type NetworkFigure } from '../../picture/figure/connections.ts';
 import type { ClusterDrawContext } from '../../picture/figure/hosts.ts';
 import { SvgMarks } from '../../picture/marks/drawing.tsx';
@@ -20,10 +25,11 @@ interface Props {
   readonly above: SVGGElement;
   readonly isDragging: boolean;
   readonly focus: StopFocus | null;
+  readonly addLessonMarks?: AddLessonMarks;
 }
 
 /** The lazily loaded layers of the cluster: links, cuts, annotations and lesson processes. */
-export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging, focus }: Props) {
+export default function ClusterAnnotations({ drawn, setting, parts, above, isDragging, focus, addLessonMarks }: Props) {
   const { world, timeline, step } = drawn;
   const network = useMemo(() => buildNetworkFigure(world.links, setting), [world.links, setting]);
   const selected = useAppState(({ selection }) => (selection?.kind === 'server' ? selection.id : null));
@@ -32,6 +38,8 @@ export default function ClusterAnnotations({ drawn, setting, parts, above, isDra
   const localize = useSceneTextLocalizer();
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     timeline,
+    step,
+    addLessonMarks,
     atFault: listViolatingServers(drawn),
     events,
     selected,

@@ -4,6 +4,7 @@ import { buildHostFigure, type ClusterDrawContext } from '../../picture/figure/h
 import { type ClusterLayout, findHostByAddress, layOutCluster } from '../../picture/layout/cluster-layout.ts';
 import type { Size } from '../../picture/layout/point.ts';
 import type { RenderedStep } from '../controls/displayed-step.ts';
+import { lazyComponent } from '../controls/lazy-component.ts';
 import { findSelectionForElement } from '../controls/pointing.ts';
 import { isCommitmentHidden, type StopFocus } from '../scene/focus.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -12,6 +13,8 @@ import { useHostNamer, useText } from '../store/text.ts';
 import type { ClusterAnimator } from './cluster-animator.ts';
 import ClusterAnnotations from './cluster-annotations.tsx';
 import { HostNode } from './host-node.tsx';
+
+const LessonAnnotations = lazyComponent(() => import('./lesson-annotations.tsx'));
 
 export function useClusterLayout({ world }: RenderedStep, { width, height }: Size): ClusterLayout {
   const addresses = world.hosts.map((host) => host.address).join();
@@ -49,9 +52,10 @@ export function ClusterRing({ drawn, scene, parts, isDragging = false, focus = n
     (address) => findHostByAddress(drawn.world, scene, address) ?? [],
   );
   const { setHover } = appStore.getState();
+  const Annotations = setting.spec.lesson === undefined ? ClusterAnnotations : LessonAnnotations;
   return (
     <g>
-      {above && <ClusterAnnotations {...{ drawn, setting, parts, above, isDragging, focus }} />}
+      {above && <Annotations {...{ drawn, setting, parts, above, isDragging, focus }} />}
       <g ref={parts.roads} />
       {hosts
         .filter(({ state }) => state.kind !== 'process')

@@ -108,22 +108,37 @@ export function hasSceneMovedOn(state: AppState, { step }: Violation): boolean {
 
 /** Returns the scene's narration for the current position, or null if it has none. */
 function describeScene(state: AppStore, texts: TextContext): HeadlineContent | null {
-  const { localize, text } = texts;
+  const { localize } = texts;
   const { scenario, cursor, playing } = state;
   const question = getDisplayedQuestion(state);
   const stopJson = getStopAtCursor(state);
   if (question !== null) return describeQuestion(state, texts, question);
   if (stopJson !== null) return { kind: 'stop', main: localize(stopJson.text) };
   if (scenario.beats === undefined || playing || cursor.step > 0 || cursor.atUs > 0) return null;
-  const { title = text.topbar.untitled, about } = scenario;
+  return describeOpening(state, texts);
+}
+
+/** A scene opens with the question that its summary begins with, if it has one. */
+function describeOpening(state: AppStore, { localize, text, name }: TextContext): HeadlineContent {
+  const { title = text.topbar.untitled, about = '' } = state.scenario;
+  const [, question, summary = ''] = /^([^.。?？]+[?？])?\s*(.*)$/s.exec(localize(about)) ?? [];
   // Presentation mode has no title bar, and the scene's summary could give away the speaker's questions.
-  if (getLayout(state).isEnlarged) return { kind: 'opening', main: localize(title) };
-  const main = describeStep({ timeline: currentTimeline(state), step: 0 }, text, texts.name);
-  if (about === undefined) return { kind: 'opening', main };
+  if (getLayout(state).isEnlarged)
+    return {
+      kind: 'opening',
+      ...(question !== undefined && { above: localize(title) }),
+      main: question ?? localize(title),
+    };
+  const main = question ?? describeStep({ timeline: currentTimeline(state), step: 0 }, text, name);
+  if (summary === '') return { kind: 'opening', main };
   // Only the summary's first sentence describes the setup. The rest would give away the answers.
-  const [situation = ''] = localize(about).split(/(?<=\. |。)/);
-  const asks = scenario.beats.some((stop) => stop.question !== undefined);
-  return { kind: 'opening', main, tag: text.scenePlayback.ahead, above: asks ? situation : localize(about) };
+  const [situation = ''] = summary.split(/(?<=\. |。)/);
+  return {
+    kind: 'opening',
+    main,
+    tag: text.scenePlayback.ahead,
+    above: sceneHasQuestions(state) ? situation : summary,
+  };
 }
 
 function describeQuestion(

@@ -7,6 +7,8 @@ import type { ScreenSize, Viewport } from '../store/view-types.ts';
 export interface SceneFacts {
   readonly isLesson: boolean;
   readonly hasDiagram: boolean;
+  /** The cluster, unless a small protocol is about something else. */
+  readonly mainPane: PaneId;
   /** The pane that the scene shows beside the cluster, or 'cluster' if it shows none. */
   readonly primaryPane: PaneId;
   /** Whether the server table matters more than the cluster, where only one of them fits. */
@@ -167,7 +169,7 @@ function arrangeDebugger(open: readonly PaneId[], inputs: Inputs): NonNullable<L
   const rules = open.filter((pane) => pane === 'rules');
   return {
     story: createSlot(['story', 'spaceTime', ...listOfferedLists(inputs), ...rules], inputs),
-    table: createSlot(open.includes('picture') ? ['picture', 'logs'] : ['logs'], inputs),
+    table: createSlot(open.includes('picture') && !inputs.scene.isLesson ? ['picture', 'logs'] : ['logs'], inputs),
     side: inputs.isRoomy ? null : createSlot(['logs', 'details'], inputs),
   };
 }
@@ -190,8 +192,7 @@ function chooseShell({ view: { route, isOpeningLink, view } }: Inputs): Layout['
 }
 
 function listOfferedPanes({ isLesson, hasDiagram }: SceneFacts): readonly PaneId[] {
-  if (isLesson) return DEBUGGER_PANES;
-  return [...(hasDiagram ? (['picture'] as const) : []), ...DEBUGGER_PANES, 'rules'];
+  return [...(hasDiagram ? (['picture'] as const) : []), ...DEBUGGER_PANES, ...(isLesson ? [] : (['rules'] as const))];
 }
 
 function isPaneOpen(pane: PaneId, { view, isRoom, choice, wanted }: Inputs): boolean {
@@ -207,9 +208,10 @@ function isPaneOpen(pane: PaneId, { view, isRoom, choice, wanted }: Inputs): boo
 function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (readonly PaneId[])[] {
   const { scene, screen, isSmall, given } = inputs;
   if (inputs.isRoom && inputs.view.overlay.showsStory) return [['story']];
+  if (scene.isLesson && given.length === 0) return arrangeLesson(open, inputs);
   const [main = 'cluster'] = given.includes('cluster') ? [] : given;
   const beside = open.filter((pane) => pane !== main);
-  const hasOwnTable = !scene.isLesson && given.length === 0;
+  const hasOwnTable = given.length === 0;
   const fitsOnePane = screen === 'phone' || screen === 'room';
   if (hasOwnTable && scene.isTableAlone && fitsOnePane && beside.join() === 'logs') return [['logs']];
   if (isSmall) return arrangePhone(main, beside, hasOwnTable, inputs);
@@ -218,6 +220,23 @@ function arrangePicture(open: readonly PaneId[], inputs: Inputs): readonly (read
   const groups = beside.length > 2 ? TAB_GROUPS : beside.map((pane) => [pane]);
   const slots = groups.map((panes) => panes.filter((pane) => beside.includes(pane)));
   return [[main], ...slots.filter((panes) => panes.length > 0)];
+}
+
+/** A drawing has the cluster beside it where there is space, because that is where the user acts on a process. */
+function arrangeLesson(open: readonly PaneId[], inputs: Inputs): (readonly PaneId[])[] {
+  const { scene, screen, isSmall, isTall, isRoom, isFrame } = inputs;
+  const main = scene.mainPane;
+  const beside = open.filter((pane) => pane !== main);
+  if (!isSmall) {
+    const panes: readonly PaneId[] = beside.length === 0 && main === 'picture' && !isRoom ? ['cluster'] : beside;
+    return panes.length === 0 ? [[main]] : [[main], panes];
+  }
+  const offered = isRoom || isFrame ? beside : [...listOfferedPanes(scene), ...listOfferedLists(inputs)];
+  const tabs = [...new Set<PaneId>([main, 'cluster', ...offered])];
+  const stacks = screen === 'phone' && isTall && scene.primaryPane === 'logs' && beside.includes('logs');
+  if (!stacks) return [tabs];
+  const others = tabs.filter((pane) => pane !== 'logs');
+  return createSlot(others, inputs).active === main ? [others, ['logs']] : [others];
 }
 
 /**
@@ -244,7 +263,8 @@ function arrangePhone(
 
 /** The active pane is the one that was requested last or, before any request, the one that frame or scene needs. */
 function createSlot(panes: readonly PaneId[], { view, scene, choice, given, wanted }: Inputs): PaneSlot {
-  const needed = given[0] ?? (scene.primaryPane !== 'logs' || scene.asksForTap ? scene.primaryPane : undefined);
+  const isPrimaryNeeded = !scene.isLesson && (scene.primaryPane !== 'logs' || scene.asksForTap);
+  const needed = given[0] ?? (isPrimaryNeeded ? scene.primaryPane : undefined);
   const [active = 'cluster'] = [...view.tabs, needed, ...panes].flatMap((name) =>
     panes.filter((pane) => pane === name),
   );

@@ -2,6 +2,7 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
 import { getTablePlacement } from '../scene/focus.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
+import { shouldShowFileSystemComparison } from '../scene/spoiler-guards.ts';
 import { isOwnRun } from '../store/branching.ts';
 import { getBesideBranch } from '../store/comparison.ts';
 import { useAppState } from '../store/hooks.ts';
@@ -13,22 +14,25 @@ import type { AppState } from '../store/types.ts';
 import type { ScreenSize } from '../store/view-types.ts';
 import type { Layout, SceneFacts } from './layout.ts';
 import { computeLayout, PANES_BY_LINK_NAME } from './layout.ts';
+import { getLessonPanes } from './lesson-panes.ts';
 
 /** Connects the pure layout function to the store and the window. */
 
 function getPrimaryPane(state: AppState): PaneId {
-  const { lesson, view } = state.scenario;
+  const lesson = getLessonPanes(state);
   const focus = PANES_BY_LINK_NAME.get(getLastReachedStop(state)?.focus?.view);
   if (focus !== undefined) return focus;
   if (getSceneDiagram(state) !== 'none') return 'picture';
-  if (lesson !== undefined) return (view?.stamps ?? 'none') === 'none' ? 'logs' : 'spaceTime';
+  if (lesson !== null) return lesson.hasTable === true || shouldShowFileSystemComparison(state) ? 'logs' : 'cluster';
   return getTablePlacement(state) === 'folded' ? 'cluster' : 'logs';
 }
 
 function getSceneFacts(state: AppState): SceneFacts {
+  const lesson = getLessonPanes(state);
   return {
-    isLesson: state.scenario.lesson !== undefined,
-    hasDiagram: getSceneDiagram(state) !== 'none',
+    isLesson: lesson !== null,
+    hasDiagram: getSceneDiagram(state) !== 'none' || lesson?.drawing !== undefined,
+    mainPane: lesson?.main ?? 'cluster',
     primaryPane: getPrimaryPane(state),
     isTableAlone: getTablePlacement(state) === 'alone',
     asksForTap: getDisplayedQuestion(state)?.json.tap !== undefined,

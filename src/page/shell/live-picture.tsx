@@ -25,6 +25,11 @@ import { DebuggerButton, DebuggerPanes, PaneRegion, PaneTabs } from './panels.ts
 /** Logs with more entries than this take space from the cluster, and the full width of a 4:3 projector. */
 const LONG_LOG_ENTRIES = 8;
 
+function countTableRows(state: AppStore): number {
+  const world = getWorldAtCursor(state);
+  return state.scenario.lesson === undefined ? listLogRows(world).length : world.hosts.length;
+}
+
 function hasLongLogs(state: AppStore): boolean {
   return (
     state.scenario.beats !== undefined &&
@@ -47,7 +52,7 @@ const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx')
 
 function RunPicture({ layout }: { readonly layout: Layout }) {
   const { screen, main, beside, debugger: areas, headlineActions } = layout;
-  const rows = useAppState((state) => listLogRows(getWorldAtCursor(state)).length);
+  const rows = useAppState(countTableRows);
   const areLogsLong = useAppState(hasLongLogs);
   const asks = <Asks hasActions={headlineActions === 'asks'} />;
   const hasTabs = main.panes.length > 1;

@@ -9,6 +9,7 @@ import { lazyComponent, preload } from '../controls/lazy-component.ts';
 import { slideInFromRight, useEnterAnimation } from '../controls/motion.ts';
 import { TabList } from '../controls/tab-list.tsx';
 import type { Layout, PaneSlot } from '../layout/layout.ts';
+import { getLessonPanes } from '../layout/lesson-panes.ts';
 import { bringTabToFront, closePane, toggleDebugger } from '../layout/panes.ts';
 import { useLayout } from '../layout/use-layout.ts';
 import { getSceneDiagram } from '../scene/diagram-options.ts';
@@ -27,11 +28,18 @@ function LogsOrProcesses() {
   return useAppState(isLesson) ? <ProcessesView /> : <LogsView />;
 }
 
+const SceneDiagram = lazyComponent(() => import('../diagrams/picture-panel.tsx'));
+const LessonPicture = lazyComponent(() => import('../diagrams/lesson-picture.tsx'));
+
+function ScenePicture() {
+  return useAppState(isLesson) ? <LessonPicture /> : <SceneDiagram />;
+}
+
 const Debugger = preload(lazyComponent(() => import('../debugger/debugger.tsx')));
 
 const PANES: { readonly [P in PaneId]: ComponentType } = {
   cluster: ClusterView,
-  picture: lazyComponent(() => import('../diagrams/picture-panel.tsx')),
+  picture: ScenePicture,
   logs: LogsOrProcesses,
   spaceTime: preload(lazyComponent(() => import('../diagrams/space-time-view.tsx'))),
   story: preload(lazyComponent(() => import('../debugger/story-pane.tsx'))),
@@ -45,6 +53,7 @@ const PANES: { readonly [P in PaneId]: ComponentType } = {
 function useTitles(areShort = false): { readonly [P in PaneId]: string } {
   const { shell, lessons, pictures, branches } = useText();
   const picture = useAppState(getSceneDiagram);
+  const drawing = useAppState(getLessonPanes)?.drawing;
   return {
     ...shell,
     'list-breakpoints': shell.breakpoints,
@@ -53,6 +62,7 @@ function useTitles(areShort = false): { readonly [P in PaneId]: string } {
     ...(useAppState(isLesson) && { logs: lessons.processes }),
     ...(areShort && { spaceTime: shell.time, rules: shell.rulesTab }),
     picture: picture === 'none' ? '' : (areShort ? pictures.tabs : pictures.names)[picture],
+    ...(drawing !== undefined && { picture: lessons.drawings[drawing] }),
   };
 }
 

@@ -1,11 +1,10 @@
 import { formatFixedMs } from '../../base/time.ts';
 import { formatConfigurationLabel } from '../../engine/cluster/command-text.ts';
 import type { ClusterHost, TraceEvent, World } from '../../engine/cluster/types.ts';
-import { isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
+import { formsRing, isEmptyChordPosition } from '../../engine/protocols/process-state.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import { isVoter } from '../../raft/configuration.ts';
 import type { Server } from '../../raft/server.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
 import {
   getAreasOccupiedByHosts,
   getHostPosition,
@@ -25,13 +24,7 @@ import {
   STRONG_TEXT,
   VIOLATION_OCTAGON,
 } from './annotations.ts';
-import {
-  buildNetworkFigure,
-  drawChordRing,
-  drawHostPointers,
-  drawMessageTrace,
-  type NetworkFigure,
-} from './connections.ts';
+import { buildNetworkFigure, drawHostPointers, drawMessageTrace, drawRing, type NetworkFigure } from './connections.ts';
 import {
   buildHostFigure,
   type ClusterDrawContext,
@@ -58,6 +51,7 @@ const DEFAULT_SIZE = { width: 520, height: 476 };
 export function buildClusterFigure(
   { timeline, step, atUs, name, text, isCommitmentHidden = false, omits }: FigureInput,
   size: Size = DEFAULT_SIZE,
+  addLessonMarks?: AddLessonMarks,
 ): Figure {
   const world = timeline.worldAt(step);
   const { spec } = timeline;
@@ -67,6 +61,8 @@ export function buildClusterFigure(
   const network = buildNetworkFigure(world.links, setting);
   const { lines, notes } = buildClusterAnnotations(world, network, setting, {
     timeline,
+    step,
+    addLessonMarks,
     atFault: listViolatingServers({ timeline, step }),
   });
   const messages = layOutMessages(world, setting, atUs, notes.taken);
@@ -97,9 +93,20 @@ export function listViolatingServers({ timeline, step }: Pick<FigureInput, 'time
   return timeline.violations.flatMap((violation) => (violation.step === step ? violation.servers : []));
 }
 
+export interface LessonMoment extends Pick<FigureInput, 'timeline' | 'step'> {
+  readonly world: World;
+}
+
+/** Adds a small protocol's annotations, and returns its lines. It is passed in, so that Raft's pages do not load it. */
+export type AddLessonMarks = (
+  notes: AnnotationLayout,
+  moment: LessonMoment,
+  setting: ClusterDrawContext,
+) => readonly FigureMark[];
+
 /** What to emphasize in addition to the cluster's state. */
-interface Highlights {
-  readonly timeline: Timeline;
+interface Highlights extends Pick<FigureInput, 'timeline' | 'step'> {
+  readonly addLessonMarks?: AddLessonMarks | undefined;
   readonly atFault: readonly Address[];
   /** Events whose messages are drawn as traces. */
   readonly events?: readonly TraceEvent[];
@@ -141,6 +148,7 @@ export function buildClusterAnnotations(
     const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
     notes.add(host.address, 'role-word', forms.slice(0, -2));
   }
+  const lessonLines = highlights.addLessonMarks?.(notes, { ...highlights, world }, setting) ?? [];
   addPartitionLabels(notes, network, setting);
   for (const host of world.hosts) {
     const { address, state } = host;
@@ -150,11 +158,11 @@ export function buildClusterAnnotations(
     if (state.kind === 'process')
       notes.add(address, 'process-word', buildTextAnnotationVariants(buildProcessFigure(host, setting).beside));
   }
-  const isChord = world.hosts.some(({ state }) => state.kind === 'process' && 'successors' in state.values);
   const lines = [
     ...drawMajorityOutlines(scene, majorities),
-    ...(isChord ? [drawChordRing(scene)] : []),
+    ...(world.hosts.some(({ state }) => state.kind === 'process' && formsRing(state.values)) ? [drawRing(scene)] : []),
     ...world.hosts.flatMap((host) => drawHostPointers(host, scene, host.address === highlights.selected)),
+    ...lessonLines,
     ...(highlights.events ?? []).flatMap((event) => drawMessageTrace(event, notes, setting)),
   ];
   addTimeoutLabel(notes, world, highlights.timeline, setting);

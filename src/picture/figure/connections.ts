@@ -141,10 +141,9 @@ export function drawMessageTrace(
   const { from, to, message } = fact.envelope;
   const route = getPathBetweenHosts(scene, from, to, TRACE);
   if (fact.type === 'MessageReceived') {
-    // In some lesson protocols, a request records the hops that it has taken.
-    const way = ((message.type === 'Telling' && message.values['way']) || []) as readonly Address[];
-    const hops = way.slice(1).map((next, nth) => getPathBetweenHosts(scene, way[nth] ?? from, next, TRACE));
-    const d = (way.at(-1) === to ? hops : [...hops, route]).map((hop) => formatTravelledPath(hop, 1)).join('');
+    // A lookup's hops have their own arrows.
+    if (message.type === 'Telling' && 'isHolder' in message.values && message.values['ask'] !== 'FINGER') return [];
+    const d = formatTravelledPath(route, 1);
     const head = drawArrowhead(route, { stroke: 'accent' });
     return [{ kind: 'path', d, stroke: 'accent', thickness: 1.4, className: 'road-arrived' }, head];
   }
@@ -227,13 +226,13 @@ export function drawHostPointers(
   ];
 }
 
-/** Draws the identifier circle on which Chord's nodes are placed. */
-export function drawChordRing({ ring: { center, radius } }: ClusterLayout): FigureMark {
+/** Draws the circle on which the processes of Chord or of a ring election stand. */
+export function drawRing({ ring: { center, radius } }: ClusterLayout): FigureMark {
   const points = Array.from({ length: 73 }, (_, nth) => polarToPoint(ORIGIN, 1, (nth * Math.PI) / 36));
   return {
     kind: 'line',
     points: points.map(({ x, y }) => ({ x: center.x + x * radius.x, y: center.y + y * radius.y })),
     stroke: 'line',
-    thickness: 2,
+    thickness: 4,
   };
 }

@@ -57,7 +57,7 @@ export function drawSpaceTimeDiagram(
   const slants = (stretch.passages ?? [])
     .map(getMessageLineCache(frame))
     .flatMap((slant) => clipMessageLine(slant, frame.left, until) ?? []);
-  const stations = name.isLesson === true || stamps !== 'none' ? layOutEventDots(frame, timeline, stretch, stamps) : [];
+  const stations = name.isLesson === true || stamps !== 'none' ? layOutEventDots(frame, source, stretch) : [];
   const laneChanges = timeline.laneChanges.filter((change) => change.step <= step);
   const cutChanges = timeline.cutChanges.filter((change) => change.step <= step);
   const [lanes, signs] = drawLanes(frame, { laneChanges, cutChanges, endUs: atUs }, text.spacetime);
@@ -72,7 +72,7 @@ export function drawSpaceTimeDiagram(
   const texts = [
     ...signs,
     ...commandMarks(frame, slants),
-    ...drawMessageLabels(frame, slants, stations, (message) => getLineLabel(message, text, labelsRequests)),
+    ...drawMessageLabels(frame, slants, stations, (message) => getLineLabel(message, source, labelsRequests)),
   ];
   const labels = [layer('st-words', texts), layer('st-stamps', stations.map(drawEventDot))];
   return { marks, labels, slants, stations };
@@ -250,11 +250,11 @@ function commandMarks(frame: SpaceTimeFrame, slants: readonly MessageLine[]): Fi
 const LABEL_FRACTIONS = [0.5, 0.35, 0.65, 0.22, 0.78, 0.125, 0.875];
 
 /** Names a lesson's message and, if asked, a request between servers. Entries are named by what they carry. */
-function getLineLabel(message: WireMessage, text: DiagramSource['text'], labelsRequests: boolean): string | null {
-  if (message.type === 'Telling') return message.isQuiet ? null : message.name;
-  const { kind, reply, label } = getPayloadAppearance(message, text);
+function getLineLabel(message: WireMessage, source: DiagramSource, labelsRequests: boolean): string | null {
+  const { kind, reply, label } = getPayloadAppearance(message, source);
+  if (message.type === 'Telling') return message.isQuiet ? null : label.startsWith(message.name) ? label : message.name;
   if (!labelsRequests || reply || kind === 'client' || kind === 'heartbeat') return null;
-  return label === '' ? getMessageName(message, text) : label;
+  return label === '' ? getMessageName(message, source.text) : label;
 }
 
 /** Labels messages without overlapping other labels. A broadcast is labelled only once. */

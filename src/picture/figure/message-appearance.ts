@@ -5,6 +5,7 @@ import type { ClientResponse, WireMessage } from '../../engine/cluster/types.ts'
 import type { DirectRead } from '../../raft/command.ts';
 import type { AppendEntriesRequest } from '../../raft/messages.ts';
 import type { Messages } from '../../texts/index.ts';
+import type { HostNamer } from '../../texts/types.ts';
 import { truncateWithEllipsis } from '../layout/text-metrics.ts';
 
 type MessageKind = 'vote' | 'prevote' | 'append' | 'heartbeat' | 'snapshot' | 'timeoutNow' | 'client';
@@ -21,6 +22,8 @@ export interface MessageAppearance {
   readonly progress: number;
   /** The command of an entry or a client or, in the response to a direct read, the read mode that served it. */
   readonly label: string;
+  /** Set for a file or a part of it, which travels as the cell that its owners show. */
+  readonly isCell?: boolean;
 }
 
 const MAX_PAYLOAD_LETTERS = 12;
@@ -44,8 +47,19 @@ export function withoutLabel(appearance: MessageAppearance): MessageAppearance {
 }
 
 /** Returns the appearance in the cluster, where several entries are counted and a reply to a client may be hidden. */
-export function getPayloadAppearance(message: WireMessage, text: Messages, hidesCommitment = false): MessageAppearance {
+export function getPayloadAppearance(
+  message: WireMessage,
+  {
+    text,
+    name,
+    hidesCommitment = false,
+  }: { readonly text: Messages; readonly name: HostNamer; readonly hidesCommitment?: boolean },
+): MessageAppearance {
   const appearance = getMessageAppearance(message);
+  if (message.type === 'Telling' && !message.isQuiet) {
+    const isCell = /^(?:PART \d|FILE)$/.test(message.name);
+    return { ...appearance, label: text.payloadOf(message, name), isCell };
+  }
   if (message.type === 'ClientResponse' && hidesCommitment) return { ...appearance, answer: null, label: '' };
   const count = message.type === 'AppendEntriesRequest' ? message.entries.count : 0;
   return count > 1 ? { ...appearance, label: text.marks.entries(count) } : appearance;

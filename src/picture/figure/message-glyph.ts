@@ -50,6 +50,10 @@ export function drawMessageGlyph(appearance: MessageAppearance): FigureMark[] {
   const { kind, reply, term, label } = appearance;
   const hue = `term-${term}` as const;
   const answer = appearance.answer === null ? [] : [ANSWER_SYMBOLS[appearance.answer]];
+  if (appearance.isCell === true) {
+    const box = boxAround(ORIGIN, getGlyphHalfSize(appearance));
+    return [{ kind: 'rect', ...box, radius: 3, fill: 'text' }, labelAt(ORIGIN, label, 13, { ink: 'paper' })];
+  }
   if (kind === 'client') {
     const shape = drawGlyphShape(appearance, term === 0 ? OUTLINE_STYLE : { ...OUTLINE_STYLE, fill: `tint-${term}` });
     if (label === '') return [shape, ...answer];

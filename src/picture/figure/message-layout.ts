@@ -174,12 +174,13 @@ export function getFractionBeforeCut(road: MessagePath, { cuts }: OccupiedAreas,
 function placeAtIdealPosition(
   envelope: ClusterEnvelope,
   world: World,
-  { scene, text, hidesCommitment }: ClusterDrawContext,
+  context: ClusterDrawContext,
   taken: OccupiedAreas,
   atUs: number | null,
 ): PlacedMessage {
+  const { scene, text, hidesCommitment } = context;
   const { from, to, held } = envelope;
-  const look = getPayloadAppearance(envelope.message, text, hidesCommitment);
+  const look = getPayloadAppearance(envelope.message, context);
   const name = getMessageName(envelope.message, text, hidesCommitment);
   const isStopped = getLinkBetween(world, scene, from, to)?.cut === true;
   const pointer = held ? 'held' : isStopped ? 'stopped' : atUs === null ? 'moves' : null;

@@ -63,7 +63,7 @@ function chooseCarriers<G extends Glyph>(glyphs: readonly G[], scene: ClusterLay
   const carriers = new Map<string, G>();
   for (const { glyph } of candidates) if (!carriers.has(glyph.name)) carriers.set(glyph.name, glyph);
   // A lesson's message that shows its name on its glyph already names its kind.
-  for (const { name, look } of glyphs) if (name === look.label) carriers.delete(name);
+  for (const { name, look } of glyphs) if (look.label.startsWith(name)) carriers.delete(name);
   // Where space is short, requests get their names before heartbeats and replies.
   const getRank = ({ look }: G): number => (look.reply ? 2 : look.kind === 'heartbeat' ? 1 : 0);
   return [...carriers.values()].sort((a, b) => getRank(a) - getRank(b));

@@ -1,4 +1,6 @@
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
+import { buildClockChart, hasClocks } from '../lessons/clock-chart.ts';
+import { addLessonMarks } from '../lessons/cluster-marks.ts';
 import { buildStoryFigure } from '../story/export.ts';
 import { buildClusterFigure } from './cluster.ts';
 import { buildSpaceTimeFigure } from './diagram.ts';
@@ -13,10 +15,10 @@ import { figureToTikz } from './tikz.ts';
 
 /** The builder for each figure of a moment. */
 export const FIGURE_BUILDERS = {
-  cluster: withNotRaftWarning((subject) => withMargins(buildClusterFigure(subject))),
+  cluster: withNotRaftWarning((subject) => withMargins(buildClusterFigure(subject, undefined, addLessonMarks))),
   /** Lessons have no logs, so the state of their processes is shown instead. */
   logs: withNotRaftWarning((subject) =>
-    subject.name.isLesson === true ? buildProcessTableFigure(subject) : buildLogsFigure(subject),
+    subject.name.isLesson === true ? buildProcessesFigure(subject) : buildLogsFigure(subject),
   ),
   diagram: withNotRaftWarning(buildSpaceTimeFigure),
 };
@@ -25,6 +27,13 @@ export type FigureName = keyof typeof FIGURE_BUILDERS;
 /** What can be saved as a picture. A story grows with its run, so recordings and the stops of a handout have none. */
 export const EXPORT_VIEWS = { ...FIGURE_BUILDERS, story: buildStoryFigure };
 export type ExportViewName = keyof typeof EXPORT_VIEWS;
+
+const CLOCK_CHART_SIZE = { width: 560, height: 300 };
+
+function buildProcessesFigure(subject: FigureInput): Figure {
+  if (!hasClocks(subject.timeline.worldAt(subject.step))) return buildProcessTableFigure(subject);
+  return withMargins(buildClockChart({ ...subject, fromUs: 0 }, CLOCK_CHART_SIZE));
+}
 
 /** Adds side margins, because labels can reach the edge and a viewer's font may be wider than the page's. */
 function withMargins(figure: Figure): Figure {

@@ -1,9 +1,9 @@
 import { formatFixedMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
-import { readClockAt } from '../../engine/simulation/clock.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
+import { readProcessClock } from '../lessons/clock-chart.ts';
 import type { Figure, FigureMark } from './mark.ts';
 import type { FigureInput } from './subject.ts';
 
@@ -72,7 +72,7 @@ export function buildProcessTable({
       cells: processes.map(({ host, fields }) => (host.up && fields.get(head)) || lessons.nothing),
     })),
   ];
-  return { hosts: processes.map(({ host }) => host), clocks, columns };
+  return { hosts: processes.map(({ host }) => host), columns };
 }
 
 /** The displayed state of one lesson process. */
@@ -97,10 +97,4 @@ function listProcessRows({ hosts }: World, { fieldsOf }: Messages, name: HostNam
 function listColumnHeaders(processes: readonly ProcessRow[]): string[] {
   const heads = [...(processes[0]?.fields.keys() ?? [])];
   return heads.filter((head) => processes.some(({ fields }) => fields.get(head)));
-}
-
-/** Returns a process's adjusted clock time, or null if its protocol keeps none. */
-function readProcessClock({ clock, state }: ClusterHost, nowUs: number): number | null {
-  const offsetUs = state.kind === 'process' ? state.values['offsetUs'] : undefined;
-  return typeof offsetUs === 'number' ? readClockAt(clock, nowUs) + offsetUs : null;
 }

@@ -1,8 +1,7 @@
 import { type Address, isClient } from '../../engine/simulation/types.ts';
-import type { LogicalClockKind } from '../../run/scenario/types.ts';
 import { formatVectorClock, getLogicalClocks } from '../../run/timeline/causality.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getLaneY, type SpaceTimeFrame, timeToX, type VisibleStepRange } from '../layout/space-time.ts';
+import type { FigureInput } from './subject.ts';
 
 /** If more events than this are visible, they get no individual dots or timestamps. */
 const MAX_LABELLED_EVENTS = 600;
@@ -11,6 +10,8 @@ const LETTER_WIDTH = 7.8;
 const ABOVE = -12;
 /** Vertical offset from a lane to the baseline of a label below it. */
 const BELOW = 23;
+
+type StampSource = Pick<FigureInput, 'timeline' | 'stamps' | 'text'>;
 
 export interface DiagramEventDot {
   readonly step: number;
@@ -30,10 +31,10 @@ export interface DiagramEventDot {
 /** Positions the events of a step range that are inside the frame, and labels them where there is space. */
 export function layOutEventDots(
   frame: SpaceTimeFrame,
-  timeline: Timeline,
+  source: StampSource,
   { fromStep, toStep, passages }: VisibleStepRange,
-  stamps: LogicalClockKind,
 ): DiagramEventDot[] {
+  const { timeline } = source;
   if (toStep - fromStep > MAX_LABELLED_EVENTS) return [];
   const servers = frame.addresses.filter((address) => !isClient(address));
   const lineY = (address: Address): number => getLaneY(frame, address);
@@ -42,7 +43,7 @@ export function layOutEventDots(
   );
   /** The right edge of the last label, by lane and side. */
   const ends = new Map<string, number>();
-  return eventsWithStamps(timeline, Math.max(1, fromStep), toStep, stamps, servers).flatMap((event) => {
+  return eventsWithStamps(source, Math.max(1, fromStep), toStep, servers).flatMap((event) => {
     const { step, address } = event;
     const x = timeToX(frame, timeline.index.atUs(step));
     if (!frame.addresses.includes(address) || x < frame.left || x > frame.right) return [];
@@ -70,16 +71,15 @@ interface StampedEvent {
 
 /** Returns the events that happen on a host in steps `from` to `to`. */
 function eventsWithStamps(
-  timeline: Timeline,
+  { timeline, stamps, text }: StampSource,
   from: number,
   to: number,
-  stamps: LogicalClockKind,
   servers: readonly Address[],
 ): StampedEvent[] {
   const names = new Map<number, string>();
   if (timeline.spec.lesson !== undefined)
     timeline.visitEvents(from, to, (step, events) => {
-      for (const { fact } of events) if (fact.type === 'Did') names.set(step, fact.event);
+      for (const { fact } of events) if (fact.type === 'Did') names.set(step, text.labelOf(fact));
     });
   const found: StampedEvent[] = [];
   for (let step = from; step <= to; step++) {

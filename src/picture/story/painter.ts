@@ -1,8 +1,9 @@
+import { groupBy } from '../../base/arrays.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { isClient } from '../../engine/simulation/types.ts';
 import { getFirstStep, type StoryRow } from '../../run/story/rows.ts';
 import { listRowsOf, type Story, type StoryItem } from '../../run/story/story.ts';
-import { getRaftState, winsElection } from '../../run/story/story-step.ts';
+import { getRaftState, type StoryStep, winsElection } from '../../run/story/story-step.ts';
 import type { StoryTextContext } from '../../texts/describe/story/context.ts';
 import { describeViolations } from '../../texts/describe/story/notes.ts';
 import { describeStoryItem, type StoryItemText, toPlainText } from '../../texts/describe/story/story.ts';
@@ -12,7 +13,8 @@ import { estimateTextWidth, truncateWithEllipsis, wrapText } from '../layout/tex
 import { drawArrow, drawLateArrow, drawSigns, getHeadroom, listArrows } from './arrows.ts';
 import { LanePainter } from './lanes.ts';
 import { getLaneX, type Handled, MARGIN, type StoryHandle, type StoryLayout } from './layout.ts';
-import { type Block, drawLogs, listShownLogs, showsLog } from './logs.ts';
+import { type Block, drawLogs, listShownLogs, type ShownLog, showsLog } from './logs.ts';
+import { drawProcessStates } from './process-states.ts';
 import { drawTags, listTags, TAG_HEIGHT } from './tags.ts';
 
 export interface StoryPaintOptions extends Pick<StoryTextContext, 'name' | 'texts' | 'rules'> {
@@ -154,7 +156,11 @@ class StoryPainter {
       this.y + 4,
     );
     const servers = hosts.flatMap((host) => getRaftState(host) ?? []).map((server) => ({ server }));
-    const logs = drawLogs(servers, this.y + 4 + leaders.height, this.layout);
+    const states = hosts.map((after) => ({ before: null, after }));
+    const logs =
+      this.context.name.isLesson === true
+        ? drawProcessStates(states, this.y + 4, this.layout, this.context)
+        : drawLogs(servers, this.y + 4 + leaders.height, this.layout);
     this.header.push(
       groupAt({ x: 0, y: 0 }, [...leaders.marks, ...logs.marks], { attributes: { 'aria-hidden': true } }),
     );
@@ -227,7 +233,7 @@ class StoryPainter {
     );
     const shown = listShownLogs(story.timeline, row.steps);
     const logsTop = bottom + leaders.height;
-    const logs = drawLogs(shown, logsTop, layout);
+    const logs = this.drawStates(row.steps, logsTop, shown);
     const logHandles = shown.flatMap(({ server: { id } }): StoryHandle[] => {
       const box = {
         x: getLaneX(layout, id) - layout.laneWidth / 2,
@@ -251,7 +257,17 @@ class StoryPainter {
     const rows = listRowsOf(item);
     this.continueLanes(rows, top + 1);
     const steps = rows.flatMap((row) => row.steps);
-    return drawLogs(steps.length === 0 ? [] : listShownLogs(this.story.timeline, steps), top + 2, this.layout);
+    return this.drawStates(steps, top + 2, steps.length === 0 ? [] : listShownLogs(this.story.timeline, steps));
+  }
+
+  /** Draws the logs or, in a small protocol, what the steps have changed in each process. */
+  private drawStates(steps: readonly StoryStep[], top: number, logs: readonly ShownLog[]): Block {
+    if (this.context.name.isLesson !== true) return drawLogs(logs, top, this.layout);
+    const changes = groupBy(steps, ({ host }) => host).flatMap((own) => {
+      const after = own.at(-1)?.after ?? null;
+      return after === null ? [] : { before: own[0].before, after };
+    });
+    return drawProcessStates(changes, top, this.layout, this.context);
   }
 
   private continueLanes(rows: readonly StoryRow[], y: number): void {

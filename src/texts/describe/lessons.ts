@@ -1,4 +1,4 @@
-import type { ProcessValues as Remembered } from '../../engine/protocols/process.ts';
+import type { ProcessMessage, ProcessNote, ProcessValues as Remembered } from '../../engine/protocols/process.ts';
 import type { ProcessEventKind } from '../../engine/protocols/process-events.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
@@ -118,30 +118,35 @@ function describePaxosState({ promised, accepted, chosen }: Remembered, { lesson
   return promised === 0 ? '' : fillTemplate(lessonTexts.hasPromised, { number: Number(promised) });
 }
 
-const STORAGE_FIELDS = ['keys', 'hasFile', 'parts'];
+/** Returns what a message shows in a picture: its name, with an amount, or only the list or part that it carries. */
+export function describePayload({ name, values }: ProcessMessage, context: FormatContext): string {
+  const { amount, list, part } = values;
+  if (Array.isArray(list)) return formatAddresses(list, context).replace(/[,、] ?/g, ' ');
+  if (name === 'FILE') return context.texts.lessonTexts.file;
+  if (name.startsWith('PART')) return String(part);
+  return amount === undefined ? name : `${name} ${String(amount)}`;
+}
 
-/** Describes what a node stores (key-value pairs, a file or parts of it), or else where it knows the file to be. */
-function describeStorage({ keys, hasFile, parts, index }: Remembered, context: FormatContext): string {
-  if (keys !== undefined) return formatValue('keys', keys, context);
-  const { lessonTexts } = context.texts;
-  if (hasFile === true || (Array.isArray(parts) && parts.length === 4)) return lessonTexts.file;
-  const owners = formatValue('index', index ?? null, context);
-  return owners === '' ? formatValue('parts', parts ?? null, context) : fillTemplate(lessonTexts.fileAt, { owners });
+/** Returns the label of an event's dot in a diagram, which is empty for most events that have no name. */
+export function labelLessonEvent({ deed, event, values }: ProcessNote, { lessonTexts }: TextTemplates): string {
+  const labels: Readonly<Partial<Record<ProcessEventKind, string>>> = lessonTexts.eventLabels;
+  const { amount, balance } = values;
+  return event || fillTemplateUnchecked(labels[deed] ?? '', { amount: Number(amount), balance: Number(balance) });
 }
 
 /** Summarizes a process's state in a word or two. */
 export function summarizeProcessState(values: Remembered, leads: boolean, context: FormatContext): string {
   const { lessonTexts } = context.texts;
-  const { coordinator, election, standing, queue, balance, x, events } = values;
+  const { coordinator, election, standing, balance, x, events } = values;
   if ('promised' in values) return describePaxosState(values, context.texts);
-  if (STORAGE_FIELDS.some((field) => field in values)) return describeStorage(values, context);
+  if ('index' in values) {
+    const owners = formatValue('index', values['index'] ?? null, context);
+    return owners === '' ? '' : fillTemplate(lessonTexts.fileAt, { owners });
+  }
   if (typeof balance === 'number') return String(balance);
   if (typeof x === 'number') return `x=${x}`;
   if (Array.isArray(events)) return String(events.at(-1) ?? '');
-  if (leads) {
-    const waiting = queue === undefined ? '' : formatValue('queue', queue, context);
-    return waiting === '' ? lessonTexts.coordinates : fillTemplate(lessonTexts.queue, { queue: waiting });
-  }
+  if (leads) return lessonTexts.coordinates;
   if (typeof standing === 'string') return formatState(standing, context);
   if (election === 'asks' || election === 'waits') return formatState(election, context);
   if (coordinator === undefined) return '';

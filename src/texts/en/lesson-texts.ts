@@ -103,7 +103,10 @@ export const lessonTexts = {
   },
   unacknowledged: '{message} to {to}',
   coordinates: 'coordinates',
-  queue: 'queue: {queue}',
+  leads: 'leads',
+  storedAt: 'at {node}',
+  eventLabels: { pays: '−{amount}', isPaid: '+{amount}', records: 'records {balance}' },
+  chart: { title: 'How far each clock is ahead of the true time', event: '{event} at {time}' },
   follows: 'follows {coordinator}',
   knowsNobody: 'knows no coordinator',
   acts: {

@@ -7,9 +7,10 @@ export const lessonTexts = {} as LessonTexts;
 
 export const lessons = {
   processes: 'Processes',
+  drawings: { clocks: 'Clocks', story: 'So far' },
   process: 'process',
   clock: 'its clock',
-  start: 'The run starts here. This is not Raft but a small protocol from a lecture, on the same simulator.',
+  start: 'The run starts here.',
   nothing: '–',
   down: 'crashed',
   paused: 'frozen',

@@ -96,7 +96,10 @@ const own = {
   states: { none: '无', asks: '询问中', waits: '等待中', outside: '在外', waiting: '等待中', inside: '在内' },
   unacknowledged: '发往 {to} 的 {message}',
   coordinates: '担任协调者',
-  queue: '队列：{queue}',
+  leads: '协调',
+  storedAt: '在 {node} 上',
+  eventLabels: { pays: '−{amount}', isPaid: '+{amount}', records: '记下 {balance}' },
+  chart: { title: '各时钟比真实时间快多少', event: '{event}：{time}' },
   follows: '跟随 {coordinator}',
   knowsNobody: '不知道协调者',
   acts: {

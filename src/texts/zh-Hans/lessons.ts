@@ -5,9 +5,10 @@ export const lessonTexts = {} as Messages['lessonTexts'];
 
 export const lessons: Messages['lessons'] = {
   processes: '进程',
+  drawings: { clocks: '时钟', story: '至今' },
   process: '进程',
   clock: '它的时钟',
-  start: '运行从这里开始。这不是 Raft，而是课程中的一个小协议，用同一个模拟器。',
+  start: '运行从这里开始。',
   nothing: '–',
   down: '已崩溃',
   paused: '已暂停',

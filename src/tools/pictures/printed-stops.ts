@@ -7,6 +7,7 @@ import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { FIGURE_BUILDERS, type FigureName, getSpanStartUs } from '../../picture/figure/picture.ts';
 import { createFigureInput, type FigureInput } from '../../picture/figure/subject.ts';
 import { figureToSvg } from '../../picture/figure/svg.ts';
+import { hasClocks } from '../../picture/lessons/clock-chart.ts';
 import { buildStoryPages } from '../../picture/story/export.ts';
 import type { QuizItem } from '../../run/questions/answer.ts';
 import { findSceneEnd, simulateToLastStop } from '../../run/questions/locate-stops.ts';
@@ -105,6 +106,7 @@ function chooseFigures({ focus }: StopJson, subject: FigureInput): readonly Figu
 function chooseLessonFigure(subject: FigureInput): FigureName {
   const { timeline, step, stamps } = subject;
   if (stamps !== 'none') return 'diagram';
+  if (hasClocks(timeline.worldAt(step))) return 'logs';
   const hasArrived = listMessageTransits(timeline, 0, step).some(({ fate }) => fate === 'arrived' || fate === 'lost');
   const knowEachOther = timeline
     .worldAt(step)

@@ -6,6 +6,7 @@ import type { ScreenSize } from '../../../src/page/store/view-types.ts';
 
 const SCENE: SceneFacts = {
   isLesson: false,
+  mainPane: 'cluster',
   hasDiagram: false,
   primaryPane: 'logs',
   isTableAlone: false,

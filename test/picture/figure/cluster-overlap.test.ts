@@ -28,7 +28,7 @@ function findProblems({ timeline, name, text }: FigureInput, atUs: number, size:
   const addresses = world.hosts.map(({ address }) => address);
   const context = { scene: layOutCluster(addresses, world.links, size), spec: timeline.spec, name, text };
   const network = buildNetworkFigure(world.links, context);
-  const { notes } = buildClusterAnnotations(world, network, context, { timeline, atFault: [] });
+  const { notes } = buildClusterAnnotations(world, network, context, { timeline, step, atFault: [] });
   const problems: string[] = [];
   const candidates = world.hosts.filter(({ up, state }) => up && state.kind === 'server' && getVoteTally(state.raft));
   const tallies = notes.marks.filter(({ className }) => className?.endsWith('tally'));

@@ -1,0 +1,76 @@
+import './pictures.css';
+import { useMemo, useSyncExternalStore } from 'react';
+import { US_PER_MS } from '../../base/time.ts';
+import type { Figure } from '../../picture/figure/mark.ts';
+import type { Size } from '../../picture/layout/point.ts';
+import { buildClockChart } from '../../picture/lessons/clock-chart.ts';
+import { buildRecentStory } from '../../picture/lessons/recent-story.ts';
+import { SvgCanvas, SvgMarks } from '../../picture/marks/drawing.tsx';
+import { useDisplayedStep } from '../controls/displayed-step.ts';
+import { ariaRoleProps } from '../controls/pointing.ts';
+import { useElementSize } from '../controls/use-size.ts';
+import { getLessonPanes } from '../layout/lesson-panes.ts';
+import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { subscribeFrame } from '../store/frame.ts';
+import { useAppState } from '../store/hooks.ts';
+import { appStore } from '../store/store.ts';
+import { useHostNamer, useText } from '../store/text.ts';
+
+/** A drawing is designed for about this size, and is enlarged in a larger pane. */
+const DESIGN_SIZE: Size = { width: 720, height: 440 };
+const DEFAULT_SPAN_MS = 2000;
+/** During playback, the clocks' lines grow in this many increments per span. */
+const INCREMENTS = 200;
+
+/** The main picture of a small protocol that is not about its network: its clocks over time, or its story. */
+export default function LessonPicture() {
+  const [box, { width, height }] = useElementSize<HTMLDivElement>(DESIGN_SIZE);
+  const scale = Math.max(1, Math.min(width / DESIGN_SIZE.width, height / DESIGN_SIZE.height));
+  const size = useMemo(() => ({ width: width / scale, height: height / scale }), [width, height, scale]);
+  const Drawing = useAppState((state) => getLessonPanes(state)?.drawing) === 'clocks' ? ClockChart : RecentStory;
+  return (
+    <div ref={box} className="lesson-picture">
+      {width > 0 && <Drawing size={size} />}
+    </div>
+  );
+}
+
+function ClockChart({ size }: { readonly size: Size }) {
+  const { timeline, step, world } = useDisplayedStep('picture');
+  const spanUs = Math.round(US_PER_MS * (useAppState((state) => state.scenario.view?.spanMs) ?? DEFAULT_SPAN_MS));
+  const displayedUs = useSyncExternalStore(subscribeFrame, () => {
+    const { playing, cursor } = appStore.getState();
+    const increment = Math.ceil(spanUs / INCREMENTS);
+    return playing ? Math.floor(appStore.playhead.displayUs / increment) * increment : cursor.atUs;
+  });
+  const atUs = Math.max(world.nowUs, displayedUs);
+  const fromUs = Math.max(0, atUs - spanUs);
+  const input = { timeline, step, atUs, fromUs, name: useHostNamer(), text: useText() };
+  const figure = buildClockChart(input, size, fromUs + spanUs);
+  return <FigureCanvas figure={figure} role="img" label={`${figure.title}: ${figure.description}`} />;
+}
+
+function RecentStory({ size }: { readonly size: Size }) {
+  const { timeline, step } = useDisplayedStep('picture');
+  const name = useHostNamer();
+  const text = useText();
+  const isCommitmentHidden = useAppState(isAwaitingAnswer);
+  const figure = useMemo(
+    () => buildRecentStory({ timeline, step, name, text, isCommitmentHidden }, size),
+    [timeline, step, name, text, isCommitmentHidden, size],
+  );
+  return <FigureCanvas figure={figure} role="group" label={figure.title} />;
+}
+
+function FigureCanvas(props: { readonly figure: Figure; readonly role: 'img' | 'group'; readonly label: string }) {
+  const { width, height, marks } = props.figure;
+  return (
+    <SvgCanvas
+      viewBox={`0 0 ${width} ${height}`}
+      preserveAspectRatio="xMidYMin meet"
+      {...ariaRoleProps(props.role, props.label)}
+    >
+      <SvgMarks marks={marks} />
+    </SvgCanvas>
+  );
+}

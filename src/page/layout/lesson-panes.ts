@@ -1,0 +1,35 @@
+import type { ProtocolName } from '../../engine/protocols/index.ts';
+import type { PaneId } from '../store/pane-choice.ts';
+import type { AppState } from '../store/types.ts';
+
+interface LessonPanes {
+  readonly main: PaneId;
+  /** What the pane 'picture' draws. */
+  readonly drawing?: 'clocks' | 'story';
+  /** Whether the table of processes says something that the picture does not. */
+  readonly hasTable?: boolean;
+}
+
+const CLOCKS = { main: 'picture', drawing: 'clocks' } as const;
+const STORY = { main: 'picture', drawing: 'story' } as const;
+
+/** Each small protocol opens on the thing that it is about. */
+const LESSON_PANES: { readonly [P in ProtocolName]: LessonPanes } = {
+  'drifting-clocks': CLOCKS,
+  'averaging-clocks': CLOCKS,
+  events: { main: 'spaceTime' },
+  accounts: { main: 'spaceTime', hasTable: true },
+  bully: STORY,
+  paxos: STORY,
+  ring: { main: 'cluster' },
+  'lock-server': { main: 'cluster' },
+  'file-search': { main: 'cluster' },
+  'file-parts': { main: 'cluster' },
+  chord: { main: 'cluster', hasTable: true },
+  replicas: { main: 'cluster', hasTable: true },
+};
+
+/** Null for a run of Raft. */
+export function getLessonPanes({ scenario: { lesson } }: AppState): LessonPanes | null {
+  return lesson === undefined ? null : LESSON_PANES[lesson.protocol];
+}

@@ -1,0 +1,49 @@
+import type { Annotation } from '../figure/annotations.ts';
+import { type FigureMark, groupAt, labelAt } from '../figure/mark.ts';
+import { captionAt } from '../figure/subject.ts';
+import { estimateTextWidth } from '../layout/text-metrics.ts';
+
+/** One element of a list, a queue or a file. An empty cell is a place that nothing fills. */
+export interface Cell {
+  readonly label: string;
+  readonly look: 'solid' | 'outlined' | 'empty';
+}
+
+const FONT_SIZE = 13;
+const CELL_HEIGHT = 20;
+const CAPTION_HEIGHT = 17;
+
+const LOOKS = {
+  solid: { fill: 'text' },
+  outlined: { fill: 'paper', stroke: 'text', thickness: 1.3 },
+  empty: { fill: 'paper', stroke: 'line-strong', dash: [2, 2] },
+} as const;
+
+/** Builds a row of cells, with a caption above it if one is given. */
+export function buildCellRow(cells: readonly Cell[], caption = ''): Annotation {
+  const cellWidth = Math.max(17, ...cells.map(({ label }) => estimateTextWidth(label, FONT_SIZE) + 9));
+  const rowWidth = cells.length * cellWidth;
+  const height = CELL_HEIGHT + (caption === '' ? 0 : CAPTION_HEIGHT);
+  const top = height / 2 - CELL_HEIGHT;
+  const marks = cells.flatMap(({ label, look }, nth): FigureMark[] => {
+    const x = nth * cellWidth - rowWidth / 2;
+    const middle = { x: x + cellWidth / 2, y: top + CELL_HEIGHT / 2 };
+    return [
+      { kind: 'rect', x: x + 1, y: top, width: cellWidth - 2, height: CELL_HEIGHT, radius: 3, ...LOOKS[look] },
+      ...(label === '' ? [] : [labelAt(middle, label, FONT_SIZE, { ink: look === 'solid' ? 'paper' : 'text' })]),
+    ];
+  });
+  if (caption !== '') marks.push(captionAt(0, top - 9, caption, { size: FONT_SIZE, anchor: 'middle', hasHalo: true }));
+  return { width: Math.max(rowWidth, estimateTextWidth(caption, FONT_SIZE)), height, marks };
+}
+
+/** Puts annotations below each other. */
+export function stackAnnotations(rows: readonly Annotation[], gap = 5): Annotation {
+  const height = rows.reduce((sum, row) => sum + row.height + gap, -gap);
+  let top = -height / 2;
+  const marks = rows.map((row) => {
+    top += row.height + gap;
+    return groupAt({ x: 0, y: top - gap - row.height / 2 }, row.marks);
+  });
+  return { width: Math.max(...rows.map(({ width }) => width)), height, marks };
+}
