@@ -84,7 +84,8 @@ function findTinyText(): string[] {
 function findSmallTouchTargets(): string[] {
   const found: string[] = [];
   for (const element of document.querySelectorAll('button, [role="tab"], select, input:not([type="file"])')) {
-    if (element.closest('[popover]:not(:popover-open), .visually-hidden') !== null) continue;
+    // The marks of a story are as far apart as its lanes and rows.
+    if (element.closest('[popover]:not(:popover-open), .visually-hidden, .story-canvas') !== null) continue;
     const { width, height } = element.getBoundingClientRect();
     const label = element.closest('label')?.getBoundingClientRect();
     const w = Math.max(width, label?.width ?? 0);
@@ -122,6 +123,7 @@ for (const { width, height, touch } of SIZES) {
         await expectGood(page, touch, `the tab ${(await tab.textContent()) ?? ''}`);
       }
       if (width < 1000) await page.getByRole('tab').first().tap();
+      else if (touch) await page.getByRole('tab', { name: en.workbench.now }).tap();
       await createInputMethod(touch ? 'touch' : 'pointer', page).select(serverTarget(1));
       await expectGood(page, touch, 'a server selected');
       await page.keyboard.press('Escape');

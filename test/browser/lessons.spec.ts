@@ -35,7 +35,8 @@ test('a Raft page loads no code of the small protocols', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => {
     // `process-state` is a few accessors that the shared cluster drawing uses.
-    if (/\/(?:lesson|process(?!-state)|paxos|chord)/.test(request.url())) loaded.push(request.url());
+    if (/\/(?:lesson|process(?!-state)|paxos|chord|clock-chart|cluster-marks)/.test(request.url()))
+      loaded.push(request.url());
   });
   await openScenePage(page, '#/scene/figure-3-8');
   await advanceToQuestion(page);
@@ -60,18 +61,16 @@ test('faults can be injected into a lesson as into a cluster', async ({ page }) 
   await createInputMethod('pointer', page).choose(serverTarget(7), 'Crash');
   await createInputMethod('pointer', page).choose(serverTarget(1), 'Notice that the coordinator does not answer');
   await page.keyboard.press('k');
-  await expect(
-    page.getByRole('region', { name: 'Processes' }).getByRole('row', { name: /P5 ?, coordinates/ }),
-  ).toBeVisible();
+  await expect(page.getByRole('listitem', { name: /P5 coordinates/ })).toBeVisible();
 });
 
 test('Paxos chooses the same value again when somebody proposes another one', async ({ page }) => {
   await openScenePage(page, '#/scene/paxos?s=23');
   await createInputMethod('pointer', page).choose(serverTarget(1), 'Propose x=2');
   await page.keyboard.press('k');
-  const processes = page.getByRole('region', { name: 'Processes' });
-  await expect(processes.getByRole('row', { name: 'S1 4 x=1 (4) x=2' })).toBeVisible();
-  await expect(processes).toContainText('x=1 is chosen: a majority has accepted it.');
+  const story = page.getByRole('region', { name: en.lessons.drawings.story });
+  await expect(story.getByRole('listitem', { name: /S1 sends “ACCEPT 4”.* accepts? x=1/ })).toBeVisible();
+  await expect(story).toContainText('x=1 is chosen: a majority has accepted it.');
 });
 
 test('axe finds nothing in a lesson', async ({ page }) => {

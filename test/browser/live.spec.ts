@@ -34,7 +34,7 @@ function servers(page: Page) {
 
 async function openDebugger(page: Page): Promise<void> {
   await page.keyboard.press('p');
-  await expect(page.locator('.region')).toHaveCount(5);
+  await expect(page.locator('.region')).toHaveCount(4);
   await expect(page.locator('[data-coming]')).toHaveCount(0);
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
 }

@@ -53,6 +53,7 @@ const ComparisonPicture = lazyComponent(() => import('./comparison-picture.tsx')
 function RunPicture({ layout }: { readonly layout: Layout }) {
   const { screen, main, beside, debugger: areas, headlineActions } = layout;
   const rows = useAppState(countTableRows);
+  const isLesson = useAppState((state) => state.scenario.lesson !== undefined);
   const areLogsLong = useAppState(hasLongLogs);
   const asks = <Asks hasActions={headlineActions === 'asks'} />;
   const hasTabs = main.panes.length > 1;
@@ -61,6 +62,7 @@ function RunPicture({ layout }: { readonly layout: Layout }) {
       className={`live live-${screen}${areas === null ? '' : ' live-workbench'}`}
       data-slots={areas === null ? beside.length : undefined}
       data-long-logs={areLogsLong}
+      data-lesson={isLesson || undefined}
       style={{ '--rows': rows } as CSSProperties}
       {...useSwipe()}
     >

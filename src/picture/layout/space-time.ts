@@ -34,6 +34,8 @@ export interface VisibleStepRange {
 const AXIS_HEIGHT = 26;
 const GUTTER = 46;
 const MAX_LANE_GAP = 80;
+/** Two or three lanes may be farther apart, so that they fill this height. */
+const FEW_LANES_HEIGHT = 400;
 /** The height in px of the row below the lanes that each claim gets. */
 export const CLAIM_ROW_HEIGHT = 14;
 
@@ -45,7 +47,8 @@ export function createSpaceTimeFrame(
   top = 26,
 ): SpaceTimeFrame {
   const bottom = Math.max(top + 40, size.height - AXIS_HEIGHT);
-  const laneGap = Math.min(MAX_LANE_GAP, Math.max(30, bottom - claims * CLAIM_ROW_HEIGHT - top - 6) / addresses.length);
+  const maxGap = Math.max(MAX_LANE_GAP, addresses.length > 3 ? 0 : FEW_LANES_HEIGHT / addresses.length);
+  const laneGap = Math.min(maxGap, Math.max(30, bottom - claims * CLAIM_ROW_HEIGHT - top - 6) / addresses.length);
   return { window, left: GUTTER, right: Math.max(GUTTER + 40, size.width), top, bottom, addresses, laneGap };
 }
 

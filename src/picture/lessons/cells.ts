@@ -1,6 +1,8 @@
 import type { Annotation } from '../figure/annotations.ts';
 import { type FigureMark, groupAt, labelAt } from '../figure/mark.ts';
 import { captionAt } from '../figure/subject.ts';
+import { ORIGIN } from '../layout/point.ts';
+import type { RingLayout } from '../layout/ring.ts';
 import { estimateTextWidth } from '../layout/text-metrics.ts';
 
 /** One element of a list, a queue or a file. An empty cell is a place that nothing fills. */
@@ -46,4 +48,12 @@ export function stackAnnotations(rows: readonly Annotation[], gap = 5): Annotati
     return groupAt({ x: 0, y: top - gap - row.height / 2 }, row.marks);
   });
   return { width: Math.max(...rows.map(({ width }) => width)), height, marks };
+}
+
+/** Returns an annotation enlarged for a large ring, and then as it is, in case that does not fit. */
+export function listSizes(annotation: Annotation, { scale: ringScale }: Pick<RingLayout, 'scale'>): Annotation[] {
+  const { width, height, marks } = annotation;
+  const scale = 1.45 * ringScale;
+  const enlarged = { width: width * scale, height: height * scale, marks: [groupAt(ORIGIN, marks, { scale })] };
+  return scale > 1.1 ? [enlarged, annotation] : [annotation];
 }

@@ -7,7 +7,7 @@ import type { AnnotationLayout } from '../figure/annotations.ts';
 import type { LessonMoment } from '../figure/cluster.ts';
 import type { ClusterDrawContext } from '../figure/hosts.ts';
 import type { FigureMark } from '../figure/mark.ts';
-import { buildCellRow, type Cell, stackAnnotations } from './cells.ts';
+import { buildCellRow, type Cell, listSizes, stackAnnotations } from './cells.ts';
 import { addChordMarks } from './chord-marks.ts';
 
 /** What a small protocol is about, drawn into the cluster: a queue, the parts of a file, lists or keys. */
@@ -34,7 +34,7 @@ export function addLessonMarks(
       (part): Cell => (owned.includes(part) ? { label: String(part), look: 'solid' } : { label: '', look: 'empty' }),
     );
     const file = [{ label: context.text.lessonTexts.file, look: 'solid' }] as const;
-    notes.add(address, 'file-parts', [buildCellRow(parts === undefined ? file : cells)]);
+    notes.add(address, 'file-parts', listSizes(buildCellRow(parts === undefined ? file : cells), context.scene.ring));
   }
   return [];
 }
@@ -54,7 +54,7 @@ function addQueue(
   notes: AnnotationLayout,
   at: Address,
   values: ProcessValues,
-  { name, text }: ClusterDrawContext,
+  { scene, name, text }: ClusterDrawContext,
 ): void {
   const { holder, queue } = values as { readonly holder: Address | null; readonly queue: readonly Address[] };
   const { fields } = text.lessonTexts;
@@ -64,7 +64,7 @@ function addQueue(
     buildCellRow([holder === null ? free : { label: name(holder), look: 'solid' }], fields.holder),
     buildCellRow([...waiting, free], fields.queue),
   ];
-  notes.add(at, 'lock-queue', [stackAnnotations(rows), ...rows.slice(1)]);
+  notes.add(at, 'lock-queue', [...listSizes(stackAnnotations(rows), scene.ring), ...rows.slice(1)]);
 }
 
 type PendingList = readonly [kind: string, list: readonly Address[], to: Address, sinceUs: number];
@@ -85,6 +85,7 @@ function addElectionLists(notes: AnnotationLayout, processes: readonly Process[]
       return buildCellRow(cells, fillTemplate(text.lessonTexts.unacknowledged, { message: kind, to: name(to) }));
     });
   if (rows.length === 0) return;
-  const lists = stackAnnotations(rows, 8);
-  if (!notes.addAt(scene.ring.center, 'election-lists', lists)) notes.add(scene.ring.center, 'election-lists', [lists]);
+  const { center } = scene.ring;
+  const sizes = listSizes(stackAnnotations(rows, 8), scene.ring);
+  if (!sizes.some((lists) => notes.addAt(center, 'election-lists', lists))) notes.add(center, 'election-lists', sizes);
 }

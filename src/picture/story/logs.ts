@@ -119,7 +119,7 @@ function drawIndexes(first: number, last: number, at: Point, cellWidth: number):
   for (let index = first; index <= last; index++) {
     const x = at.x + (index - (first + last) / 2) * cellWidth;
     const isLegible = String(index).length * 7 < cellWidth || index === last;
-    if (isLegible) marks.push(captionAt(x, at.y - INDEX_HEIGHT / 2, String(index), { anchor: 'middle', size: 11 }));
+    if (isLegible) marks.push(captionAt(x, at.y - INDEX_HEIGHT / 2, String(index), { anchor: 'middle' }));
   }
   return marks;
 }

@@ -24,7 +24,8 @@ const MOMENTS = caseCount(19, 150);
 const STRIDE_US = Math.floor(450_000 / MOMENTS);
 
 function findProblems({ timeline, name, text }: FigureInput, atUs: number, size: Size): string[] {
-  const world = timeline.worldAt(timeline.index.stepAt(atUs));
+  const step = timeline.index.stepAt(atUs);
+  const world = timeline.worldAt(step);
   const addresses = world.hosts.map(({ address }) => address);
   const context = { scene: layOutCluster(addresses, world.links, size), spec: timeline.spec, name, text };
   const network = buildNetworkFigure(world.links, context);
