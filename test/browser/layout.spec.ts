@@ -123,7 +123,7 @@ for (const { width, height, touch } of SIZES) {
         await expectGood(page, touch, `the tab ${(await tab.textContent()) ?? ''}`);
       }
       if (width < 1000) await page.getByRole('tab').first().tap();
-      else if (touch) await page.getByRole('tab', { name: en.workbench.now }).tap();
+      else if (touch) await page.getByRole('tab', { name: en.workbench.areas.now }).tap();
       await createInputMethod(touch ? 'touch' : 'pointer', page).select(serverTarget(1));
       await expectGood(page, touch, 'a server selected');
       await page.keyboard.press('Escape');

@@ -1,4 +1,7 @@
+import { SCENES } from 'virtual:scenes';
+import { loadSceneScenario } from '../../src/run/scenario/scene.ts';
 import { en } from '../../src/texts/en/index.ts';
+import { selectCases } from '../every-way.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { createInputMethod } from './input-methods.ts';
@@ -78,3 +81,51 @@ test('axe finds nothing in a lesson', async ({ page }) => {
   await advanceToQuestion(page);
   expect(await findAxeViolations(page)).toEqual([]);
 });
+
+/** Runs in the page. Returns the texts of the picture, and the pairs of them that overlap. */
+function readPicture(): { readonly texts: string; readonly overlaps: string[] } {
+  const shown = [...document.querySelectorAll('.live .region :is(svg text, th, td)')]
+    .map((element) => ({ text: element.textContent, box: element.getBoundingClientRect() }))
+    .filter(({ text, box }) => text !== '' && box.width > 0 && box.bottom <= innerHeight);
+  // A line's box is higher than its letters.
+  const touch = (a: DOMRect, b: DOMRect): boolean =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 0.35 * Math.min(a.height, b.height);
+  const overlaps = shown.flatMap((a, nth) =>
+    shown.slice(0, nth).flatMap((b) => (touch(a.box, b.box) ? `“${a.text}” covers “${b.text}”` : [])),
+  );
+  return { texts: shown.map(({ text }) => text).join(' '), overlaps };
+}
+
+const SCREENS = [
+  { width: 1366, height: 768, mode: '' },
+  { width: 390, height: 844, mode: '' },
+  { width: 1366, height: 768, mode: '&mode=stage' },
+];
+const RUNS = SCENES.flatMap(({ id, variants = [] }) => [null, ...variants].map((variant) => ({ id, variant })));
+
+for (const { width, height, mode } of SCREENS) {
+  test(`each stop of a small protocol names its question and processes at ${width}x${height}${mode}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const scenes = await Promise.all(RUNS.map(async (run) => ({ ...run, found: await loadSceneScenario(run.id, run.variant) })));
+    const lessons = scenes.flatMap(({ found, ...run }) => (found.ok && found.value.lesson ? { ...run, ...found.value } : []));
+    for (const { id, variant, about, beats = [] } of selectCases(lessons, 9)) {
+      const link = `#/scene/${id}${variant === null ? '' : `/${variant}`}`;
+      await page.goto('about:blank');
+      await openScenePage(page, `${link}?event=0${mode}`);
+      const headline = page.getByRole('region', { name: en.narration.region });
+      await expect(headline).toContainText(/^[^.]+\?/.exec(about?.en ?? '')?.[0] ?? 'a question');
+      for (const [nth, { text }] of beats.entries()) {
+        await page.evaluate((to) => location.assign(to), `${link}?stop=${nth + 1}${mode}`);
+        await expect(headline).toContainText(text.en.slice(0, 12));
+        await expect(page.locator('[data-coming]')).toHaveCount(0);
+        const names = text.en.match(/\b[PpNSR]\d\b/g) ?? [];
+        const findProblems = async () => {
+          const { texts, overlaps } = await page.evaluate(readPicture);
+          return [...overlaps, ...names.filter((name) => !texts.includes(name))];
+        };
+        await expect.soft.poll(findProblems, { message: `${link}, stop ${nth + 1}`, timeout: 3000 }).toEqual([]);
+      }
+    }
+  });
+}

@@ -59,7 +59,7 @@ function namedIn({
   const events = [...text.matchAll(/[Ee]vents? ([a-z])\b/g)].map(([, event = '']) => `${event} `);
   return [
     ...(scenario.view?.stamps === undefined ? [] : events.map((said) => ({ said, in: /^text/ }))),
-    ...servers.map((said) => ({ said, in: /server-name|row-name|st-head|^(b|span)\S* in button/ })),
+    ...servers.map((said) => ({ said, in: /(server|row|lane|clock)-name|st-head|^(b|span)\S* in button/ })),
     ...indexes.map((index) => ({ said: String(index), in: /column-head/ })),
     ...values.map((said) => ({ said, in: /entry-command|column-state/ })),
   ];

@@ -106,7 +106,7 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
     ...lines.flatMap((points, nth): FigureMark[] => {
       const dash = DASHES[nth % DASHES.length];
       const end = ends[nth] as Point;
-      const style = { size: FONT_SIZE, ink: 'text', isStrong: true, hasHalo: true } as const;
+      const style = { size: FONT_SIZE, ink: 'text', isStrong: true, hasHalo: true, className: 'clock-name' } as const;
       return [
         { kind: 'line', points, stroke: 'text', thickness: 2, ...(dash && { dash }) },
         { kind: 'circle', ...end, radius: 3.5, fill: 'text' },

@@ -72,7 +72,7 @@ const NAMES_HEIGHT = 21;
 function drawNames(layout: StoryLayout, name: StoryTextContext['name'], top: number): FigureMark[] {
   return layout.servers.map((server) => {
     const label = truncateWithEllipsis(name(server), layout.laneWidth / 9.5);
-    return labelAt({ x: getLaneX(layout, server), y: top + 9 }, label, 15);
+    return labelAt({ x: getLaneX(layout, server), y: top + 9 }, label, 15, { className: 'lane-name' });
   });
 }
 

@@ -70,11 +70,18 @@ const CASES: readonly (readonly [string, Given, desk: string, phone: string, sid
     'cluster/*picture/logs/story/spaceTime/details/rules',
   ],
   [
-    'a lesson',
+    'a lesson with a table',
     { scene: { isLesson: true } },
     'cluster | logs',
+    '*cluster/story/spaceTime/details | logs',
     '*cluster/logs/story/spaceTime/details',
-    '*cluster/logs/story/spaceTime/details',
+  ],
+  [
+    'a lesson with its own drawing',
+    { scene: { isLesson: true, hasDiagram: true, mainPane: 'picture', primaryPane: 'cluster' } },
+    'picture | cluster',
+    '*picture/cluster/logs/story/spaceTime/details',
+    '*picture/cluster/logs/story/spaceTime/details',
   ],
   [
     'a tap on the table',

@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { buildClusterFigure } from '../../../src/picture/figure/cluster.ts';
+import type { FigureMark } from '../../../src/picture/figure/mark.ts';
+import { FIGURE_BUILDERS } from '../../../src/picture/figure/picture.ts';
+import { buildClockChart } from '../../../src/picture/lessons/clock-chart.ts';
+import { addLessonMarks } from '../../../src/picture/lessons/cluster-marks.ts';
+import { buildRecentStory } from '../../../src/picture/lessons/recent-story.ts';
+import { createFigureInputAt, loadTestScene } from '../figure/moments.ts';
+
+const DESK = { width: 760, height: 470 };
+const PHONE = { width: 358, height: 350 };
+
+/** Returns all texts, or those inside the marks that have a class. */
+function findTexts(marks: readonly FigureMark[], className?: string): string[] {
+  return marks.flatMap((mark) => {
+    const matches = className === undefined || mark.className?.split(' ').includes(className) === true;
+    if (mark.kind === 'group') return findTexts(mark.marks, matches ? undefined : className);
+    return mark.kind === 'text' && matches ? [mark.text] : [];
+  });
+}
+
+async function openAt(id: string, atMs: number, variant: string | null = null) {
+  return { ...createFigureInputAt(await loadTestScene(id, variant), atMs), fromUs: 0 };
+}
+
+describe.each([DESK, PHONE])('at a width of $width px', (size) => {
+  const read = async (className: string, ...moment: Parameters<typeof openAt>) =>
+    findTexts(buildClusterFigure(await openAt(...moment), size, addLessonMarks).marks, className);
+
+  it('shows the queue of the coordinator, until it crashes', async () => {
+    expect(await read('lock-queue', 'coordinator', 66)).toEqual(['p1', 'let in', 'p2', 'queue']);
+    expect(await read('lock-queue', 'coordinator', 181)).toEqual([]);
+  });
+
+  it('shows each list that goes round the ring once', async () => {
+    expect((await read('election-lists', 'ring', 96)).join(' ')).toBe(
+      'P2 P3 P4 P5 P6 ELECTION to P7 P5 P6 ELECTION to P0',
+    );
+  });
+
+  it('shows where each key is stored, and keeps the hops of a finished lookup', async () => {
+    expect(await read('chord-key', 'chord', 11)).toEqual(['5 = 50', 'at N0', '7 = 70', 'at N0']);
+    expect(await read('chord-hop', 'finger-tables', 100)).toEqual(['1', '2', '3']);
+  });
+
+  it('shows who has which part of the file', async () => {
+    expect((await read('file-parts', 'who-has-the-file', 11, 'tracker')).join('')).toBe('1234');
+    expect((await read('file-parts', 'who-has-the-file', 690, 'tracker')).join('')).toBe('1234'.repeat(4));
+  });
+
+  it('charts the clocks, with the time that each gave its event', async () => {
+    expect(findTexts(buildClockChart(await openAt('clocks-drift', 1900), size).marks)).toEqual(
+      expect.arrayContaining(['T 0 ms', 'p1 +19 ms', 'p2 −19 ms', 'x at 1898.8 ms', 'y at 1876.1 ms']),
+    );
+  });
+
+  it('tells as much of the story as fits, with the coordinators on its lanes', async () => {
+    const figure = buildRecentStory(await openAt('bully', 299), size);
+    expect(figure.height).toBeLessThanOrEqual(size.height);
+    expect(findTexts(figure.marks).filter((text) => /^(follows |→)P6$/.test(text))).toHaveLength(6);
+  });
+});
+
+it('shows promises and accepted values on the lanes of Paxos, and what is chosen unless a question is open', async () => {
+  const input = await openAt('paxos', 151);
+  const chosen = 'x=1 is chosen: a majority has accepted it.';
+  expect(findTexts(buildRecentStory(input, DESK).marks)).toEqual(expect.arrayContaining(['promised 3', 'x=1', chosen]));
+  expect(findTexts(buildRecentStory({ ...input, isCommitmentHidden: true }, DESK).marks)).not.toContain(chosen);
+});
+
+it('labels payments and records in the diagram of a snapshot', async () => {
+  expect(findTexts(FIGURE_BUILDERS.diagram(await openAt('global-state', 61, 'markers')).marks)).toEqual(
+    expect.arrayContaining(['−30', 'PAY 30', '+30', 'records 50', 'records 70']),
+  );
+});
