@@ -60,6 +60,7 @@ test.describe('the page', () => {
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));
       await hand.select(thing);
       await expectAccessibleInDark(page, what);
+      await page.keyboard.press('Escape');
     }
     await page.keyboard.press('n');
     await expect(page.getByRole('heading', { name: en.choices.title })).toBeFocused();

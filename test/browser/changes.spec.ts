@@ -75,7 +75,7 @@ test('a past action is disabled by keyboard, and the two runs are compared side 
   await page.keyboard.press('p');
   await locateMark(page, 'S1 crashes').press('Enter');
   await page.getByRole('menuitem', { name: menus.switchOff }).press('Enter');
-  await page.getByRole('button', { name: en.branches.compare }).press('Enter');
+  await page.locator('.story-context').getByRole('button', { name: en.branches.compare }).press('Enter');
   const comparison = page.getByRole('region', { name: en.branches.side.title });
   await comparison.getByRole('button', { name: /^They first differ at event/ }).press('Enter');
   await expect(locateRow(comparison.getByRole('region', { name: 'main', exact: true }), 'S1 crashes.')).toBeVisible();

@@ -48,7 +48,7 @@ test('pressing F twice restores the same server positions and state', async ({ p
   await page.keyboard.press('f');
   await expect(page.locator('.stage .region')).toHaveCount(2);
   await page.keyboard.press('f');
-  await expect(page.locator('.region')).toHaveCount(5);
+  await expect(page.locator('.region')).toHaveCount(4);
   await expect.poll(shown).toEqual(before);
 });
 

@@ -13,7 +13,7 @@ import { appStore } from '../store/store.ts';
 import { useText } from '../store/text.ts';
 
 /** The share of each split's first part, in percent. */
-const DEFAULT_SHARES = { story: 57, now: 48 };
+const DEFAULT_SHARES = { story: 57, now: 53 };
 type SplitName = keyof typeof DEFAULT_SHARES;
 const MIN_SHARE = 15;
 

@@ -16,7 +16,7 @@ import { buildCellRow } from './cells.ts';
 const LOOKUP_STEPS = 60;
 
 /** Returns the nodes that the latest lookup of a user has visited, or none if a join or nothing came last. */
-export function findLatestLookup(timeline: Timeline, step: number): readonly Address[] {
+function findLatestLookup(timeline: Timeline, step: number): readonly Address[] {
   let way: readonly Address[] = [];
   timeline.visitEvents(Math.max(1, step - LOOKUP_STEPS), step, (_, events) => {
     for (const { fact } of events) {
@@ -36,7 +36,7 @@ export function addChordMarks(
   { scene, name, text }: ClusterDrawContext,
 ): FigureMark[] {
   for (const { address, state } of world.hosts.filter(({ up }) => up)) {
-    const { keys = [] } = state.kind === 'process' ? (state.values as Partial<ChordNode>) : {};
+    const { keys = [] }: Partial<ChordNode> = state.kind === 'process' ? state.values : {};
     for (const [key, value] of keys) {
       const cells = [{ label: `${key} = ${value}`, look: 'solid' }] as const;
       // The process with address n stands at place n - 1.

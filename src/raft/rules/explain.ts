@@ -6,7 +6,7 @@ import { type Comparison, type ComparisonNamesIn, type ComposedRule, isComposed 
  * A comparison's role in a decision. The last one evaluated `decides`, the earlier ones were `passed` without settling
  * it, and the rest were skipped by short-circuiting.
  */
-export type ComparisonRole = 'passed' | 'decides' | 'notCompared';
+type ComparisonRole = 'passed' | 'decides' | 'notCompared';
 
 /** One line of an explanation: a comparison with its two values. */
 export interface ExplainedComparison {

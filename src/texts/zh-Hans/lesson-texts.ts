@@ -99,7 +99,7 @@ const own = {
   leads: '协调',
   storedAt: '在 {node} 上',
   eventLabels: { pays: '−{amount}', isPaid: '+{amount}', records: '记下 {balance}' },
-  chart: { title: '各时钟比真实时间快多少', event: '{event}：{time}' },
+  chart: { title: '各时钟比真实时间快多少', event: '{event} 在 {time}' },
   follows: '跟随 {coordinator}',
   knowsNobody: '不知道协调者',
   acts: {

@@ -161,5 +161,5 @@ it('works on the command line, where the run is marked as not Raft', async () =>
   expect((await runCliInMemory('run a.json', files)).output).toMatch(/^NOT RAFT: custom rule win: votes >= 1$/m);
   expect((await runCliInMemory('check a.json --seeds 1..3', files)).exit).toBe(3);
   const stuck = await runCliInMemory('why a.json --at 2s', { 'a.json': { rules: { vote: 'false' } } });
-  expect(stuck.output).toContain('The cause is a custom rule: vote.');
+  expect(stuck.output).toContain('Cause: The custom rule “vote” replaces Raft’s.');
 });

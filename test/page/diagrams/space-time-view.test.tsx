@@ -22,7 +22,7 @@ describe('the space-time diagram', () => {
     expect(lanes[0]).toBe('Lane of C1');
     expect(lanes).toHaveLength(6);
     expect(lanes[1]).toMatch(/^Lane of S1: leader, term 1$/);
-    expect(screen.getByRole('group', { name: /^0\.000 to .* messages/ })).toBeDefined();
+    expect(screen.getByRole('group', { name: /^0 to .* messages/ })).toBeDefined();
   });
 
   it('selects a lane’s host, and navigates along and between lanes by keyboard', async () => {
