@@ -72,7 +72,7 @@ test('the same run at 60 frames a second, throttled six times, and stepped ends 
     await page.goto('about:blank');
   }
   await openMoment(page, start);
-  for (let step = start.step; step < FAR; step++) await page.keyboard.press('ArrowRight');
+  for (let step = start.step; step < FAR; step++) await page.keyboard.press('Shift+ArrowRight');
   await expect.poll(() => getCursorStep(page)).toBe(FAR);
   hashes.push(await getStateHash(page));
   expect(new Set(hashes).size, hashes.join(' ')).toBe(1);
@@ -108,7 +108,7 @@ test('a step is animated unless reduced motion is requested', async ({ page }) =
     await openMoment(page, moment);
     await expect.poll(() => framesInOneSecond(page)).toBe(0);
     const before = await frames();
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Shift+ArrowRight');
     await expect.poll(() => getCursorStep(page)).toBe(moment.step + 1);
     const drawn = (await frames()) - before;
     if (reducedMotion === 'reduce') expect(drawn, 'frames of a cut').toBe(0);

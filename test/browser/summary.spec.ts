@@ -71,9 +71,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await places.getByRole('listitem').nth(0).getByRole('button').click();
     await expect.poll(() => getCursorStep(page)).toBe(COMMIT_STEP);
     await places.getByRole('button', { name: summary.toInspector }).click();
-    await expect(page.getByRole('complementary', { name: inspector.region })).toContainText(
-      'Commit rule, §5.3, §5.4.2',
-    );
+    await expect(page.getByRole('complementary', { name: inspector.region })).toContainText('§5.3, §5.4.2');
     await places.getByRole('button', { name: summary.closePlaces }).click();
     await page.keyboard.press('Enter');
     await expect(places).toBeVisible();

@@ -28,9 +28,9 @@ async function expectStep(page: Page, step: number): Promise<void> {
 testWithInputMethod('keys', 'one event forward and back', async (input, page) => {
   const moment = await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), 300);
   await openMoment(page, moment);
-  await pressOr('ArrowLeft', transport.stepBack, input, page);
+  await pressOr('Shift+ArrowLeft', transport.stepBack, input, page);
   await expectStep(page, moment.step - 1);
-  await pressOr('ArrowRight', transport.stepForward, input, page);
+  await pressOr('Shift+ArrowRight', transport.stepForward, input, page);
   await expectStep(page, moment.step);
   await pressOr('Shift+ArrowRight', transport.stepForward, input, page);
   await expectStep(page, moment.step + 1);
