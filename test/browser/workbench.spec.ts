@@ -111,6 +111,11 @@ test.describe('by touch', () => {
       await createMomentLink({ ...OLD_LEADER, actions: [{ at: 90, do: 'crash', server: 'S5' }] }, 100),
     );
     await page.keyboard.press('p');
+    const lane = page.getByRole('button', { name: workbench.actHere('S2') });
+    await lane.tap({ position: { x: 14, y: ((await lane.boundingBox())?.height ?? 0) - 10 } });
+    await page.getByRole('menuitem', { name: en.menus.crash }).tap();
+    await expect(locateRow(page, 'S2 crashes.')).toBeVisible();
+    await locateMark(page, 'S5 crashes').click({ trial: true });
     const { x = 0, y = 0 } = (await locateMark(page, 'S5 crashes').boundingBox()) ?? {};
     const top = (await locateRow(page, 'S1 wins').boundingBox())?.y ?? 0;
     const session = await context.newCDPSession(page);
@@ -122,10 +127,6 @@ test.describe('by touch', () => {
     ] as const)
       await session.send('Input.dispatchTouchEvent', { type, touchPoints: at === null ? [] : [{ x: x + 10, y: at }] });
     await expect.poll(async () => (await listRowSentences(page))[0]).toBe('S5 crashes.');
-    const lane = page.getByRole('button', { name: workbench.actHere('S2') });
-    await lane.tap({ position: { x: 14, y: ((await lane.boundingBox())?.height ?? 0) - 10 } });
-    await page.getByRole('menuitem', { name: en.menus.crash }).tap();
-    await expect(locateRow(page, 'S2 crashes.')).toBeVisible();
   });
 });
 

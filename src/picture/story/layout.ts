@@ -13,7 +13,7 @@ export interface StoryLayout {
   readonly width: number;
   /** If true, each sentence stands above its row instead of beside it. */
   readonly isStacked: boolean;
-  /** The times are right-aligned here. */
+  /** The times are right-aligned here. 0 leaves them out. */
   readonly timeRight: number;
   readonly textLeft: number;
   readonly textWidth: number;

@@ -25,6 +25,8 @@ export interface StoryPaintOptions extends Pick<StoryTextContext, 'name' | 'text
   readonly isCompact?: boolean;
   /** Returns the height to leave free below the item at a position, or above the first one for -1. */
   readonly getGap?: (position: number) => number;
+  /** Gives an item other words than `describeStoryItem` does. */
+  readonly describe?: (item: StoryItem) => StoryItemText;
 }
 
 /** A line above the lanes. A warning is red. */
@@ -144,7 +146,8 @@ class StoryPainter {
         ...labels.map(({ id, text }) => captionAt(getLaneX(layout, id), this.y + 27, text, { anchor: 'middle' })),
       );
     this.y += NAMES_HEIGHT + (hasTerms ? 16 : 0);
-    if (!layout.isStacked) marks.push(captionAt(layout.timeRight, this.y - 10, 'ms', { anchor: 'end' }));
+    if (!layout.isStacked && layout.timeRight > 0)
+      marks.push(captionAt(layout.timeRight, this.y - 10, 'ms', { anchor: 'end' }));
     this.header.push(groupAt({ x: 0, y: 0 }, marks, { attributes: { 'aria-hidden': true } }));
   }
 
@@ -171,7 +174,7 @@ class StoryPainter {
   private paintItem(item: StoryItem): DrawnItem {
     const { layout, context } = this;
     const top = this.y;
-    const text = describeStoryItem(item, context);
+    const text = this.options.describe?.(item) ?? describeStoryItem(item, context);
     const isRow = item.kind !== 'fold' && item.kind !== 'quiet';
     const words = this.drawWords(item, text, top + (isRow && !layout.isStacked ? 4 : 0));
     const lanesTop = layout.isStacked ? top + words.height + 3 : top;
@@ -199,7 +202,7 @@ class StoryPainter {
     const marks: FigureMark[] = isStacked
       ? [{ kind: 'rect', x: 0, y: top, width, height: height + 1, fill: 'paper' }]
       : [];
-    if (isRow)
+    if (isRow && timeRight > 0)
       marks.push(captionAt(timeRight, top + 10, String(Math.round(getFirstStep(item).atUs / 1000)), { anchor: 'end' }));
     if (item.kind === 'fold')
       marks.push(groupAt({ x: timeRight - 3, y: top + 9 }, [{ kind: 'path', d: 'M-3 -4L3 0L-3 4Z', fill: 'text-2' }]));

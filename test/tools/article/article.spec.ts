@@ -14,18 +14,26 @@ const SCREENS = [
   { width: 1366, height: 768 },
 ];
 
+/** Scrolls to a figure, waits for its script, and skips its question. */
 async function wake(page: Page, name: string): Promise<Locator> {
   const figure = page.locator(`#figure-${name}`);
   await figure.scrollIntoViewIfNeeded();
-  await expect(figure.getByRole('button', { name: 'Play' })).toBeEnabled();
+  await expect(figure.locator('.figure-footer')).toHaveJSProperty('disabled', false);
+  const skip = figure.getByRole('button', { name: 'Just show me' });
+  if ((await skip.count()) > 0) await skip.click();
   return figure;
 }
 
+async function findCentre(locator: Locator): Promise<{ x: number; y: number }> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await locator.boundingBox()) ?? {};
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
 function measureFigures(page: Page): Promise<number[][]> {
-  return page.locator('figure, .panels > svg').evaluateAll((all) =>
+  return page.locator('figure, .panel > svg').evaluateAll((all) =>
     all.map((element) => {
       const { top, height } = element.getBoundingClientRect();
-      return [Math.round(top + scrollY), Math.round(height)];
+      return height === 0 ? [] : [Math.round(top + scrollY), Math.round(height)];
     }),
   );
 }
@@ -36,8 +44,11 @@ test.describe('without script', () => {
   test('the article has its text and a picture in every figure', async ({ page }) => {
     await page.goto('./article/');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Raft, by breaking it');
-    for (const figure of await page.locator('figure').all())
-      await expect(figure.locator('.server-name').first()).toBeVisible();
+    for (const figure of await page.locator('figure').all()) {
+      await expect(figure.getByRole('img').first()).toContainText('S1');
+      await expect(figure.getByRole('status').first()).toBeVisible();
+    }
+    await expect(page.locator('.figure-question:visible')).toHaveCount(0);
     await page.getByRole('navigation', { name: 'Contents' }).getByText('The last trap').click();
     await expect(page.getByRole('heading', { name: 'The last trap' })).toBeInViewport();
   });
@@ -51,17 +62,21 @@ test.describe('without script', () => {
 });
 
 for (const viewport of SCREENS) {
-  test(`at ${viewport.width} px, nothing shifts when figures wake and change, and axe finds nothing`, async ({
+  test(`at ${viewport.width} px, each figure fits the screen, nothing shifts, and axe finds nothing`, async ({
     page,
   }) => {
+    test.slow();
     await page.setViewportSize(viewport);
     await page.goto('./article/');
     await page.evaluate(() => document.fonts.ready);
+    await expect(page.locator('#figure-toy .figure-caption')).toBeInViewport({ ratio: 1 });
     const before = await measureFigures(page);
+    expect(Math.max(...before.map(([, height = 0]) => height))).toBeLessThan(viewport.height);
+    expect(await findAxeViolationsInBothThemes(page, '#figure-figure-8')).toEqual([]);
     for (const element of await page.locator('figure').all()) {
       const figure = await wake(page, (await element.getAttribute('data-figure')) ?? '');
-      await figure.locator('.main-control :is(input, button)').last().press('End');
-      const last = figure.locator('[type="radio"], .figure-example').last();
+      for (const slider of await figure.getByRole('slider').all()) await slider.press('Home');
+      const last = figure.locator('[type="radio"], [type="checkbox"], .figure-example').last();
       if ((await last.count()) > 0) await last.click();
     }
     expect(await measureFigures(page)).toEqual(before);
@@ -72,53 +87,126 @@ for (const viewport of SCREENS) {
   });
 }
 
-test('the first screen needs at most 100 kB besides fonts', async ({ page }) => {
-  await page.setViewportSize({ width: 1920, height: 1080 });
+test('the first screen is painted with at most 100 kB besides fonts, before the engine arrives', async ({ page }) => {
   const files: string[] = [];
+  await page.route('**/live-figure-*.js', () => undefined);
   page.on('request', (request) => files.push(new URL(request.url()).pathname.replace(/\/$/, '/index.html')));
-  await page.goto('./article/', { waitUntil: 'networkidle' });
+  await page.goto('./article/', { waitUntil: 'domcontentloaded' });
+  await expect(page.locator('#figure-toy')).toContainText('x=7');
+  const eager = readFileSync('dist/article/index.html', 'utf8');
   const sizes = files
-    .filter((file) => !file.endsWith('.woff2'))
+    .filter((file) => file.endsWith('.html') || eager.includes(file))
     .map((file) => gzipSync(readFileSync(`dist${file}`)).length);
+  expect(sizes).toHaveLength(3);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(100_000);
 });
 
-test('a figure requests frames only while it plays in view', async ({ page }) => {
+test('a click crashes the leader of the opening cluster, and the value survives', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.clock.install();
   await page.goto('./article/');
-  const figure = await wake(page, 'two-leaders');
-  const time = figure.getByRole('slider');
+  const toy = await wake(page, 'toy');
+  await toy.getByRole('button', { name: 'Crash S1' }).click();
+  await expect(toy.getByRole('status')).toContainText('There is no leader');
+  await toy.getByRole('button', { name: 'Pause' }).click();
+  await toy.getByRole('button', { name: 'Restart S5' }).press('Enter');
+  await expect(toy.getByRole('status')).toContainText('1 of 5 servers crashed, and x is still 7');
+  await expect(toy.getByRole('img').getByText('x=7', { exact: true })).toHaveCount(4);
+});
+
+test('figures request frames only while they play in view', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.clock.install();
+  await page.goto('./article/');
+  await expect(page.locator('#figure-toy').getByRole('button', { name: 'Pause' })).toBeEnabled();
+  const figure = await wake(page, 'quorum');
   await figure.getByRole('button', { name: 'Play' }).click();
-  await page.clock.runFor(1000);
-  expect(Number(await time.inputValue())).toBeGreaterThan(30);
-  await page.evaluate(() => scrollTo(0, 0));
-  await expect(figure.getByRole('button', { name: 'Play' })).toBeAttached();
-  const stopped = await time.inputValue();
+  await expect(figure.getByRole('img')).not.toContainText('leader');
+  await page.getByRole('heading', { name: 'Where to go from here' }).scrollIntoViewIfNeeded();
+  await expect(page.getByRole('button', { name: 'Pause' })).toHaveCount(0);
+  await expect(figure.getByRole('img')).toContainText('leader');
   await page.evaluate(() => {
     window.requestAnimationFrame = () => {
       throw new Error('a frame was requested');
     };
   });
   await page.clock.runFor(1000);
-  await expect(time).toHaveValue(stopped);
 });
 
-test('the keyboard changes a run, which opens in the debugger at the same moment', async ({ page }) => {
+test('the keyboard changes a run, which opens in the debugger', async ({ page }) => {
   await page.goto('./article/');
   const figure = await wake(page, 'quorum');
   const link = figure.getByRole('link');
+  const first = (await link.getAttribute('href')) ?? '';
   await expect(figure.getByRole('status')).toContainText('two leaders');
+  await figure.getByRole('slider', { name: 'The cut' }).press('ArrowUp');
+  await expect(figure.getByRole('status')).toContainText('one leader');
+  await expect(link).not.toHaveAttribute('href', first);
+  const second = (await link.getAttribute('href')) ?? '';
   await figure.getByLabel('Votes needed to win').press('ArrowRight');
-  await expect(figure.getByRole('status')).toContainText('S4 leads alone');
-  const atEnd = (await link.getAttribute('href')) ?? '';
-  await figure.getByLabel('Time in milliseconds').fill('170');
-  await expect(link).not.toHaveAttribute('href', atEnd);
+  await expect(link).not.toHaveAttribute('href', second);
   await link.click();
   await expect(page.locator('.workbench')).toBeVisible();
   await page.waitForFunction(() => 'raftlight' in window);
-  await expect.poll(async () => (await getCursorPosition(page)).atUs).toBe(170_000);
+  await expect.poll(async () => (await getCursorPosition(page)).atUs).toBe(225_000);
   expect((await getPageScenario(page)).rules).toEqual({ win: 'votes >= 3' });
   await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('the mouse drags a crash, a late message and a timeout, and the consequence is redrawn', async ({ page }) => {
+  await page.goto('./article/');
+  for (const [name, x, y, caption] of [
+    ['figure-8', 0, -80, 'never committed'],
+    ['forgotten-vote', 0, -70, 'refuses S3'],
+    ['two-time-out', 0, 80, 'in time'],
+  ] as const) {
+    const figure = await wake(page, name);
+    await figure.getByRole('slider').hover();
+    const from = await findCentre(figure.getByRole('slider'));
+    await page.mouse.down();
+    await page.mouse.move(from.x + x, from.y + y, { steps: 4 });
+    await expect(figure.getByRole('status')).toContainText(caption);
+    await page.mouse.up();
+  }
+});
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
+
+  test('a finger drags a command without scrolling, and picks groups', async ({ page, browserName }) => {
+    await page.goto('./article/');
+    const groups = await wake(page, 'majorities');
+    await groups.getByRole('group', { name: 'Another group' }).getByLabel('S3').tap();
+    await expect(groups.getByRole('status')).toContainText('The groups are apart');
+    await groups.getByRole('group', { name: 'Another group' }).getByLabel('S1').tap();
+    await expect(groups.getByRole('status')).toContainText('They must share one');
+    // Only Chromium can be sent a moving touch.
+    if (browserName !== 'chromium') return;
+    const figure = await wake(page, 'three-copies');
+    await figure.getByRole('slider').scrollIntoViewIfNeeded();
+    const { x, y } = await findCentre(figure.getByRole('slider'));
+    const top = await page.evaluate(() => scrollY);
+    const session = await page.context().newCDPSession(page);
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
+    for (const by of [40, 80, 120])
+      await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x, y: y + by }] });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await expect(figure.getByRole('status')).toContainText('They agree on 9');
+    expect(await page.evaluate(() => scrollY)).toBe(top);
+  });
+});
+
+test('a question covers the ending until it is answered, but not in print', async ({ page }) => {
+  await page.goto('./article/#figure-figure-8');
+  const figure = page.locator('#figure-figure-8');
+  await expect(figure.locator('.figure-caption')).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(figure.locator('.figure-caption')).toBeVisible();
+  await expect(figure.locator('.figure-question')).toBeHidden();
+  await page.emulateMedia({ media: 'screen' });
+  await figure.getByRole('button', { name: 'No, the witnesses refuse' }).press('Enter');
+  await expect(figure.getByText('Not what you predicted!')).toBeFocused();
+  await expect(figure.getByRole('status')).toContainText('S5 has overwritten x=2');
 });
 
 test('a typed rule plays at once, and a mistake in it is explained', async ({ page }) => {

@@ -1,23 +1,21 @@
 import { readFileSync } from 'node:fs';
 import { loadFigure } from '../../../src/tools/article/figure-run.ts';
-import { type FigureFile, type FigureRun, runFigure } from '../../../src/tools/article/model/figure.ts';
+import { type FigureRun, listSettings, runFigure } from '../../../src/tools/article/model/figure.ts';
+import { isFullSuite } from '../../full-suite.ts';
 
 export const ARTICLE = readFileSync('src/tools/article/article.md', 'utf8');
 
 /** The figures in the order of the text. */
 export const FIGURE_NAMES = [...ARTICLE.matchAll(/\(figures\/(.+)\.json\)/g)].map(([, name = '']) => name);
 
-/** Every value that the reader can give a figure's control, except for rules of their own. */
-export function listValues({ figure: { control } }: FigureFile): string[] {
-  if (control === undefined) return [''];
-  if (control.kind === 'choice') return control.options.map(({ label }) => label);
-  if (control.kind === 'rule') return control.examples.map(({ value }) => value);
-  const { min, max, step } = control;
-  return Array.from({ length: (max - min) / step + 1 }, (_, nth) => String(min + nth * step));
-}
+const runs = new Map<string, FigureRun[]>();
 
-export async function play(name: string, value: string): Promise<FigureRun> {
-  const result = runFigure(await loadFigure(name), value);
-  if (!result.ok) throw new Error(result.error);
-  return result.value;
+/** Returns the run for every setting of a figure's controls. Of the many pairs of groups, the quick run takes a sample. */
+export async function listRuns(name: string): Promise<FigureRun[]> {
+  const file = await loadFigure(name);
+  const isSampled = file.figure.picture.kind === 'groups' && !isFullSuite;
+  const settings = listSettings(file).filter((_, nth) => !isSampled || nth % 7 === 0);
+  const own = runs.get(name) ?? settings.map((setting) => runFigure(file, setting));
+  runs.set(name, own);
+  return own;
 }

@@ -12,6 +12,17 @@ import { ARTICLE } from './figures.ts';
 const ASSETS = { script: 'article/assets/main.js', styles: 'article/assets/main.css' };
 const article = await renderArticlePage();
 
+const PUBLISHED_ANCHORS = `
+  raft-by-breaking-it one-server-one-value copies-drift-apart somebody-has-to-decide is-anybody-there votes
+  terms breaking-ties why-a-majority the-log when-is-it-done two-leaders repairing-logs the-stale-candidate
+  the-last-trap all-of-it-on-one-page every-server a-follower a-candidate a-leader where-to-go-from-here
+  figure-one-server figure-three-copies figure-one-order figure-leader-crashes figure-heartbeats
+  figure-two-time-out figure-one-vote figure-terms figure-forgotten-vote figure-split-vote figure-quorum
+  figure-log figure-copies figure-crash-window figure-two-leaders figure-log-check figure-repair
+  figure-stale-candidate figure-figure-8 figure-own-term`
+  .trim()
+  .split(/\s+/);
+
 function listLinks(html: string): string[] {
   return [...html.matchAll(/href="([^"]+)"/g)].map(([, link = '']) => link.replaceAll('&amp;', '&'));
 }
@@ -32,6 +43,10 @@ describe('the article', () => {
       const parsed = await parseLink(link.slice('../'.length), deflateCompression);
       expect(parsed.ok && parsed.value.screen !== 'damaged', link).toBe(true);
     }
+  });
+
+  test('keeps the anchors that have been published', () => {
+    expect(PUBLISHED_ANCHORS.filter((anchor) => !article.body.includes(`id="${anchor}"`))).toEqual([]);
   });
 
   test('has a preview image of 1200 x 630 pixels', async () => {

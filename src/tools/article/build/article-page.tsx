@@ -2,9 +2,9 @@ import { Marked, type Token, type TokenizerAndRendererExtension, type Tokens } f
 import { renderToStaticMarkup } from 'react-dom/server';
 import { getTermCssVariables } from '../../../picture/figure/term-pattern.ts';
 import source from '../article.md?raw';
-import { getMoment, loadFigure } from '../figure-run.ts';
-import { getInitialTimeMs, runFigure } from '../model/figure.ts';
-import { drawPanels } from '../panels.ts';
+import { loadFigure } from '../figure-run.ts';
+import { runFigure } from '../model/figure.ts';
+import { drawPanels } from '../pictures/draw.ts';
 import { renderFigure } from './figure.tsx';
 import { renderBody, type StaticPage } from './layout.tsx';
 import { drawPreview } from './preview.ts';
@@ -84,7 +84,5 @@ export async function renderArticlePage(): Promise<StaticPage> {
 }
 
 async function drawArticlePreview(title: string): Promise<string> {
-  const file = await loadFigure(PREVIEW_FIGURE);
-  const run = runFigure(file, '');
-  return drawPreview(title, run.ok ? drawPanels(file, run.value, getMoment(run.value, getInitialTimeMs(file))) : []);
+  return drawPreview(title, drawPanels(runFigure(await loadFigure(PREVIEW_FIGURE))).slice(0, 1));
 }

@@ -1,34 +1,43 @@
+import type { CSSProperties } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { buildDebuggerLink, formatValue, getMoment, loadFigure } from '../figure-run.ts';
-import { type FigureControl, getCaption, getInitialTimeMs, getInitialValue, runFigure } from '../model/figure.ts';
-import { drawPanels } from '../panels.ts';
+import { buildDebuggerLink, getControlId, loadFigure, toPanelPosition } from '../figure-run.ts';
+import { evaluate, type FigureRun, getCaption, listSettings, runFigure } from '../model/figure.ts';
+import type { FigureFile, Question } from '../model/figure-file.ts';
+import { drawPanels } from '../pictures/draw.ts';
+import type { Panel } from '../pictures/panel.ts';
+import { Control, Overlay } from './controls.tsx';
 import { Panels } from './layout.tsx';
 
-/** Renders a figure at its first moment. Its controls are disabled until live/live-figure.ts takes over. */
+/** Renders a figure at rest. live/live-figure.ts takes it over. */
 export async function renderFigure(name: string, description: string): Promise<string> {
   const file = await loadFigure(name);
-  const { control, endMs } = file.figure;
-  const result = runFigure(file, getInitialValue(file));
-  if (!result.ok) throw new Error(`figures/${name}.json: ${result.error}`);
-  const atMs = getInitialTimeMs(file);
-  const moment = getMoment(result.value, atMs);
-  const { says, isHarm } = getCaption(file, result.value, moment.step);
+  const { controls = [], picture, question } = file.figure;
+  const run = runFigure(file);
+  const panels = drawPanels(run, { heights: measureStory(file) });
+  const canPlay = picture.kind === 'toy' || (picture.kind === 'moments' && picture.panels[0]?.draws === 'ring');
+  const { says, isHarm } = getCaption(run);
   return renderToStaticMarkup(
-    <figure id={`figure-${name}`} data-figure={name} aria-label={description}>
-      <Panels panels={drawPanels(file, result.value, moment)} />
-      <p className={isHarm ? 'figure-caption harm' : 'figure-caption'} role="status">
-        {says}
-      </p>
+    <figure id={`figure-${name}`} data-figure={name} data-picture={picture.kind} aria-label={description}>
       {/* Without this, browsers would restore the controls on a reload, beside a picture of their first values. */}
       <form autoComplete="off">
-        {control !== undefined && <Control control={control} name={name} />}
-        <fieldset className={control === undefined ? 'figure-time main-control' : 'figure-time'} disabled>
-          <button type="button" className="figure-play" aria-label="Play" />
-          <input type="range" name="time" aria-label="Time in milliseconds" max={endMs} defaultValue={atMs} />
-          <span className="figure-clock">{formatValue(atMs, 'ms')}</span>
-          <a className="figure-link" href={await buildDebuggerLink(result.value, moment)}>
-            Open in the debugger
-          </a>
+        <div className="figure-stage">
+          <Panels panels={panels} renderOverlay={(panel) => <Overlay run={run} name={name} panel={panel} />} />
+          {question !== undefined && <Prediction question={question} run={run} panels={panels} />}
+        </div>
+        <p className={isHarm ? 'figure-caption harm' : 'figure-caption'} role="status">
+          {says}
+        </p>
+        {controls.map((control, nth) => (
+          <Control key={control.label} control={control} id={getControlId(name, nth)} />
+        ))}
+        <fieldset className="figure-footer" disabled>
+          {canPlay && <button type="button" className="figure-play" aria-label="Play" />}
+          {question !== undefined && <span className="figure-verdict" tabIndex={-1} />}
+          {run.timeline.steps > 0 && (
+            <a className="figure-link" href={await buildDebuggerLink(run)}>
+              Open in the debugger
+            </a>
+          )}
         </fieldset>
       </form>
       <p className="figure-failure" hidden>
@@ -38,57 +47,45 @@ export async function renderFigure(name: string, description: string): Promise<s
   );
 }
 
-function Control({ control, name }: { readonly control: FigureControl; readonly name: string }) {
-  const id = `control-${name}`;
-  switch (control.kind) {
-    case 'range': {
-      const { label, min, max, step, value, unit } = control;
-      return (
-        <fieldset className="figure-range main-control" disabled>
-          <label htmlFor={id}>{label}</label>
-          <input id={id} type="range" name="value" min={min} max={max} step={step} defaultValue={value} />
-          <span className="figure-value">{formatValue(value, unit)}</span>
-        </fieldset>
-      );
-    }
-    case 'choice':
-      return (
-        <fieldset className="figure-choice main-control" aria-labelledby={id} disabled>
-          <span id={id}>{control.label}</span>
-          <span className="figure-options">
-            {control.options.map(({ label }, nth) => (
-              <label key={label}>
-                <input type="radio" name="value" value={label} defaultChecked={nth === 0} /> {label}
-              </label>
-            ))}
-          </span>
-        </fieldset>
-      );
-    case 'rule':
-      return (
-        <fieldset className="figure-rule main-control" disabled>
-          <label htmlFor={id}>{control.label}</label>
-          <span className="figure-options">
-            {control.examples.map(({ label, value }) => (
-              <button key={label} type="button" className="figure-example" value={value}>
-                {label}
-              </button>
-            ))}
-          </span>
-          <textarea
-            id={id}
-            name="value"
-            spellCheck={false}
-            autoCapitalize="off"
-            aria-describedby={`${id}-problem`}
-            defaultValue={control.examples[0]?.value}
-          />
-          <span id={`${id}-problem`} className="figure-problem" role="status" />
-          <p className="figure-untested" hidden>
-            This rule survives this one run, but it is not Raft’s rule, and another run may break it.{' '}
-            <a href="../#/practise">Let the simulator search for one.</a>
-          </p>
-        </fieldset>
-      );
-  }
+/** Only a story changes its height with the setting. Its panels reserve the greatest. */
+function measureStory(file: FigureFile): number[] {
+  if (file.figure.picture.kind !== 'story') return [];
+  return listSettings(file)
+    .map((setting) => drawPanels(runFigure(file, setting)).map(({ height }) => height))
+    .reduce((greatest, heights) => heights.map((height, nth) => Math.max(height, greatest[nth] ?? 0)));
+}
+
+interface PredictionProps {
+  readonly question: Question;
+  readonly run: FigureRun;
+  readonly panels: readonly Panel[];
+}
+
+/** Hidden until live/prediction.ts asks it, so that without script the whole figure shows. */
+function Prediction({ question: { asks, choices }, run, panels }: PredictionProps) {
+  const tops: CSSProperties = Object.fromEntries(
+    panels.map((panel) => [
+      panel.screen === 'narrow' ? '--narrow-top' : '--top',
+      toPanelPosition({ x: 0, y: panel.coverTop ?? 0 }, panel).top,
+    ]),
+  );
+  return (
+    <fieldset className="figure-question" aria-label={asks} style={tops} hidden>
+      <p>{asks}</p>
+      <span className="figure-options">
+        {choices.map(({ says, holds }) => (
+          <button
+            key={says}
+            type="button"
+            value={evaluate(run, holds) === true ? 'You were right.' : 'Not what you predicted!'}
+          >
+            {says}
+          </button>
+        ))}
+      </span>
+      <button type="button" className="figure-skip">
+        Just show me
+      </button>
+    </fieldset>
+  );
 }

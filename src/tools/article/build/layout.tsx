@@ -1,9 +1,9 @@
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import type { Figure } from '../../../picture/figure/mark.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { Logo } from '../../../picture/marks/icons.tsx';
 import { SVG_PATTERN_DEFS } from '../../../picture/marks/patterns.ts';
+import type { Panel } from '../pictures/panel.ts';
 
 /** A page that is written at build time. scripts/vite/static-pages.ts adds the head. */
 export interface StaticPage {
@@ -40,14 +40,28 @@ export function renderBody(root: string, content: ReactNode): string {
   return html + patterns;
 }
 
-export function Panels({ panels }: { readonly panels: readonly Figure[] }) {
+interface PanelsProps {
+  readonly panels: readonly Panel[];
+  /** Returns the controls that lie on a panel. */
+  readonly renderOverlay?: (panel: Panel) => ReactNode;
+}
+
+/** A panel keeps its aspect ratio whatever is drawn into it later, so the page never shifts. */
+export function Panels({ panels, renderOverlay }: PanelsProps) {
   return (
     <div className="panels">
-      {panels.map(({ title, width, height, marks }) => (
-        <SvgCanvas key={title} viewBox={`0 0 ${width} ${height}`} role="img" aria-label={title}>
-          <SvgMarks marks={marks} />
-        </SvgCanvas>
-      ))}
+      {panels.map((panel) => {
+        const { title, width, height, marks, screen } = panel;
+        const size: CSSProperties & Record<string, number> = { '--width': width, '--height': height };
+        return (
+          <div key={screen ?? title} className="panel" data-screen={screen} style={size}>
+            <SvgCanvas viewBox={`0 0 ${width} ${height}`} role="img" aria-label={title}>
+              <SvgMarks marks={marks} />
+            </SvgCanvas>
+            {renderOverlay?.(panel)}
+          </div>
+        );
+      })}
     </div>
   );
 }

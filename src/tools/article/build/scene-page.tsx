@@ -1,5 +1,6 @@
 import { LIBRARY, type ListedScene } from 'virtual:library';
-import type { Figure } from '../../../picture/figure/mark.ts';
+import { buildClusterFigure } from '../../../picture/figure/cluster.ts';
+import { type Figure, groupAt } from '../../../picture/figure/mark.ts';
 import { createFigureInput, type FigureInput } from '../../../picture/figure/subject.ts';
 import { SvgCanvas, SvgMarks } from '../../../picture/marks/drawing.tsx';
 import { buildStoryFigure } from '../../../picture/story/export.ts';
@@ -13,13 +14,21 @@ import { listStoryRows } from '../../../run/story/rows.ts';
 import { Timeline } from '../../../run/timeline/timeline.ts';
 import { formatGuess, toCorrectGuess } from '../../../texts/describe/guess.ts';
 import { en } from '../../../texts/en/index.ts';
-import { drawClusterPanel, drawTablePanel } from '../panels.ts';
+import { drawTablePanel } from '../pictures/moments.ts';
+import { PANEL_WIDTH } from '../pictures/panel.ts';
 import { Panels, renderBody, type StaticPage } from './layout.tsx';
 import { drawPreview } from './preview.ts';
 
 const ROOT = '../../';
 
 type Stop = StopJson & StopPositions;
+
+function drawClusterPanel(input: FigureInput): Figure {
+  const { servers } = input.timeline.spec;
+  const figure = buildClusterFigure(input, { width: PANEL_WIDTH, height: servers === 1 || servers > 3 ? 330 : 270 });
+  // A lone server keeps its size, but not the space around it.
+  return servers === 1 ? { ...figure, height: 130, marks: [groupAt({ x: 0, y: -100 }, figure.marks)] } : figure;
+}
 
 function drawScene(input: FigureInput): Figure[] {
   const { hosts } = input.timeline.worldAt(input.step);

@@ -1,156 +1,148 @@
-import { patchMarksIntoElement } from '../../../picture/marks/drawing.tsx';
-import { buildDebuggerLink, buildRuleLink, formatValue, getMoment, loadFigure } from '../figure-run.ts';
-import { type FigureFile, type FigureRun, findSurvivingRule, getCaption, runFigure } from '../model/figure.ts';
-import { drawPanels } from '../panels.ts';
+import type { Point } from '../../../picture/layout/point.ts';
+import { buildRuleLink, formatValue, getControlId, getMoment, loadFigure } from '../figure-run.ts';
+import { type FigureRun, findSurvivingRule, getCaption, runFigure, tryRunFigure } from '../model/figure.ts';
+import type { DragControl, FigureFile } from '../model/figure-file.ts';
+import { drawPanels } from '../pictures/draw.ts';
+import { makeDraggable } from './drag.ts';
+import { FigureView, prefersReducedMotion } from './figure-view.ts';
+import { LiveToy } from './live-toy.ts';
+
+export interface AwakeFigure {
+  setVisible(isVisible: boolean): void;
+}
+
+export async function startFigure(element: HTMLElement): Promise<AwakeFigure> {
+  const file = await loadFigure(element.dataset['figure'] ?? '');
+  const view = new FigureView(element);
+  return file.figure.picture.kind === 'toy' ? new LiveToy(view, file) : new LiveFigure(view, file);
+}
 
 /** Virtual milliseconds per real millisecond: a message takes about half a second. */
 const SPEED = 0.035;
-/** Longer figures play faster. */
-const MAX_PLAY_MS = 14_000;
 
-export async function startFigure(element: HTMLElement): Promise<LiveFigure> {
-  return new LiveFigure(element, await loadFigure(element.dataset['figure'] ?? ''));
-}
-
-/** Connects the controls of a static figure (build/figure.tsx) to its run. It works only on input and while it plays. */
-export class LiveFigure {
-  private readonly element: HTMLElement;
+/** Connects the controls of a figure to its run. It works only on input and while it plays. */
+class LiveFigure implements AwakeFigure {
+  private readonly view: FigureView;
   private readonly file: FigureFile;
   private readonly form: HTMLFormElement;
-  private readonly time: HTMLInputElement;
-  private readonly playButton: HTMLButtonElement;
-  private run: FigureRun | null = null;
-  private frame: number | null = null;
-  private hasChosenTime = false;
+  private run: FigureRun;
+  private atMs: number;
 
-  constructor(element: HTMLElement, file: FigureFile) {
-    this.element = element;
+  constructor(view: FigureView, file: FigureFile) {
+    this.view = view;
     this.file = file;
-    this.form = this.find('form') as HTMLFormElement;
-    this.time = this.find('[name="time"]') as HTMLInputElement;
-    this.playButton = this.find('.figure-play') as HTMLButtonElement;
-    this.form.addEventListener('submit', (event) => event.preventDefault());
-    this.form.addEventListener('input', ({ target }) => {
-      if (target === this.time) this.scrub();
-      else this.showEffect();
-    });
-    this.playButton.addEventListener('click', () => (this.frame === null ? this.play() : this.pause()));
-    for (const example of this.form.querySelectorAll<HTMLButtonElement>('.figure-example')) {
+    this.form = view.find('form') as HTMLFormElement;
+    this.run = runFigure(file);
+    this.atMs = file.figure.endMs;
+    this.form.addEventListener('input', () => this.update());
+    this.form
+      .querySelector('.figure-play')
+      ?.addEventListener('click', () => (view.isPlaying ? view.stop() : this.play()));
+    for (const example of this.listExamples()) {
       example.addEventListener('click', () => {
-        (this.find('textarea') as HTMLTextAreaElement).value = example.value;
-        this.showEffect();
+        (view.find('textarea') as HTMLTextAreaElement).value = example.value;
+        this.update();
       });
     }
-    // Patching tracks only the attributes that it has set itself, so it starts from empty drawings.
-    for (const drawing of this.listDrawings()) drawing.replaceChildren();
-    this.replay();
-    this.show();
-    for (const fieldset of this.form.querySelectorAll('fieldset')) fieldset.disabled = false;
+    for (const [nth, control] of (file.figure.controls ?? []).entries()) {
+      if (control.kind === 'drag') this.connectHandles(control, nth);
+    }
+    this.draw(this.atMs);
   }
 
-  pause(): void {
-    if (this.frame === null) return;
-    cancelAnimationFrame(this.frame);
-    this.frame = null;
-    this.playButton.setAttribute('aria-label', 'Play');
-    this.show();
+  /** A figure that scrolls out of view returns to rest. */
+  setVisible(isVisible: boolean): void {
+    if (!isVisible && this.atMs < this.file.figure.endMs) this.rest();
   }
 
-  private scrub(): void {
-    this.hasChosenTime = true;
-    this.pause();
-    this.show();
+  private connectHandles(control: DragControl, nth: number): void {
+    const { values, unit } = control;
+    const field = this.view.find(`[name="${this.getFieldName(nth)}"]`) as HTMLInputElement;
+    const handles = [...this.form.querySelectorAll<HTMLElement>('.figure-handle')];
+    const moveTo = (position: number): void => {
+      field.value = String(values[position]);
+      for (const handle of handles) {
+        handle.setAttribute('aria-valuenow', field.value);
+        handle.setAttribute('aria-valuetext', formatValue(field.value, unit));
+      }
+      this.update();
+    };
+    for (const handle of handles) {
+      const panel = this.view.drawings.findIndex(({ parentElement }) => parentElement === handle.parentElement);
+      makeDraggable(handle, {
+        count: values.length,
+        getPosition: () => values.indexOf(Number(field.value)),
+        moveTo,
+        locate: () => values.map((value) => this.locateHandle(panel, this.run.setting.with(nth, String(value)))),
+      });
+    }
   }
 
-  /** Shows how the run ends with the control's new value, unless the reader is looking at a moment of their own. */
-  private showEffect(): void {
-    if (!this.hasChosenTime) this.time.valueAsNumber = this.file.figure.endMs;
-    this.replay();
-    this.show();
+  private locateHandle(panel: number, setting: readonly string[]): Point {
+    const { x = 0, y = 0 } = drawPanels(runFigure(this.file, setting))[panel]?.handle ?? {};
+    return new DOMPoint(x, y).matrixTransform(this.view.drawings[panel]?.getScreenCTM() ?? undefined);
+  }
+
+  private getFieldName(nth: number): string {
+    return getControlId(this.view.element.dataset['figure'] ?? '', nth);
+  }
+
+  private listExamples(): HTMLButtonElement[] {
+    return [...this.form.querySelectorAll<HTMLButtonElement>('.figure-example')];
+  }
+
+  /** Simulates the run for the controls' values. While a typed rule has a mistake, the last run stays. */
+  private update(): void {
+    const { view, file } = this;
+    const { controls = [] } = file.figure;
+    const fields = new FormData(this.form);
+    const setting = controls.map((_, nth) => (fields.getAll(this.getFieldName(nth)) as string[]).join());
+    const result = tryRunFigure(file, setting);
+    if (result.ok) this.run = result.value;
+    for (const [nth, control] of controls.entries()) {
+      const value = setting[nth] ?? '';
+      if (control.kind === 'range') view.find('.figure-value').textContent = formatValue(value, control.unit);
+      if (control.kind === 'rule') this.showRule(value, result.ok ? null : result.error);
+    }
+    // The prediction was about the first run.
+    this.form.querySelector('.figure-verdict')?.replaceChildren();
+    view.showCaption(getCaption(this.run));
+    view.linkTo(this.run);
+    this.rest();
+  }
+
+  private showRule(source: string, problem: string | null): void {
+    const { view, run } = this;
+    for (const example of this.listExamples()) example.setAttribute('aria-pressed', String(example.value === source));
+    view.find('.figure-problem').textContent = problem === null ? '' : `Not a rule yet, ${problem}`;
+    view.find('textarea').setAttribute('aria-invalid', String(problem !== null));
+    // One run proves nothing, so a rule that merely survives it is handed to the search.
+    const rule = problem === null ? findSurvivingRule(run) : null;
+    view.find('.figure-untested').toggleAttribute('hidden', rule === null);
+    if (rule === null) return;
+    void buildRuleLink(rule.name, rule.source).then((link) => {
+      if (run === this.run) view.find('.figure-untested a').setAttribute('href', link);
+    });
   }
 
   private play(): void {
     const { endMs } = this.file.figure;
-    const speed = Math.max(SPEED, endMs / MAX_PLAY_MS);
-    const fromMs = this.hasChosenTime && this.time.valueAsNumber < endMs ? this.time.valueAsNumber : 0;
-    const isStepwise = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    const startedAt = performance.now();
-    const advance = (): void => {
-      const atMs = Math.min(endMs, fromMs + (performance.now() - startedAt) * speed);
-      this.time.valueAsNumber = atMs;
-      if (atMs === endMs) return this.pause();
-      this.frame = requestAnimationFrame(advance);
-      this.draw(isStepwise ? this.getLastEventMs(atMs) : atMs);
-    };
-    this.hasChosenTime = true;
-    this.playButton.setAttribute('aria-label', 'Pause');
-    advance();
-  }
-
-  private getLastEventMs(atMs: number): number {
-    return this.run === null ? atMs : this.run.timeline.index.atUs(getMoment(this.run, atMs).step) / 1000;
-  }
-
-  /** Simulates the run for the control's value. While a typed rule has a mistake, the last run stays. */
-  private replay(): void {
-    const { control } = this.file.figure;
-    const field = this.form.elements.namedItem('value') as HTMLInputElement | RadioNodeList | null;
-    const value = field?.value ?? '';
-    const result = runFigure(this.file, value);
-    if (result.ok) this.run = result.value;
-    if (control?.kind === 'range') this.find('.figure-value').textContent = formatValue(value, control.unit);
-    if (control?.kind !== 'rule') return;
-    this.find('.figure-problem').textContent = result.ok ? '' : `Not a rule yet, ${result.error}`;
-    this.find('textarea').setAttribute('aria-invalid', String(!result.ok));
-    this.showSurvivingRule(result.ok ? result.value : null);
-  }
-
-  /** One run proves nothing, so a rule that merely survives it is handed to the search. */
-  private showSurvivingRule(run: FigureRun | null): void {
-    const rule = run && findSurvivingRule(this.file, run);
-    this.find('.figure-untested').toggleAttribute('hidden', rule === null);
-    if (rule === null) return;
-    void buildRuleLink(rule.name, rule.source).then((link) => {
-      if (run === this.run) this.find('.figure-untested a').setAttribute('href', link);
+    const isStepwise = prefersReducedMotion();
+    if (this.atMs === endMs) this.atMs = 0;
+    this.view.play((elapsedMs) => {
+      this.atMs += elapsedMs * SPEED;
+      if (this.atMs >= endMs) return this.rest();
+      this.draw(isStepwise ? this.run.timeline.index.atUs(getMoment(this.run, this.atMs).step) / 1000 : this.atMs);
     });
   }
 
-  /** Draws the slider's moment, and points the link to it. */
-  private show(): void {
-    const { run } = this;
-    const atMs = this.time.valueAsNumber;
-    this.draw(atMs);
-    if (run === null) return;
-    void buildDebuggerLink(run, getMoment(run, atMs)).then((link) => {
-      if (run === this.run && atMs === this.time.valueAsNumber) this.find('.figure-link').setAttribute('href', link);
-    });
+  private rest(): void {
+    this.view.stop();
+    this.atMs = this.file.figure.endMs;
+    this.draw(this.atMs);
   }
 
   private draw(atMs: number): void {
-    const { file, run } = this;
-    if (run === null) return;
-    const moment = getMoment(run, atMs);
-    const drawings = this.listDrawings();
-    for (const [nth, { marks, title }] of drawPanels(file, run, moment).entries()) {
-      const drawing = drawings[nth] as Element;
-      drawing.setAttribute('aria-label', title);
-      patchMarksIntoElement(drawing, marks);
-    }
-    const { says, isHarm = false } = getCaption(file, run, moment.step);
-    const caption = this.find('.figure-caption');
-    // The caption is a live region, which must not announce the same sentence on every frame.
-    if (caption.textContent !== says) caption.textContent = says;
-    caption.classList.toggle('harm', isHarm);
-    this.find('.figure-clock').textContent = formatValue(Math.floor(atMs), 'ms');
-  }
-
-  private listDrawings(): Element[] {
-    return [...this.element.querySelectorAll('.panels > svg')];
-  }
-
-  private find(selector: string): Element {
-    const found = this.element.querySelector(selector);
-    if (found === null) throw new Error(`The figure has no ${selector}`);
-    return found;
+    this.view.showPanels(drawPanels(this.run, { atMs, heights: this.view.heights }));
   }
 }

@@ -1,11 +1,12 @@
 import '../pages.css';
-import type { LiveFigure } from './live-figure.ts';
+import type { AwakeFigure } from './live-figure.ts';
+import { askForPrediction } from './prediction.ts';
 
 /** The article's only eager script. It loads the engine when the first figure scrolls into view. */
 
-const figures = new Map<Element, Promise<LiveFigure | null>>();
+const figures = new Map<Element, Promise<AwakeFigure | null>>();
 
-async function wake(element: HTMLElement): Promise<LiveFigure | null> {
+async function wake(element: HTMLElement): Promise<AwakeFigure | null> {
   try {
     return await (await import('./live-figure.ts')).startFigure(element);
   } catch (error) {
@@ -18,8 +19,11 @@ async function wake(element: HTMLElement): Promise<LiveFigure | null> {
 
 const observer = new IntersectionObserver((entries) => {
   for (const { target, isIntersecting } of entries) {
-    if (!isIntersecting) void figures.get(target)?.then((figure) => figure?.pause());
-    else if (!figures.has(target)) figures.set(target, wake(target as HTMLElement));
+    if (isIntersecting && !figures.has(target)) figures.set(target, wake(target as HTMLElement));
+    void figures.get(target)?.then((figure) => figure?.setVisible(isIntersecting));
   }
 });
-for (const element of document.querySelectorAll('[data-figure]')) observer.observe(element);
+for (const element of document.querySelectorAll('[data-figure]')) {
+  askForPrediction(element);
+  observer.observe(element);
+}

@@ -1,0 +1,134 @@
+import type { CustomRuleName } from '../../../engine/custom-rules/definitions.ts';
+import type { Address } from '../../../engine/simulation/types.ts';
+
+/** A file in `figures/`: a scenario with one more member. docs/article.md describes it. */
+export interface FigureFile {
+  readonly title: string;
+  readonly actions?: readonly unknown[];
+  readonly figure: {
+    readonly endMs: number;
+    /** Changes that only the article needs, in a scenario that the search for counterexamples uses too. */
+    readonly sets?: Assignments;
+    readonly picture: Picture;
+    /** The marks that the text has introduced so far. */
+    readonly shows?: readonly OptionalMark[];
+    readonly controls?: readonly FigureControl[];
+    readonly question?: Question;
+    /** The first one whose condition holds at the end is shown, so a caption cannot contradict the run. */
+    readonly captions: readonly Caption[];
+  };
+}
+
+type OptionalMark = 'votes' | 'terms' | 'commits';
+
+type Picture = StoryPicture | RacePicture | MomentsPicture | GroupsPicture | { readonly kind: 'toy' };
+
+export interface StoryPicture {
+  readonly kind: 'story';
+  readonly fromMs?: number;
+  /** What has happened before the first row. */
+  readonly heading?: string;
+  /** Whether narrow lanes show the last entry with its command, instead of the terms of all entries. */
+  readonly showsLastEntry?: boolean;
+  /** Replacements in the sentences of rows, by regular expression. A row without words is left out. */
+  readonly edits?: Readonly<Record<string, string>>;
+  /** Remarks, each at the row in which its condition first holds. */
+  readonly notes?: readonly (Caption & { readonly if: string })[];
+}
+
+export interface RacePicture {
+  readonly kind: 'race';
+  /** The length of the lanes in px. */
+  readonly height: number;
+}
+
+export interface MomentsPicture {
+  readonly kind: 'moments';
+  readonly panels: readonly {
+    readonly draws: 'ring' | 'table';
+    readonly heading?: string;
+    /** By default the end. */
+    readonly atMs?: number;
+    /** Makes the panel show a variant of the run. */
+    readonly sets?: Assignments;
+  }[];
+}
+
+export interface GroupsPicture {
+  readonly kind: 'groups';
+  /** The server that asks the second group for votes. Without it, the servers have no state. */
+  readonly candidate?: Address;
+}
+
+/** New values for members of the scenario, by paths such as `actions.1.at`. `$` stands for the control's value. */
+export type Assignments = Readonly<Record<string, unknown>>;
+
+export interface DragControl {
+  readonly kind: 'drag';
+  readonly label: string;
+  /** The word on the handle. */
+  readonly handle: string;
+  /** The server whose event or timer is dragged. Without it, a ring has the handle on the cut behind server `value`. */
+  readonly server?: Address;
+  /** In ascending order. */
+  readonly values: readonly number[];
+  readonly value: number;
+  readonly unit: string;
+  readonly sets?: Assignments;
+  /** Further assignments for single values. */
+  readonly setsAt?: Readonly<Record<string, Assignments>>;
+}
+
+interface GroupControl {
+  readonly kind: 'group';
+  readonly label: string;
+  readonly members: readonly Address[];
+  /** Servers that the reader can neither add nor remove. */
+  readonly fixed?: readonly Address[];
+  /** Applies to each member that is not fixed, with `#` in a path for its position among the servers. */
+  readonly sets?: Assignments;
+}
+
+interface RangeControl {
+  readonly kind: 'range';
+  readonly label: string;
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+  readonly value: number;
+  readonly unit?: string;
+  readonly sets: Assignments;
+}
+
+interface ChoiceControl {
+  readonly kind: 'choice';
+  readonly label: string;
+  readonly options: readonly { readonly label: string; readonly sets: Assignments }[];
+}
+
+interface RuleControl {
+  readonly kind: 'rule';
+  readonly label: string;
+  readonly rule: CustomRuleName;
+  /** The whole rule, in which `$` stands for the part that the reader writes. */
+  readonly template: string;
+  readonly examples: readonly { readonly label: string; readonly value: string }[];
+}
+
+export type FigureControl = DragControl | GroupControl | RangeControl | ChoiceControl | RuleControl;
+
+/** A prediction. Until the reader has made it, it covers the picture from `fromMs` on. */
+export interface Question {
+  readonly asks: string;
+  readonly fromMs: number;
+  /** Exactly one condition holds at the end of the first run. */
+  readonly choices: readonly { readonly says: string; readonly holds: string }[];
+}
+
+export interface Caption {
+  readonly if?: string;
+  /** Queries in braces are replaced by their values. */
+  readonly says: string;
+  /** Whether the caption reports that something has gone wrong. */
+  readonly isHarm?: boolean;
+}
