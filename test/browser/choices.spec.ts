@@ -37,7 +37,8 @@ test('a split vote is scheduled by keyboard alone, and its link opens at the sam
   await choose(page, 'S1', /vote granted from S3 .*S1 counts the vote of S3/);
   await choose(page, 'S2', /vote granted from S4/);
 
-  const roles = () => page.locator('.cluster-drawing [data-server]').evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ''));
+  const roles = () =>
+    page.locator('.cluster-drawing [data-server]').evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel ?? ''));
   expect((await roles()).filter((text) => text.includes('term 1')).length).toBe(5);
   const { step } = await getCursorPosition(page);
   const hash = await getStateHash(page);

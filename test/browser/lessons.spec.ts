@@ -105,10 +105,16 @@ const SCREENS = [
 const RUNS = SCENES.flatMap(({ id, variants = [] }) => [null, ...variants].map((variant) => ({ id, variant })));
 
 for (const { width, height, mode } of SCREENS) {
-  test(`each stop of a small protocol names its question and processes at ${width}x${height}${mode}`, async ({ page }) => {
+  test(`each stop of a small protocol names its question and processes at ${width}x${height}${mode}`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
-    const scenes = await Promise.all(RUNS.map(async (run) => ({ ...run, found: await loadSceneScenario(run.id, run.variant) })));
-    const lessons = scenes.flatMap(({ found, ...run }) => (found.ok && found.value.lesson ? { ...run, ...found.value } : []));
+    const scenes = await Promise.all(
+      RUNS.map(async (run) => ({ ...run, found: await loadSceneScenario(run.id, run.variant) })),
+    );
+    const lessons = scenes.flatMap(({ found, ...run }) =>
+      found.ok && found.value.lesson ? { ...run, ...found.value } : [],
+    );
     for (const { id, variant, about, beats = [] } of selectCases(lessons, 9)) {
       const link = `#/scene/${id}${variant === null ? '' : `/${variant}`}`;
       await page.goto('about:blank');

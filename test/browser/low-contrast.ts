@@ -80,7 +80,9 @@ function collectVisibleText(): VisibleText[] {
     const style = getComputedStyle(element);
     if (style.visibility === 'hidden' || opacityOf(element) < 0.5) return false;
     if (element instanceof SVGGeometryElement) return style.fill !== 'none' && read(style.fill)[3] > 0.5;
-    return (element instanceof SVGSVGElement || !(element instanceof SVGElement)) && read(style.backgroundColor)[3] > 0.5;
+    return (
+      (element instanceof SVGSVGElement || !(element instanceof SVGElement)) && read(style.backgroundColor)[3] > 0.5
+    );
   };
   /** Returns whether an opaque element is hit before the text's own element at this point. */
   const isCovered = (element: Element, x: number, y: number): boolean => {

@@ -130,7 +130,12 @@ function Check(props: TimelineStep & { readonly check: StepDecision; readonly ch
       <div>
         <span>
           {describeOutcome(rule, outcome, text)}{' '}
-          <Button className="handler-source" aria-label={text.ruleAndSource(rule)} title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
+          <Button
+            className="handler-source"
+            aria-label={text.ruleAndSource(rule)}
+            title={text.summary.ruleOnPage}
+            onClick={() => showRuleInSummary(rule)}
+          >
             {text.ruleSource(rule)}
           </Button>{' '}
           {isWrong && <strong>{workbench.againstRaft}</strong>}

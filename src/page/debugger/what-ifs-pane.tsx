@@ -1,6 +1,7 @@
 import { Button } from '../controls/button.tsx';
 import './branches.css';
 import '../controls/dialogs.css';
+import { bringTabToFront } from '../layout/panes.ts';
 import { compareWith } from '../store/comparison.ts';
 import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
@@ -58,7 +59,11 @@ function BranchRow({ branch }: { readonly branch: Branch }) {
           <Button
             aria-label={labels.compareName(name)}
             aria-pressed={isBeside}
-            onClick={() => compareWith(isBeside ? null : id)}
+            onClick={() => {
+              compareWith(isBeside ? null : id);
+              // The comparison takes the story's place.
+              if (!isBeside) bringTabToFront('story');
+            }}
           >
             {labels.compare}
           </Button>
