@@ -2,10 +2,23 @@ import type { BrokenRule } from '../broken-rules/broken-rule.ts';
 import { type DecideOrder, forceAnswer, forceDecision } from '../broken-rules/forced-answer.ts';
 import { stepServer } from './member.ts';
 import type { ServerContext } from './server-context.ts';
-import type { ClusterHost, ClusterInput, ServerMember, ServerOutcome } from './types.ts';
+import { type ClusterHost, type ClusterInput, isDecideOrder, type ServerMember, type ServerOutcome } from './types.ts';
 
 /** The step of a trial is thrown away, so nobody may explain or observe it. */
 type ContextFactory = (forcing: readonly Omit<BrokenRule, 'breaks'>[], isTrial: boolean) => ServerContext;
+
+/** For each list of pending orders, the ones that can take effect. A repeated action piles up thousands that cannot. */
+const effectiveOrders = new WeakMap<readonly DecideOrder[], readonly DecideOrder[]>();
+
+/** An order changes nothing if the previous one for its rule has already forced the same answer. */
+function withoutRepetitions(orders: readonly DecideOrder[]): DecideOrder[] {
+  const answers = new Map<DecideOrder['rule'], boolean>();
+  return orders.filter(({ rule, answer }) => {
+    const isNew = answers.get(rule) !== answer;
+    answers.set(rule, answer);
+    return isNew;
+  });
+}
 
 /** Handles an input at a server whose answer to it is forced, or that has forced decisions pending. */
 export function stepForcedServer(
@@ -16,15 +29,20 @@ export function stepForcedServer(
   const answer = input.type === 'Received' && input.answer !== undefined ? [forceAnswer(input.answer)] : [];
   // Explanations ask further rules. Which orders are used up must not depend on that, so an unexplained trial decides it.
   const used = new Set<DecideOrder>();
-  const trial = forced.map((order) => forceDecision(order, () => used.add(order)));
-  if (trial.length > 0) stepServer(member, input, createContext([...answer, ...trial], true));
-  const flips = forced.filter((order) => used.has(order)).map((order) => forceDecision(order));
+  const effective = effectiveOrders.get(forced) ?? withoutRepetitions(forced);
+  const trial = effective.map((order) => forceDecision(order, () => used.add(order)));
+  const asksNoRule = input.type === 'OrderReceived' && isDecideOrder(input.order);
+  if (trial.length > 0 && !asksNoRule) stepServer(member, input, createContext([...answer, ...trial], true));
+  const flips = effective.filter((order) => used.has(order)).map((order) => forceDecision(order));
   const { state, effects } = stepServer(member, input, createContext([...answer, ...flips], false));
   const given = state.forced ?? [];
   // A new order for a rule ends the lasting one, which it might contradict.
   const isKept = (order: DecideOrder): boolean =>
     order.isLasting === true ? given.every(({ rule }) => rule !== order.rule) : !used.has(order);
-  const pending = [...forced.filter(isKept), ...given];
+  const areAllKept = used.size === 0 && (given.length === 0 || !forced.some(({ isLasting }) => isLasting === true));
+  const kept = areAllKept ? forced : forced.filter(isKept);
+  const pending = given.length === 0 ? kept : kept.concat(given);
+  effectiveOrders.set(pending, withoutRepetitions(areAllKept ? [...effective, ...given] : pending));
   return { state: pending.length === 0 ? state : { ...state, forced: pending }, effects };
 }
 

@@ -53,9 +53,9 @@ export default function WhyNotPanel({ question }: { readonly question: WhyNotQue
   const committed = timeline.commitments.getActualCommitPoint(timeline.spec, world);
   const finding = { ...answer, outlook, facts, committed };
   // Actions that are already offered as repairs are not repeated under the conditions.
-  const offered = (outlook?.experiment?.sets ?? []).map(({ members }) =>
-    JSON.stringify(members.flatMap(({ actions }) => actions)),
-  );
+  const offered = (outlook?.experiment?.sets ?? [])
+    .filter(({ from }) => from === 'now')
+    .map(({ members }) => JSON.stringify(members.flatMap(({ actions }) => actions)));
   // Hides steps that will not occur, such as a timeout that another server's heartbeats will reset.
   const isApplicable = (next: ConditionRemedy): boolean => {
     if (next.kind === 'act') return !offered.includes(JSON.stringify(next.actions));

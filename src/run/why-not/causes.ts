@@ -75,6 +75,8 @@ interface Evidence {
   readonly view: ClusterView;
   readonly steady: TrialStartState;
   readonly service: ServiceReport;
+  /** False for an outage that ends by itself, of which nothing may be said to happen again and again. */
+  readonly isLasting: boolean;
 }
 
 /** Names every member of the sets that help. */
@@ -82,9 +84,9 @@ export function listCauses(
   now: TrialStartState,
   steady: TrialStartState,
   service: ServiceReport,
-  { sets, largeSet }: Experiment,
+  { sets, largeSet, onsetUs }: Experiment,
 ): OutageCause[] {
-  const evidence = { view: new ClusterView(now.spec, now.world), steady, service };
+  const evidence = { view: new ClusterView(now.spec, now.world), steady, service, isLasting: onsetUs === null };
   const members = [...new Set([...sets.flatMap((set) => set.members), ...largeSet])];
   const factors = members.map(({ factor }) => factor);
   const silenced = members.flatMap(({ factor, actions }) => (factor.kind === 'nudge' ? (actions ?? []) : []));
@@ -212,11 +214,11 @@ function describeFactor(factor: Factor, evidence: Evidence): OutageCause[] {
     case 'custom':
       return [{ key: 'customRules', rules: [factor.rule] }];
     case 'recurring':
-      return [describeRecurring(factor.action, evidence) ?? plain(factor)];
+      return [(evidence.isLasting ? describeRecurring(factor.action, evidence) : null) ?? plain(factor)];
     case 'load':
       return [describeOverload(evidence) ?? plain(factor)];
     case 'setting':
-      return [...describeTiming(factor.name, evidence), plain(factor)];
+      return [...(evidence.isLasting ? describeTiming(factor.name, evidence) : []), plain(factor)];
     case 'crashed':
     case 'frozen':
     case 'timerFrozen':
@@ -227,6 +229,8 @@ function describeFactor(factor: Factor, evidence: Evidence): OutageCause[] {
     case 'clientTarget':
     case 'switchOff':
     case 'pastAction':
+    case 'initialMessage':
+    case 'noWrites':
       return [plain(factor)];
     default:
       return assertNever(factor);

@@ -1,7 +1,8 @@
 import type { Work } from '../../base/work.ts';
+import { openClusterRun } from '../../engine/cluster/cluster.ts';
 import type { ClusterSpec } from '../../engine/cluster/types.ts';
 import type { Intervention } from './factors.ts';
-import type { TrialStartState } from './future.ts';
+import { MAX_TRIAL_STEPS, TRIAL_STEPS_PER_SLICE, type TrialStartState } from './future.ts';
 
 /** A search ends when it has used either budget. */
 const EXPERIMENT_BUDGET = { trials: 2000, events: 3_000_000 } as const;
@@ -23,6 +24,8 @@ interface TrialResult {
 /** What an experiment is about. */
 export interface ExperimentSetup {
   readonly steady: TrialStartState;
+  /** Set if `steady` is not the moment of the question, but this earlier one. */
+  readonly onsetUs?: number;
   readonly measure: (start: TrialStartState) => Work<TrialResult>;
   readonly undoings: readonly Intervention[];
   readonly nudges: readonly Intervention[];
@@ -35,15 +38,30 @@ export interface ExperimentSetup {
 
 type SpecRewrite = (spec: ClusterSpec) => ClusterSpec;
 
-export interface Replay {
+interface Replay {
   readonly steady: TrialStartState | null;
   readonly events: number;
 }
 
-/** Interventions that help together. With `isFromStart`, they help only in a replay from the start of the run. */
+/** Plays another scenario from its start, and turns its state at `untilUs` into a steady one. */
+export function* replayUntil(
+  spec: ClusterSpec,
+  untilUs: number,
+  toSteady: (start: TrialStartState) => TrialStartState,
+): Work<Replay> {
+  const run = openClusterRun(spec);
+  while (untilUs >= 0 && run.advance(untilUs)) {
+    if (run.step >= MAX_TRIAL_STEPS) return { steady: null, events: run.step };
+    if (run.step % TRIAL_STEPS_PER_SLICE === 0) yield;
+  }
+  return { steady: toSteady({ spec, world: run.world() }), events: run.step };
+}
+
+/** Interventions that help together. */
 export interface HelpingSet {
   readonly members: readonly Intervention[];
-  readonly isFromStart: boolean;
+  /** When they are applied: at the moment of the question, before the outage, or in a replay of the whole run. */
+  readonly from: 'now' | 'onset' | 'start';
 }
 
 /** Finds the smallest sets of interventions that end an outage, by playing the run on with each. */
@@ -66,6 +84,15 @@ export class Experiment {
 
   constructor(setup: ExperimentSetup) {
     this.setup = setup;
+  }
+
+  /** The earlier time at which the trials start, or null if they start at the moment of the question. */
+  get onsetUs(): number | null {
+    return this.setup.onsetUs ?? null;
+  }
+
+  get from(): HelpingSet['from'] {
+    return this.onsetUs === null ? 'now' : 'onset';
   }
 
   get hasFound(): boolean {
@@ -98,7 +125,7 @@ export class Experiment {
     const isOther = (set: readonly Intervention[]): boolean =>
       set.length !== needed.length || set.some((member) => !needed.includes(member));
     for (let size = 2; size <= MAX_SET_SIZE && this.sets.length === 0; size++) {
-      if (needed.length === size) this.sets.push({ members: needed, isFromStart: false });
+      if (needed.length === size) this.sets.push({ members: needed, from: this.from });
       // Where not even undoing everything helps, the cause is likelier in the past than in a triple.
       if (size < MAX_SET_SIZE || needed.length > 0) yield* this.trySets(listSubsets(undoings, size), isOther);
     }
@@ -124,7 +151,7 @@ export class Experiment {
       if (rewrite === undefined || found.includes(member)) continue;
       const steady = yield* this.replay(rewrite, 0);
       if (steady === null) continue;
-      const set = { members: [member], isFromStart: true };
+      const set = { members: [member], from: 'start' } as const;
       this.singles.push(set);
       if (!(yield* this.isRelieved(steady))) continue;
       if (found.length === 0 || (yield* this.helpsWithOtherHistories(rewrite))) this.sets.push(set);
@@ -158,7 +185,7 @@ export class Experiment {
       const found = this.sets.filter((set) => set.members.length === members.length);
       if (this.spent === 1 || found.length >= (MAX_SETS_BY_SIZE[members.length] ?? 0)) return;
       if (!isWanted(members)) continue;
-      const set = { members, isFromStart: false };
+      const set = { members, from: this.from };
       if (members.length === 1) this.singles.push(set);
       if (yield* this.helps(members)) this.sets.push(set);
     }

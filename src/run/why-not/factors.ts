@@ -34,13 +34,14 @@ import { rangeFromJson } from '../scenario/units.ts';
 import { ClusterView } from './cluster-view.ts';
 import type { TrialStartState } from './future.ts';
 import type { ServerPair } from './run-observation.ts';
-import { PROBE_INTERVAL_UNITS, repeatAsProbe } from './service.ts';
+import { PROBE_INTERVAL_UNITS, repeatAsProbe, withProbes } from './service.ts';
 import {
   DEFAULT_LINK,
   getActionFamily,
   groupActions,
   groupRecurringFaults,
   isClientCommand,
+  isFault,
   withActions,
   withImmediateActions,
 } from './steady-state.ts';
@@ -86,6 +87,10 @@ interface Factors {
   custom: { rule: CustomRuleName };
   /** An action whose effect no other action undoes, such as a wipe. `atUs` is null if an event triggered it. */
   pastAction: { actions: readonly ClusterAction[]; atUs: number | null };
+  /** A message that the scenario puts in flight at its start. */
+  initialMessage: { from: ServerId; to: ServerId; term: number };
+  /** The clients only read. */
+  noWrites: object;
   /** Undoes nothing, but may get the cluster going. */
   nudge: object;
 }
@@ -466,32 +471,55 @@ function undoServerSettings(view: ClusterView, server: ServerId): Intervention[]
   return [...switches, bySpec({ kind: 'scriptedTimeouts', server }, rewrite, withTimersWithin)];
 }
 
-/** The families of actions that leave no fault to undo, only a changed state. */
+/** The families of actions that leave no fault to undo, only a changed state. A clock's jump is one, too. */
 const IRREVERSIBLE: readonly string[] = [
-  ...['wipe', 'setClock', 'decide', 'drop', 'delay', 'duplicate', 'shorten'],
+  ...['wipe', 'decide', 'drop', 'delay', 'duplicate', 'shorten'],
   ...['Edit', 'Decide', 'ChangeConfiguration', 'TransferLeadership', 'TakeSnapshot'],
 ];
 const MAX_PAST_ACTIONS = 12;
 
-/** Lists the latest irreversible actions, each to be left out of a replay. Alike ones with one trigger count as one. */
+/** Lists the latest irreversible actions and the initial messages, each to be left out of a replay. */
 export function listPastActions({ spec, world }: TrialStartState): Intervention[] {
   const taken = listTakenActionsUnexpanded(getActionPlan(spec.actions), world.actionsDone).filter(({ action }) =>
-    IRREVERSIBLE.includes(getActionFamily(action)),
+    action.do === 'setClock' ? (action.jumpUs ?? 0) !== 0 : IRREVERSIBLE.includes(getActionFamily(action)),
   );
   // One that still repeats is a recurring fault.
   const over = taken.filter(({ place }) => !('atUs' in place) || (place.repeat?.untilUs ?? 0) <= world.nowUs);
-  const groups = groupActions(over, ({ place, action }) => JSON.stringify([place, getActionFamily(action)]));
+  const messages = spec.messages.slice(-MAX_PAST_ACTIONS).map((initial) => {
+    const { from, to, message } = initial;
+    return bySpec({ kind: 'initialMessage', from, to, term: message.term }, (it) => ({
+      ...it,
+      messages: it.messages.filter((other) => other !== initial),
+    }));
+  });
+  return [...leaveOut(over), ...messages];
+}
+
+/** Lists the single faults that a steady state plays until `untilUs`, each to be left out. */
+export function listLeftOutActions({ spec }: TrialStartState, untilUs: number): Intervention[] {
+  const recurring = new Set(groupRecurringFaults(spec.actions).flat());
+  const single = spec.actions.filter((placed) => isFault(placed.action) && !recurring.has(placed));
+  const played = single.filter(({ place }) => 'atUs' in place && place.atUs <= untilUs);
+  // These actions are not the scenario's own objects, so they cannot be left out of a replay from the start.
+  return leaveOut(played).map(({ factor, actions, apply }) => ({ factor, actions, apply }));
+}
+
+/** Alike actions with one trigger count as one. */
+function leaveOut(all: readonly ClusterPlacedAction[]): Intervention[] {
+  const groups = groupActions(all, ({ place, action }) => JSON.stringify([place, getActionFamily(action)]));
   return groups.slice(-MAX_PAST_ACTIONS).map((group) => {
     const [{ place }] = group;
     const actions = group.map(({ action }) => action);
-    const isKept = (placed: ClusterPlacedAction): boolean => !group.includes(placed);
-    return {
-      factor: { kind: 'pastAction', actions, atUs: 'atUs' in place ? place.atUs : null },
-      actions: null,
-      apply: (start) => start,
-      rewrite: (from) => ({ ...from, actions: from.actions.filter(isKept) }),
-    };
+    return bySpec({ kind: 'pastAction', actions, atUs: 'atUs' in place ? place.atUs : null }, (spec) => ({
+      ...spec,
+      actions: spec.actions.filter((placed) => !group.includes(placed)),
+    }));
   });
+}
+
+/** For reads that fail only as long as nobody writes. */
+export function undoLackOfWrites(unitUs: number): Intervention {
+  return { factor: { kind: 'noWrites' }, actions: null, apply: (start) => withProbes(start, unitUs) };
 }
 
 /** Where nothing that differs from the defaults is to blame, a default may be. */

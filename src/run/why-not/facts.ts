@@ -2,16 +2,27 @@ import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, FinishedOperation, World } from '../../engine/cluster/types.ts';
 import { type ServerId, votersOf } from '../../raft/configuration.ts';
 import { ClusterView } from './cluster-view.ts';
-import { listEndingsSince, WATCHED_UNITS } from './service.ts';
-import { getLeadershipStatus, type LeadershipStatus, listUnavailable, type UnavailableVoters } from './stall.ts';
+import { LONG_WAIT_US, listEndingsSince, WATCHED_UNITS } from './service.ts';
+import {
+  findLatestConfiguration,
+  getLeadershipStatus,
+  type LeadershipStatus,
+  listUnavailable,
+  type UnavailableVoters,
+} from './stall.ts';
+import { listWaitingCommands } from './unserved.ts';
 
 /** What is true at the moment of a question, and what clients have got lately. It takes no simulation. */
 export interface ClusterFacts extends Pick<LeadershipStatus, 'leaders' | 'candidates'> {
   readonly unavailable: UnavailableVoters;
+  /** The running servers that are no voters. Empty while a majority follows a leader. */
+  readonly nonVoters: readonly ServerId[];
   /** The running voters whose logs are much shorter than the leader's. */
   readonly behind: readonly { readonly server: ServerId; readonly leader: ServerId; readonly entries: number }[];
   /** Null if no command has failed lately. */
   readonly clients: ClientResults | null;
+  /** How many commands wait, and when the oldest was given. Null unless that is long ago. */
+  readonly overdue: { readonly count: number; readonly sinceUs: number } | null;
 }
 
 /** The commands that have ended since `sinceUs`, and how many of them did not succeed for each reason. */
@@ -40,7 +51,25 @@ export function getClusterFacts(spec: ClusterSpec, world: World): ClusterFacts {
             : [];
         });
   const clients = getClientResults(world, world.nowUs - WATCHED_UNITS * spec.electionTimeout.highUs);
-  return { leaders, candidates, unavailable: listUnavailable(view, view.serverIds), behind, clients };
+  const unavailable = listUnavailable(view, view.serverIds);
+  const nonVoters = leaders.some(({ state }) => state === 'followed') ? [] : listNonVoters(view);
+  return { leaders, candidates, unavailable, nonVoters, behind, clients, overdue: getOverdueCommands(world) };
+}
+
+/** Servers can disagree about the configuration, so a server counts only if its own agrees. */
+function listNonVoters(view: ClusterView): ServerId[] {
+  const latest = findLatestConfiguration(view);
+  return view.serverIds.filter((id) => {
+    const server = view.server(id);
+    if (latest === null || server === null || !view.isRunning(id)) return false;
+    return ![latest, view.configurationOf(server)].flatMap(votersOf).includes(id);
+  });
+}
+
+function getOverdueCommands({ hosts, nowUs }: World): ClusterFacts['overdue'] {
+  const waiting = hosts.flatMap(({ state }) => (state.kind === 'client' ? listWaitingCommands(state) : []));
+  const sinceUs = waiting.reduce((earliestUs, { startedAtUs }) => Math.min(earliestUs, startedAtUs), Infinity);
+  return nowUs - sinceUs > LONG_WAIT_US ? { count: waiting.length, sinceUs } : null;
 }
 
 /** Counts from the first recent failure on, so that the good times before an outage do not dilute it. */

@@ -1,28 +1,27 @@
 import { US_PER_SECOND } from '../../base/time.ts';
 import type { Work } from '../../base/work.ts';
-import { openClusterRun } from '../../engine/cluster/cluster.ts';
+import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
-import { getActionPlan, listTakenActionsUnexpanded } from '../../engine/simulation/plan.ts';
 import type { ServerId } from '../../raft/configuration.ts';
-import { SCENARIO_DEFAULTS } from '../scenario/published.ts';
-import { rangeFromJson } from '../scenario/units.ts';
 import { listCauses, type OutageCause } from './causes.ts';
 import { ClusterView, findFinishedOperation } from './cluster-view.ts';
-import { Experiment, type ExperimentSetup, type Replay } from './experiment.ts';
-import { listNudges, listPastActions, listSwitchesToTurnOn, listUndoings } from './factors.ts';
+import { Experiment, type ExperimentSetup, replayUntil } from './experiment.ts';
+import { listNudges, listPastActions, listSwitchesToTurnOn, listUndoings, undoLackOfWrites } from './factors.ts';
 import {
   type EntryOrClientQuestion,
   type GoalOccurrence,
   isEntryOrClientQuestion,
-  MAX_TRIAL_STEPS,
   simulateUntilGoal,
-  TRIAL_STEPS_PER_SLICE,
   type TrialStartState,
 } from './future.ts';
+import { type EndedLeadership, type RunHistory, replayHistory } from './history.ts';
+import { isServing, MIN_REPRODUCED_TROUBLE, setUpCommandExperiment, setUpDowntimeExperiment } from './onset.ts';
 import { type ObservedLeaderTenure, RunObservation } from './run-observation.ts';
 import {
-  GRACE_UNITS,
-  listEndingsSince,
+  DEFAULT_UNIT_US,
+  hasEnoughCommands,
+  isWrite,
+  LONG_WAIT_US,
   MIN_OUTAGE_TROUBLE,
   measureService,
   repeatAsProbe,
@@ -32,11 +31,11 @@ import {
 } from './service.ts';
 import { getLeadershipStatus } from './stall.ts';
 import { isClientCommand, toSteadyState, withActions } from './steady-state.ts';
+import { getCommandKind, listUnservedCommands } from './unserved.ts';
 import { answerWhyNotQuestion, type WhyNotQuestion } from './why-not.ts';
 
 /** How far the run is simulated when nobody intervenes. */
 const FORECAST_HORIZON = { electionTimeouts: 60, leastUs: 60 * US_PER_SECOND };
-const DEFAULT_UNIT_US = rangeFromJson(SCENARIO_DEFAULTS.electionTimeoutMs).highUs;
 /** A longer wait is an outage, even where the election timeout is longer still. */
 const MAX_ORDINARY_WAIT_US = 10 * DEFAULT_UNIT_US;
 
@@ -72,6 +71,8 @@ export class WhyNotForecast {
   horizonUs: number | null = null;
   /** True if only actions that the scenario plans for later prevent the event. */
   isPrevented = false;
+  /** How the last leadership ended. Null if a server leads, or if the run does not show it. */
+  lastLeadership: EndedLeadership | null = null;
   /** What clients get if things stay as they are. Null unless that is an outage which the answer is about. */
   outage: ServiceReport | null = null;
   /** The search for the cause, while it runs and afterwards. Null if nothing needs a cause. */
@@ -83,6 +84,8 @@ export class WhyNotForecast {
   readonly work: Work;
   private readonly now: TrialStartState;
   private readonly question: WhyNotQuestion;
+  /** Undefined until it is needed. */
+  private history: RunHistory | null | undefined;
 
   constructor(spec: ClusterSpec, world: World, question: WhyNotQuestion) {
     this.now = { spec, world };
@@ -96,8 +99,17 @@ export class WhyNotForecast {
     if (!hasRequestEnded(now, question)) yield* this.forecastWaiting();
     this.isKnown = true;
     // A recording cannot be played in another way, and a small protocol has no leader that serves clients.
-    if (now.spec.recorded === undefined && now.spec.lesson === undefined) yield* this.findCauses();
+    if (now.spec.recorded === undefined && now.spec.lesson === undefined) {
+      if (findCurrentLeader(now.world) === null)
+        this.lastLeadership = (yield* this.getHistory())?.lastLeadership ?? null;
+      yield* this.findCauses();
+    }
     this.isComplete = true;
+  }
+
+  private *getHistory(): Work<RunHistory | null> {
+    if (this.history === undefined) this.history = yield* replayHistory(this.now);
+    return this.history;
   }
 
   private *forecastWaiting(): Work {
@@ -116,15 +128,17 @@ export class WhyNotForecast {
     const unitUs = chooseUnitUs(now.spec, waitUs);
     const isAboutEntry = isEntryOrClientQuestion(question);
     const succeeds = waiting !== null && (waiting.outcome ?? 'ok') === 'ok';
-    const isOnTime = succeeds && waitUs <= GRACE_UNITS * unitUs;
+    const isOnTime = succeeds && waitUs <= LONG_WAIT_US;
     if (isAboutEntry && (isOnTime || this.isPrevented)) return;
     const toSteady = (start: TrialStartState): TrialStartState =>
       withFailingCommands(start, toSteadyState(start, start.world.nowUs + TRIAL_UNITS * unitUs), unitUs);
     const steady = toSteady(now);
     const { service, mayProbe } = yield* measureBaseline(steady, unitUs);
+    const commands = steady.spec.actions.map(({ action }) => action).filter(isClientCommand);
+    const lacksWrites = !mayProbe && commands.length > 0 && !commands.some(isWrite);
     const setup: Omit<ExperimentSetup, 'measure'> = {
       steady,
-      undoings: listUndoings(steady, unitUs),
+      undoings: [...listUndoings(steady, unitUs), ...(lacksWrites ? [undoLackOfWrites(unitUs)] : [])],
       nudges: listNudges(steady, isAboutEntry),
       lastResorts: listSwitchesToTurnOn(steady),
       pastActions: listPastActions(now),
@@ -139,11 +153,41 @@ export class WhyNotForecast {
         return;
       }
     }
-    if (service.trouble < MIN_OUTAGE_TROUBLE) return;
-    this.outage = service;
-    const measure = createServiceMeasure(unitUs, mayProbe);
-    const experiment = yield* this.runExperiment({ ...setup, measure }, MIN_OUTAGE_TROUBLE);
-    if (!experiment.isChance) this.causes = listCauses(now, steady, service, experiment);
+    if (service.trouble >= MIN_OUTAGE_TROUBLE) {
+      this.outage = service;
+      const measure = createServiceMeasure(unitUs, mayProbe);
+      const experiment = yield* this.runExperiment({ ...setup, measure }, MIN_OUTAGE_TROUBLE);
+      if (!experiment.isChance) this.causes = listCauses(now, steady, service, experiment);
+      if (this.causes.some(({ key }) => key !== 'unexplained')) return;
+    }
+    const before = this.experiment;
+    const found = yield* this.searchFromOnset(steady, unitUs);
+    if (found !== null) this.causes = listCauses(now, steady, service, found);
+    // A nudge is no cause, but unlike a change of the past, a user can still try it.
+    if (found === null || before?.hasFound === true) this.experiment = before;
+  }
+
+  /** Explains a long time without service that ends by itself, or else commands that the trials above would serve. */
+  private *searchFromOnset(steady: TrialStartState, unitUs: number): Work<Experiment | null> {
+    const { now } = this;
+    const { nowUs } = now.world;
+    const isDown = !(yield* isServing(steady));
+    const unserved = listUnservedCommands(now, nowUs - WATCHED_UNITS * unitUs).find(
+      ({ sinceUs, count, isWaiting }) => nowUs - sinceUs > LONG_WAIT_US && (count > 1 || isWaiting),
+    );
+    const history = isDown || unserved !== undefined ? yield* this.getHistory() : null;
+    if (history === null) return null;
+    const evidence = { now, history, untilUs: nowUs + TRIAL_UNITS * unitUs, isLasting: this.outage !== null };
+    const found = isDown ? yield* this.tryExperiment(yield* setUpDowntimeExperiment(evidence)) : null;
+    if (found !== null || unserved === undefined) return found;
+    return yield* this.tryExperiment(setUpCommandExperiment(evidence, unserved));
+  }
+
+  /** Returns the experiment if it finds something. */
+  private *tryExperiment(setup: ExperimentSetup | null): Work<Experiment | null> {
+    if (setup === null) return null;
+    const experiment = yield* this.runExperiment(setup, MIN_REPRODUCED_TROUBLE);
+    return experiment.hasFound ? experiment : null;
   }
 
   private *runExperiment(setup: ExperimentSetup, minTrouble: number): Work<Experiment> {
@@ -166,29 +210,19 @@ function chooseUnitUs({ electionTimeout }: ClusterSpec, waitUs: number): number 
   return Math.max(DEFAULT_UNIT_US, Math.min(electionTimeout.highUs, shortenedUs));
 }
 
-/** A client whose commands fail this often in a row has a lasting problem. */
-const MIN_FAILURES_IN_A_ROW = 2;
-
-/**
- * A probe would miss what goes wrong for one client only. So under a leader that works, a client whose last commands
- * have failed, and that has no more to send, repeats its last one.
- */
+/** Under a leader that works, each client repeats the commands that it does not get through, unless it does so anyway. */
 function withFailingCommands(
   { spec, world }: TrialStartState,
   steady: TrialStartState,
   unitUs: number,
 ): TrialStartState {
   if (!getLeadershipStatus(spec, world).leaders.some(({ state }) => state === 'followed')) return steady;
-  const endings = listEndingsSince(world.hosts, world.nowUs - WATCHED_UNITS * unitUs);
-  const taken = listTakenActionsUnexpanded(getActionPlan(spec.actions), world.actionsDone);
-  const repeated = world.hosts.flatMap(({ address: client }) => {
-    const isOwn = ({ action }: (typeof taken)[number]): boolean =>
-      action.do === 'tell' && action.address === client && isClientCommand(action);
-    const latest = endings.filter(({ address }) => address === client).slice(0, MIN_FAILURES_IN_A_ROW);
-    const fails = latest.filter(({ ending }) => ending.outcome !== 'ok').length === MIN_FAILURES_IN_A_ROW;
-    const last = fails && !steady.spec.actions.some(isOwn) ? taken.findLast(isOwn) : undefined;
-    return last === undefined ? [] : [repeatAsProbe(last.action, world.nowUs, unitUs)];
-  });
+  const repeated = listUnservedCommands({ spec, world }, world.nowUs - WATCHED_UNITS * unitUs)
+    .filter(({ action }) => {
+      const kind = getCommandKind(action);
+      return !hasEnoughCommands(steady, unitUs, (other) => getCommandKind(other) === kind);
+    })
+    .map(({ action }) => repeatAsProbe(action, world.nowUs, unitUs));
   return withActions(steady, [...steady.spec.actions, ...repeated]);
 }
 
@@ -217,19 +251,6 @@ function createGoalMeasure(question: EntryOrClientQuestion, forUs: number): Expe
     const succeeds = reached !== null && (reached.outcome ?? 'ok') === 'ok';
     return { trouble: succeeds ? 0 : 1, events: world.step - start.world.step };
   };
-}
-
-function* replayUntil(
-  spec: ClusterSpec,
-  untilUs: number,
-  toSteady: (start: TrialStartState) => TrialStartState,
-): Work<Replay> {
-  const run = openClusterRun(spec);
-  while (run.advance(untilUs)) {
-    if (run.step >= MAX_TRIAL_STEPS) return { steady: null, events: run.step };
-    if (run.step % TRIAL_STEPS_PER_SLICE === 0) yield;
-  }
-  return { steady: toSteady({ spec, world: run.world() }), events: run.step };
 }
 
 /** Returns what happens in this run, and how far it has been played. */

@@ -1,5 +1,6 @@
 import type { Work } from '../../base/work.ts';
 import {
+  type ClusterAction,
   type ClusterPlacedAction,
   type FinishedOperation,
   isClientOrder,
@@ -7,6 +8,8 @@ import {
 } from '../../engine/cluster/types.ts';
 import { getActionPlan } from '../../engine/simulation/plan.ts';
 import { type Address, LEADER_PLACEHOLDER } from '../../engine/simulation/types.ts';
+import { SCENARIO_DEFAULTS } from '../scenario/published.ts';
+import { rangeFromJson } from '../scenario/units.ts';
 import type { TrialStartState } from './future.ts';
 import { type ObservedCommand, RunObservation } from './run-observation.ts';
 import { withActions, withExtraClient } from './steady-state.ts';
@@ -20,6 +23,11 @@ export const WATCHED_UNITS = 20;
 /** A command fails unless it succeeds this soon. */
 const PATIENCE_UNITS = 5;
 export const TRIAL_UNITS = WATCHED_UNITS + PATIENCE_UNITS;
+
+/** The unit under the default settings. */
+export const DEFAULT_UNIT_US = rangeFromJson(SCENARIO_DEFAULTS.electionTimeoutMs).highUs;
+/** Default Raft answers a command sooner than this, even across an election. */
+export const LONG_WAIT_US = GRACE_UNITS * DEFAULT_UNIT_US;
 
 /** The interval between probes. It is no round number, so that the probes do not keep step with a periodic fault. */
 export const PROBE_INTERVAL_UNITS = 0.37;
@@ -51,15 +59,12 @@ export function* measureService(steady: TrialStartState, unitUs: number, mayProb
     TRIAL_UNITS * unitUs,
   );
   const patienceUs = PATIENCE_UNITS * unitUs;
-  const endings = indexEndings(observation.world, nowUs);
-  const isServed = (command: ObservedCommand): boolean => {
-    const ending = endings.get(`${command.client} ${command.request}`);
-    return ending?.outcome === 'ok' && ending.finishedAtUs <= command.atUs + patienceUs;
-  };
   // A trial that hits its step limit ends early, and only the commands that had their time by then can be judged.
   const lastUs = Math.min(nowUs + WATCHED_UNITS * unitUs, observation.endUs - patienceUs);
-  const judged = observation.commands.filter(({ atUs }) => atUs >= nowUs + GRACE_UNITS * unitUs && atUs <= lastUs);
-  const failures = judged.filter((command) => !isServed(command));
+  const judged = judgeCommands(observation, patienceUs).filter(
+    ({ atUs }) => atUs >= nowUs + GRACE_UNITS * unitUs && atUs <= lastUs,
+  );
+  const failures = judged.filter(({ isServed }) => !isServed);
   const depositions = observation.tenures.filter(
     ({ end }) => end?.isByAction === false && end.leftAtIndex === null,
   ).length;
@@ -71,6 +76,19 @@ export function* measureService(steady: TrialStartState, unitUs: number, mayProb
     isCutShort: lastUs < nowUs + (GRACE_UNITS + 1) * unitUs,
     observation,
   };
+}
+
+export interface JudgedCommand extends ObservedCommand {
+  readonly isServed: boolean;
+}
+
+/** A command is served if it succeeds within `patienceUs`. */
+export function judgeCommands({ world, start, commands }: RunObservation, patienceUs: number): JudgedCommand[] {
+  const endings = indexEndings(world, start.world.nowUs);
+  return commands.map((command) => {
+    const ending = endings.get(`${command.client} ${command.request}`);
+    return { ...command, isServed: ending?.outcome === 'ok' && ending.finishedAtUs <= command.atUs + patienceUs };
+  });
 }
 
 /** Reads and writes of each client count separately, so that served ones do not hide starving ones. */
@@ -112,21 +130,36 @@ export function listEndingsSince(
   return endings;
 }
 
-function withProbes(steady: TrialStartState, unitUs: number): TrialStartState {
-  const { nowUs } = steady.world;
-  const writes = getActionPlan(steady.spec.actions).byTime.filter(
-    ({ place, action }) =>
-      place.atUs >= nowUs + GRACE_UNITS * unitUs &&
-      place.atUs <= nowUs + WATCHED_UNITS * unitUs &&
-      action.do === 'tell' &&
-      isClientOrder(action.order) &&
-      action.order.operation.kind !== 'get',
+export function isWrite(action: ClusterAction): boolean {
+  return action.do === 'tell' && isClientOrder(action.order) && action.order.operation.kind !== 'get';
+}
+
+/** Whether a trial judges enough of these commands. */
+export function hasEnoughCommands(
+  { spec, world: { nowUs } }: TrialStartState,
+  unitUs: number,
+  matches: (action: ClusterAction) => boolean,
+): boolean {
+  const judged = getActionPlan(spec.actions).byTime.filter(
+    ({ place: { atUs }, action }) =>
+      atUs >= nowUs + GRACE_UNITS * unitUs && atUs <= nowUs + WATCHED_UNITS * unitUs && matches(action),
   );
-  if (writes.length >= MIN_COMMANDS) return steady;
+  return judged.length >= MIN_COMMANDS;
+}
+
+export function withProbes(steady: TrialStartState, unitUs: number): TrialStartState {
+  if (hasEnoughCommands(steady, unitUs, isWrite)) return steady;
+  return withProbeClient(steady, (action) => repeatAsProbe(action, steady.world.nowUs, unitUs));
+}
+
+/** Adds a client that sends a write to the leader whenever `schedule` says. */
+export function withProbeClient(
+  steady: TrialStartState,
+  schedule: (action: ClusterAction) => ClusterPlacedAction,
+): TrialStartState & { readonly client: Address } {
   const { client, ...wider } = withExtraClient(steady);
   const order = { operation: { kind: 'set', key: 'probe', value: 1 }, server: LEADER_PLACEHOLDER } as const;
-  const probes = repeatAsProbe({ do: 'tell', address: client, order }, nowUs, unitUs);
-  return withActions(wider, [...steady.spec.actions, probes]);
+  return { ...withActions(wider, [...steady.spec.actions, schedule({ do: 'tell', address: client, order })]), client };
 }
 
 /** Repeats a command at the rate of probes until the end of a trial. */

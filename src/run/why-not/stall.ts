@@ -194,8 +194,7 @@ interface ServerReach {
 export function findStallCause(spec: ClusterSpec, world: World): StallCause | null {
   if (redefinesQuorum(spec)) return null;
   const view = new ClusterView(spec, world);
-  const running = view.serverIds.filter((id) => view.isRunning(id));
-  const able = running.filter((id) => getUnavailableReason(view, id) === null);
+  const able = view.serverIds.filter((id) => getUnavailableReason(view, id) === null);
   const contenders = able.flatMap((id) => view.server(id) ?? []).filter((server) => mayLead(view, server));
   const listReachable = ({ id: server }: Server) => able.filter((id) => connects(view, server, id));
   const hasQuorumWith = (server: Server, by: readonly ServerId[]) =>
@@ -208,7 +207,8 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
     const areStopped = winners.every((id) => view.electionDueUs(id) === null && view.server(id)?.role !== 'leader');
     return findBlockingLeader(view, able) ?? (areStopped ? { key: 'timersStopped', servers: winners } : null);
   }
-  const configuration = view.configurationOf(findMostUpToDate(running.length === 0 ? view.serverIds : running, view));
+  const configuration = findLatestConfiguration(view);
+  if (configuration === null) return null;
   const halves = [configuration.voters, configuration.old ?? configuration.voters];
   const short = halves.find((half) => countVotersAmong(half, able) < majorityOf(half.length));
   if (short !== undefined) {
@@ -271,9 +271,15 @@ export function listUnavailable(view: ClusterView, voters: readonly ServerId[]):
   };
 }
 
-function findMostUpToDate(ids: readonly ServerId[], view: ClusterView): Server {
-  const servers = ids.flatMap((id) => view.server(id) ?? []);
-  return servers.reduce((best, other) => (isNewer(best, other) ? other : best));
+/** Returns the configuration in the newest log, preferring running servers. One that was never added knows none. */
+export function findLatestConfiguration(view: ClusterView): Configuration | null {
+  const informed = view.serverIds
+    .flatMap((id) => view.server(id) ?? [])
+    .filter((server) => view.configurationOf(server).voters.length > 0);
+  const running = informed.filter(({ id }) => view.isRunning(id));
+  const servers = running.length > 0 ? running : informed;
+  if (servers.length === 0) return null;
+  return view.configurationOf(servers.reduce((best, other) => (isNewer(best, other) ? other : best)));
 }
 
 function isNewer({ log }: Server, { log: other }: Server): boolean {

@@ -60,12 +60,17 @@ export function groupActions(
 /** Actions that undo a fault. They recur with it, and are no fault themselves. */
 const REPAIRING: readonly ClusterAction['do'][] = ['restart', 'resume', 'heal', 'healAll', 'release', 'unfreezeTimer'];
 
+/** Whether an action is neither a command nor a repair. */
+export function isFault(action: ClusterAction): boolean {
+  return !isClientCommand(action) && !REPAIRING.includes(action.do);
+}
+
 /** Fewer single actions than this tell a story, and are no pattern. */
 const MIN_RECURRENCES = 3;
 
 /** Returns the families of actions, other than commands and repairs, that come again and again. */
 export function groupRecurringFaults(actions: readonly ClusterPlacedAction[]): ActionGroup[] {
-  const faults = actions.filter(({ action }) => !isClientCommand(action) && !REPAIRING.includes(action.do));
+  const faults = actions.filter(({ action }) => isFault(action));
   return groupActions(faults, ({ action }) => getActionFamily(action)).filter(
     (group) => group.some(isRepeating) || countTriggers(group) >= MIN_RECURRENCES,
   );

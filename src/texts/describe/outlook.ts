@@ -3,9 +3,10 @@ import { filterUnmetConditions, type WhyNotCondition } from '../../run/why-not/c
 import { listBlockingFaults, listDecisiveConditions, sortMissingFirst } from '../../run/why-not/display.ts';
 import type { ClusterFacts } from '../../run/why-not/facts.ts';
 import type { PredictedOutcome, WhyNotForecast } from '../../run/why-not/forecast.ts';
+import type { EndedLeadership } from '../../run/why-not/history.ts';
 import type { WhyNotAnswer } from '../../run/why-not/why-not.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
-import { describeCause } from './causes.ts';
+import { describeCause, quoteActions } from './causes.ts';
 import { type EventTextContext, formatHostList, formatListWithAnd } from './event-context.ts';
 import { describeLeadership, describeUnavailable } from './leadership.ts';
 import { formatDurationMs, toTemplateValues } from './template-values.ts';
@@ -72,11 +73,12 @@ function isUnknownCommit({ question, committed }: WhyNotFinding): boolean {
 }
 
 /** Says who leads, who is down, who is behind, and what clients have got. */
-function describeFacts({ facts, question }: WhyNotFinding, context: FormatContext): string[] {
+function describeFacts({ facts, question, outlook }: WhyNotFinding, context: FormatContext): string[] {
   if (question.kind === 'vote' || question.kind === 'stand') return [];
   const { name, texts } = context;
   const labels = texts.outages.facts;
-  const { leaders, candidates, unavailable, behind, clients } = facts;
+  const { leaders, candidates, unavailable, nonVoters, behind, clients, overdue } = facts;
+  const ended = outlook?.lastLeadership ?? null;
   // The sentence about a leader says what is wrong with it.
   const isNoLeader = (id: number): boolean => leaders.every(({ server }) => server !== id);
   const hanging = unavailable.hanging.filter(isNoLeader);
@@ -87,9 +89,21 @@ function describeFacts({ facts, question }: WhyNotFinding, context: FormatContex
     ...(hanging.length === 0
       ? []
       : [fillTemplate(labels.hanging, { names: formatHostList(hanging, context), count: hanging.length })]),
+    ended === null ? '' : describeEndedLeadership(ended, context),
+    nonVoters.length === 0
+      ? ''
+      : fillTemplate(labels.nonVoters, { names: formatHostList(nonVoters, context), count: nonVoters.length }),
     ...behind.map((lag) => fillTemplate(labels.behind, toTemplateValues(lag, name))),
     ...(clients === null ? [] : [describeClientResults(clients, context)]),
+    overdue === null ? '' : fillTemplate(labels.overdue, toTemplateValues(overdue, name)),
   ];
+}
+
+function describeEndedLeadership(ended: EndedLeadership, context: FormatContext): string {
+  return fillTemplateUnchecked(context.texts.outages.facts.ledUntil[ended.by], {
+    ...toTemplateValues(ended, context.name),
+    ...(ended.by === 'action' && { action: quoteActions([ended.action], context) }),
+  });
 }
 
 function describeClientResults(

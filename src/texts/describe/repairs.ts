@@ -7,7 +7,7 @@ import { formatConnections, quoteActions, quoteAll } from './causes.ts';
 import { type EventTextContext, formatHostList } from './event-context.ts';
 import type { WhyNotFinding } from './outlook.ts';
 import { getTimerLabel } from './phrases.ts';
-import { toTemplateValues } from './template-values.ts';
+import { formatDurationMs, toTemplateValues } from './template-values.ts';
 
 type FormatContext = Pick<EventTextContext, 'name' | 'texts'>;
 
@@ -34,7 +34,7 @@ export function describeExperiment(
   if (outlook === null || experiment === null || (happened && question.kind !== 'anyLeader')) return null;
   const { sets, largeSet, singles } = experiment;
   const isLarge = sets.length === 0 && largeSet.length > 0;
-  const helping = describeHelpingSets(isLarge ? [{ members: largeSet, isFromStart: false }] : sets, context);
+  const helping = describeHelpingSets(isLarge ? [{ members: largeSet, from: experiment.from }] : sets, context);
   if (helping.length === 0 && (!outlook.isComplete || singles.length === 0)) return null;
   return {
     heading: describeResult(experiment, outlook.outage === null, context),
@@ -44,22 +44,27 @@ export function describeExperiment(
 }
 
 function describeResult(experiment: Experiment, isAboutEvent: boolean, { texts }: FormatContext): string {
-  const { sets, largeSet, combinations, trials, spent } = experiment;
-  const { nothing, nothingAlone, goal, service, large, exhausted } = texts.outages.trials;
-  const found = isAboutEvent ? goal : service;
+  const { sets, largeSet, combinations, trials, spent, onsetUs } = experiment;
+  const { nothing, nothingAlone, goal, service, large, exhausted, earlier } = texts.outages.trials;
+  const found = onsetUs !== null ? earlier : isAboutEvent ? goal : service;
   const failed = combinations === 0 ? nothingAlone : nothing;
   const result = sets.length > 0 ? found : largeSet.length > 0 ? large : failed;
   const template = spent === 1 ? exhausted + texts.betweenSentences + result : result;
-  return fillTemplateUnchecked(template, { combinations, trials, count: largeSet.length });
+  return fillTemplateUnchecked(template, {
+    combinations,
+    trials,
+    count: largeSet.length,
+    time: formatDurationMs(onsetUs ?? 0),
+  });
 }
 
 export function describeHelpingSets(sets: readonly HelpingSet[], context: FormatContext): DescribedRepair[] {
   const { outages, betweenNames } = context.texts;
-  return sets.map(({ members, isFromStart }) => {
+  return sets.map(({ members, from }) => {
     const repair = members.map((member) => getInterventionLabel(member, context)).join(betweenNames);
-    const areActions = !isFromStart && members.every(({ actions }) => actions !== null);
+    const areActions = from === 'now' && members.every(({ actions }) => actions !== null);
     return {
-      text: isFromStart ? fillTemplate(outages.repairs.fromStart, { repair }) : repair,
+      text: from === 'start' ? fillTemplate(outages.repairs.fromStart, { repair }) : repair,
       actions: areActions ? members.flatMap(({ actions }) => actions ?? []) : null,
     };
   });

@@ -31,6 +31,14 @@ const facts = {
   behind: 'The log of {server} is {entries} entries behind that of {leader}.',
   clients:
     'Since {time}, {failed} of {ended} {ended:command|commands} {failed:has|have} ended without success: {reasons}.',
+  overdue: '{count} {count:command is|commands are} still waiting for an answer{count:|, the oldest} since {sinceUs}.',
+  nonVoters: '{names} {count:is not a voter|are not voters}.',
+  ledUntil: {
+    crash: '{server} led term {term} until it crashed at {atUs}.',
+    action: '{server} led term {term} until the action {action} at {atUs}.',
+    newerTerm: '{server} led term {term} until {atUs}, when a message from {from} told it of term {newTerm}.',
+    itself: '{server} led term {term} until it stepped down at {atUs}.',
+  },
   reasons: {
     noLeaderKnown: '{count} reached a server that knew no leader',
     transferInProgress: '{count} reached a leader that was handing over',
@@ -107,6 +115,8 @@ const factors = {
   switchOff: 'The switch {name} is off.',
   load: 'Clients send a command every {everyUs}.',
   setting: 'The scenario sets {name} to {value}, and the default is {standard}.',
+  initialMessage: 'The scenario starts with a message of term {term} on its way from {from} to {to}.',
+  noWrites: 'The clients send reads, but no writes.',
   pastAction: 'An earlier action has a lasting effect: {actions}.',
   pastActionAt: 'An action at {time} has a lasting effect: {actions}.',
 } as const;
@@ -144,6 +154,8 @@ const repairs = {
   brokenRule: 'Follow Raft instead of {label}',
   custom: 'Use Raft’s rule instead of the custom rule “{rule}”',
   pastAction: 'Leave out {actions}',
+  initialMessage: 'Leave out the scenario’s message from {from} to {to}',
+  noWrites: 'Let a client send writes',
   fromStart: '{repair} (in a replay from the start)',
 } as const;
 
@@ -151,6 +163,7 @@ const repairs = {
 const trials = {
   goal: 'In trial runs, each of these makes it happen:',
   service: 'In trial runs, each of these helps:',
+  earlier: 'In trial runs that go back to {time}, each of these avoids the trouble or ends it much sooner:',
   nothing: 'None of these helps, alone or in {combinations} {combinations:combination|combinations} of them:',
   nothingAlone: 'None of these helps alone:',
   large: 'No set of up to three changes was found that helps. These {count} together do:',

@@ -27,6 +27,14 @@ const facts = {
   hanging: '{names} 的磁盘卡住了。',
   behind: '{server} 的日志比 {leader} 的少 {entries} 个条目。',
   clients: '自 {time} 起结束的 {ended} 条命令中，有 {failed} 条没有成功：{reasons}。',
+  overdue: '有 {count} 条命令仍在等待应答，最早的从 {sinceUs} 等起。',
+  nonVoters: '{names} 不是投票者。',
+  ledUntil: {
+    crash: '{server} 曾是任期 {term} 的领导者，直到它在 {atUs} 崩溃。',
+    action: '{server} 曾是任期 {term} 的领导者，直到 {atUs} 的操作{action}。',
+    newerTerm: '{server} 曾是任期 {term} 的领导者，直到它在 {atUs} 从 {from} 的消息得知任期 {newTerm}。',
+    itself: '{server} 曾是任期 {term} 的领导者，直到它在 {atUs} 自行卸任。',
+  },
   reasons: {
     noLeaderKnown: '{count} 条发到了不知道领导者的服务器',
     transferInProgress: '{count} 条发到了正在移交的领导者',
@@ -92,6 +100,8 @@ const factors = {
   switchOff: '开关 {name} 是关闭的。',
   load: '客户端每隔 {everyUs} 发送一条命令。',
   setting: '场景把 {name} 设为 {value}，而默认值是 {standard}。',
+  initialMessage: '场景开始时，有一条任期 {term} 的消息正从 {from} 发往 {to}。',
+  noWrites: '客户端只发送读请求，不发送写请求。',
   pastAction: '较早的一个操作留下了持久的影响：{actions}。',
   pastActionAt: '{time} 的一个操作留下了持久的影响：{actions}。',
 } as const;
@@ -128,12 +138,15 @@ const repairs = {
   brokenRule: '遵守 Raft，而不是{label}',
   custom: '用 Raft 的规则代替自定义规则“{rule}”',
   pastAction: '去掉{actions}',
+  initialMessage: '去掉场景中从 {from} 发往 {to} 的消息',
+  noWrites: '让客户端发送写请求',
   fromStart: '{repair}（从头重放）',
 } as const;
 
 const trials = {
   goal: '在试运行中，下面每一项都能使它发生：',
   service: '在试运行中，下面每一项都有帮助：',
+  earlier: '在回到 {time} 的试运行中，下面每一项都能避免问题，或使它早得多地结束：',
   nothing: '下面各项都没有用，单独不行，试过的 {combinations} 种组合也不行：',
   nothingAlone: '下面各项单独都没有用：',
   large: '没有找到不超过三项就有用的改动。下面 {count} 项合在一起有用：',

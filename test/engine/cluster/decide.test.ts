@@ -54,6 +54,16 @@ describe('the action decide', () => {
     expect(votes).toEqual([null, null, 4]);
   });
 
+  it('stays quick while a repeated order piles up, and uses all its copies at once', () => {
+    const timeline = simulate(
+      { at: 50, every: 0.01, until: 100, do: 'decide', server: 'S2', rule: 'voteRule', answer: false },
+      { at: 110, do: 'fireTimer', server: 'S3', timer: 'election' },
+      { at: 150, do: 'fireTimer', server: 'S4', timer: 'election' },
+    );
+    const votes = [125, 165].map((ms) => serverAt(timeline, timeline.index.stepAt(ms * 1000), 2).votedFor);
+    expect(votes).toEqual([null, 4]);
+  });
+
   it('cannot last for one message', () => {
     const parsed = parseScenario({ ...BASE, actions: [{ ...decide(20, 'S1>S2#1', false), lasting: true }] });
     expect(JSON.stringify(parsed)).toContain('a message is answered once');

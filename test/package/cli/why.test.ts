@@ -98,7 +98,7 @@ describe('the forecast', () => {
     const timers = { scriptMs: { S1: [100], S2: always(280), S3: always(200) } };
     const output = await why('--at 600ms', { network: { latencyMs: 10 }, timers, actions: crash(500, 'S1') });
     expect(output).toBe(
-      'No server leads. S1 has crashed.\nIf nobody does anything, S3 will become the leader at 700 ms.\n',
+      'No server leads. S1 has crashed. S1 led term 1 until it crashed at 500 ms.\nIf nobody does anything, S3 will become the leader at 700 ms.\n',
     );
   });
 
@@ -111,7 +111,7 @@ describe('the forecast', () => {
 
   it('mentions a scheduled fault that has not happened yet', async () => {
     expect(await why('--at 510ms', { timers: s1First, actions: [...crash(500, 'S1'), ...crash(520, 'S2')] })).toBe(
-      'No server leads. S1 has crashed.\nWaiting will not help, at least until 60000 ms. That is because of actions that the scenario plans for later.\n',
+      'No server leads. S1 has crashed. S1 led term 1 until it crashed at 500 ms.\nWaiting will not help, at least until 60000 ms. That is because of actions that the scenario plans for later.\n',
     );
   });
 });

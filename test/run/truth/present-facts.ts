@@ -142,7 +142,7 @@ function lacksMajority(at: Moment, needed: number, all: number): boolean {
   const halves = at.servers.flatMap(({ configuration: { voters, old } }) => [voters, old ?? voters]);
   const isAble = (id: number): boolean => at.works(id) && at.servers[id - 1]?.mayVote !== 'onceCaughtUp';
   const isShort = (half: readonly number[]): boolean => half.length === all && half.filter(isAble).length < needed;
-  return at.needsMajority && needed === Math.floor(all / 2) + 1 && halves.some(isShort);
+  return at.needsMajority && needed <= all && needed === Math.floor(all / 2) + 1 && halves.some(isShort);
 }
 
 const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
@@ -250,6 +250,19 @@ const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
     (at, [ms = 0], [failed], [ended]) =>
       at.listEndings(ms).length === ended &&
       at.listEndings(ms).filter(({ outcome }) => outcome !== 'ok').length === failed,
+  ],
+  [
+    '# commands? (?:is|are) still waiting for an answer(?:, the oldest)? since # ms',
+    ({ world }, [count = 0], [ms = 0]) => {
+      const waiting = world.hosts.flatMap(({ state }) =>
+        state.kind === 'client' ? [...state.pending, ...state.queued].map(({ startedAtUs }) => startedAtUs) : [],
+      );
+      return waiting.length === count && Math.min(...waiting) === toUs(ms);
+    },
+  ],
+  [
+    '@ (?:is not a voter|are not voters)',
+    (at, ids) => ids.every((id) => at.servers[id - 1]?.configuration.voters.includes(id) === false),
   ],
   [
     'The election timer of (S\\d) runs until # ms',

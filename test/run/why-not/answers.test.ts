@@ -23,6 +23,9 @@ const change = (...voters: string[]) => ({ at: 1000, do: 'changeConfiguration', 
 const transfers = { leadershipTransfer: true };
 const single = { membership: 'single', noOpOnElection: true };
 const joint = { membership: 'joint', noOpOnElection: true };
+const slowTimeouts = { electionTimeoutMs: [1500, 1800] };
+const ask = (command: string, server: string, ...times: number[]) =>
+  times.map((at) => ({ at, do: 'submit', client: 'C1', command, server }));
 const three = ['S1', 'S2', 'S3'];
 
 type Outage = readonly [name: string, scenario: object, options: string, answer: RegExp];
@@ -398,6 +401,75 @@ const OUTAGES: readonly Outage[] = [
     { servers: 7, actions: on('crash', 800, 'S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7') },
     '--at 1s',
     /No set of up to three changes was found that helps\. These 4 together do/,
+  ],
+  [
+    'a first election that long timeouts put off',
+    { timers: {}, raft: { electionTimeoutMs: [2500, 4000] } },
+    '--at 2s',
+    /^No server leads\.\nCause: The scenario sets electionTimeoutMs to 2500–4000[^.]*\.\n.*go back to 0 ms/s,
+  ],
+  [
+    'a first election that scripted timeouts put off',
+    { servers: 2, timers: { scriptMs: { S1: [2400], S2: [2900] } } },
+    '--at 2300ms',
+    /Cause: The scenario prescribes the election timeouts of S1/,
+  ],
+  [
+    'a slow failover that is nearly over, but not an earlier crash',
+    {
+      raft: slowTimeouts,
+      actions: [...on('crash', 300, 'S2'), ...on('restart', 400, 'S2'), ...on('crash', 2000, 'S1')],
+    },
+    '--at 3400ms',
+    /S1 led term 1 until it crashed at 2000 ms\.\nCause: [^\n]*“crash S1”[^\n]*electionTimeoutMs(?!.*crash S2)/s,
+  ],
+  [
+    'a leader that an initial message deposes',
+    {
+      servers: ['S1', 'S2', 'S3'].map((id) => ({ id, state: { currentTerm: id === 'S2' ? 7 : 0, down: id === 'S2' } })),
+      raft: slowTimeouts,
+      network: { links: [{ from: 'S2', to: 'S1', scriptMs: [1200] }] },
+      messages: [{ from: 'S2', to: 'S1', term: 7, type: 'RequestVoteRequest' }],
+    },
+    '--at 2s',
+    /until 1200 ms, when a message from S2 told it of term 7\.\nCause: .*starts with a message of term 7/,
+  ],
+  [
+    'one transfer that takes long to give up',
+    {
+      raft: { ...transfers, ...slowTimeouts },
+      actions: [...on('crash', 500, 'S2'), { at: 1000, do: 'transfer', server: 'S1', to: 'S2' }],
+    },
+    '--at 2s',
+    /Cause: An action at 1000 ms [^\n]*electionTimeoutMs/,
+  ],
+  [
+    'a read that waits for the first write of a term',
+    { raft: { reads: 'readIndex', clientTimeoutMs: 5000 }, actions: ask('get a', 'S1', 500) },
+    '--at 1600ms',
+    /1 command is still waiting for an answer since 500 ms\.\nCause: .*reads to readIndex.*reads, but no writes/,
+  ],
+  [
+    'a client behind a slow link that has not given up',
+    {
+      raft: { clientTimeoutMs: 9000 },
+      network: { links: [{ from: 'S1', to: 'C1', latencyMs: 3000 }] },
+      actions: ask('set a 1', 'S1', 400, 700),
+    },
+    '--at 2s',
+    /2 commands are still waiting for an answer, the oldest since 400 ms\.\nCause: .*3000 ms on the connection between S1 and C1/,
+  ],
+  [
+    'commands that a fault has swallowed which is over',
+    { actions: [cut('C1', 'S1', 500), ...ask('set a 1', 'S1', 600, 900), { at: 1950, do: 'healAll' }] },
+    '--at 2s',
+    /Cause: An action at 500 ms [^\n]*cut/,
+  ],
+  [
+    'a crash of the only voter',
+    { configuration: ['S1'], raft: single, actions: on('crash', 800, 'S1') },
+    '--at 2s',
+    /S2 and S3 are not voters\.\nCause: There is no majority: 1 of 1 server is needed\. S1 has crashed/,
   ],
   [
     'a cluster that works without a cause',

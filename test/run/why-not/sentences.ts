@@ -126,6 +126,17 @@ function flaps(truth: AnswerGroundTruth, named: SentenceFacts): boolean {
   return areNamed && (named.us === 0 || isEvery);
 }
 
+/** The named leadership is the last one, and ends at that time and in that way. */
+function ledUntil({ timeline }: AnswerGroundTruth, { id, numbers: [term], us, sentence }: SentenceFacts): boolean {
+  const led = timeline.laneChanges.findLast(
+    ({ address, role, state }) => address === id && role === 'leader' && state !== 'down',
+  );
+  const end = timeline.laneChanges.find(({ address, step }) => address === id && step > (led?.step ?? Infinity));
+  if (end === undefined || led?.term !== term || end.atUs !== us) return false;
+  if (sentence.includes('told it of')) return sentence.endsWith(`term ${end.term}.`);
+  return !sentence.includes('it crashed') || end.state === 'down';
+}
+
 /** A pattern for each sentence about the future or about what goes on, and the check for whether it is true. */
 const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
   [
@@ -179,6 +190,7 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
       return isThen && deposes(truth, id, isOutside(id));
     },
   ],
+  [/^S\d led term \d+ until/, ledUntil],
   [/^It gets no heartbeats/, (truth) => truth.answer.includes('was removed')],
   [
     /does not hear .* keeps starting elections/,
@@ -204,7 +216,7 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
   ],
   // These report a trial run, or what it has confirmed. The judge tries each repair in a run of its own.
   [
-    /^In (a trial|that) run|^That is bad luck|^No trial run|lasting effect|^The scenario repeats|^The switch|whichever server leads|keeps starting elections|cannot win, because/,
+    /^In (a trial|that) run|^That is bad luck|^No trial run|lasting effect|^The scenario (repeats|prescribes|starts)|^The clients send reads|^The switch|whichever server leads|keeps starting elections|cannot win, because/,
     () => true,
   ],
 ];
