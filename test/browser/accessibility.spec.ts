@@ -59,8 +59,9 @@ test.describe('the page', () => {
     for (const [what, atMs, thing] of TARGETS) {
       await openMoment(page, await createMomentLink(defaultScenarioWith(THREE_CLIENT_COMMANDS), atMs));
       await hand.select(thing);
+      // The menu lies over the picture, and is checked below.
+      if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape');
       await expectAccessibleInDark(page, what);
-      await page.keyboard.press('Escape');
     }
     await page.keyboard.press('n');
     await expect(page.getByRole('heading', { name: en.choices.title })).toBeFocused();

@@ -134,11 +134,12 @@ export class WhyNotForecast {
       withFailingCommands(start, toSteadyState(start, start.world.nowUs + TRIAL_UNITS * unitUs), unitUs);
     const steady = toSteady(now);
     const { service, mayProbe } = yield* measureBaseline(steady, unitUs);
-    const commands = steady.spec.actions.map(({ action }) => action).filter(isClientCommand);
-    const lacksWrites = !mayProbe && commands.length > 0 && !commands.some(isWrite);
     const setup: Omit<ExperimentSetup, 'measure'> = {
       steady,
-      undoings: [...listUndoings(steady, unitUs), ...(lacksWrites ? [undoLackOfWrites(unitUs)] : [])],
+      undoings: [
+        ...listUndoings(steady, unitUs),
+        ...(!mayProbe && onlyReads(steady) ? [undoLackOfWrites(unitUs)] : []),
+      ],
       nudges: listNudges(steady, isAboutEntry),
       lastResorts: listSwitchesToTurnOn(steady),
       pastActions: listPastActions(now),
@@ -153,6 +154,18 @@ export class WhyNotForecast {
         return;
       }
     }
+    yield* this.findOutageCauses(setup, service, unitUs, mayProbe);
+  }
+
+  /** Tries to restore the service from now on and, if that names no cause, from before the trouble began. */
+  private *findOutageCauses(
+    setup: Omit<ExperimentSetup, 'measure'>,
+    service: Service,
+    unitUs: number,
+    mayProbe: boolean,
+  ): Work {
+    const { now } = this;
+    const { steady } = setup;
     if (service.trouble >= MIN_OUTAGE_TROUBLE) {
       this.outage = service;
       const measure = createServiceMeasure(unitUs, mayProbe);
@@ -196,6 +209,11 @@ export class WhyNotForecast {
     yield* experiment.search(minTrouble);
     return experiment;
   }
+}
+
+function onlyReads({ spec }: TrialStartState): boolean {
+  const commands = spec.actions.map(({ action }) => action).filter(isClientCommand);
+  return commands.length > 0 && !commands.some(isWrite);
 }
 
 function hasRequestEnded({ spec, world }: TrialStartState, question: WhyNotQuestion): boolean {

@@ -47,7 +47,7 @@ const OUTAGES: readonly Outage[] = [
       actions: [...on('crash', 800, 'S4', 'S5'), change('S2', 'S4', 'S5')],
     },
     '--at 3s',
-    /joint, and its new half has no majority/,
+    /joint, and its new half \(S2, S4 and S5\) has no majority/,
   ],
   [
     'a leader whose heartbeats pass its hanging disk',
@@ -150,7 +150,7 @@ const OUTAGES: readonly Outage[] = [
       actions: [change('S1', 'S4', 'S5'), ...on('crash', 1001, 'S2', 'S3')],
     },
     '--at 3s',
-    /old half has no majority.*S2 and S3 have crashed/s,
+    /old half \(S1, S2 and S3\) has no majority.*S2 and S3 have crashed/s,
   ],
   [
     'a joint configuration that is cut off from its new half',
@@ -406,7 +406,7 @@ const OUTAGES: readonly Outage[] = [
     'a first election that long timeouts put off',
     { timers: {}, raft: { electionTimeoutMs: [2500, 4000] } },
     '--at 2s',
-    /^No server leads\.\nCause: The scenario sets electionTimeoutMs to 2500–4000[^.]*\.\n.*go back to 0 ms/s,
+    /^No server leads\.\nCause: The scenario sets electionTimeoutMs to 2500–4000[^.]*\.\n.*Set electionTimeoutMs to 150–300/s,
   ],
   [
     'a first election that scripted timeouts put off',
