@@ -120,9 +120,7 @@ for (const { width, height, mode } of SCREENS) {
       await page.goto('about:blank');
       await openScenePage(page, `${link}?event=0${mode}`);
       const headline = page.getByRole('region', { name: en.narration.region });
-      await expect(headline).toContainText(
-        /^[^.]+\?/.exec(typeof about === 'string' ? about : (about?.en ?? ''))?.[0] ?? 'a question',
-      );
+      await expect(headline).toContainText(/^[^.]+\?/.exec(about ?? '')?.[0] ?? 'a question');
       for (const [nth, { text }] of beats.entries()) {
         await page.evaluate((to) => location.assign(to), `${link}?stop=${nth + 1}${mode}`);
         await expect(headline).toContainText(text.en.slice(0, 12));

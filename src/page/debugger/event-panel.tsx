@@ -43,8 +43,9 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
   const about =
     received !== undefined &&
     workbench.receives(name(received.to), getMessageName(received.message, text, hidesAnswer), name(received.from));
-  // A decision's check has its own link to its rule.
-  const rule = name.isLesson === true || ruling !== null ? null : getCitedRule(event.fact);
+  // The checks of a handler have their own links to their rules.
+  const showsChecks = !hidesAnswer && (ruling !== null || received !== undefined);
+  const rule = name.isLesson === true || showsChecks ? null : getCitedRule(event.fact);
   const stale = timeline.staleReads.find((read) => read.step === step);
   return (
     <>
@@ -62,7 +63,7 @@ export function EventPanel({ timeline, step, i }: TimelineStep & { readonly i: n
         </InspectorSection>
       )}
       <div className="text-buttons">
-        {rule !== null && received === undefined && (
+        {rule !== null && (
           <Button title={text.summary.ruleOnPage} onClick={() => showRuleInSummary(rule)}>
             {text.ruleAndSource(rule)}
           </Button>

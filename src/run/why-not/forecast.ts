@@ -160,7 +160,7 @@ export class WhyNotForecast {
   /** Tries to restore the service from now on and, if that names no cause, from before the trouble began. */
   private *findOutageCauses(
     setup: Omit<ExperimentSetup, 'measure'>,
-    service: Service,
+    service: ServiceReport,
     unitUs: number,
     mayProbe: boolean,
   ): Work {

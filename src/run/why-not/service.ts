@@ -17,7 +17,7 @@ import { withActions, withExtraClient } from './steady-state.ts';
 /** A cluster is as healthy as its answers to clients. The periods here are in units of about one election timeout. */
 
 /** Commands of the first units do not count, so that an ordinary election is no outage. */
-export const GRACE_UNITS = 3;
+const GRACE_UNITS = 3;
 /** Commands count until here. */
 export const WATCHED_UNITS = 20;
 /** A command fails unless it succeeds this soon. */
