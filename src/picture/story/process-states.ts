@@ -55,9 +55,12 @@ function drawValues(
   if (accepted) {
     const [term, command] = accepted;
     const size = { width: 34 + command.length * 8, height: HEIGHT };
-    const cell = drawEntryCell({ ...size, term, command, look: chosen === command ? 'committed' : 'uncommitted' });
+    const look = chosen === command ? 'committed' : 'uncommitted';
+    const cell = drawEntryCell({ ...size, term, command, look });
     const backdrop = { kind: 'rect', x: 0, y: 0, ...size, radius: 4, fill: 'paper' } as const;
-    lines.push([groupAt({ x: -size.width / 2, y: -HEIGHT / 2 }, [backdrop, ...cell])]);
+    lines.push([
+      groupAt({ x: -size.width / 2, y: -HEIGHT / 2 }, [backdrop, ...cell], { attributes: { 'data-look': look } }),
+    ]);
   }
   if (typeof coordinator !== 'number') return lines;
   if (coordinator === host?.address) return [drawChip(chooseForm(lessonTexts.coordinates, lessonTexts.leads), true)];

@@ -36,7 +36,7 @@ function listBoxes(marks: readonly FigureMark[], x = 0, y = 0): Box[] {
     if (mark.kind === 'group') {
       const inner = listBoxes(mark.marks, x + mark.x, y + mark.y);
       // A cell consists of several layers, and a lock of several shapes.
-      return mark.attributes?.['data-index'] !== undefined ? inner.slice(0, 1) : mark.className === 'lock' ? [] : inner;
+      return mark.attributes?.['data-look'] !== undefined ? inner.slice(0, 1) : mark.className === 'lock' ? [] : inner;
     }
     if (mark.kind === 'text') {
       const width = mark.isCode ? mark.text.length * MONO_LETTER_WIDTH : estimateTextWidth(mark.text, mark.size);

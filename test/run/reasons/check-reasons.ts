@@ -78,7 +78,7 @@ const SERVERS = /^(candidateId|votedFor|transferTo)$/;
 
 const PATTERNS = EXPLANATION_CLAIMS.map(([words, holds]) => {
   const names = [...words.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name);
-  return { names, holds, pattern: new RegExp(words.replace(/\{\w+\}/g, String.raw`(S\d+|\d+\.\d+ ms|\d+)`)) };
+  return { names, holds, pattern: new RegExp(words.replace(/\{\w+\}/g, String.raw`(S\d+|\d+(?:\.\d+)? ms|\d+)`)) };
 });
 
 /** Caches the patterns that match a sentence regardless of its numbers. */
