@@ -4,6 +4,7 @@ import type { ClusterEnvelope, ClusterRun, ClusterStep, Fact } from '../../engin
 import type { Violation } from '../../engine/safety/invariants.ts';
 import { isSameMessage } from '../../engine/simulation/choice.ts';
 import { StepKind } from '../../engine/simulation/simulation-core.ts';
+import type { MessageRef } from '../../engine/simulation/types.ts';
 import { isAgainstRaft, listDecisionsAt } from '../timeline/decisions.ts';
 import { StepMark } from '../timeline/step-index.ts';
 import type { Timeline } from '../timeline/timeline.ts';
@@ -22,6 +23,9 @@ export function isQuietStep({ index }: Timeline, step: number): boolean {
 export class StepReader {
   private readonly timeline: Timeline;
   private readonly twin: RaftTwin | null;
+  /** The messages that the first `scannedActions` applied actions have delayed or released. */
+  private readonly delayed: MessageRef[] = [];
+  private scannedActions = 0;
   /** The highest ordinal that has arrived on each link. */
   private readonly arrived = new Map<string, number>();
 
@@ -70,9 +74,13 @@ export class StepReader {
   }
 
   private wasDelayed(envelope: ClusterEnvelope): boolean {
-    return this.timeline.appliedActions.some(
-      ({ action }) => (action.do === 'delay' || action.do === 'release') && isSameMessage(envelope, action.message),
-    );
+    const { appliedActions } = this.timeline;
+    // A run under load has an action for each command, so each is looked at only once.
+    for (; this.scannedActions < appliedActions.length; this.scannedActions++) {
+      const { action } = at(appliedActions, this.scannedActions);
+      if (action.do === 'delay' || action.do === 'release') this.delayed.push(action.message);
+    }
+    return this.delayed.some((message) => isSameMessage(envelope, message));
   }
 
   /** Returns whether the message is late. */
