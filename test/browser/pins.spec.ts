@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixture.ts';
 import { createMomentLink, defaultScenarioWith } from './moments.ts';
-import { getCursorPosition, getStateHash, openMoment } from './raftlight.ts';
+import { getCursorPosition, getStateHash, openMoment, openScenePage } from './raftlight.ts';
 
 const withCrashAt = (at: number) => defaultScenarioWith([{ at, do: 'crash', server: 'S1' }]);
 
@@ -57,4 +57,13 @@ test('a click on a pin goes there, and its button deletes it', async ({ page }) 
   await expect(page.locator('.headline-main')).toHaveText('S1 crashes.');
   await page.getByRole('button', { name: 'Leave out “crash S1”' }).click();
   await expect(pin).toHaveCount(0);
+});
+
+test("in the debugger, a what-if has room for its scene's stops below the terms", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openScenePage(page, '#/scene/lease');
+  await page.getByRole('button', { name: /^Debugger/ }).click();
+  await page.getByRole('button', { name: /^Send/ }).first().click();
+  await expect(page.locator('.transport-low')).toBeVisible();
+  await expect(page.locator('.scrub-stop circle').last()).toBeInViewport({ ratio: 1 });
 });

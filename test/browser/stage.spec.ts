@@ -189,6 +189,20 @@ test('the menu of a server opens beside it, under its name', async ({ page }) =>
     const gap = Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
     expect(gap).toBeGreaterThanOrEqual(0);
     expect(gap).toBeLessThan(40);
+    const headline = await page.locator('.headline').boundingBox();
+    expect(b.y, 'below the headline').toBeGreaterThanOrEqual((headline?.y ?? 0) + (headline?.height ?? Infinity));
     await page.keyboard.press('Escape');
   }
+});
+
+test('after rewinding, the pointer goes straight from the line to the action bar', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await page.goto('./#/run?servers=5&at=400ms&m=stage');
+  await page.locator('.scrubber').click({ position: { x: 300, y: 30 } });
+  await page.locator('.transport-speed').hover();
+  await page.locator('.scrubber').hover();
+  const crash = await page.getByRole('button', { name: /^Crash S/ }).boundingBox();
+  if (crash === null) throw new Error('the action bar is not visible');
+  await page.mouse.click(crash.x + crash.width / 2, crash.y + crash.height / 2);
+  await expect(page.getByRole('button', { name: /^Restart S/ })).toBeVisible();
 });

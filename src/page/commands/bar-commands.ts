@@ -45,8 +45,7 @@ export function getSendCommand(context: CommandContext, operation: Operation, is
   const leader = pickLeader(world, store.selection);
   const written = formatCommandLabel({ kind: 'client', operation });
   const getLabel = (): string => {
-    if (leader !== null && listLeaders(world).length > 1)
-      return isShort ? text.sendShortTo(written, name(leader)) : text.sendTo(name(leader));
+    if (leader !== null && listLeaders(world).length > 1) return text.sendTo(name(leader));
     if (isShort) return text.sendShort(written);
     return leader === null ? text.waitsForLeader : text.send;
   };

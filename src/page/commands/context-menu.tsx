@@ -181,14 +181,19 @@ const toPlainRect = ({ left, right, top, bottom }: DOMRect) => ({ left, right, t
 /** A menu stays this close to its target, in px, even if it then covers something. */
 const MAX_GAP = 4 * MARGIN;
 
+/** A line of the headline is one element, but has to outweigh a server with all its labels. */
+function getCoveringWeight(element: Element): number {
+  if (element.matches('.headline > *')) return 30;
+  return element.matches('svg *, h2') ? 3 : 0.3;
+}
+
 /** Finds the position beside the target that minimizes a cost made of the distance and the content covered. */
 function findBestPosition(menu: HTMLElement, { at, beside }: MenuRequest): MenuRequest['at'] {
   const { offsetWidth: width, offsetHeight: height } = menu;
   const anchor = toPlainRect(beside?.getBoundingClientRect() ?? new DOMRect(at.x, at.y, 1, 1));
   const others = [...document.querySelectorAll(AVOID_COVERING_SELECTOR)]
     .filter((other) => !menu.contains(other))
-    // Covering the picture or the headline costs more than covering other content.
-    .map((other) => ({ box: toPlainRect(other.getBoundingClientRect()), weight: other.matches('svg *, h2') ? 3 : 0.3 }))
+    .map((other) => ({ box: toPlainRect(other.getBoundingClientRect()), weight: getCoveringWeight(other) }))
     .filter(({ box }) => box.right - box.left > 1);
   const gapTo = (box: typeof anchor, x: number, y: number): number =>
     Math.max(box.left - x - width, x - box.right, box.top - y - height, y - box.bottom);

@@ -141,7 +141,7 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
   const toSlot = (panes: readonly PaneId[]): PaneSlot => createSlot(panes, inputs);
   const [main = [], ...beside] = arrangePicture(open, inputs);
   const hasDebugger = choice.isDebuggerOpen && !isSmall;
-  const hasHeadline = !hasDebugger || scene.hasOwnHeadline;
+  const hasHeadline = needsHeadline(hasDebugger, inputs);
   return {
     shell: chooseShell(inputs),
     screen,
@@ -160,9 +160,15 @@ export function computeLayout(view: LayoutView, scene: SceneFacts, viewport: Vie
     hasCompactActionBar: isRoom || isSmall,
     hasImproviseButton: hasImproviseButton(inputs),
     hasDebuggerButton: !isRoom && !isSmall && !(isFrame && view.view.panels !== undefined),
-    hasLowTimeline: isFrame || (!hasHeadline && screen !== 'wide'),
+    hasLowTimeline: isFrame || (hasDebugger && !hasHeadline && screen !== 'wide'),
     table: describeTable(open.includes('logs'), inputs),
   };
+}
+
+/** A story says what the headline would, unless a scene or a tool has something else to say. */
+function needsHeadline(hasDebugger: boolean, { view, scene, isRoom }: Inputs): boolean {
+  const hasStory = hasDebugger || (isRoom && view.overlay.showsStory);
+  return !hasStory || scene.hasOwnHeadline;
 }
 
 function arrangeDebugger(open: readonly PaneId[], inputs: Inputs): NonNullable<Layout['debugger']> {

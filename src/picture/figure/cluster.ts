@@ -131,7 +131,7 @@ export function buildClusterAnnotations(
     notes.add(server, 'long-name', buildTextAnnotationVariants(name(server), STRONG_TEXT));
   }
   if (spec.raft.membership !== 'off') {
-    for (const raft of listServersWithBadge(servers))
+    for (const raft of listServersWithBadge(servers, scene.ring.scale))
       notes.add(raft.id, 'membership-badge', [buildConfigurationBadge(raft)]);
   }
   for (const server of scene.servers.filter((address) => highlights.atFault.includes(address)))
@@ -169,11 +169,18 @@ export function buildClusterAnnotations(
   return { lines, notes };
 }
 
+/** A ring with more servers and a smaller scale has no space for a configuration beside each. */
+const CROWDED_RING = { servers: 5, scale: 0.7 };
+
 /**
- * Returns the servers that show their configuration: all of them while it is joint or they disagree about it. In a
- * large cluster, those that agree with the newest leader leave it to that leader.
+ * Returns the servers that show their configuration, while it is joint or they disagree about it. If all agree, or the
+ * cluster is large, those that agree with the newest leader leave it to that leader. In a crowded ring, only those
+ * that count votes or copies show it.
  */
-function listServersWithBadge(hosts: readonly { readonly up: boolean; readonly raft: Server }[]): readonly Server[] {
+function listServersWithBadge(
+  hosts: readonly { readonly up: boolean; readonly raft: Server }[],
+  scale: number,
+): readonly Server[] {
   // A server that is removed and shut down never learns of it.
   const isMember = ({ id }: Server): boolean =>
     hosts.some(({ raft }) => raft.id !== id && isVoter(raft.configuration, id));
@@ -181,11 +188,12 @@ function listServersWithBadge(hosts: readonly { readonly up: boolean; readonly r
   const getLabel = ({ configuration }: Server): string => formatConfigurationLabel(configuration);
   // A server that waits to be added has no configuration yet, which its disc shows.
   const members = servers.filter(({ configuration }) => configuration.voters.length > 0);
-  const isSettled =
-    new Set(members.map(getLabel)).size < 2 && members.every(({ configuration }) => configuration.old === null);
-  if (isSettled) return [];
+  const allAgree = new Set(members.map(getLabel)).size < 2;
+  if (allAgree && members.every(({ configuration }) => configuration.old === null)) return [];
+  if (servers.length > CROWDED_RING.servers && scale < CROWDED_RING.scale)
+    return servers.filter(({ role }) => role !== 'follower');
   const leader = servers.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
-  if (leader === undefined || servers.length < LARGE_CLUSTER_SIZE) return servers;
+  if (leader === undefined || (!allAgree && servers.length < LARGE_CLUSTER_SIZE)) return servers;
   return servers.filter((server) => server === leader || getLabel(server) !== getLabel(leader));
 }
 

@@ -211,8 +211,8 @@ function layOutIndexColumns(available: number, { full, compact, termOnly }: Cell
   const foldWidth = getFoldWidth(lastIndex);
   const maxWidth = Math.max(76, full + 24);
   const differing = conflictIndex === null ? 0 : lastIndex - conflictIndex + 2;
-  const mustAllShow = isWhole || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
   const dropsCommands = available - foldWidth < MIN_ENTRIES_WITH_COMMANDS * compact;
+  const mustAllShow = isWhole || dropsCommands || lastIndex <= MIN_VISIBLE_ENTRIES || differing >= lastIndex;
   const minWidth = dropsCommands ? termOnly + 6 : compact;
   if (lastIndex * (mustAllShow ? termOnly : minWidth) <= available) {
     const fitting = Math.floor(available / full);

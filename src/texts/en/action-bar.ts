@@ -5,7 +5,6 @@ export const actionBar = {
   send: 'Send command',
   sendShort: (command: string) => `Send ${command}`,
   sendTo: (leader: string) => `Send to ${leader}`,
-  sendShortTo: (command: string, leader: string) => `${command} to ${leader}`,
   waitsForLeader: 'Send, wait for a leader',
   noLeader: (client: string) => `There is no leader. ${client} asks the servers until one of them leads.`,
   chooseTarget: 'Choose client and server…',

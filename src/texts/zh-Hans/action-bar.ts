@@ -7,7 +7,6 @@ export const actionBar: Messages['actionBar'] = {
   send: '发送命令',
   sendShort: (command) => `发送 ${command}`,
   sendTo: (leader) => `发送给 ${leader}`,
-  sendShortTo: (command, leader) => `${command} 发给 ${leader}`,
   waitsForLeader: '发送并等待领导者',
   noLeader: (client) => `现在没有领导者。${client} 会不断询问各台服务器，直到有一台成为领导者。`,
   chooseTarget: '选择客户端和服务器…',

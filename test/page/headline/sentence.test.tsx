@@ -27,6 +27,12 @@ it('finds names in Chinese, which has no spaces around them', () => {
   expect(looks()).toEqual(['S1 leader', 'x=7 uncommitted']);
 });
 
+it('leaves the members of a configuration plain', () => {
+  openDefaultRun({ actions }, 215);
+  render(<Sentence>{'S1 appends the joint configuration {S1, S2} | {S1, S2, S3} for S3.'}</Sentence>);
+  expect(looks()).toEqual(['S1 leader', 'S3 follower']);
+});
+
 it('highlights what the pointer is on', async () => {
   openDefaultRun({ actions }, 215);
   render(<Sentence>S2 waits for x=7.</Sentence>);

@@ -202,6 +202,12 @@ it.each<[string, ScreenSize, Given, Partial<Layout>]>([
     { shell: 'stage', headlineActions: null, isDebugging: false, showsFuture: false, hasPaneControls: false },
   ],
   [
+    'the story so far',
+    'room',
+    { ...ROOM, overlay: { ...createViewState().overlay, showsStory: true } },
+    { hasHeadline: false, hasLowTimeline: false },
+  ],
+  [
     'a frame',
     'tablet',
     frame(),

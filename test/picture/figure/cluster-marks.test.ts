@@ -77,6 +77,14 @@ describe('servers', () => {
     expect([count(9, 399), count(9, 440)], 'the leader and the removed server').toEqual([0, 2]);
   });
 
+  it('leave a joint configuration to the leader once all have it', () => {
+    const change = { at: 400, do: 'removeServer', server: 'leader', remove: 'S2' } as const;
+    const scenario: Scenario = { ...defaultScenario, raft: { membership: 'joint' }, actions: [change] };
+    expect([401, 417].map((atMs) => readAt(scenario, atMs, 'membership-badge').length)).toEqual([5, 1]);
+    const crowded = readAt({ ...scenario, servers: 6 }, 401, 'membership-badge', { width: 250, height: 240 });
+    expect(crowded, 'and from the start in a crowded ring').toEqual(['123456|13456']);
+  });
+
   it('name a frozen server and a partition', () => {
     const groups = [
       ['S1', 'S2'],

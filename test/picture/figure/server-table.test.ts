@@ -7,7 +7,9 @@ import type { FigureMark } from '../../../src/picture/figure/mark.ts';
 import type { Size } from '../../../src/picture/layout/point.ts';
 import type { Configuration } from '../../../src/raft/configuration.ts';
 import { type Log, latestConfiguration } from '../../../src/raft/log.ts';
-import type { Timeline } from '../../../src/run/timeline/timeline.ts';
+import { createMessyLogsScenario } from '../../../src/run/scenario/messy-logs.ts';
+import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
+import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { simulateSceneToLastStop } from '../../browser/stops.ts';
 import { caseCount, testSeeds } from '../../full-suite.ts';
@@ -269,4 +271,9 @@ it('drops the commands before the entries of a long log, and keeps the commit ba
   expect(grid.last - grid.first + 1).toBeGreaterThanOrEqual(7);
   expect(rows[0]?.cells.flatMap((cell) => listTexts(drawLogCell(cell)))).not.toContain('x=15');
   expect(pointers).toHaveLength(3);
+});
+
+it('narrows cells that have no commands before it folds any, as for the logs to repair on a 4:3 projector', () => {
+  const { grid } = drawAt(Timeline.of(scenarioToSpec(createMessyLogsScenario(5))), 0, {}, { width: 215, height: 260 });
+  expect([grid.first, grid.last]).toEqual([1, 6]);
 });
