@@ -251,7 +251,7 @@ async function listInteractions(page, run) {
     'comparing two moments': () => pressKey(page, '=').then(() => done('#80000')),
     'a crash in the past': () => done('S1: Crash'),
     'the map of what-ifs': () => done('All what-ifs').then(() => page.getByRole('tab', { name: 'Events' }).click()),
-    'to another place and back': () => done('Experiment').then(() => pressKey(page, 'Escape')),
+    'to another place and back': () => done('Experiments').then(() => pressKey(page, 'Escape')),
     'another language and back': () => done('中文').then(() => done('English')),
     'opening logs': () => dropLogs().then(() => page.locator('.diagnose-report').waitFor()),
     'opening a file with 20,000 actions': await prepareOpen(page, createScenario('Single', single)),

@@ -237,6 +237,7 @@ test('a link gets a QR code that encodes it, or a message if it is too long', as
   await expect(large.getByText(en.embed.onlyHere), 'a phone cannot open a page at 127.0.0.1').toBeVisible();
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: en.topbar.places.learn }).click();
+  await page.getByRole('link', { name: 'All scenes' }).click();
   await page.getByRole('searchbox').fill('lease');
   await page.getByRole('button', { name: en.embed.qrOf('Figure 6.3: a lease') }).click();
   await expect(page.getByRole('img', { name: /#\/scene\/lease$/ })).toBeVisible();

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { speaker } from '../../src/tools/lecture/texts/en/speaker.ts';
-import { practise } from '../../src/tools/practise/texts/en/practise.ts';
+import { labels } from '../../src/tools/practise/texts/en/labels.ts';
 import { randomQuestions } from '../../src/tools/practise/texts/en/random-questions.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
@@ -19,8 +19,8 @@ const asking = (page: Page) => page.evaluate(() => document.documentElement.hasA
 
 test('three clicks lead from the start page to a chosen prediction', async ({ page }) => {
   await page.goto('/');
-  await page.getByRole('link', { name: en.topbar.places.practise }).click();
-  await page.getByRole('link', { name: practise.choose }).click();
+  await page.getByRole('link', { name: en.topbar.places.teach }).click();
+  await page.getByRole('link', { name: labels.sheets }).click();
   await page.getByRole('button', { name: 'How many servers may crash?' }).click();
   await expect(page.locator('.live')).toContainText(
     'How many of the four servers can crash without stopping the writes?',

@@ -34,13 +34,13 @@ for (const where of ['served', 'from a disk']) {
       await expect(page).toHaveURL(/#\/scene\/old-term-trap\?s=74/);
       expect(await getStateHash(page)).toBe(state);
     };
-    for (const route of ['learn', 'diagnose'] as const) {
+    for (const route of ['learn', 'teach'] as const) {
       await linkTo(page, route).click();
       await expectRoute(page, route);
       await expect(linkTo(page, route)).toHaveAttribute('aria-current', 'page');
     }
     await page.reload();
-    await expectRoute(page, 'diagnose');
+    await expectRoute(page, 'teach');
     await page.goBack();
     await expectRoute(page, 'learn');
     await page.goBack();
@@ -55,7 +55,9 @@ for (const where of ['served', 'from a disk']) {
   });
 }
 
-test('the top bar shows five items and Share from the first render, and replays an early click', async ({ page }) => {
+test('the top bar shows Learn, Teach, Tools, Share and Menu from the first render, and replays an early click', async ({
+  page,
+}) => {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => {
     release = resolve;
@@ -67,7 +69,9 @@ test('the top bar shows five items and Share from the first render, and replays 
   await page.goto('./', { waitUntil: 'commit' });
   const ways = page.getByRole('navigation', { name: topbar.region }).locator('> *');
   await expect(ways.filter({ hasText: /\w/, visible: true })).toHaveText([
-    ...Object.values(topbar.places),
+    topbar.places.learn,
+    topbar.places.teach,
+    topbar.tools,
     topbar.more,
   ]);
   await expect(page.getByRole('button', { name: topbar.share })).toBeVisible();
@@ -84,10 +88,25 @@ test('the top bar shows five items and Share from the first render, and replays 
   await expect(page.locator('.cluster-drawing')).toBeVisible();
 });
 
-test('Learn shows thumbnails, and votedFor leads to a scene about votes', async ({ page }) => {
-  await page.goto('./#/learn');
-  await expect(page.locator('.place-picture > svg')).toHaveCount(10);
+test('the menu of tools opens each of them', async ({ page }) => {
+  await page.goto('./#/teach');
+  for (const [item, shows] of [
+    ['Search for a run', '.place-experiment .place-sides'],
+    [topbar.places.experiment, '.experiment-questions'],
+    [topbar.places.diagnose, '.diagnose-opening'],
+    ['Write a rule', '.rule-pane'],
+  ] as const) {
+    await page.getByRole('button', { name: topbar.tools }).click();
+    await expect(page.getByRole('menu', { name: topbar.tools }).getByRole('menuitem')).toHaveCount(4);
+    await page.getByRole('menuitem', { name: item }).click();
+    await expect(page.locator(shows).first()).toBeVisible();
+  }
+});
+
+test('the library shows thumbnails, and votedFor leads to a scene about votes', async ({ page }) => {
+  await page.goto('./#/learn/scenes');
   await page.getByRole('searchbox').pressSequentially('votedFor');
+  await expect(page.locator('.place-picture > svg').first()).toBeVisible();
   await page.getByRole('button', { name: /^One vote per term[^:]*$/ }).click();
   await expect(page).toHaveURL(/#\/scene\/one-vote-per-term/);
   await page.goBack();

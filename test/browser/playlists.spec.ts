@@ -10,7 +10,7 @@ const titles = (page: Page) => page.locator('.playlist-title > button');
 test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a scene is dragged to another place of the list, and moved on with the arrow keys', async ({ page }) => {
-  await page.goto('/#/learn/playlists');
+  await page.goto('/#/teach');
   await button(page, 'Edit a copy: A 45-minute lecture').click();
   const [first = '', second = '', third = '', fourth = ''] = await titles(page).allInnerTexts();
   const getOrder = async () => (await titles(page).allInnerTexts()).slice(0, 4);
@@ -39,7 +39,7 @@ test('a list with an edited scene is saved as a file and opens from it', async (
   await button(page, 'Empty it').click();
   await page.locator('.learn-lists input[type="file"]').setInputFiles(file);
   await expect(page.locator('.topbar-title')).toHaveText('My opening');
-  await expect(page.getByRole('link', { name: en.playlists.placeSaid(1, 11) })).toBeVisible();
+  await expect(page.getByRole('link', { name: en.playlists.placeSaid(1, 10) })).toBeVisible();
 });
 
 test('nothing in the speaker’s window moves during a scene', async ({ page }) => {

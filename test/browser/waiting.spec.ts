@@ -58,17 +58,18 @@ test('keys, menus, panels and a practice question give immediate feedback', asyn
   await measure('→ in a scene', key('ArrowRight'), null, atRest);
   await measure('← in a scene', key('ArrowLeft'), null);
   await measure('the menu of a server', click('[data-server="2"]'), '[role=menu]', key('Escape'));
-  await measure('the menu More', click('.topbar [aria-haspopup]'), '[role=menu]', key('Escape'));
+  await measure('the menu More', click('.topbar [aria-haspopup]:last-child'), '[role=menu]', key('Escape'));
   await measure('Find or do', key('Control+k'), 'dialog[open] [role=option]', key('Escape'));
   await measure('the workbench', key('p'), '.story-pane, .story-hidden', key('p'));
   const toQuestions = click('.place a[href$="questions"]');
-  await measure('Practise', click('.topbar a[href="#/practise"]'), '.place h1', toQuestions);
+  const toTeach = click('.topbar a[href="#/teach"]');
+  await measure('Teach', toTeach, '.place h1', toQuestions);
   await measure('the sign that a question is on its way', click('.place .primary'), '[data-awaited]');
   letGo();
   await expect(page.locator('.headline')).toBeVisible();
   await expect(page.locator('[data-awaited]')).toHaveCount(0);
   for (const what of ['a question of a scene', 'a random question']) {
-    await click('.topbar a[href="#/practise"]')().then(toQuestions);
+    await toTeach().then(toQuestions);
     await measure(what, click('.place .primary'), '.headline');
   }
   console.log(times.join('\n'));

@@ -44,7 +44,7 @@ for (const release of RELEASES) {
       if (name === 'raftlight class') await expect(page.locator('.class-invitation')).toBeVisible();
 
       await test.step('progress, playlist and preferences are intact', async () => {
-        await page.goto(`${home}#/learn`);
+        await page.goto(`${home}#/learn/playlists`);
         await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
         const lists = page.getByRole('region', { name: playlistCards.heading });
         await expect(lists.locator('details[open] li')).toHaveCount(2);

@@ -74,9 +74,9 @@ describe('guessing in the library', () => {
   });
 });
 
-it('every wrong answer on the learning path has a reply of its own', () => {
-  const onPath = QUESTIONS.filter(({ name }) => NAMED_PLAYLISTS.path.some(({ id }) => id === name));
-  const replies = onPath.flatMap(({ name, stopIndex, choices, right }) =>
+it('every wrong answer in the course has a reply of its own', () => {
+  const inCourse = QUESTIONS.filter(({ name }) => NAMED_PLAYLISTS.course.some(({ id }) => id === name));
+  const replies = inCourse.flatMap(({ name, stopIndex, choices, right }) =>
     choices
       .filter((_, position) => position !== right)
       .map((choice) => ({ name, stopIndex, reply: isClaimChoice(choice) ? choice.reply?.en : undefined })),

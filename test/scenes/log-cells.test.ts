@@ -26,6 +26,7 @@ const INDEPENDENT: { readonly [reason: string]: readonly string[] } = {
   ],
   'votes that are given, or forgotten': [
     'split-vote-of-four 4',
+    'shared-voter 1',
     'one-vote-per-term/off 6',
     'lost-disk 1',
     'lost-disk/off 1',

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { NAMED_PLAYLISTS } from '../../src/run/scenario/playlist.ts';
+import { NAMED_PLAYLISTS, restorePlaylist } from '../../src/run/scenario/playlist.ts';
 import { getChoiceText, type StopJson } from '../../src/run/scenario/types.ts';
 import { ALL_SCENES } from './answer-keys.ts';
 import { loadScene, simulateScene } from './support.ts';
 
 const loadStops = async (id: string): Promise<readonly StopJson[]> => (await loadScene(id)).beats ?? [];
 
-describe('the learning path', async () => {
-  const scenes = await Promise.all(NAMED_PLAYLISTS.path.map(({ id }) => loadStops(id)));
+describe('the course', async () => {
+  const scenes = await Promise.all(NAMED_PLAYLISTS.course.map(({ id }) => loadScene(id)));
   const texts = scenes
-    .flat()
+    .flatMap(({ beats = [] }) => beats)
     .map(({ text, question, choices = [], because }) =>
       [text, question, ...choices.map(getChoiceText), because].map((wording) => wording?.en ?? '').join(' '),
     );
@@ -18,31 +18,59 @@ describe('the learning path', async () => {
     [/\bterm\b/, /is called a term/],
     [/\bcommit/, /is committed, which means/],
     [/\bheartbeat/, /heartbeats: regular messages/],
-    [/\bappl(y|ie)/, /applies it, which means/],
-    [/\bshl\b/, /shift left/],
-    [/\bnextIndex/, /where L tries next/],
+    [/\bvotedFor/, /votedFor shows/],
+    [/\bcommitIndex/, /the index of its last committed entry/],
   ])('explains %s where it first uses it', (word, explanation) => {
     expect(texts.find((text) => word.test(text))).toMatch(explanation);
   });
 
-  it('cites the figures of the paper, not those of the dissertation', () => {
-    expect(texts.filter((text) => /dissertation|Figure \d\.\d|\(d\d\)/.test(text))).toEqual([]);
+  it('shows commitIndex only from the chapter on the log', () => {
+    const isShown = scenes.map(({ view }) => view?.omits?.includes('commitIndex') !== true);
+    expect(isShown).toEqual([false, false, false, true, true, true, true, true]);
   });
 
-  it('keeps its questions at the stops under which answers are stored', () => {
-    const asked = scenes.map((stops) => stops.flatMap(({ question }, stop) => (question ? [stop] : [])));
-    expect(asked).toEqual([[2], [1], [2], [6], [3, 4], [4, 6], [1], [0], [6, 8], [2]]);
+  it('has only commands such as x=7, no cut connections, and no times to calculate with', () => {
+    const json = JSON.stringify(scenes);
+    expect(json.match(/"command":"(?!set [xy] \d")[^"]*"|"do":"cut"/g)).toBeNull();
+    expect(texts.filter((text) => /\d ms/.test(text))).toEqual([]);
+  });
+
+  it('is the order of the 45-minute lecture', () => {
+    const { course, 'short-lecture': lecture } = NAMED_PLAYLISTS;
+    expect(lecture.filter((scene) => course.some(({ id }) => id === scene.id))).toEqual(course);
   });
 });
 
-it.each(['lecture-45', 'lecture'] as const)('every stop of %s has a note for the speaker', async (name) => {
-  const missing = await Promise.all(
-    NAMED_PLAYLISTS[name].map(async ({ id }) =>
-      (await loadStops(id)).flatMap(({ notes }, stop) => (notes === undefined ? [`${id} ${stop}`] : [])),
-    ),
-  );
-  expect(missing.flat()).toEqual([]);
+it('`path` keeps its questions at the stops under which answers are stored', async () => {
+  const scenes = await Promise.all(NAMED_PLAYLISTS.path.map(({ id }) => loadStops(id)));
+  const asked = scenes.map((stops) => stops.flatMap(({ question }, stop) => (question ? [stop] : [])));
+  expect(asked).toEqual([[2], [1], [2], [6], [3, 4], [4, 6], [1], [0], [6, 8], [2]]);
 });
+
+it.each([
+  [
+    'path',
+    'same-log first-election split-vote one-vote-per-term lagging-commit two-leaders repairing-logs who-could-win old-term-trap deposed-leader-commits',
+  ],
+  [
+    'lecture-45',
+    'same-log how-many-may-die first-election split-vote two-leaders lagging-commit consistency-check repairing-logs best-leader old-term-trap joint-consensus',
+  ],
+])('the published name %s keeps its scenes', (name, scenes) => {
+  expect(restorePlaylist(name).map(({ id }) => id)).toEqual(scenes.split(' '));
+});
+
+it.each(['short-lecture', 'lecture-45', 'lecture'] as const)(
+  'every stop of %s has a note for the speaker',
+  async (name) => {
+    const missing = await Promise.all(
+      NAMED_PLAYLISTS[name].map(async ({ id }) =>
+        (await loadStops(id)).flatMap(({ notes }, stop) => (notes === undefined ? [`${id} ${stop}`] : [])),
+      ),
+    );
+    expect(missing.flat()).toEqual([]);
+  },
+);
 
 it('outlines only majorities', async () => {
   const shares: number[] = [];

@@ -4,6 +4,7 @@ export { findLatestViolation, hasSceneMovedOn } from '../headline/headline-conte
 export { getSceneAnswerKey, persistedAnswers } from '../scene/answers.ts';
 export { openAudienceWindow, syncPresentationWindows, takeWindowSyncLead } from '../scene/audience.ts';
 export { getSceneDiagram, getTimestampMode } from '../scene/diagram-options.ts';
+export { useFollowUp } from '../scene/follow-up.ts';
 export {
   activatePlaylist,
   getActivePlaylist,
@@ -11,6 +12,8 @@ export {
   getPlaylistPosition,
   getPresentationPosition,
   getSourceSceneRef,
+  isCourseActive,
+  leaveCourse,
   leavePlaylist,
   openPlaylist,
   openSceneByRef,

@@ -40,7 +40,7 @@ export {
   useTextContext,
   useToolTexts,
 } from '../store/text.ts';
-export { notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/tool.ts';
+export { getTools, notifyToolsChanged, type ToolPlugin, type ToolSlotProps } from '../store/tool.ts';
 /** @public Tools add their kinds of run to `ScenarioOriginParams`. */
 export type { AppState, RunCursor, ScenarioOrigin, ScenarioOriginParams } from '../store/types.ts';
 export { openBesideVariant, openVariant, withRaftRules } from '../store/variants.ts';

@@ -18,6 +18,7 @@ import {
   type LogCell,
   type LogsDrawing,
   type LogViewOptions,
+  omitColumns,
   requestColumns,
 } from '../../picture/figure/logs.ts';
 import { listNotRaftReasons } from '../../picture/figure/not-raft.ts';
@@ -90,6 +91,7 @@ function useLogViewOptions(isDebugging: boolean): LogViewOptions {
   return {
     ...drawn,
     columns: {
+      ...(!isDebugging && omitColumns(scenario.view?.omits)),
       ...((isAlone || isDebugging) && { role: true }),
       ...(isDebugging && { term: true }),
       progress,

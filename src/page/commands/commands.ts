@@ -108,8 +108,9 @@ export function describeMenuTarget(target: MenuTarget, { world, text, name }: Co
     case 'messages':
       return menus.messages(target.refs.length);
     case 'page':
+      return target.menu === 'tools' ? text.topbar.tools : menus.page;
     case 'speed':
-      return menus[target.kind];
+      return menus.speed;
     case 'actions':
       return text.actionBar.menus[target.menu];
     case 'cluster':

@@ -15,7 +15,7 @@ import { buildMenuEntries, FULL_MENU_ENTRY_ID, type MenuEntry, type Submenu } fr
 import { runCommand, useDismissal } from './menu-lifecycle.ts';
 import { listCardMessages, MessageCard } from './message-card.tsx';
 
-/** Up to this viewport width in px, the top bar has no space for the four navigation links. */
+/** Up to this viewport width in px, the top bar has no space for its links and the menu of tools. */
 const MAX_PHONE_WIDTH = 700;
 
 /** Renders the menu requested with `openMenu`. Messages in flight get a card instead. Mounted once per page. */

@@ -26,7 +26,8 @@ export function buildMenuEntries(
   { isSmall = false, hasPlaces = false } = {},
 ): readonly MenuEntry[] {
   const commands = listCommands(target, context);
-  if (target.kind === 'page') return buildMainMenu(commands, context, hasPlaces);
+  if (target.kind === 'page')
+    return target.menu === 'tools' ? listSection(commands, 'tools') : buildMainMenu(commands, context, hasPlaces);
   const pick = (form: UiCommand['contextMenu']): MenuEntry[] =>
     foldGroups(
       commands.filter(({ contextMenu }) => contextMenu === form),
@@ -41,22 +42,21 @@ export function buildMenuEntries(
   return [...shown, { id: FULL_MENU_ENTRY_ID, label: context.text.menus.more, entries: full }];
 }
 
-function buildMainMenu(commands: readonly UiCommand[], context: CommandContext, isPhone: boolean): MenuEntry[] {
+function listSection(commands: readonly UiCommand[], section: MainMenuSection): UiCommand[] {
   const getPosition = ({ mainMenu }: UiCommand): number => mainMenu?.[1] ?? Number.MAX_SAFE_INTEGER;
-  const offered = commands
-    .filter(({ needsLargeScreen = false }) => !(isPhone && needsLargeScreen))
-    .sort((a, b) => getPosition(a) - getPosition(b));
-  const pick = (section: MainMenuSection): MenuEntry[] =>
-    foldGroups(
-      offered.filter(({ mainMenu }) => mainMenu?.[0] === section),
-      context,
-    );
+  return commands.filter(({ mainMenu }) => mainMenu?.[0] === section).sort((a, b) => getPosition(a) - getPosition(b));
+}
+
+function buildMainMenu(commands: readonly UiCommand[], context: CommandContext, isPhone: boolean): MenuEntry[] {
+  const { headings, groups } = context.text.menus;
+  const offered = commands.filter(({ needsLargeScreen = false }) => !(isPhone && needsLargeScreen));
   const sections = (['picture', 'create', 'app'] as const).flatMap((section) =>
-    pick(section).map((entry, index) =>
-      index === 0 ? { ...entry, heading: context.text.menus.headings[section] } : entry,
+    foldGroups(listSection(offered, section), context).map((entry, index) =>
+      index === 0 ? { ...entry, heading: headings[section] } : entry,
     ),
   );
-  return isPhone ? [...pick('places'), ...sections] : sections;
+  const entries = isPhone ? [...listSection(offered, 'places'), ...listSection(offered, 'tools')] : [];
+  return entries.length > 0 ? [{ id: 'places', label: groups.places, entries }, ...sections] : sections;
 }
 
 /** Replaces the commands of each group with a submenu at the position of the first. A group of one needs none. */

@@ -1,14 +1,13 @@
 import './first-steps.css';
 import { useLayoutEffect, useRef } from 'react';
 import type { Address } from '../../engine/simulation/types.ts';
-import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
 import { openPane } from '../layout/panes.ts';
 import { getPredictedLeader, isLeaderBetOpen, placeBet, reopenBet } from '../scene/bet.ts';
-import { openPlaylist } from '../scene/playlist.ts';
 import { useAppState } from '../store/hooks.ts';
+import { openRoute } from '../store/route.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import {
@@ -91,7 +90,7 @@ interface NextStepsProps {
   readonly hasTakenOver: boolean;
 }
 
-/** Offers the next of the five tutorial steps and, after the last one, the ten-scene learning path. */
+/** Offers the next of the five tutorial steps and, after the last one, the course. */
 function NextSteps({ next, hasTakenOver }: NextStepsProps) {
   const { firstSteps } = useText();
   const name = useHostNamer();
@@ -109,8 +108,8 @@ function NextSteps({ next, hasTakenOver }: NextStepsProps) {
         </Button>
       )}
       {next === 'done' && (
-        <Button className="way primary" onClick={() => void openPlaylist(NAMED_PLAYLISTS.path)}>
-          {firstSteps.toPath}
+        <Button className="way primary" onClick={() => openRoute('learn')}>
+          {firstSteps.toCourse}
         </Button>
       )}
       {hasTakenOver && next !== 'done' && next.name === 'restart' && (

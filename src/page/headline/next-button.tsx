@@ -1,12 +1,13 @@
 import { Button } from '../controls/button.tsx';
 import { getLayout } from '../layout/use-layout.ts';
+import { useFollowUp } from '../scene/follow-up.ts';
 import { getNextSceneForReader, openSceneByRef } from '../scene/playlist.ts';
 import { useSceneTitle } from '../scene/playlist-schedule.ts';
 import { advanceScene, isAtSceneEnd } from '../scene/presenting.ts';
 import { getDisplayedQuestion } from '../scene/quiz.ts';
 import { useAppStateShallow } from '../store/hooks.ts';
 import { useText } from '../store/text.ts';
-import { type SceneFollowUp, useTools } from '../store/tool.ts';
+import type { FollowUp } from '../store/tool.ts';
 
 /**
  * Advances through a scene, and then to a tool's follow-up or the next scene. It is absent while a question is open, so
@@ -15,8 +16,8 @@ import { type SceneFollowUp, useTools } from '../store/tool.ts';
 export default function NextButton() {
   const { scenePlayback } = useText();
   const getSceneTitle = useSceneTitle();
-  const tools = useTools();
-  const { isStart, isEnd, isAsked, here, source, view, language } = useAppStateShallow((state) => ({
+  const followUp = useFollowUp();
+  const { isStart, isEnd, isAsked, here, source, view } = useAppStateShallow((state) => ({
     isStart:
       state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null,
     isEnd: isAtSceneEnd(state),
@@ -24,28 +25,23 @@ export default function NextButton() {
     here: state.source.kind === 'scene' ? state.source.id : null,
     source: getLayout(state).offersNextScene ? state.source : null,
     view: state.view,
-    language: state.language,
   }));
   if (isAsked) return null;
-  const steps: SceneFollowUp[] = [];
-  if (!isEnd) steps.push({ label: isStart ? scenePlayback.start : scenePlayback.goOn, open: advanceScene });
-  else if (source !== null) {
-    steps.push(...tools.flatMap(({ followUp }) => followUp?.({ source, view, language }) ?? []));
+  const findStep = (): FollowUp | null => {
+    if (!isEnd) return { label: isStart ? scenePlayback.start : scenePlayback.goOn, open: advanceScene };
+    if (source === null) return null;
+    if (followUp !== null) return followUp;
     const scene = getNextSceneForReader({ source, view });
-    if (scene !== null)
-      steps.push({ label: scenePlayback.nextScene(getSceneTitle(scene, here)), open: () => openSceneByRef(scene) });
-  }
-  return steps.map(({ label, open }, nth) => (
-    <Button
-      // biome-ignore lint/suspicious/noArrayIndexKey: the first button keeps the focus when its label changes
-      key={nth}
-      ref={handFocusToAnswers}
-      className={nth === 0 ? 'way primary headline-next' : 'quiet'}
-      onClick={() => void open()}
-    >
-      {label}
-    </Button>
-  ));
+    return scene && { label: scenePlayback.nextScene(getSceneTitle(scene, here)), open: () => openSceneByRef(scene) };
+  };
+  const step = findStep();
+  return (
+    step !== null && (
+      <Button ref={handFocusToAnswers} className="way primary headline-next" onClick={() => void step.open()}>
+        {step.label}
+      </Button>
+    )
+  );
 }
 
 /** If the button unmounts with the focus because a question opens, the group of answers gets it, but no answer. */

@@ -10,11 +10,11 @@ interface ScheduledScene {
 }
 
 /**
- * Computes each scene's time slot. The learning path and a single scene are for self-study and take the full duration.
+ * Computes each scene's time slot. The course, `path` and a single scene are for self-study and take the full duration.
  * Any other list is a lecture, in which a scene may take less.
  */
 export function buildPlaylistSchedule(list: Playlist): readonly ScheduledScene[] {
-  const isLecture = list.length > 1 && formatPlaylist(list) !== 'path';
+  const isLecture = list.length > 1 && !['course', 'path'].includes(formatPlaylist(list));
   let from = 0;
   return list.map((ref) => {
     const scene = LIBRARY.find(({ id }) => id === ref.id);

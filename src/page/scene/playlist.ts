@@ -124,6 +124,15 @@ export function leavePlaylist(): void {
   appStore.setState(({ view: { list: _, ...view } }) => ({ view }));
 }
 
+export function isCourseActive({ view }: Pick<AppState, 'view'>): boolean {
+  return view.list === 'course';
+}
+
+/** Call this before opening an exercise outside the course, or it would lead on to the course's next step. */
+export function leaveCourse(): void {
+  if (isCourseActive(appStore.getState())) leavePlaylist();
+}
+
 /** Returns view options for another mode, or for none. Keeps the playlist and drops all other options. */
 export function withViewMode({ list }: LinkViewOptions, mode?: string): LinkViewOptions {
   return { ...(mode !== undefined && { mode }), ...(list !== undefined && { list }) };

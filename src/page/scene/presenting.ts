@@ -31,7 +31,9 @@ let isLoadingScene = false;
 
 async function openOnce(ref: SceneRef): Promise<void> {
   isLoadingScene = true;
-  await openSceneByRef(ref).finally(() => (isLoadingScene = false));
+  // The story was the recap of the scene that ends here.
+  const showPicture = (): void => updateOverlay({ showsStory: false });
+  await openSceneByRef(ref, showPicture).finally(() => (isLoadingScene = false));
 }
 
 /** If a tool generated the current scene, opens the next one that it generates. */

@@ -26,7 +26,7 @@ const RoutePage = preload(lazyComponent(() => import('./route-page.tsx')));
 const EmbedBar = lazyComponent(() => import('./embed-bar.tsx'));
 const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));
 
-/** Root component. Shows the picture in desktop, presentation or embedded mode, or one of the four route pages. */
+/** Root component. Shows the picture in desktop, presentation or embedded mode, or a route page. */
 export function AppShell() {
   useDocumentTitle();
   const kind = useLayout().shell;

@@ -1,5 +1,5 @@
 import './topbar.css';
-import type { ComponentProps } from 'react';
+import type { ComponentProps, MouseEvent } from 'react';
 import { Icon, Logo } from '../../picture/marks/icons.tsx';
 import { LegendButton } from '../cluster/legend-button.tsx';
 import { Button } from '../controls/button.tsx';
@@ -11,12 +11,18 @@ import { openMenu } from '../store/open-menu.ts';
 import { closeRoute, formatRouteHash, openRoute, useRoute } from '../store/route.ts';
 import { useScenarioTitle, useText } from '../store/text.ts';
 import { useTools } from '../store/tool.ts';
-import type { RouteName } from '../store/view-types.ts';
-import { ROUTE_NAMES } from '../store/view-types.ts';
+import type { MenuTarget, RouteName } from '../store/view-types.ts';
 
 const NotRaftWarning = lazyComponent(() => import('./not-raft.tsx'), 'rest');
 
-/** Shows the current title, the navigation links, the share button and the main menu. */
+const LINKED_ROUTES: readonly RouteName[] = ['learn', 'teach'];
+
+function openMenuBelow(target: MenuTarget, { currentTarget }: MouseEvent): void {
+  const { right, bottom } = currentTarget.getBoundingClientRect();
+  openMenu(target, { x: right, y: bottom });
+}
+
+/** Shows the current title, the navigation links, the menu of tools, the share button and the main menu. */
 export function TopBar() {
   const { topbar } = useText();
   const title = useScenarioTitle();
@@ -24,7 +30,7 @@ export function TopBar() {
   const currentRoute = useRoute()?.place;
   const tools = useTools();
   // Show all routes until the tools have loaded, to avoid a layout shift.
-  const routes = ROUTE_NAMES.filter((route) => tools.length === 0 || tools.some(({ parts }) => parts?.[route]));
+  const routes = LINKED_ROUTES.filter((route) => tools.length === 0 || tools.some(({ parts }) => parts?.[route]));
   return (
     <header className="topbar">
       {currentRoute === undefined ? (
@@ -46,17 +52,18 @@ export function TopBar() {
             {topbar.places[route]}
           </RouteLink>
         ))}
+        <Button
+          className="topbar-tools"
+          aria-haspopup="menu"
+          onClick={(event) => openMenuBelow({ kind: 'page', menu: 'tools' }, event)}
+        >
+          {topbar.tools} <Icon name="down" size={14} />
+        </Button>
         {currentRoute === undefined && <LegendButton />}
         <Button aria-label={topbar.share} title={topbar.share} onClick={() => openDialog({ kind: 'share' })}>
           <Icon name="share" />
         </Button>
-        <Button
-          aria-haspopup="menu"
-          onClick={(event) => {
-            const { right, bottom } = event.currentTarget.getBoundingClientRect();
-            openMenu({ kind: 'page' }, { x: right, y: bottom });
-          }}
-        >
+        <Button aria-haspopup="menu" onClick={(event) => openMenuBelow({ kind: 'page' }, event)}>
           {topbar.more}
         </Button>
       </nav>

@@ -27,7 +27,10 @@ export interface CommandOptions {
   readonly keySection?: keyof Messages['dialogs']['help']['groups'];
   /** The smallest form of the context menu that has it. */
   readonly contextMenu?: 'compact' | 'full';
-  /** The section of the top bar's menu, and the position there, by default last. Only phones show 'places'. */
+  /**
+   * The section of the top bar's menu, and the position there, by default last. Only phones show 'places' and 'tools',
+   * which are elsewhere the top bar's links and its menu of tools.
+   */
   readonly mainMenu?: readonly [section: MainMenuSection, position?: number];
   /** Commands of the same group share a submenu. */
   readonly group?: keyof Menus['groups'];
@@ -43,7 +46,7 @@ export interface CommandOptions {
   readonly isChosen?: boolean;
 }
 
-export type MainMenuSection = 'places' | keyof Menus['headings'];
+export type MainMenuSection = 'places' | 'tools' | keyof Menus['headings'];
 
 type Menus = Messages['menus'];
 export type MenuLabelKey = { [K in keyof Menus]: Menus[K] extends string ? K : never }[keyof Menus];
@@ -88,12 +91,9 @@ export function getHostUnavailableReason(host: ClusterHost, { why }: CommandCont
   return host.paused ? why.paused : null;
 }
 
-/** Creates a command that navigates to a route, for the phone menu and the command palette. */
-export function createRouteCommand(route: RouteName, { topbar }: Messages): UiCommand {
-  return createCommand(`place.${route}`, topbar.places[route], () => openRoute(route), {
-    mainMenu: ['places'],
-    group: 'places',
-  });
+/** Creates a command that navigates to a route. */
+export function createRouteCommand(route: RouteName, { topbar }: Messages, options: CommandOptions = {}): UiCommand {
+  return createCommand(`place.${route}`, topbar.places[route], () => openRoute(route), options);
 }
 
 /** Returns why the scenario cannot be replayed, or null if it can. Only recorded runs cannot be replayed. */

@@ -5,12 +5,14 @@ import type { BrokenRuleName } from '../../engine/broken-rules/broken-rules.ts';
 import type { ClusterAction } from '../../engine/cluster/types.ts';
 import type { RuleName } from '../../raft/rules/catalog.ts';
 import type { SearchGoal } from '../../run/query/goal.ts';
+import type { CourseStepKind } from '../../run/scenario/course.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import type { Playlist } from '../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import type { StepDecision } from '../../run/timeline/decisions.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { CommandContext, UiCommand } from './command.ts';
+import type { Persisted } from './persisted.ts';
 import type { AppState, ScenarioOrigin } from './types.ts';
 import type { DialogParams, DialogRequest, MenuTarget, RouteName } from './view-types.ts';
 
@@ -43,13 +45,22 @@ export interface ToolPlugin {
   readonly toShareUrl?: (link: string) => string | null;
   /** Returns a function that opens the next scene if this tool generated the given one, else null. */
   readonly next?: (source: ScenarioOrigin) => (() => Promise<void>) | null;
-  /** Returns what the tool offers at the end of the current scene, ahead of the next scene. */
-  readonly followUp?: (state: Pick<AppState, 'source' | 'view' | 'language'>) => SceneFollowUp | null;
+  /** Returns where the current scene, task or exercise leads, in place of the next one of its kind. */
+  readonly followUp?: (state: Pick<AppState, 'source' | 'scenario' | 'view' | 'language'>) => FollowUp | null;
+  /** Returns the steps that the tool contributes to the course, or null if it cannot open them here. */
+  readonly getCourseSteps?: () => CourseStepProvider | null;
   /** Called when the user answers a question of the current scene. */
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
 }
 
-export interface SceneFollowUp {
+export interface CourseStepProvider {
+  readonly kind: Exclude<CourseStepKind, 'scene'>;
+  readonly open: (name: string) => Promise<void> | void;
+  /** Has a member for each step that the user has solved. Absent if there is nothing to solve. */
+  readonly solved?: Persisted<object>;
+}
+
+export interface FollowUp {
   readonly label: string;
   readonly open: () => Promise<void> | void;
 }
@@ -95,9 +106,9 @@ export interface ToolSlotProps extends Record<RouteName, { readonly part: string
   };
   /** Below a question that the tool generated, for the score so far and a button to the next question. */
   nextQuestion: object;
-  /** On the Learn page, above the path. */
-  learnIntro: object;
-  /** Below the name of a scene or a list of scenes on the Learn page. */
+  /** On the Teach page, an item in the list of what else a lecturer needs. */
+  forLecturers: object;
+  /** Below the name of a scene or a list of scenes on the Learn and Teach pages. */
   scenes: { readonly name: string; readonly list: Playlist };
   /** In the user's playlist: beside the scene at `index`, and below the list without one. */
   ownPlaylist: { readonly list: Playlist; readonly index: number | null };

@@ -21,8 +21,8 @@ export interface Notice {
   readonly action?: { readonly label: string; readonly run: () => void };
 }
 
-/** The pages other than the picture, in top-bar order. Each has a URL hash such as `#/learn`. */
-export const ROUTE_NAMES = ['learn', 'practise', 'diagnose', 'experiment'] as const;
+/** The pages other than the picture. Each has a URL hash such as `#/learn`. */
+export const ROUTE_NAMES = ['learn', 'teach', 'practise', 'diagnose', 'experiment'] as const;
 export type RouteName = (typeof ROUTE_NAMES)[number];
 
 /** A route displayed instead of the picture. `part` names a subpage, and is empty for the route's main page. */
@@ -60,7 +60,8 @@ export type ActionMenuName = 'send' | 'crash' | 'partition' | 'improvise';
 export type MenuTarget =
   | Selection
   | { readonly kind: 'cluster' }
-  | { readonly kind: 'page' }
+  /** The top bar's main menu, or its menu of tools. */
+  | { readonly kind: 'page'; readonly menu?: 'tools' }
   | { readonly kind: 'speed' }
   | { readonly kind: 'actions'; readonly menu: ActionMenuName }
   | { readonly kind: 'messages'; readonly refs: readonly MessageRef[] };

@@ -103,8 +103,11 @@ export function drawStoredCounts(
     ];
     // A neighbour's lock right before "older term" would read as this entry's own.
     const gap = count.isOlderTerm && !hasSecondLine ? LOCK_WIDTH : 0;
-    if ((index === focusIndex || width <= grid.columnWidth - 2) && reserve(centre - width / 2 - gap, width + gap)) {
-      const start = centre - firstWidth / 2;
+    const start = centre - firstWidth / 2;
+    // A lock that its count pushes below the previous column would read as that entry's.
+    const isLockDisplaced = isLocked && parts.length === 1 && start + 5 < box.x;
+    const hasLabel = !isLockDisplaced && (index === focusIndex || width <= grid.columnWidth - 2);
+    if (hasLabel && reserve(centre - width / 2 - gap, width + gap)) {
       if (isLocked) inside.push(drawLock(start + 5, y));
       inside.push(captionAt(start + lockWidth, y, first, isLocked ? { ink: 'text', isStrong: true } : {}));
       if (second !== '') inside.push(captionAt(centre, y + CAPTION_LINE_HEIGHT - 3, second, { anchor: 'middle' }));

@@ -63,7 +63,7 @@ import { type Figure, type FigureMark, type GroupMark, groupAt, type ShapeStyle,
 import { captionAt, type FigureInput } from './subject.ts';
 
 /** Columns that are asked for (true) or switched off (false). The others appear if they are standard and fit. */
-export type ColumnChoices = { readonly [C in TableColumn]?: boolean };
+export type ColumnChoices = { readonly [C in TableColumn | 'commitIndex']?: boolean };
 
 /** The moment that the server table shows, and what to show besides the entries. */
 export interface LogViewOptions
@@ -232,7 +232,7 @@ const getRecentCommandLengths = weakMemoize((log: Log): number[] =>
   ),
 );
 
-const STANDARD_COLUMNS: ColumnChoices = { role: true, term: true, votedFor: true, state: true };
+const STANDARD_COLUMNS: ColumnChoices = { role: true, term: true, votedFor: true, commitIndex: true, state: true };
 
 function computeGridRequirements(
   options: LogViewOptions,
@@ -258,7 +258,7 @@ function computeGridRequirements(
     ...(hasDiskVoteOnly && { term: false, votedFor: false }),
     flow: hasFlow,
   };
-  const shown = { ...STANDARD_COLUMNS, ...chosen, name: true, commitIndex: true };
+  const shown = { ...STANDARD_COLUMNS, ...chosen, name: true };
   const ids = Object.keys(shown) as SideColumn[];
   return {
     rows: rows.length,
@@ -493,4 +493,8 @@ export function buildLogsFigure(subject: FigureInput): Figure {
 
 export function requestColumns(columns: readonly TableColumn[] = []): ColumnChoices {
   return Object.fromEntries(columns.map((column) => [column, true]));
+}
+
+export function omitColumns(columns: readonly (keyof ColumnChoices)[] = []): ColumnChoices {
+  return Object.fromEntries(columns.map((column) => [column, false]));
 }

@@ -34,7 +34,7 @@ const SIDE_COLUMNS = [
 ] as const;
 export type SideColumn = (typeof SIDE_COLUMNS)[number];
 
-/** The order in which columns go when space is short. The name, the log and commitIndex always stay. */
+/** The order in which columns go when space is short. The name, the log and commitIndex do not. */
 const DROP_ORDER: readonly SideColumn[] = ['disk', 'lastApplied', 'votedFor', 'state', 'term', 'role', 'flow'];
 
 /** Of the columns that were asked for, role and term go first, because the cluster shows them too. */
@@ -115,18 +115,15 @@ export function layOutLogGrid({ width, height }: Size, needs: LogGridRequirement
   const candidates = SIDE_COLUMNS.filter((id) => widths[id] !== undefined);
   const shown = pickSideColumns(candidates, getSpaceBeside, cells, needs);
   const { used, ...columns } = layOutIndexColumns(Math.max(60, getSpaceBeside(shown)), cells, needs);
-  let x = 0;
-  let left = 0;
-  const sideColumns = shown.map((id) => {
-    if (id === 'commitIndex') {
-      left = x;
-      x += used;
-    }
-    const column = { id, x, width: widths[id] ?? 0 };
-    x += column.width;
-    return column;
-  });
-  return { ...vertical, ...columns, left, right: left + used, width: x, sideColumns };
+  const sumWidths = (ids: readonly SideColumn[]): number => ids.reduce((sum, id) => sum + (widths[id] ?? 0), 0);
+  const isBeforeLog = (id: SideColumn): boolean => SIDE_COLUMNS.indexOf(id) < SIDE_COLUMNS.indexOf('commitIndex');
+  const left = sumWidths(shown.filter(isBeforeLog));
+  const sideColumns = shown.map((id, nth) => ({
+    id,
+    x: sumWidths(shown.slice(0, nth)) + (isBeforeLog(id) ? 0 : used),
+    width: widths[id] ?? 0,
+  }));
+  return { ...vertical, ...columns, left, right: left + used, width: sumWidths(shown) + used, sideColumns };
 }
 
 function layOutRows(

@@ -1,5 +1,6 @@
 import { SCENES, type SceneEntry } from 'virtual:scenes';
 import { fail, ok, type Result } from '../../base/result.ts';
+import { COURSE_CHAPTERS } from './course.ts';
 import type { Scenario } from './types.ts';
 
 /** A scene that the user has written or edited. The playlist carries all of it. */
@@ -29,9 +30,24 @@ export const LECTURE_PLAYLIST: Playlist = SCENES.filter(({ lectureMinutes }) => 
 
 const toPlaylist = (...ids: readonly string[]): Playlist => ids.map((id) => ({ id, variant: null }));
 
-/** The playlists that links can refer to by name. No scene has one of these names. */
+/** The playlists that links can refer to by name, so their scenes never change. No scene has one of these names. */
 export const NAMED_PLAYLISTS = {
-  /** The path for self-study. The `path` table of the texts has the narrative that connects these scenes. */
+  /** While this list is active, the steps of the course lead to each other. */
+  course: toPlaylist(...COURSE_CHAPTERS.map(({ scene }) => scene)),
+  /** The 45-minute lecture, in the order of the course. */
+  'short-lecture': toPlaylist(
+    'same-log',
+    'first-election',
+    'split-vote',
+    'shared-voter',
+    'when-it-is-done',
+    'how-many-may-die',
+    'two-leaders',
+    'leftover-entry',
+    'up-to-date-log',
+    'last-trap',
+  ),
+  /** Only links and stored playlists name `path` and `lecture-45`. */
   path: toPlaylist(
     'same-log',
     'first-election',

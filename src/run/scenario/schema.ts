@@ -592,6 +592,8 @@ export const scenarioSchema = objectSchema({
   /** The page's initial view settings. They do not affect the run. */
   view: optionalSchema(
     objectSchema({
+      /** Columns that the server table leaves out, because the scene has not introduced them. */
+      omits: optionalSchema(listSchema(4, enumSchema('term', 'votedFor', 'commitIndex', 'state'))),
       panels: optionalSchema(listSchema(16, textSchema(32))),
       /** The logical timestamps shown on events in the space-time diagram. Defaults to none. */
       stamps: optionalSchema(enumSchema('none', 'lamport', 'vector')),

@@ -89,7 +89,14 @@ export const topbar = {
   untitled: 'A cluster',
   notRaft: 'Not Raft:',
   toPicture: 'Back to the cluster',
-  places: { learn: 'Learn', practise: 'Practise', diagnose: 'Diagnose', experiment: 'Experiment' },
+  places: {
+    learn: 'Learn',
+    teach: 'Teach',
+    practise: 'More exercises',
+    diagnose: 'Diagnose a cluster or your own Raft',
+    experiment: 'Experiments',
+  },
+  tools: 'Tools',
   share: 'Share',
   more: 'Menu',
 };
@@ -163,7 +170,7 @@ export const firstSteps = {
     lost: 'You bet on {who}. Nobody can know the winner: each server waits for a random time.',
     again: 'Bet again',
   },
-  toPath: 'Learn why this works, in ten scenes',
+  toCourse: 'Go on: learn why this works',
   next: {
     crash: 'Crash {who}',
     restart: 'Restart {who}',

@@ -79,7 +79,14 @@ export const topbar: Messages['topbar'] = {
   untitled: '一个集群',
   notRaft: '不是 Raft：',
   toPicture: '回到集群',
-  places: { learn: '学习', practise: '练习', diagnose: '诊断', experiment: '实验' },
+  places: {
+    learn: '学习',
+    teach: '教学',
+    practise: '更多练习',
+    diagnose: '诊断集群或您自己的 Raft',
+    experiment: '实验',
+  },
+  tools: '工具',
   share: '分享',
   more: '菜单',
 };
@@ -151,7 +158,7 @@ export const firstSteps: Messages['firstSteps'] = {
     lost: '您看好 {who}。每台服务器等待的时间是随机的，所以谁也无法事先知道胜者。',
     again: '再猜一次',
   },
-  toPath: '用十个场景弄懂其中的道理',
+  toCourse: '继续：弄懂其中的道理',
   next: {
     crash: '使 {who} 崩溃',
     restart: '重启 {who}',

@@ -5,30 +5,28 @@ import { getArticleLabels } from './texts/labels.ts';
 
 /** The article tool: the build writes the article and a page for each scene, and the app links to them. */
 export const articleTool: ToolPlugin = {
-  parts: { title: FirstVisitLink, learnIntro: LearnLink },
+  parts: { title: FirstVisitLink },
   commands: ({ kind }, { store }) => {
     const site = getSiteUrl();
     if (kind !== 'cluster' || site === null) return [];
     return [createCommand('article', getArticleLabels(store.language).read, () => location.assign(`${site}article/`))];
+  },
+  getCourseSteps: () => {
+    const site = getSiteUrl();
+    if (site === null) return null;
+    return { kind: 'article', open: (anchor) => location.assign(`${site}article/${anchor && `#${anchor}`}`) };
   },
   toShareUrl: toScenePageUrl,
 };
 
 function FirstVisitLink() {
   const { invitation } = useToolTexts(getArticleLabels);
-  return useAppState((state) => state.firstVisit) && <ArticleLink className="article-invitation" label={invitation} />;
-}
-
-function LearnLink() {
-  return <ArticleLink className="article-teaser" label={useToolTexts(getArticleLabels).teaser} />;
-}
-
-function ArticleLink({ className, label }: { readonly className: string; readonly label: string }) {
   const site = getSiteUrl();
   return (
+    useAppState((state) => state.firstVisit) &&
     site !== null && (
-      <a className={className} href={`${site}article/`} hrefLang="en">
-        {label}
+      <a className="article-invitation" href={`${site}article/`} hrefLang="en">
+        {invitation}
       </a>
     )
   );

@@ -131,6 +131,7 @@ export function formatStartupMessage(
     `For phones it listens on port ${port} of ${where}.`,
     addresses.length === 0 ? 'This machine is in no network yet.' : `Phones open ${addresses.join(' or ')}`,
     ...(allowsRemoteLecturers ? ['Lecturers add lecture/open to that address, and give the password.'] : []),
+    'A playlist from another address or port is not on this page. Save it there as a file, and open it under Teach.',
     'Nothing is written to disk. Ctrl+C stops it.\n',
   ].join('\n');
 }

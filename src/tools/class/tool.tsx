@@ -32,7 +32,7 @@ export const classTool: ToolPlugin = {
     class: lazyComponent(() => import('./view/class-dialog.tsx'), 'window'),
     cards: lazyComponent(() => import('./view/cards.tsx'), 'window'),
   },
-  parts: { head: Head, answers: Answers, speakerNotes: Notes },
+  parts: { head: Head, answers: Answers, speakerNotes: Notes, forLecturers: ClassItem },
   commands: ({ kind }, { store }) =>
     kind === 'cluster'
       ? [
@@ -65,6 +65,16 @@ function Head() {
 
 function Answers({ children }: ToolSlotProps['answers']) {
   return useIsClassRunning() ? <ClassAnswers>{children}</ClassAnswers> : children;
+}
+
+function ClassItem() {
+  return (
+    <li>
+      <Button className="button" onClick={openClassDialog}>
+        {useToolTexts(getClassLabels).command}
+      </Button>
+    </li>
+  );
 }
 
 function Notes() {

@@ -1,5 +1,5 @@
 import './playlists.css';
-import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react';
 import {
   buildPlaylistSchedule,
   getActivePlaylist,
@@ -30,24 +30,19 @@ interface CardProps {
   readonly list: Playlist;
 }
 
-/** Shows the prepared lectures, a playlist that came as a link or file, and the user's own. `#/learn/playlists` starts here. */
-export function PlaylistsSection({ isTarget }: { readonly isTarget: boolean }) {
+/** Shows the prepared lectures, a playlist that came as a link or file, and the user's own. */
+export function PlaylistsSection() {
   const { playlistCards: messages } = useToolTexts(getLearnTexts);
   const own = useSyncExternalStore(persistedUserPlaylist.subscribe, persistedUserPlaylist.get);
   const active = useAppState(getActivePlaylist);
-  const isReceived = ![[], own, ...Object.values(NAMED_PLAYLISTS)].map(formatPlaylist).includes(formatPlaylist(active));
-  const section = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (!isTarget) return;
-    section.current?.focus();
-    section.current?.scrollIntoView();
-  }, [isTarget]);
+  const { course, lecture, 'short-lecture': shortLecture } = NAMED_PLAYLISTS;
+  const isReceived = ![[], own, course, shortLecture, lecture].map(formatPlaylist).includes(formatPlaylist(active));
   return (
-    <section ref={section} className="place-box learn-lists" aria-label={messages.heading} tabIndex={-1}>
+    <section className="place-box learn-lists" aria-label={messages.heading}>
       <div>
         {isReceived && <FixedPlaylistCard name={messages.received} list={active} />}
-        <FixedPlaylistCard name={messages.shortLecture} list={NAMED_PLAYLISTS['lecture-45']} />
-        <FixedPlaylistCard name={messages.lecture} list={NAMED_PLAYLISTS.lecture} />
+        <FixedPlaylistCard name={messages.shortLecture} list={shortLecture} />
+        <FixedPlaylistCard name={messages.lecture} list={lecture} />
       </div>
       <OwnPlaylistCard name={messages.own} list={own} />
     </section>
@@ -141,7 +136,14 @@ function OwnPlaylistCard({ name, list }: CardProps) {
     <div>
       <h2>{name}</h2>
       {list.length === 0 ? (
-        <small>{messages.empty}</small>
+        <>
+          <p>
+            <small>{messages.empty}</small>
+          </p>
+          <p>
+            <small>{messages.elsewhere}</small>
+          </p>
+        </>
       ) : (
         <>
           <PlaylistButtons name={name} list={list}>

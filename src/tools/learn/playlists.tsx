@@ -1,6 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import {
   getPlaylistPosition,
+  isCourseActive,
   openSceneByRef,
   persistedUserPlaylist,
   updateUserPlaylist,
@@ -9,7 +10,9 @@ import {
 import { useAppState, useToolTexts } from '../../page/api/state.ts';
 import { Button, RouteLink } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
+import { COURSE_CHAPTERS } from '../../run/scenario/course.ts';
 import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
+import { listStepsFromCurrent } from './course.ts';
 import { getLearnTexts } from './texts/index.ts';
 
 function findSceneIndex(list: Playlist, scene: SceneRef): number {
@@ -35,8 +38,25 @@ export function AddToPlaylistButton({ scene, title }: { readonly scene: SceneRef
   );
 }
 
-/** Shows the position in the current playlist, with buttons for the previous and next scene. */
-export default function PlaylistNavigation() {
+/** Shows the position in the course or in the current playlist. */
+export default function ListPosition() {
+  return useAppState(isCourseActive) ? <CoursePosition /> : <PlaylistNavigation />;
+}
+
+function CoursePosition() {
+  const { course } = useToolTexts(getLearnTexts);
+  const number = useAppState((state) => listStepsFromCurrent(state)[0]?.chapterNumber);
+  return (
+    number !== undefined && (
+      <nav aria-label={course.title}>
+        <RouteLink route="learn">{course.position(number, COURSE_CHAPTERS.length)}</RouteLink>
+      </nav>
+    )
+  );
+}
+
+/** Has buttons for the previous and next scene. */
+function PlaylistNavigation() {
   const { playlistCards: messages, playlists } = useToolTexts(getLearnTexts);
   const view = useAppState((state) => state.view);
   const source = useAppState((state) => state.source);
@@ -46,11 +66,7 @@ export default function PlaylistNavigation() {
   return (
     <nav aria-label={playlists.region}>
       <AdjacentSceneButton list={list} to={index - 1} isNext={false} />
-      <RouteLink
-        route="learn"
-        part={view.list === 'path' ? '' : 'playlists'}
-        aria-label={playlists.placeSaid(index + 1, list.length)}
-      >
+      <RouteLink route="teach" aria-label={playlists.placeSaid(index + 1, list.length)}>
         {messages.place(index + 1, list.length)}
       </RouteLink>
       <AdjacentSceneButton list={list} to={index + 1} isNext />

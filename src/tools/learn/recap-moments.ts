@@ -3,49 +3,49 @@ import type { ClauseId } from '../../engine/cluster/clauses.ts';
 /** A stop of a scene, counted from 0. */
 export type RecapMoment = readonly [scene: string, stop: number];
 
-/** For each rule of Figure 2, the stop that shows why it is needed. Most are on the learning path. */
+/** For each rule of Figure 2, the stop that shows why it is needed. Most are in the course. */
 export const RECAP_MOMENTS = {
   currentTerm: ['first-election', 4],
-  votedFor: ['one-vote-per-term', 3],
-  log: ['lagging-commit', 1],
-  commitIndex: ['lagging-commit', 2],
-  lastApplied: ['lagging-commit', 5],
-  nextIndex: ['repairing-logs', 3],
-  matchIndex: ['repairing-logs', 7],
+  votedFor: ['shared-voter', 1],
+  log: ['when-it-is-done', 1],
+  commitIndex: ['when-it-is-done', 2],
+  lastApplied: ['when-it-is-done', 4],
+  nextIndex: ['leftover-entry', 2],
+  matchIndex: ['when-it-is-done', 2],
 
-  voteAsk: ['who-could-win', 1],
+  voteAsk: ['up-to-date-log', 1],
   // No scene stops at an outdated RequestVote. The same check refuses this AppendEntries.
   voteOld: ['refused-by-term', 1],
-  voteGrant: ['who-could-win', 2],
-  voteAnswer: ['one-vote-per-term', 7],
+  voteGrant: ['up-to-date-log', 1],
+  voteAnswer: ['shared-voter', 2],
 
-  appendSend: ['lagging-commit', 0],
+  appendSend: ['when-it-is-done', 0],
   appendOld: ['term-is-a-clock', 1],
-  appendCheck: ['repairing-logs', 2],
-  appendConflict: ['repairing-logs', 6],
-  appendNew: ['lagging-commit', 1],
-  appendCommit: ['lagging-commit', 5],
-  appendAnswer: ['repairing-logs', 2],
+  appendCheck: ['leftover-entry', 1],
+  appendConflict: ['leftover-entry', 3],
+  appendNew: ['when-it-is-done', 1],
+  appendCommit: ['when-it-is-done', 4],
+  appendAnswer: ['leftover-entry', 1],
 
   allApply: ['same-log', 3],
   allTerm: ['two-leaders', 7],
   allStale: ['old-acknowledgement', 1],
   allDisk: ['disk-and-network', 1],
 
-  followLeader: ['one-vote-per-term', 8],
+  followLeader: ['shared-voter', 3],
   followTimeout: ['first-election', 0],
 
   candidateStand: ['split-vote', 1],
   candidateWin: ['first-election', 2],
-  candidateLeader: ['one-vote-per-term', 8],
+  candidateLeader: ['shared-voter', 3],
   candidateAgain: ['split-vote', 4],
 
   leaderStart: ['first-election', 2],
-  leaderIdle: ['lagging-commit', 5],
-  leaderCommand: ['lagging-commit', 0],
+  leaderIdle: ['when-it-is-done', 4],
+  leaderCommand: ['when-it-is-done', 0],
   leaderElse: ['run-once', 1],
-  leaderSend: ['old-term-trap', 5],
-  leaderSuccess: ['lagging-commit', 2],
-  leaderBack: ['repairing-logs', 3],
-  leaderCommit: ['old-term-trap', 6],
+  leaderSend: ['leftover-entry', 2],
+  leaderSuccess: ['when-it-is-done', 2],
+  leaderBack: ['leftover-entry', 2],
+  leaderCommit: ['last-trap', 5],
 } as const satisfies { readonly [C in ClauseId]?: RecapMoment };

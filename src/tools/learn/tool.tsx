@@ -1,20 +1,25 @@
 import { createRouteCommand, type ToolPlugin, useAppState } from '../../page/api/state.ts';
 import { lazyComponent, preload } from '../../page/api/ui.ts';
-import { getLearningPathFollowUp, getLearningPathHeadline } from './path.ts';
+import { getCourseFollowUp, getCourseHeadline, markArticlePartRead } from './course.ts';
 
-const PlaylistNavigation = lazyComponent(() => import('./playlists.tsx'), 'rest');
+const ListPosition = lazyComponent(() => import('./playlists.tsx'), 'rest');
 
-/** The learn tool: the scene library, the learning path and playlists. */
+/** The learn tool: the course, the scene library, and the Teach page with its playlists. */
 export const learnTool: ToolPlugin = {
   parts: {
     learn: preload(lazyComponent(() => import('./learn-page.tsx'))),
-    title: PlaylistNavigationSlot,
+    teach: lazyComponent(() => import('./teach-page.tsx')),
+    title: ListPositionSlot,
   },
-  headline: getLearningPathHeadline,
-  followUp: getLearningPathFollowUp,
-  commands: ({ kind }, { text }) => (kind === 'cluster' ? [createRouteCommand('learn', text)] : []),
+  headline: getCourseHeadline,
+  followUp: getCourseFollowUp,
+  openLink: markArticlePartRead,
+  commands: ({ kind }, { text }) =>
+    kind === 'cluster'
+      ? (['learn', 'teach'] as const).map((route) => createRouteCommand(route, text, { mainMenu: ['places'] }))
+      : [],
 };
 
-function PlaylistNavigationSlot() {
-  return useAppState(({ view }) => view.list !== undefined) && <PlaylistNavigation />;
+function ListPositionSlot() {
+  return useAppState(({ view }) => view.list !== undefined) && <ListPosition />;
 }

@@ -190,7 +190,7 @@ export function saveToPlaylist(): void {
   state.openScenario(scenario, toSceneOrigin(saved));
   state.openAt(step, offsetUs);
   closeSceneEditor();
-  const action = { label: author.showPlaylist, run: () => openRoute('learn', 'playlists') };
+  const action = { label: author.showPlaylist, run: () => openRoute('teach') };
   state.setNotice({ kind: 'info', text: author.saved(index < 0 ? list.length + 1 : index + 1), action });
 }
 

@@ -67,7 +67,7 @@ function SceneEditorSlot() {
 /** Students meet scenes, tasks and the first visit. There the command is only in the menu. */
 function isAskOffered(state: AppState): boolean {
   if (state.playing || isEmbedded(state) || getDisplayedQuestion(state) !== null) return false;
-  const isInLecture = state.view.list !== 'path' && getPlaylistPosition(state) !== null;
+  const isInLecture = !['course', 'path'].includes(state.view.list ?? '') && getPlaylistPosition(state) !== null;
   return isInLecture || ['custom', 'file'].includes(state.source.kind);
 }
 

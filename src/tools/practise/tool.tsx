@@ -10,11 +10,12 @@ import {
   type ToolPlugin,
   type UiCommand,
   useAppState,
+  useToolTexts,
 } from '../../page/api/state.ts';
-import { lazyComponent, lazyModule, preload } from '../../page/api/ui.ts';
+import { lazyComponent, lazyModule, preload, RouteLink } from '../../page/api/ui.ts';
 import type { LabOutcome } from './model/lab.ts';
-import { PATH_TASKS } from './model/path-tasks.ts';
 import type { RandomQuestionParams } from './model/random/question.ts';
+import { bestMoveCountByTask } from './state/solved-tasks.ts';
 import { getPractiseLabels } from './texts/labels.ts';
 
 declare module '../../page/api/state.ts' {
@@ -48,6 +49,7 @@ export const practiseTool: ToolPlugin = {
     practise: preload(lazyComponent(() => import('./view/practise-page.tsx'))),
     card: PractiseCard,
     nextQuestion: NextQuestionSlot,
+    forLecturers: QuestionSheetsItem,
   },
   commands,
   refuseAction: (action, { store, why }) => (taskAttempt.peek()?.isForbiddenByTask(store, action) ? why.task : null),
@@ -60,13 +62,11 @@ export const practiseTool: ToolPlugin = {
       ? taskAttempt.load().then(({ buildTaskAttemptHash }) => buildTaskAttemptHash(source.name, view))
       : null;
   },
-  followUp: ({ source, view, language }) => {
-    const isOnPath = view.list === 'path' && source.kind === 'scene' && source.variant === null;
-    const task = isOnPath ? PATH_TASKS[source.id] : undefined;
-    if (task === undefined) return null;
-    const open = async (): Promise<void> => (await taskAttempt.load()).openTaskByName(task.name);
-    return { label: getPractiseLabels(language).yourTurn[task.kind], open };
-  },
+  getCourseSteps: () => ({
+    kind: 'task',
+    open: async (name) => (await taskAttempt.load()).openTaskByName(name),
+    solved: bestMoveCountByTask,
+  }),
   next: (source) => (source.kind === 'random' ? async () => (await importQuizSession()).openNextQuizQuestion() : null),
   onAnswered: (source, isRight) => {
     if (isQuizQuestion(source))
@@ -82,6 +82,16 @@ function PractiseCard() {
 
 function NextQuestionSlot() {
   return useAppState(({ source }) => isQuizQuestion(source)) && <NextQuestion />;
+}
+
+function QuestionSheetsItem() {
+  return (
+    <li>
+      <RouteLink route="practise" part="questions" className="button">
+        {useToolTexts(getPractiseLabels).sheets}
+      </RouteLink>
+    </li>
+  );
 }
 
 function commands({ kind }: MenuTarget, { store, text }: CommandContext): readonly UiCommand[] {

@@ -1,4 +1,5 @@
 import { CUSTOM_RULE_NAMES, CUSTOM_RULES, type CustomRuleName } from '../../engine/custom-rules/definitions.ts';
+import { leaveCourse } from '../../page/api/scene.ts';
 import { buildScenarioLinkHash } from '../../page/api/sharing.ts';
 import {
   appStore,
@@ -12,6 +13,7 @@ import {
 } from '../../page/api/state.ts';
 import { Button, lazyComponent, lazyModule } from '../../page/api/ui.ts';
 import { getRuleEditor } from './state/editor-store.ts';
+import { solvedRules } from './state/solved-rules.ts';
 import { getRuleLabels } from './texts/labels.ts';
 
 declare module '../../page/api/state.ts' {
@@ -33,6 +35,16 @@ function changeRule(name: CustomRuleName): void {
   void editor.load().then((loaded) => loaded.changeRule(name));
 }
 
+/** Without the name of a rule, opens the first unsolved exercise. */
+async function openExercise(name?: string): Promise<void> {
+  (await editor.load()).openExercise(CUSTOM_RULE_NAMES.find((ruleName) => ruleName === name));
+}
+
+function writeRule(): void {
+  leaveCourse();
+  void openExercise();
+}
+
 /** The rules tool: the user writes one of Raft's rules, and the search looks for a run in which it fails. */
 export const rulesTool: ToolPlugin = {
   parts: {
@@ -44,13 +56,17 @@ export const rulesTool: ToolPlugin = {
   },
   commands: ({ kind }, { store }) => {
     const labels = getRuleLabels(store.language);
-    if (kind !== 'cluster' || store.scenario.lesson !== undefined) return [];
-    return CUSTOM_RULE_NAMES.map((name) =>
-      createCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name), {
-        palette: 'broken',
-      }),
-    );
+    if (kind !== 'cluster') return [];
+    return [
+      createCommand('writeRule', labels.write, writeRule, { mainMenu: ['tools', 1] }),
+      ...(store.scenario.lesson === undefined ? CUSTOM_RULE_NAMES : []).map((name) =>
+        createCommand(`rule.${name}`, labels.changeThis(labels.rules[name]), () => changeRule(name), {
+          palette: 'broken',
+        }),
+      ),
+    ];
   },
+  getCourseSteps: () => ({ kind: 'rule', open: openExercise, solved: solvedRules }),
   onArrowKey: (direction) => editor.peek()?.handleArrowKey(direction) ?? false,
   openLink: async ({ rule }) => {
     if (rule !== undefined) (await editor.load()).openLinkedRule(rule);

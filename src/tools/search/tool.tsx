@@ -3,6 +3,7 @@ import {
   type CommandContext,
   createCommand,
   type MenuTarget,
+  openRoute,
   replayBlockedReason,
   type ToolPlugin,
   type UiCommand,
@@ -29,13 +30,18 @@ export const searchTool: ToolPlugin = {
   },
   commands: (target, context) => [
     ...searchCommands(target, context),
-    ...(target.kind === 'cluster' ? brokenRuleCommands(context) : []),
+    ...(target.kind === 'cluster' ? [createSearchPageCommand(context), ...brokenRuleCommands(context)] : []),
   ],
   openLink: async (_, request) =>
     request?.kind === 'search'
       ? (await import('./state/from-link.ts')).openSearchLink(request.find, request.hasCluster)
       : null,
 };
+
+function createSearchPageCommand({ store }: CommandContext): UiCommand {
+  const open = (): void => openRoute('experiment', 'search');
+  return createCommand('searchPage', getSearchLabels(store.language).page, open, { mainMenu: ['tools', 2] });
+}
 
 /** Returns the commands that search for a violation after the current position, or minimise the run up to it. */
 function searchCommands(target: MenuTarget, { store, why }: CommandContext): readonly UiCommand[] {

@@ -74,12 +74,11 @@ it('guides through a crash, a restart, a command and a cut, and explains each re
   playUntilText(/^S\d wins term 3\..* but cannot commit: no server can answer it\.$/);
   await accept(/^Connect S\d again$/);
   playUntilText(/steps down/);
-  playUntilOffered(/in ten scenes$/);
+  playUntilOffered(/^Go on/);
   timeline().extendTo({ atUs: 5_000_000 });
   expect([app().firstVisit, timeline().violations]).toEqual([true, []]);
-  await press(/in ten scenes$/);
-  await expect.poll(() => app().view.list).toBe('path');
-  expect([app().firstVisit, app().source]).toMatchObject([false, { id: 'same-log' }]);
+  await press(/^Go on/);
+  expect(app().route).toEqual({ place: 'learn', part: '' });
 });
 
 it('crashes the leader after a bet, and reports whether the bet was won', async () => {

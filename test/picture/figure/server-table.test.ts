@@ -277,3 +277,14 @@ it('narrows cells that have no commands before it folds any, as for the logs to 
   const { grid } = drawAt(Timeline.of(scenarioToSpec(createMessyLogsScenario(5))), 0, {}, { width: 215, height: 260 });
   expect([grid.first, grid.last]).toEqual([1, 6]);
 });
+
+it.each([330, 380, 440, 520])('draws each lock below its own entry in a table of %i px', async (width) => {
+  const { timeline } = await simulateSceneToLastStop('best-leader');
+  const { marks } = drawAt(timeline, 0, { isWhole: true, isCommitFinal: true }, { width, height: 220 });
+  const offsets = flatten(marks).flatMap((mark) => {
+    const [bar, lock] = mark.kind === 'group' && mark.className === 'stored-count' ? mark.marks : [];
+    return bar?.kind === 'rect' && lock?.kind === 'group' ? ((lock.x ?? 0) - bar.x) / bar.width : [];
+  });
+  expect(offsets).toHaveLength(5);
+  expect(offsets.filter((share) => share < 0 || share > 1)).toEqual([]);
+});

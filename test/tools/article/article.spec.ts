@@ -264,7 +264,7 @@ test('the first screen and Learn lead to the article, and the tab names what is 
   await expect(page).toHaveTitle('Raft, by breaking it · Raftlight');
   await page.getByRole('link', { name: 'Learn', exact: true }).click();
   await expect(page).toHaveTitle('Learn · Raftlight');
-  await page.getByRole('link', { name: labels.teaser }).click();
+  await page.getByRole('button', { name: 'Go on with chapter 1' }).click();
   await expect(page).toHaveURL(/\/article\/$/);
 });
 

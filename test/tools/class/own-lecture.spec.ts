@@ -21,7 +21,7 @@ async function openProfile(browser: Browser, url: string, viewport = { width: 13
 
 /** Returns the list's link, and the state at the question. */
 async function prepareLecture(page: Page): Promise<{ readonly link: string; readonly hash: string }> {
-  await page.getByRole('link', { name: 'Learn' }).click();
+  await page.getByRole('link', { name: 'Teach' }).click();
   await button(page, 'Edit a copy: A 45-minute lecture').click();
   await button(page, 'Remove Split vote').click();
   await button(page, 'Add a run of your own').click();
@@ -56,7 +56,7 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
   try {
     const { link, hash } = await prepareLecture(await openProfile(browser, server.page));
     const speaker = await openProfile(browser, link);
-    await expect(speaker.getByRole('link', { name: 'Scene 1 of 11 of the playlist' })).toBeVisible();
+    await expect(speaker.getByRole('link', { name: 'Scene 1 of 10 of the playlist' })).toBeVisible();
     await button(speaker, 'Menu').click();
     await speaker.getByRole('menuitem', { name: 'Present' }).click();
     const opening = speaker.context().waitForEvent('page');

@@ -1,22 +1,10 @@
 import { LIBRARY, MYTHS } from 'virtual:library';
-import { act, render, screen, within } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
-import NextButton from '../../../src/page/headline/next-button.tsx';
 import { persistedAnswers, saveAnswerResult } from '../../../src/page/scene/answers.ts';
-import {
-  getNextSceneForReader,
-  leavePlaylist,
-  openPlaylist,
-  openSceneByRef,
-} from '../../../src/page/scene/playlist.ts';
 import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule.ts';
-import { seekToStop } from '../../../src/page/scene/presenting.ts';
-import { getStopAtCursor } from '../../../src/page/store/scene-stops.ts';
-import { appStore } from '../../../src/page/store/store.ts';
 import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
-import { getLearningPathHeadline } from '../../../src/tools/learn/path.ts';
-import { labels } from '../../../src/tools/learn/texts/en/labels.ts';
 import { app, renderDialog, renderRoute } from '../../page/page.tsx';
 import { en } from './texts.ts';
 
@@ -32,53 +20,10 @@ const titles = () =>
   [...document.querySelectorAll('.learn-scenes .place-card')].map((card) => card.lastChild?.textContent);
 
 it('opens the first search result with Enter', async () => {
-  await renderRoute('learn');
+  await renderRoute('learn', 'scenes');
   await searchFor('cut off leader commit');
   await userEvent.keyboard('{Enter}');
   await expect.poll(() => app().source).toMatchObject({ id: 'two-leaders' });
-});
-
-it('leads through ten scenes of Raft, each to the next', async () => {
-  await renderRoute('learn');
-  await userEvent.click(screen.getByRole('button', { current: true }));
-  await expect.poll(() => app().view.list).toBe('path');
-  expect(appStore.getState().route).toBeNull();
-  const seen = [app().source];
-  for (let next = getNextSceneForReader(app()); next !== null; next = getNextSceneForReader(app())) {
-    await openSceneByRef(next);
-    expect(app().scenario.lesson).toBeUndefined();
-    seen.push(app().source);
-  }
-  expect(seen).toMatchObject(NAMED_PLAYLISTS.path);
-  expect(seen).toHaveLength(10);
-  leavePlaylist();
-});
-
-it('introduces each scene of the learning path, links to the next at the last stop, and ends at the recap', async () => {
-  expect(Object.keys(labels.path)).toEqual(NAMED_PLAYLISTS.path.map(({ id }) => id));
-  render(<NextButton />);
-  for (const [place, { before, stake, handOver }] of Object.values(labels.path).entries()) {
-    expect(screen.queryByRole('button', { name: labels.toRecap })).toBeNull();
-    await act(() => openPlaylist(NAMED_PLAYLISTS.path, place));
-    expect(getStopAtCursor(app())).toBeNull();
-    expect(getLearningPathHeadline(app())).toMatchObject({ above: before, main: stake });
-    const first = 0;
-    const last = (app().scenario.beats?.length ?? 0) - 1;
-    act(() => seekToStop(first));
-    expect(getLearningPathHeadline(app())).toBeNull();
-    act(() => seekToStop(last));
-    if (NAMED_PLAYLISTS.path[place]?.id === 'old-term-trap') {
-      await userEvent.click(screen.getByRole('button', { name: labels.toSafeEnding }));
-      await expect.poll(() => getStopAtCursor(app())?.text.en).toMatch(/^This time, S1/);
-      act(() => seekToStop((app().scenario.beats?.length ?? 0) - 1));
-      expect(getNextSceneForReader(app())).toEqual(NAMED_PLAYLISTS.path[place + 1]);
-    }
-    expect(getLearningPathHeadline(app())).toEqual({ below: handOver });
-  }
-  await userEvent.click(screen.getByRole('button', { name: labels.toRecap }));
-  expect(appStore.getState().route).toEqual({ place: 'learn', part: 'recap' });
-  act(() => leavePlaylist());
-  expect(getLearningPathHeadline(app())).toBeNull();
 });
 
 it('keeps the answers to a scene that has become a variant', () => {
@@ -87,23 +32,16 @@ it('keeps the answers to a scene that has become a variant', () => {
   expect(persistedAnswers.get()).toEqual({ 'repairing-logs/three': { 0: true }, bully: { 2: true } });
 });
 
-it('marks the user’s progress', async () => {
-  await renderRoute('learn');
-  act(() => saveAnswerResult('same-log', null, 2, false));
-  expect(screen.getByRole('button', { current: true })).toHaveTextContent('The first election');
-});
-
 it('has lectures whose stated durations are correct', () => {
   expect(
-    [NAMED_PLAYLISTS['lecture-45'], NAMED_PLAYLISTS.lecture].map((list) => buildPlaylistSchedule(list).at(-1)?.to),
+    [NAMED_PLAYLISTS['short-lecture'], NAMED_PLAYLISTS.lecture].map((list) => buildPlaylistSchedule(list).at(-1)?.to),
   ).toEqual([45, 90]);
 });
 
 it('has every scene under exactly one subject', async () => {
-  await renderRoute('learn');
+  await renderRoute('learn', 'scenes');
   const listed = [];
   for (const { textContent } of screen.getAllByRole('link')) {
-    if (textContent === words.recap) continue;
     await userEvent.click(screen.getByRole('link', { name: textContent }));
     listed.push(...titles());
   }
@@ -115,7 +53,7 @@ const PAPER =
   'partition, quorum, log replication, safety, linearizability, persist, votedFor, matchIndex, truncate, stale read, membership, Figure 7, §5.4.2';
 
 it('finds terms from the paper and from engineering, and so does "Find or do"', async () => {
-  await renderRoute('learn');
+  await renderRoute('learn', 'scenes');
   const dialog = await renderDialog({ kind: 'palette' }, palette.title);
   for (const query of PAPER.split(', ')) {
     const meant = LIBRARY.filter((scene) => scene.words?.includes(query)).map(({ title }) => title);
@@ -129,7 +67,7 @@ it('finds terms from the paper and from engineering, and so does "Find or do"', 
 });
 
 it('distinguishes Figure 7 of the paper from Figure 3.7 of the dissertation', async () => {
-  await renderRoute('learn');
+  await renderRoute('learn', 'scenes');
   await searchFor('fig. 3.7');
   expect(titles()[0]).toBe('The old-term trap');
   await searchFor('Figure 7');
@@ -146,7 +84,7 @@ it('finds common beliefs by their text, too', async () => {
 });
 
 it('reports that nothing was found, and shows near matches', async () => {
-  const place = await renderRoute('learn');
+  const place = await renderRoute('learn', 'scenes');
   await searchFor('votdeFor');
   expect(place).toHaveTextContent(palette.near);
   expect(titles()).toContain('The first election');

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { act, render, screen, within } from '@testing-library/react';
+import { act, cleanup, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import {
@@ -20,7 +20,7 @@ beforeEach(() => {
   openDefaultRun();
 });
 
-const openLibrary = () => renderRoute('learn', 'other-protocols');
+const openTeachPage = () => renderRoute('teach');
 
 /** Returns the scenes currently displayed in the user's own playlist. */
 function getListedScenes(): (string | null)[] {
@@ -29,12 +29,14 @@ function getListedScenes(): (string | null)[] {
 }
 
 it('is assembled in the library, reordered and persisted', async () => {
-  await openLibrary();
+  await renderRoute('learn', 'other-protocols');
   for (const title of ['Vector clocks', 'Clocks drift', 'The bully algorithm']) {
     await userEvent.click(screen.getByRole('button', { name: `Add ${title} to your playlist` }));
   }
-  expect(getListedScenes()).toEqual(['Vector clocks', 'Clocks drift', 'The bully algorithm']);
   expect(screen.getByRole('button', { name: 'In your playlist: Vector clocks' })).toBeDisabled();
+  cleanup();
+  await openTeachPage();
+  expect(getListedScenes()).toEqual(['Vector clocks', 'Clocks drift', 'The bully algorithm']);
   expect(screen.getByRole('button', { name: 'Vector clocks earlier' })).toBeDisabled();
   await userEvent.click(screen.getByRole('button', { name: 'The bully algorithm earlier' }));
   await userEvent.click(screen.getByRole('button', { name: 'Vector clocks later' }));
@@ -48,14 +50,14 @@ it('is assembled in the library, reordered and persisted', async () => {
 it('is shared as a link', async () => {
   userEvent.setup(); // Also installs a clipboard stub in jsdom.
   const written = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
-  const library = await openLibrary();
-  await userEvent.click(within(library).getByRole('button', { name: 'Copy link: A 90-minute lecture' }));
+  const teach = await openTeachPage();
+  await userEvent.click(within(teach).getByRole('button', { name: 'Copy link: A 90-minute lecture' }));
   expect(written).toHaveBeenCalledWith(expect.stringMatching(/#\/scene\/same-log\?list=lecture$/));
   expect(app().notice?.text).toBe('The link is copied.');
 });
 
 it('navigates from scene to scene in the top bar', async () => {
-  await openLibrary();
+  await openTeachPage();
   await userEvent.click(screen.getByRole('button', { name: 'Open: A 90-minute lecture' }));
   render(<PlaylistWay />);
   expect(await screen.findByRole('link', { name: 'Scene 1 of 23 of the playlist' })).toHaveTextContent('1 / 23');
@@ -74,7 +76,7 @@ it('stays in the link of each of its scenes until the user changes the cluster',
   expect(await buildLinkHash()).toMatch(/^#\/run\//);
 });
 
-const LECTURE = NAMED_PLAYLISTS['lecture-45'];
+const LECTURE = NAMED_PLAYLISTS['short-lecture'];
 const OWN = {
   id: 'own-1',
   variant: null,
@@ -83,11 +85,11 @@ const OWN = {
 
 it('starts as a copy of a lecture with the same plan, and the list that it replaces can be restored', async () => {
   persistedUserPlaylist.update(() => [OWN]);
-  await openLibrary();
+  await openTeachPage();
   await userEvent.click(screen.getByRole('button', { name: 'Edit a copy: A 45-minute lecture' }));
   expect(persistedUserPlaylist.get()).toEqual(LECTURE);
   await userEvent.click(screen.getByRole('button', { name: 'Remove Same log, same state' }));
-  expect(screen.getByText('10 scenes, 41 min')).toBeVisible();
+  expect(screen.getByText('9 scenes, 41 min')).toBeVisible();
   act(() => app().notice?.action?.run());
   expect(persistedUserPlaylist.get()).toEqual(LECTURE);
   act(() => persistedUserPlaylist.update(() => [OWN]));
@@ -100,10 +102,10 @@ it('is reordered with the keyboard, also while it is playing', async () => {
   const list = [...LECTURE.slice(0, 2), OWN];
   persistedUserPlaylist.update(() => list);
   await openPlaylist(list, 2);
-  await openLibrary();
+  await openTeachPage();
   screen.getByRole('button', { name: 'Move Mine' }).focus();
   await userEvent.keyboard('{Home}{ArrowUp}{ArrowDown}');
-  expect(getListedScenes()).toEqual(['Same log, same state', 'Mine', 'How many servers may crash?']);
+  expect(getListedScenes()).toEqual(['Same log, same state', 'Mine', 'The first election']);
   expect(getPlaylistPosition(app())?.index).toBe(1);
 });
 
@@ -120,7 +122,7 @@ it('opens from a file without replacing the user’s own, and stays in the link 
     expect(await openUrlHash(hash)).toEqual({ kind: 'fine' });
     expect([getPlaylistPosition(app()), app().cursor.step]).toEqual([{ list, index }, 3]);
   }
-  await openLibrary();
+  await openTeachPage();
   expect(persistedUserPlaylist.get()).toEqual([]);
   await userEvent.click(screen.getByRole('button', { name: 'Edit a copy: The playlist that you opened' }));
   expect(persistedUserPlaylist.get()).toEqual(list);

@@ -36,7 +36,7 @@ it.each(Object.entries(RECAP_MOMENTS))('%s is used on the way to %j, or in its a
 it('opens the moment of a rule', async () => {
   await renderRoute('learn', 'recap');
   await userEvent.click(screen.getByText(en.summary.clauses.appendConflict));
-  await expect.poll(() => getStopAtCursor(app())?.text.en).toMatch(/conflicts with the entry of L/);
+  await expect.poll(() => getStopAtCursor(app())?.text.en).toMatch(/makes the other logs match/);
   expect(appStore.getState().route).toBeNull();
 });
 

@@ -68,6 +68,7 @@ test(
     await expect(page).toHaveURL(/#\/task\/two-leaders\?do=crash-S5@e0,cut-off-S1@e1,time-out-S2@e2&event=\d+$/);
     await page.reload();
     await expect(page.locator('.headline')).toContainText(tasks.solved(3));
+    await page.getByRole('link', { name: en.topbar.places.learn }).click();
     await page.getByRole('link', { name: en.topbar.places.practise }).click();
     await expect(page.getByText(tasks.about(3))).toBeVisible();
   },

@@ -1,16 +1,12 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { leavePlaylist, openPlaylist } from '../../../src/page/scene/playlist.ts';
-import { seekToStop } from '../../../src/page/scene/presenting.ts';
 import { buildLinkHash, openUrlHash } from '../../../src/page/sharing/share.ts';
 import LivePicture from '../../../src/page/shell/live-picture.tsx';
 import type { LinkParamWarning } from '../../../src/run/scenario/handwritten-link.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
-import { NAMED_PLAYLISTS } from '../../../src/run/scenario/playlist.ts';
 import { listLanguages } from '../../../src/texts/languages.ts';
 import { createTaskScenarioWithMoves, simulateAndJudgeMoves } from '../../../src/tools/practise/model/judge.ts';
-import { PATH_TASKS } from '../../../src/tools/practise/model/path-tasks.ts';
 import {
   createTaskStartScenario,
   findTaskByNameOrNumber,
@@ -18,12 +14,8 @@ import {
   type PractiseTask,
   TASK_DIFFICULTIES,
 } from '../../../src/tools/practise/model/tasks.ts';
-import {
-  bestMoveCountByTask,
-  getCurrentTaskAttempt,
-  openTask,
-} from '../../../src/tools/practise/state/task-attempt.ts';
-import { labels } from '../../../src/tools/practise/texts/en/labels.ts';
+import { bestMoveCountByTask } from '../../../src/tools/practise/state/solved-tasks.ts';
+import { getCurrentTaskAttempt, openTask } from '../../../src/tools/practise/state/task-attempt.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../../../src/tools/practise/texts/index.ts';
 import { practiseTool } from '../../../src/tools/practise/tool.tsx';
 import { app, applyActions, playUntilPaused, seekToMs } from '../../page/page.tsx';
@@ -148,23 +140,6 @@ describe('a task on the page', () => {
     expect(getCurrentTaskAttempt(app())?.state).toBe('open');
     expect(screen.queryByText(words.failed)).toBeNull();
   });
-
-  it.each(Object.entries(PATH_TASKS))(
-    'ends %s on the learning path, and leads back to it',
-    async (id, { name, kind }) => {
-      const { path } = NAMED_PLAYLISTS;
-      const index = path.findIndex((scene) => scene.id === id);
-      await act(() => openPlaylist(path, index));
-      act(() => seekToStop((app().scenario.beats?.length ?? 0) - 1));
-      render(<LivePicture />);
-      await userEvent.click(await screen.findByRole('button', { name: labels.yourTurn[kind] }));
-      await expect.poll(() => app().source).toEqual({ kind: 'task', name });
-      expect(app().scenario.broken !== undefined).toBe(kind === 'harm');
-      await userEvent.click(await screen.findByRole('button', { name: /^Next scene/ }));
-      await expect.poll(() => app().source).toMatchObject({ id: path[index + 1]?.id });
-      act(() => leavePlaylist());
-    },
-  );
 
   it('does not count a manually edited value', () => {
     act(() => openTask(task('two-leaders')));

@@ -5,6 +5,7 @@ import source from '../article.md?raw';
 import { loadFigure } from '../figure-run.ts';
 import { runFigure } from '../model/figure.ts';
 import { drawPanels } from '../pictures/draw.ts';
+import { renderCourseLink } from './course-link.tsx';
 import { renderFigure } from './figure.tsx';
 import { renderBody, type StaticPage } from './layout.tsx';
 import { drawPreview } from './preview.ts';
@@ -40,7 +41,7 @@ const markdown = new Marked({
   renderer: {
     heading({ depth, text, tokens }) {
       const id = toAnchor(text);
-      return `<h${depth} id="${id}"><a href="#${id}">${this.parser.parseInline(tokens)}</a></h${depth}>`;
+      return `${renderCourseLink(id)}<h${depth} id="${id}"><a href="#${id}">${this.parser.parseInline(tokens)}</a></h${depth}>`;
     },
   },
 });

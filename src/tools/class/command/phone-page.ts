@@ -36,9 +36,9 @@ function buildThemeCss(theme: FigureTheme): string {
   return `:root { ${inks.map((ink) => `--${ink}: ${resolveColour(theme, ink)};`).join(' ')} }`;
 }
 
+/** Cells are outlined, like neutral ones in the picture: a solid entry would claim to be committed. */
 const TERM_CSS_RULES = TERM_COLOURS.map(
-  (hue, term) =>
-    `.term${term} { background: ${hue}; color: ${resolveColour('light', `on-term-${term}` as ColourToken)} }`,
+  (hue, term) => `.term${term} { border: 2px solid ${hue}; background: color-mix(in srgb, ${hue} 16%, transparent) }`,
 );
 
 const STYLE = `

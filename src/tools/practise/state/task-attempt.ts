@@ -1,5 +1,6 @@
 import { usToMs } from '../../../base/time.ts';
 import type { ClusterAction } from '../../../engine/cluster/types.ts';
+import { isCourseActive } from '../../../page/api/scene.ts';
 import { buildScenarioLinkHash, seekToLinkPosition } from '../../../page/api/sharing.ts';
 import {
   type AppState,
@@ -7,13 +8,11 @@ import {
   closeRoute,
   currentTimeline,
   openRoute,
-  persistedValue,
   type ToolPlugin,
 } from '../../../page/api/state.ts';
 import { scheduledActionToJson } from '../../../run/scenario/action-json.ts';
 import { formatActionsShorthand } from '../../../run/scenario/action-shorthand.ts';
 import type { LinkParamWarning, LinkToolRequest } from '../../../run/scenario/handwritten-link.ts';
-import { NAMED_PLAYLISTS, type SceneRef } from '../../../run/scenario/playlist.ts';
 import type { LinkViewOptions } from '../../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../../run/scenario/spec.ts';
 import type { Scenario } from '../../../run/scenario/types.ts';
@@ -28,7 +27,6 @@ import {
   sortActionsByTime,
   type TaskVerdict,
 } from '../model/judge.ts';
-import { PATH_TASKS } from '../model/path-tasks.ts';
 import {
   createTaskStartScenario,
   findTaskByNameOrNumber,
@@ -37,18 +35,9 @@ import {
   suggestClosestTaskName,
 } from '../model/tasks.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
+import { bestMoveCountByTask } from './solved-tasks.ts';
 
 /** The state of the current task: opening it, judging the attempt, and building its links. */
-
-/** The fewest moves with which the user has solved each task, by task name. */
-export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: number }>(
-  'tasks',
-  (text) => {
-    const stored = Object.entries({ ...(JSON.parse(text ?? '{}') as Record<string, number>) });
-    return Object.fromEntries(stored.filter(([, acts]) => Number.isInteger(acts)));
-  },
-  JSON.stringify,
-);
 
 export interface TaskAttempt extends Omit<TaskVerdict, 'state'> {
   /** `usedUp`: no move is left, and waiting does not reach the goal. */
@@ -112,7 +101,8 @@ appStore.subscribe((state, before) => {
 
 /** Opens a task at its start. If the scenario includes moves, playback starts immediately. */
 export function openTask(task: PractiseTask, start: Scenario = createTaskStartScenario(task)): void {
-  const title = getPractiseTexts(appStore.getState().language).tasks.number(task.number, PRACTISE_TASKS.length);
+  const { tasks } = getPractiseTexts(appStore.getState().language);
+  const title = isCourseActive(appStore.getState()) ? tasks.yours : tasks.number(task.number, PRACTISE_TASKS.length);
   appStore.getState().openScenario({ ...start, title }, { kind: 'task', name: task.name });
   closeRoute();
   if (start.actions !== undefined) appStore.getState().play();
@@ -122,13 +112,6 @@ export function openTaskByName(name: string): void {
   const task = findTaskByNameOrNumber(name);
   if (task === undefined) throw new Error(`there is no task ${name}`);
   openTask(task);
-}
-
-/** Returns the scene that follows a task on the learning path. Null if the user did not come from the path. */
-export function getSceneAfterTask({ view, source }: AppState): SceneRef | null {
-  if (view.list !== 'path' || source.kind !== 'task') return null;
-  const index = NAMED_PLAYLISTS.path.findIndex(({ id }) => PATH_TASKS[id]?.name === source.name);
-  return index < 0 ? null : (NAMED_PLAYLISTS.path[index + 1] ?? null);
 }
 
 /** Opens the task named in a link. Returns a message about any parts that were not understood, or null. */

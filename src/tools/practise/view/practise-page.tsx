@@ -1,7 +1,7 @@
 import './practise.css';
 import { LIBRARY, type ListedScene } from 'virtual:library';
-import { useMemo, useSyncExternalStore } from 'react';
-import { persistedAnswers } from '../../../page/api/scene.ts';
+import { useEffect, useMemo, useSyncExternalStore } from 'react';
+import { leaveCourse, persistedAnswers } from '../../../page/api/scene.ts';
 import {
   openRoute,
   sceneHasQuestions,
@@ -19,7 +19,8 @@ import { Timeline } from '../../../run/timeline/timeline.ts';
 import { LAB_BROKEN_RULES } from '../model/lab.ts';
 import { createTaskStartScenario, PRACTISE_TASKS, type PractiseTask, TASK_DIFFICULTIES } from '../model/tasks.ts';
 import { openNextQuizQuestion, openSceneAtQuestion, QUIZ_CHAPTERS } from '../state/quiz-session.ts';
-import { bestMoveCountByTask, openTask } from '../state/task-attempt.ts';
+import { bestMoveCountByTask } from '../state/solved-tasks.ts';
+import { openTask } from '../state/task-attempt.ts';
 import { createTaskLocalizer, getPractiseTexts } from '../texts/index.ts';
 import { LogReachabilityForm } from './drawn-logs.tsx';
 import { labRulesFoundByUser, openNextLabExercise } from './lab-card.tsx';
@@ -27,6 +28,7 @@ import { SceneQuestionList } from './questions.tsx';
 import { QuizSetupForm } from './quiz-setup.tsx';
 
 export default function PractisePage({ part }: ToolSlotProps['practise']) {
+  useEffect(leaveCourse, []);
   if (part === 'logs') return <LogReachabilityForm />;
   return part === 'questions' ? <QuestionOverview /> : <TaskOverview />;
 }

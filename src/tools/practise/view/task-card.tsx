@@ -1,7 +1,7 @@
 import './practise.css';
 import { useEffect, useState } from 'react';
 import { usToMs } from '../../../base/time.ts';
-import { openSceneByRef, useSceneTitle } from '../../../page/api/scene.ts';
+import { useFollowUp } from '../../../page/api/scene.ts';
 import { getPageBaseUrl } from '../../../page/api/sharing.ts';
 import {
   appStore,
@@ -24,7 +24,6 @@ import {
   buildReadableTaskHash,
   buildTaskAttemptHash,
   getCurrentTaskAttempt,
-  getSceneAfterTask,
   openTask,
   type TaskAttempt,
 } from '../state/task-attempt.ts';
@@ -105,7 +104,7 @@ function AttemptControls({ task, state, given }: TaskAttempt) {
             {isHinted ? tasks.showSolution : tasks.hint}
           </Button>
         )}
-        <ContinuePathButton className="quiet" />
+        <FollowUpButton className="quiet" />
       </div>
       <p role="status">{isHinted && localize(task.hint)}</p>
     </>
@@ -118,7 +117,7 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
   const hash = useSolutionHash(task.name, reachedAt ?? 0);
   const fewest = countMovesInBestSolution(task);
   const next = PRACTISE_TASKS[task.number];
-  const isOnPath = useAppState(getSceneAfterTask) !== null;
+  const isInCourse = useFollowUp() !== null;
   const isLonger = acts.length > fewest;
   return (
     <>
@@ -126,8 +125,8 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
         {isLonger ? tasks.canBeShorter(fewest) : acts.length === fewest ? tasks.isShortest : tasks.isRecord(fewest)}
       </p>
       <div className="ways">
-        {isOnPath ? (
-          <ContinuePathButton className="way primary" />
+        {isInCourse ? (
+          <FollowUpButton className="way primary" />
         ) : (
           <Button className="way primary" onClick={() => (next ? openTask(next) : openRoute('practise'))}>
             {next ? tasks.next(localize(next.title)) : tasks.all}
@@ -153,15 +152,13 @@ function SolvedControls({ task, acts, given, reachedAt }: TaskAttempt) {
   );
 }
 
-/** Leads from a task of the learning path to the path's next scene. */
-function ContinuePathButton({ className }: { readonly className: string }) {
-  const { scenePlayback } = useToolTexts(getPractiseTexts);
-  const getTitle = useSceneTitle();
-  const scene = useAppState(getSceneAfterTask);
+/** Leads from a task of the course to its next step. */
+function FollowUpButton({ className }: { readonly className: string }) {
+  const followUp = useFollowUp();
   return (
-    scene !== null && (
-      <Button className={className} onClick={() => void openSceneByRef(scene)}>
-        {scenePlayback.nextScene(getTitle(scene))}
+    followUp !== null && (
+      <Button className={className} onClick={() => void followUp.open()}>
+        {followUp.label}
       </Button>
     )
   );

@@ -7,7 +7,6 @@ import {
   isPresentationMode,
   openBesideVariant,
   openVariant,
-  persistedValue,
   restoreSession,
   serializeSession,
   toggleDebugger,
@@ -21,18 +20,9 @@ import { type BackgroundJobHandle, startBackgroundJob } from '../../../runner/ba
 import { EXERCISES, NAIVE_RULES } from '../model/exercises.ts';
 import { getRuleTexts } from '../texts/index.ts';
 import { getRuleEditor, type RuleEditorState, type RuleTrial } from './editor-store.ts';
+import { solvedRules } from './solved-rules.ts';
 import { getFirstShownItem, getSettledVerdict, getShownCounterexample, toClassQuestion } from './trial.ts';
 import type { VerdictUpdate } from './verdict-job.ts';
-
-/** The user's solution of each exercise that they have solved. */
-export const solvedRules = persistedValue<{ readonly [N in CustomRuleName]?: string }>(
-  'rules',
-  (text) => {
-    const stored = Object.entries({ ...(JSON.parse(text ?? '{}') as Record<string, unknown>) });
-    return Object.fromEntries(stored.filter(([, source]) => typeof source === 'string'));
-  },
-  JSON.stringify,
-);
 
 let job: BackgroundJobHandle | null = null;
 

@@ -3,10 +3,11 @@ import { useSyncExternalStore } from 'react';
 import { useToolTexts } from '../../../page/api/state.ts';
 import { Button } from '../../../page/api/ui.ts';
 import { EXERCISES } from '../model/exercises.ts';
-import { openExercise, solvedRules } from '../state/editor.ts';
+import { openExercise } from '../state/editor.ts';
+import { solvedRules } from '../state/solved-rules.ts';
 import { getRuleTexts } from '../texts/index.ts';
 
-/** The seven exercises on the Practise page. */
+/** The seven exercises on the page of exercises. */
 export default function ExerciseCard() {
   const { rules } = useToolTexts(getRuleTexts);
   const solved = useSyncExternalStore(solvedRules.subscribe, solvedRules.get);

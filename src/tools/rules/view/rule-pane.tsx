@@ -2,6 +2,7 @@ import '../../../page/controls/side-pane.css';
 import './rules.css';
 import { type ReactNode, type SubmitEvent, useId, useMemo, useState } from 'react';
 import { CUSTOM_RULES, type RuleInputs } from '../../../engine/custom-rules/definitions.ts';
+import { useFollowUp } from '../../../page/api/scene.ts';
 import { isAudienceWindow, isPresentationMode, useAppState, useToolTexts } from '../../../page/api/state.ts';
 import { Button, QueryEditor, useDisplayedStep } from '../../../page/api/ui.ts';
 import { getRuleCompletions, parseRule } from '../../../run/query/rule.ts';
@@ -80,6 +81,8 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
   const { rules } = texts;
   const { name, isExercise, layout, trial } = editor;
   const id = useId();
+  const followUp = useFollowUp();
+  const courseStep = isExercise ? followUp : null;
   const [help, setHelp] = useState<HelpTopic | null>(null);
   const wrong = useWrongInputs(editor);
   const asked = useAskedRule(editor, wrong);
@@ -95,11 +98,24 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
       data-audience={isAudience}
     >
       <header>
-        <p>{isExercise ? rules.exercise(EXERCISES.indexOf(name) + 1, EXERCISES.length) : rules.title}</p>
+        <p>
+          {isExercise && courseStep === null
+            ? rules.exercise(EXERCISES.indexOf(name) + 1, EXERCISES.length)
+            : rules.title}
+        </p>
         <h2>
           <label htmlFor={id}>{rules.questions[name]}</label>
         </h2>
-        <CloseButton editor={editor} />
+        {courseStep === null ? (
+          <CloseButton editor={editor} />
+        ) : (
+          <Button
+            className={trial?.verdict?.kind === 'sameAsRaft' ? 'way primary' : 'quiet'}
+            onClick={() => void courseStep.open()}
+          >
+            {courseStep.label}
+          </Button>
+        )}
       </header>
       {trial === null && (
         <p className="rule-about">{CUSTOM_RULES[name].result === 'flag' ? rules.about : rules.aboutNumber}</p>

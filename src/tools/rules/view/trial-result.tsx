@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react';
+import { useFollowUp } from '../../../page/api/scene.ts';
 import { isPresentationMode, openDialog, useAppState, useToolTexts } from '../../../page/api/state.ts';
 import { Button, CounterexampleView, ToolSlot } from '../../../page/api/ui.ts';
 import { RULE_SEARCH_EVENTS, type RuleVerdict } from '../../../run/search/rule-verdict.ts';
@@ -134,7 +135,8 @@ type Step = readonly [label: string, onClick: () => void];
 function NextSteps({ editor, verdict }: Pick<Props, 'editor'> & { readonly verdict: RuleVerdict }) {
   const { rules } = useToolTexts(getRuleTexts);
   const isLecture = useAppState(isPresentationMode);
-  const next = editor.isExercise ? EXERCISES[EXERCISES.indexOf(editor.name) + 1] : undefined;
+  const isInCourse = useFollowUp() !== null;
+  const next = editor.isExercise && !isInCourse ? EXERCISES[EXERCISES.indexOf(editor.name) + 1] : undefined;
   const steps: Step[] = [];
   if ('step' in verdict) {
     if (editor.layout === 'side') steps.push([rules.showStory, showFullEditor]);

@@ -2,5 +2,4 @@
 export const labels = {
   invitation: 'New to Raft? Read the article',
   read: 'Read the article',
-  teaser: 'Would you rather read? “Raft, by breaking it” explains Raft from the start, with figures to play with.',
 };

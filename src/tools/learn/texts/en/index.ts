@@ -1,4 +1,5 @@
-import { learn } from './learn.ts';
+import { course } from './course.ts';
+import { learn, teach } from './learn.ts';
 import { playlistCards } from './playlist-cards.ts';
 
-export const messages = { learn, playlistCards };
+export const messages = { course, learn, teach, playlistCards };

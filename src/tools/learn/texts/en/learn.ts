@@ -1,8 +1,7 @@
-/** Texts for the Learn page. */
+/** Texts for the library and the recap. */
 export const learn = {
-  title: 'Learn Raft in ten scenes',
-  about: (minutes: number, done: number) =>
-    `They take ${minutes} minutes. ${done === 0 ? 'Each leads to the next.' : `You have done ${done} of them.`}`,
+  all: 'All scenes',
+  about: 'Each scene plays one situation, and stops to explain it.',
   search: 'Find a scene',
   examples: 'Find a scene: votedFor, Figure 8, §5.4.2',
   none: 'No scene has these words. Try one of the subjects below.',
@@ -17,4 +16,12 @@ export const learn = {
   aboutRecap: 'This is Figure 2 of the Raft paper. Each rule opens the moment that needed it.',
   toPractise: 'Practise what you have learned',
   quoted: (statement: string) => `Is it true? “${statement}”`,
+};
+
+/** Texts for the Teach page. */
+export const teach = {
+  title: 'Teach Raft',
+  about: 'Present a lecture, or make it your own. After a scene, the key T shows its story as a recap.',
+  more: 'For your class',
+  course: 'The scenes of the course, as homework',
 };

@@ -10,7 +10,9 @@ export const playlistCards = {
   about: (scenes: number, minutes: number) =>
     fillTemplate('{scenes} {scenes:scene|scenes}, {minutes} min', { scenes, minutes }),
   empty:
-    'Start with a copy of a lecture, or open a subject and add scenes. Then present your list, or send it as a link.',
+    'Start with a copy of a lecture, or add scenes from “All scenes”. Then present your list, or send it as a link.',
+  elsewhere:
+    'A playlist that you prepared at another address or port is stored there. Save it there as a file, and open the file here.',
   open: 'Open',
   openList: (name: string) => `Open: ${name}`,
   present: 'Present',

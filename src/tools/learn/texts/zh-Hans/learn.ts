@@ -1,9 +1,8 @@
-import type { learn as english } from '../en/learn.ts';
+import type { learn as english, teach as englishTeach } from '../en/learn.ts';
 
 export const learn: typeof english = {
-  title: '十个场景学会 Raft',
-  about: (minutes, done) =>
-    `共需 ${minutes} 分钟。${done === 0 ? '每个场景都通向下一个。' : `您已完成其中 ${done} 个。`}`,
+  all: '全部场景',
+  about: '每个场景演示一种情形，并停下来讲解。',
   search: '查找场景',
   examples: '查找场景：votedFor、图 8、§5.4.2',
   none: '没有场景含有这些词。请试试下面的主题。',
@@ -17,4 +16,11 @@ export const learn: typeof english = {
   aboutRecap: '这就是 Raft 论文的图 2。每条规则都会打开需要它的那个时刻。',
   toPractise: '练习您学到的内容',
   quoted: (statement) => `这样说对吗？“${statement}”`,
+};
+
+export const teach: typeof englishTeach = {
+  title: '讲授 Raft',
+  about: '演示一场讲座，或把它改成您自己的。场景结束后，按 T 键可显示它的故事作为回顾。',
+  more: '用于您的课堂',
+  course: '课程中的场景，可用作作业',
 };

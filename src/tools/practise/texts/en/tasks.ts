@@ -11,6 +11,7 @@ export const tasks = {
       : `You have solved ${solved} of them.`,
   levels: { easy: 'Easy', medium: 'Medium', hard: 'Hard' },
   number: (number: number, all: number) => `Task ${number} of ${all}`,
+  yours: 'Your task',
   acts,
   youHave: (most: number) => `You have ${acts(most)}.`,
   left: (left: number, most: number) => `You have ${left} of ${acts(most)} left. Waiting is free.`,

@@ -8,6 +8,7 @@ export const tasks: typeof english = {
   levels: { easy: '简单', medium: '中等', hard: '困难' },
   number: (number, all) => `任务 ${number}（共 ${all} 个）`,
   acts: (number) => `${number} 次操作`,
+  yours: '您的任务',
   youHave: (most) => `您可以操作 ${most} 次。`,
   left: (left, most) => `${most} 次操作还剩 ${left} 次。等待不算操作。`,
   begin: '开始',

@@ -16,7 +16,8 @@ const rules = {
     commit: 'When may a leader commit an entry?',
     followerCommit: 'How far does a follower commit?',
   },
-  about: 'Write the condition. All servers will use it, and Raftlight looks for a run in which that goes wrong.',
+  about:
+    'Write the condition with <, >, == (equal), != (not equal), “and” and “or”. All servers will use it, and Raftlight looks for a run in which that goes wrong.',
   aboutNumber: 'Write the index. All followers will use it, and Raftlight looks for a run in which that goes wrong.',
   tryIt: 'Try to break it',
   useHere: 'Use it in this run',

@@ -1,5 +1,6 @@
 /** The texts that the tool shows before its chunks have loaded. */
 export const labels = {
+  write: 'Write a rule',
   change: 'Change this rule…',
   changeThis: (rule: string) => `Change the rule for ${rule}…`,
   rules: {

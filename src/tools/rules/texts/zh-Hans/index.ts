@@ -16,7 +16,8 @@ const rules: (typeof english)['rules'] = {
     commit: '领导者什么时候可以提交一个条目？',
     followerCommit: '跟随者提交到哪里？',
   },
-  about: '写出条件。所有服务器都会使用它，Raftlight 会寻找因此出错的运行。',
+  about:
+    '用 <、>、==（等于）、!=（不等于）、and 和 or 写出条件。所有服务器都会使用它，Raftlight 会寻找因此出错的运行。',
   aboutNumber: '写出索引。所有跟随者都会使用它，Raftlight 会寻找因此出错的运行。',
   tryIt: '试着攻破它',
   useHere: '用于这次运行',

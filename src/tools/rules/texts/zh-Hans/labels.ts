@@ -1,6 +1,7 @@
 import type { labels as english } from '../en/labels.ts';
 
 export const labels: typeof english = {
+  write: '编写一条规则',
   change: '修改这条规则…',
   changeThis: (rule) => `修改规则：${rule}…`,
   rules: {

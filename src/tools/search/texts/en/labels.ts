@@ -1,5 +1,6 @@
 /** The texts that the tool shows before its chunks have loaded. */
 export const labels = {
+  page: 'Search for a run',
   anyRule: 'Can something go wrong from here?',
   event: 'Find a shorter way to this event',
   state: 'Find a shorter way to this state',

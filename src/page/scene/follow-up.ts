@@ -1,0 +1,8 @@
+import { useAppStateShallow } from '../store/hooks.ts';
+import { type FollowUp, useTools } from '../store/tool.ts';
+
+/** Returns where a tool leads from the current scene, task or exercise, or null if none does. */
+export function useFollowUp(): FollowUp | null {
+  const state = useAppStateShallow(({ source, scenario, view, language }) => ({ source, scenario, view, language }));
+  return useTools().flatMap(({ followUp }) => followUp?.(state) ?? [])[0] ?? null;
+}

@@ -1,0 +1,17 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { COURSE_ARTICLE_END, COURSE_CHAPTERS } from '../../../run/scenario/course.ts';
+
+const PART_ENDS: readonly string[] = [...COURSE_CHAPTERS.slice(1).map(({ article }) => article), COURSE_ARTICLE_END];
+
+/** Renders the way into the course that stands before a heading. Empty unless a chapter's part ends there. */
+export function renderCourseLink(anchor: string): string {
+  const index = PART_ENDS.indexOf(anchor);
+  const chapter = COURSE_CHAPTERS[index];
+  if (chapter === undefined) return '';
+  return renderToStaticMarkup(
+    <p className="course-link">
+      <a href={`../#/scene/${chapter.scene}?list=course`}>Go on with chapter {index + 1} of the course</a>
+      Predict a run, and then try it yourself.
+    </p>,
+  );
+}

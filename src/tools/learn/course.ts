@@ -1,0 +1,124 @@
+import { activatePlaylist, isCourseActive, openPlaylist, persistedAnswers } from '../../page/api/scene.ts';
+import { type AppState, appStore, getTools, openRoute, persistedValue, type ToolPlugin } from '../../page/api/state.ts';
+import {
+  COURSE_CHAPTERS,
+  COURSE_STEP_KINDS,
+  type CourseChapter,
+  type CourseStepKind,
+} from '../../run/scenario/course.ts';
+import { NAMED_PLAYLISTS } from '../../run/scenario/playlist.ts';
+import { getLearnLabels } from './texts/labels.ts';
+
+/** The subpage of the Learn page that recaps the rules. The course ends there. */
+export const RECAP_PART = 'recap';
+
+export interface CourseStep {
+  readonly chapter: CourseChapter;
+  /** Counted from 1. */
+  readonly chapterNumber: number;
+  readonly kind: CourseStepKind;
+  readonly name: string;
+}
+
+/** The steps that the user has left by going on, solved or not. What is solved is stored by the tool that judges it. */
+const passedSteps = persistedValue<readonly string[]>(
+  'course',
+  (text) => [...(JSON.parse(text ?? '[]') as unknown[])].filter((key) => typeof key === 'string'),
+  JSON.stringify,
+);
+
+const toKey = ({ chapter, kind }: CourseStep): string => `${chapter.id}/${kind}`;
+const isPassed = (step: CourseStep): boolean => passedSteps.get().includes(toKey(step));
+
+function markPassed(step: CourseStep): void {
+  passedSteps.update((keys) => [...new Set([...keys, toKey(step)])]);
+}
+
+const listProviders = () => getTools().flatMap(({ getCourseSteps }) => getCourseSteps?.() ?? []);
+const findProvider = (kind: CourseStepKind) => listProviders().find((provider) => provider.kind === kind);
+
+/** Returns the steps in order, without those that no tool can open, such as the article in the single file. */
+export function listCourseSteps(): readonly CourseStep[] {
+  const kinds = COURSE_STEP_KINDS.filter((kind) => kind === 'scene' || findProvider(kind) !== undefined);
+  return COURSE_CHAPTERS.flatMap((chapter: CourseChapter, index) =>
+    kinds.flatMap((kind) => {
+      const name = chapter[kind];
+      return name === undefined ? [] : { chapter, chapterNumber: index + 1, kind, name };
+    }),
+  );
+}
+
+function isSceneAnswered({ scene, pathScene = scene }: CourseChapter): boolean {
+  return [scene, pathScene].some((id) => id in persistedAnswers.get());
+}
+
+export function isStepDone(step: CourseStep): boolean {
+  if (step.kind === 'scene') return isSceneAnswered(step.chapter) || isPassed(step);
+  const solved = findProvider(step.kind)?.solved;
+  return solved === undefined ? isPassed(step) : step.name in solved.get();
+}
+
+/** Returns the first step that is neither done nor skipped. Answering a chapter's scene skips its part of the article. */
+export function findNextOpenStep(): CourseStep | undefined {
+  const isSkipped = (step: CourseStep): boolean =>
+    isPassed(step) || (step.kind === 'article' && isSceneAnswered(step.chapter));
+  return listCourseSteps().find((step) => !isStepDone(step) && !isSkipped(step));
+}
+
+export function subscribeToProgress(listener: () => void): () => void {
+  const values = [passedSteps, persistedAnswers, ...listProviders().flatMap(({ solved }) => solved ?? [])];
+  const stops = values.map(({ subscribe }) => subscribe(listener));
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+/** Opens a step or, without one, the end of the course. */
+export async function openCourseStep(step: CourseStep | undefined): Promise<void> {
+  if (step === undefined) return openRoute('learn', RECAP_PART);
+  if (step.kind === 'scene') return openPlaylist(NAMED_PLAYLISTS.course, step.chapterNumber - 1);
+  activatePlaylist(NAMED_PLAYLISTS.course);
+  await findProvider(step.kind)?.open(step.name);
+}
+
+type StepState = Pick<AppState, 'source' | 'scenario' | 'view'>;
+
+function isOpen({ kind, name }: CourseStep, { source, scenario }: StepState): boolean {
+  if (source.kind !== kind) return false;
+  if ('id' in source) return source.id === name;
+  return 'name' in source ? source.name === name : name in (scenario.rules ?? {});
+}
+
+/** Returns the open step and the one after it. Empty outside the course. */
+export function listStepsFromCurrent(state: StepState): readonly CourseStep[] {
+  const steps = isCourseActive(state) ? listCourseSteps() : [];
+  const index = steps.findIndex((step) => isOpen(step, state));
+  return index < 0 ? [] : steps.slice(index, index + 2);
+}
+
+export const getCourseFollowUp: NonNullable<ToolPlugin['followUp']> = (state) => {
+  const [current, next] = listStepsFromCurrent(state);
+  if (current === undefined) return null;
+  const { toTask, toRule, toChapter, toRecap } = getLearnLabels(state.language);
+  const open = (): Promise<void> => {
+    markPassed(current);
+    return openCourseStep(next);
+  };
+  if (next === undefined) return { label: toRecap, open };
+  if (next.chapter !== current.chapter) return { label: toChapter(next.chapterNumber), open };
+  return { label: next.kind === 'task' ? toTask : toRule, open };
+};
+
+/** The first scene begins by explaining the status line, which is on every screen of the course. */
+export const getCourseHeadline: NonNullable<ToolPlugin['headline']> = (state) => {
+  const [current] = state.cursor.atUs === 0 && !state.playing ? listStepsFromCurrent(state) : [];
+  const isFirstScene = current?.kind === 'scene' && current.chapterNumber === 1;
+  return isFirstScene ? { below: getLearnLabels(state.language).aboutSafetyRules } : null;
+};
+
+/** The article is a page of its own. A part counts as read when the link at its end opens the chapter's scene. */
+export function markArticlePartRead(): undefined {
+  const state = appStore.getState();
+  const [current] = listStepsFromCurrent(state);
+  if (current?.kind === 'scene' && state.cursor.step === 0) markPassed({ ...current, kind: 'article' });
+}

@@ -1,0 +1,11 @@
+import { persistedValue } from '../../../page/api/state.ts';
+
+/** The fewest moves with which the user has solved each task, by task name. */
+export const bestMoveCountByTask = persistedValue<{ readonly [name: string]: number }>(
+  'tasks',
+  (text) => {
+    const stored = Object.entries({ ...(JSON.parse(text ?? '{}') as Record<string, number>) });
+    return Object.fromEntries(stored.filter(([, acts]) => Number.isInteger(acts)));
+  },
+  JSON.stringify,
+);
