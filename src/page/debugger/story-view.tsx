@@ -74,7 +74,8 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
                 onClick={() => onOpen(drawn.item)}
               />
             )}
-            <Handles {...controls} />
+            {/* Their labels cost a replay, and the scroll container has the pointer anyway. */}
+            {pointer === null && <Handles {...controls} />}
             <EventLines {...controls} />
           </>
         )}

@@ -16,11 +16,13 @@ interface Drag {
   readonly movable: Movable;
   readonly step: number;
   readonly toTime: (y: number) => number | null;
+  readonly scroller: HTMLElement;
+  readonly canvas: HTMLElement;
   /** The scroll container's top edge, which moves when the line about the what-if appears above it. */
   readonly top: number;
   readonly scrollHeight: number;
-  /** The time that the user has asked for, and that of the run on screen. Null is the original place. */
-  wantedUs: number | null;
+  clientY: number;
+  /** The time of the run on screen. Null is the original place. */
   shownUs: number | null;
   frame?: number | undefined;
 }
@@ -36,6 +38,12 @@ interface StoryDragging {
   readonly handlers: HTMLAttributes<HTMLElement>;
 }
 
+/** Returns the pointer's height in the sheet, and the time that a drop there means. */
+function locatePointer({ scroller, canvas, top, clientY, toTime }: Drag): { y: number; atUs: number | null } {
+  const { y } = toSheetPoint(canvas, { clientX: 0, clientY });
+  return { y, atUs: toTime(y + scroller.getBoundingClientRect().top - top) };
+}
+
 /** Moves an action or an arrival with the pointer, and retells the story on the way. */
 export function useStoryDrag(sheet: StorySheet): StoryDragging {
   const texts = useTextContext();
@@ -44,27 +52,38 @@ export function useStoryDrag(sheet: StorySheet): StoryDragging {
   const [pointer, setPointer] = useState<StoryDragging['pointer']>(null);
   useEffect(() => () => cancelAnimationFrame(drag.current?.frame ?? 0), []);
 
-  const begin = (step: number, { currentTarget, pointerId }: PointerEvent<HTMLElement>): Drag | null => {
+  const begin = (
+    step: number,
+    { currentTarget: scroller, pointerId, clientY }: PointerEvent<HTMLElement>,
+  ): Drag | null => {
     const edit = new ActionEdit();
     edit.original.extendTo({ steps: step });
     const movable = findMovable(edit.original, step);
-    if (movable === null) return null;
-    currentTarget.setPointerCapture(pointerId);
-    currentTarget.focus({ preventScroll: true });
-    const { top } = currentTarget.getBoundingClientRect();
-    const { scrollHeight } = currentTarget;
+    const canvas = scroller.querySelector<HTMLElement>('.story-canvas');
+    if (movable === null || canvas === null) return null;
+    scroller.setPointerCapture(pointerId);
+    scroller.focus({ preventScroll: true });
+    const { top } = scroller.getBoundingClientRect();
+    const { scrollHeight } = scroller;
     const toTime = createTimeScale(sheet, step);
-    return { edit, movable, step, toTime, top, scrollHeight, wantedUs: null, shownUs: null };
+    return { edit, movable, step, toTime, scroller, canvas, top, scrollHeight, clientY, shownUs: null };
   };
-  const replay = (current: Drag): void => {
-    cancelAnimationFrame(current.frame ?? 0);
-    current.frame = undefined;
-    const { edit, movable, wantedUs } = current;
+  const replay = (current: Drag, wantedUs: number | null): void => {
+    const { edit, movable } = current;
     if (wantedUs === current.shownUs || !edit.isCurrent) return;
     current.shownUs = wantedUs;
     if (wantedUs === null) return edit.cancel();
     const { replacements, added } = planMove(edit.original, movable, wantedUs);
     edit.apply(replacements, describeMove(movable, wantedUs, texts), added);
+  };
+  // The pointer is measured, and the story retold, once a frame: both then share one render and one layout.
+  const follow = (current: Drag): void => {
+    current.frame = undefined;
+    const { y, atUs } = locatePointer(current);
+    setPointer({ y, atUs, scrollHeight: current.scrollHeight });
+    const { steps, index } = current.edit.original;
+    // A long run is replayed only on release.
+    if (steps - Math.min(current.step, index.stepAt(atUs ?? Infinity)) < MAX_SYNC_SEEK_STEPS) replay(current, atUs);
   };
   const onPointerMove = (event: PointerEvent<HTMLElement>): void => {
     if (
@@ -76,16 +95,9 @@ export function useStoryDrag(sheet: StorySheet): StoryDragging {
       press.current = null;
     }
     const current = drag.current;
-    const canvas = event.currentTarget.querySelector<HTMLElement>('.story-canvas');
-    if (current === null || canvas === null) return;
-    const { y } = toSheetPoint(canvas, event);
-    const atUs = current.toTime(y + event.currentTarget.getBoundingClientRect().top - current.top);
-    current.wantedUs = atUs;
-    setPointer({ y, atUs, scrollHeight: current.scrollHeight });
-    const { steps, index } = current.edit.original;
-    // A long run is replayed only on release. Otherwise only the last position of each frame is.
-    const isLive = steps - Math.min(current.step, index.stepAt(atUs ?? Infinity)) < MAX_SYNC_SEEK_STEPS;
-    if (isLive) current.frame ??= requestAnimationFrame(() => replay(current));
+    if (current === null) return;
+    current.clientY = event.clientY;
+    current.frame ??= requestAnimationFrame(() => follow(current));
   };
   const end = (isCancelled: boolean): void => {
     const current = drag.current;
@@ -93,8 +105,8 @@ export function useStoryDrag(sheet: StorySheet): StoryDragging {
     drag.current = null;
     setPointer(null);
     if (current === null) return;
-    if (isCancelled) current.wantedUs = null;
-    replay(current);
+    cancelAnimationFrame(current.frame ?? 0);
+    replay(current, isCancelled ? null : locatePointer(current).atUs);
     if (current.shownUs === null) return;
     appStore.getState().seekTime(current.shownUs);
     void current.edit.reportLapses();
