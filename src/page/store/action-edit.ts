@@ -78,8 +78,3 @@ export function editActions(
   edit.apply(replacements, name, added);
   void edit.reportLapses();
 }
-
-/** Later actions refer to a server that has joined, so its start can be neither moved nor removed. */
-export function isEditable({ action }: ClusterPlacedAction): boolean {
-  return action.do !== 'join';
-}
