@@ -1,7 +1,6 @@
 import './action-bar.css';
 import { type ComponentProps, type MouseEvent, type SubmitEvent, useEffect, useState } from 'react';
-import { formatOperation } from '../../engine/cluster/command-text.ts';
-import { parseOperation } from '../../engine/cluster/parse-command.ts';
+import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { Button } from '../controls/button.tsx';
 import { useDisplayedStep } from '../controls/displayed-step.ts';
@@ -19,7 +18,7 @@ import {
   getRestartCommand,
   getSendCommand,
 } from './bar-commands.ts';
-import { listLeaders, pickClient, suggestOperation } from './client-commands.ts';
+import { listLeaders, parseTypedOperation, pickClient, suggestOperation } from './client-commands.ts';
 
 /**
  * The controls for sending a command, crashing a server and partitioning the network. The compact bar of phones and of
@@ -107,7 +106,7 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
   const draft = useAppState((state) => state.commandDraft);
   useEffect(() => () => appStore.setState({ commandDraft: null }), []);
   const suggestion = suggestOperation(world);
-  const parsed = draft === null || isCompact ? null : parseOperation(draft);
+  const parsed = draft === null || isCompact ? null : parseTypedOperation(draft);
   const command = getSendCommand(context, parsed?.ok === true ? parsed.value : suggestion, isCompact);
   const send = (): void => {
     if (parsed?.ok === false) return store.setNotice({ kind: 'problem', text: `${parsed.error}.` });
@@ -127,7 +126,7 @@ function SendControl({ context, isCompact }: { readonly context: CommandContext;
         <input
           aria-label={text.field}
           aria-invalid={parsed?.ok === false}
-          value={draft ?? formatOperation(suggestion)}
+          value={draft ?? formatCommandLabel({ kind: 'client', operation: suggestion })}
           disabled={!isEnabled(command)}
           spellCheck={false}
           autoCapitalize="off"

@@ -1,5 +1,4 @@
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClusterHost } from '../../engine/cluster/types.ts';
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
@@ -8,7 +7,13 @@ import { openDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import type { ActionMenuName } from '../store/view-types.ts';
 import { createActionCommand, findActionRefusal } from './action-command.ts';
-import { createSendCommand, listLeaders, pickLeader, suggestOperation } from './client-commands.ts';
+import {
+  createSendCommand,
+  listLeaders,
+  parseTypedOperation,
+  pickLeader,
+  suggestOperation,
+} from './client-commands.ts';
 import { listProcessCommands, listServerCommands } from './server-commands.ts';
 import { listServerAddresses } from './topology.ts';
 
@@ -98,7 +103,7 @@ function sendCommands(context: CommandContext): readonly UiCommand[] {
   const leader = pickLeader(world, store.selection);
   const leaders = listLeaders(world);
   const written = store.commandDraft;
-  const typed = written === null ? null : parseOperation(written);
+  const typed = written === null ? null : parseTypedOperation(written);
   /** Sends the typed command `count` times or, if nothing is typed, that many suggestions. */
   const sendField = (id: string, label: string, server: Address | null, count: number): UiCommand => {
     const operations = Array.from({ length: count }, (_, offset) =>

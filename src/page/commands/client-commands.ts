@@ -1,4 +1,6 @@
+import type { Result } from '../../base/result.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
+import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClientMember, ClusterAction, World } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Operation } from '../../raft/command.ts';
@@ -27,6 +29,12 @@ export function listLeaders({ hosts }: World): Address[] {
 export function pickLeader(world: World, selection: Selection | null): Address | null {
   if (selection?.kind === 'server' && listLeaders(world).includes(selection.id)) return selection.id;
   return findCurrentLeader(world)?.host.address ?? null;
+}
+
+/** Parses a command that the user has typed. Besides the syntax of files, it reads `x=7`, as the picture writes it. */
+export function parseTypedOperation(text: string): Result<Operation, string> {
+  const assignment = parseOperation(text.replace(/^\s*(\w+)\s*=/, 'set $1 '));
+  return assignment.ok ? assignment : parseOperation(text);
 }
 
 /** Suggests a write that differs from the earlier suggestions of the run, so that its entry is easy to follow. */

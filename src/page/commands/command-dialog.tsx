@@ -1,6 +1,5 @@
 import { type SubmitEvent, useState } from 'react';
 import { US_PER_SECOND } from '../../base/time.ts';
-import { parseOperation } from '../../engine/cluster/parse-command.ts';
 import type { ClientOrder } from '../../engine/cluster/types.ts';
 import type { Address } from '../../engine/simulation/types.ts';
 import type { Operation, ReadMode } from '../../raft/command.ts';
@@ -11,6 +10,7 @@ import { closeDialog } from '../store/open-dialog.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
 import type { DialogRequest } from '../store/view-types.ts';
+import { parseTypedOperation } from './client-commands.ts';
 import { listClientAddresses, listServerAddresses } from './topology.ts';
 
 const READ_MODES: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local'];
@@ -29,7 +29,7 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
   const clients = listClientAddresses(world);
   const [client, setClient] = useState<Address | undefined>(request.client ?? clients[0]);
   const [server, setServer] = useState<Address | null>(request.server);
-  const [draft, setDraft] = useState(request.written ?? 'set x 1');
+  const [draft, setDraft] = useState(request.written ?? 'x=1');
   const [read, setRead] = useState<ReadMode | undefined>(undefined);
   const [perSecond, setPerSecond] = useState(0);
   const [problem, setProblem] = useState<string | null>(null);
@@ -39,7 +39,7 @@ export default function ClientCommandDialog({ request }: { readonly request: Com
     operation.kind === 'get' && read !== undefined ? { operation, server, read } : { operation, server };
   const send = (event: SubmitEvent): void => {
     event.preventDefault();
-    const operation = parseOperation(draft);
+    const operation = parseTypedOperation(draft);
     if (!operation.ok) return setProblem(`${operation.error}.`);
     if (client === undefined) return;
     closeDialog();

@@ -16,7 +16,7 @@ export const dialogs = {
     to: 'To',
     anyServer: 'any server',
     text: 'Command',
-    help: 'set x 3, get x, add x 1, delete x, cas x 3 4 (if x is 3, make it 4), run name',
+    help: 'x=3, get x, add x 1, delete x, cas x 3 4 (if x is 3, make it 4), run name',
     read: 'Read by',
     asSet: (mode: ReadMode) => `${eventWords.readModes[mode]}, as this cluster does`,
     modes: eventWords.readModes as Readonly<Record<ReadMode, string>>,

@@ -14,7 +14,7 @@ export const dialogs: Messages['dialogs'] = {
     to: '发往',
     anyServer: '任意服务器',
     text: '命令',
-    help: 'set x 3、get x、add x 1、delete x、cas x 3 4（若 x 为 3 则改为 4）、run name',
+    help: 'x=3、get x、add x 1、delete x、cas x 3 4（若 x 为 3 则改为 4）、run name',
     read: '读的方式',
     asSet: (mode) => `${eventWords.readModes[mode]}，按本集群设置`,
     modes: eventWords.readModes,

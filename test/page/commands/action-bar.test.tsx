@@ -30,11 +30,11 @@ it('sends the prefilled command to the leader from a free client, and prefills t
   await press('Send command');
   const first = lastAction();
   expect(first).toMatchObject({ order: { operation: { key: 'x', value: 1 }, server: 1 } });
-  expect(screen.getByRole('textbox')).toHaveValue('set y 1');
+  expect(screen.getByRole('textbox')).toHaveValue('y=1');
   await replaceFieldText(screen.getByRole('textbox'), 'add z 5{Enter}');
   expect(lastAction()).toMatchObject({ order: { operation: { kind: 'add', key: 'z', amount: 5 } } });
   expect(lastAction()).not.toMatchObject({ address: first?.do === 'tell' && first.address });
-  expect(screen.getByRole('textbox')).toHaveValue('set x 2');
+  expect(screen.getByRole('textbox')).toHaveValue('x=2');
 });
 
 it('explains a command that it cannot read, and keeps the text', async () => {

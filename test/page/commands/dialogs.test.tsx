@@ -23,7 +23,7 @@ it('sends a command, and reports an invalid one', async () => {
   const field = screen.getByRole('textbox', { name: en.dialogs.command.text });
   await replaceFieldText(field, 'put x{Enter}');
   expect(screen.getByRole('alert')).toHaveTextContent('"put x" is not a command: write one of: set x 3');
-  await replaceFieldText(field, 'set x 7{Enter}');
+  await replaceFieldText(field, 'x = 7{Enter}');
   expect(screen.queryByRole('dialog')).not.toBeInTheDocument();
   seekToMs(500);
   const member = world().hosts[0]?.state;
