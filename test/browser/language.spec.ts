@@ -2,7 +2,7 @@ import { scenes } from 'virtual:sayings/zh-Hans';
 import type { Locator, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { messages as zhHans } from '../../src/texts/zh-Hans/index.ts';
-import { learn } from '../../src/tools/learn/texts/zh-Hans/learn.ts';
+import { course } from '../../src/tools/learn/texts/zh-Hans/course.ts';
 import { findAxeViolations } from './axe.ts';
 import { expect, test } from './fixture.ts';
 import { getCursorStep, getStateHash } from './raftlight.ts';
@@ -63,7 +63,7 @@ test.describe('a browser that prefers Chinese', () => {
       expect(await findEnglishSentences(page)).toEqual([]);
     }
     await learnLink(page, zhHans).click();
-    await expect(page.getByRole('heading', { name: learn.title })).toBeVisible();
+    await expect(page.getByRole('heading', { name: course.title })).toBeVisible();
     expect(await findEnglishSentences(page)).toEqual([]);
   });
 });

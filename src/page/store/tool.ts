@@ -57,7 +57,7 @@ export interface CourseStepProvider {
   readonly kind: Exclude<CourseStepKind, 'scene'>;
   readonly open: (name: string) => Promise<void> | void;
   /** Has a member for each step that the user has solved. Absent if there is nothing to solve. */
-  readonly solved?: Persisted<object>;
+  readonly solved?: Pick<Persisted<object>, 'get' | 'subscribe'>;
 }
 
 export interface FollowUp {

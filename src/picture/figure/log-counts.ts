@@ -61,6 +61,11 @@ function listLabelParts({ tallies, isOlderTerm }: StoredCount, { table }: Messag
   return isOlderTerm ? [...parts, table.olderTerm] : parts;
 }
 
+/** Whether the lock alone says all that the count's label does. */
+function isLockEnough({ isLocked, tallies, isOlderTerm }: StoredCount): boolean {
+  return isLocked && tallies.length === 1 && !isOlderTerm;
+}
+
 /** Returns how many caption lines the counts use in addition to their own. */
 export function countExtraCountLines(counts: readonly StoredCount[], { notes }: LogGrid): number {
   return Math.min(notes, counts.some(({ tallies, isOlderTerm }) => isOlderTerm || tallies.length > 1) ? 1 : 0);
@@ -105,7 +110,7 @@ export function drawStoredCounts(
     const gap = count.isOlderTerm && !hasSecondLine ? LOCK_WIDTH : 0;
     const start = centre - firstWidth / 2;
     // A lock that its count pushes below the previous column would read as that entry's.
-    const isLockDisplaced = isLocked && parts.length === 1 && start + 5 < box.x;
+    const isLockDisplaced = isLockEnough(count) && start + 5 < box.x;
     const hasLabel = !isLockDisplaced && (index === focusIndex || width <= grid.columnWidth - 2);
     if (hasLabel && reserve(centre - width / 2 - gap, width + gap)) {
       if (isLocked) inside.push(drawLock(start + 5, y));

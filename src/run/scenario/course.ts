@@ -18,7 +18,7 @@ interface Chapter {
 /** The chapters of the course. They follow the article, and a step uses only what the earlier ones have introduced. */
 export const COURSE_CHAPTERS = [
   { id: 'order', article: '', scene: 'same-log', task: 'one-command' },
-  { id: 'elections', article: 'is-anybody-there', scene: 'first-election', task: 'new-leader', rule: 'stepDown' },
+  { id: 'elections', article: 'is-anybody-there', scene: 'first-election', task: 'new-leader' },
   {
     id: 'majorities',
     article: 'why-a-majority',
@@ -28,7 +28,7 @@ export const COURSE_CHAPTERS = [
     rule: 'win',
   },
   { id: 'log', article: 'the-log', scene: 'when-it-is-done', pathScene: 'lagging-commit', task: 'three-are-enough' },
-  { id: 'twoLeaders', article: 'two-leaders', scene: 'two-leaders', task: 'different-entries' },
+  { id: 'twoLeaders', article: 'two-leaders', scene: 'two-leaders', task: 'different-entries', rule: 'stepDown' },
   {
     id: 'repair',
     article: 'repairing-logs',

@@ -75,10 +75,14 @@ export function subscribeToProgress(listener: () => void): () => void {
 
 /** Opens a step or, without one, the end of the course. */
 export async function openCourseStep(step: CourseStep | undefined): Promise<void> {
-  if (step === undefined) return openRoute('learn', RECAP_PART);
-  if (step.kind === 'scene') return openPlaylist(NAMED_PLAYLISTS.course, step.chapterNumber - 1);
-  activatePlaylist(NAMED_PLAYLISTS.course);
-  await findProvider(step.kind)?.open(step.name);
+  if (step === undefined) {
+    openRoute('learn', RECAP_PART);
+  } else if (step.kind === 'scene') {
+    await openPlaylist(NAMED_PLAYLISTS.course, step.chapterNumber - 1);
+  } else {
+    activatePlaylist(NAMED_PLAYLISTS.course);
+    await findProvider(step.kind)?.open(step.name);
+  }
 }
 
 type StepState = Pick<AppState, 'source' | 'scenario' | 'view'>;

@@ -283,7 +283,7 @@ it.each([330, 380, 440, 520])('draws each lock below its own entry in a table of
   const { marks } = drawAt(timeline, 0, { isWhole: true, isCommitFinal: true }, { width, height: 220 });
   const offsets = flatten(marks).flatMap((mark) => {
     const [bar, lock] = mark.kind === 'group' && mark.className === 'stored-count' ? mark.marks : [];
-    return bar?.kind === 'rect' && lock?.kind === 'group' ? ((lock.x ?? 0) - bar.x) / bar.width : [];
+    return bar?.kind === 'rect' && lock?.kind === 'group' ? (lock.x - bar.x) / bar.width : [];
   });
   expect(offsets).toHaveLength(5);
   expect(offsets.filter((share) => share < 0 || share > 1)).toEqual([]);

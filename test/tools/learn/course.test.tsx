@@ -28,20 +28,24 @@ it('names only tasks that exist, and parts of the article in its order', () => {
 });
 
 it('counts the answers, tasks and rules that are already stored', async () => {
-  localStorage.setItem('raftlight.answers', '{"same-log":{"2":false},"first-election":{"1":true},"who-could-win":{}}');
-  localStorage.setItem('raftlight.tasks', '{"one-command":1,"new-leader":1}');
-  localStorage.setItem('raftlight.rules', '{"win":"votes > servers / 2"}');
+  localStorage.setItem(
+    'raftlight.answers',
+    '{"same-log":{"2":false},"first-election":{"1":true},"one-vote-per-term":{}}',
+  );
+  localStorage.setItem('raftlight.tasks', '{"one-command":1,"new-leader":1,"two-leaders":1}');
+  localStorage.setItem('raftlight.rules', '{"stepDown":"term > currentTerm"}');
   await renderRoute('learn');
   expect(listDoneSteps()).toEqual([
     'Predict ✓ Same log, same state',
     'Do ✓ Commit a command on all five',
     'Predict ✓ The first election',
     'Do ✓ Make S3 the leader',
-    'Write the rule ✓ When a candidate has won',
-    'Predict ✓ Who gets the vote?',
+    'Predict ✓ Two candidates need the same voter',
+    'Do ✓ Make two leaders at once',
+    'Write the rule ✓ When to step down',
   ]);
-  await userEvent.click(screen.getByRole('button', { name: en.course.goOn(2) }));
-  await expect.poll(() => app().overlay.ruleEditor?.name).toBe('stepDown');
+  await userEvent.click(screen.getByRole('button', { name: en.course.goOn(3) }));
+  await expect.poll(() => app().overlay.ruleEditor?.name).toBe('win');
 });
 
 it('goes on after a task that was skipped, without calling it done', async () => {

@@ -81,8 +81,6 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
   const { rules } = texts;
   const { name, isExercise, layout, trial } = editor;
   const id = useId();
-  const followUp = useFollowUp();
-  const courseStep = isExercise ? followUp : null;
   const [help, setHelp] = useState<HelpTopic | null>(null);
   const wrong = useWrongInputs(editor);
   const asked = useAskedRule(editor, wrong);
@@ -97,26 +95,7 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
       data-story={hasStory}
       data-audience={isAudience}
     >
-      <header>
-        <p>
-          {isExercise && courseStep === null
-            ? rules.exercise(EXERCISES.indexOf(name) + 1, EXERCISES.length)
-            : rules.title}
-        </p>
-        <h2>
-          <label htmlFor={id}>{rules.questions[name]}</label>
-        </h2>
-        {courseStep === null ? (
-          <CloseButton editor={editor} />
-        ) : (
-          <Button
-            className={trial?.verdict?.kind === 'sameAsRaft' ? 'way primary' : 'quiet'}
-            onClick={() => void courseStep.open()}
-          >
-            {courseStep.label}
-          </Button>
-        )}
-      </header>
+      <EditorHeader editor={editor} fieldId={id} />
       {trial === null && (
         <p className="rule-about">{CUSTOM_RULES[name].result === 'flag' ? rules.about : rules.aboutNumber}</p>
       )}
@@ -140,6 +119,33 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
       {trial !== null && <TrialResult editor={editor} trial={trial} />}
       {hasTable && <InputTable editor={editor} asked={asked} />}
     </aside>
+  );
+}
+
+/** In the course, the way on replaces the exercise's number and the close button. */
+function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; readonly fieldId: string }) {
+  const { rules } = useToolTexts(getRuleTexts);
+  const { name, isExercise, trial } = editor;
+  const followUp = useFollowUp();
+  const courseStep = isExercise ? followUp : null;
+  const isNumbered = isExercise && courseStep === null;
+  return (
+    <header>
+      <p>{isNumbered ? rules.exercise(EXERCISES.indexOf(name) + 1, EXERCISES.length) : rules.title}</p>
+      <h2>
+        <label htmlFor={fieldId}>{rules.questions[name]}</label>
+      </h2>
+      {courseStep === null ? (
+        <CloseButton editor={editor} />
+      ) : (
+        <Button
+          className={trial?.verdict?.kind === 'sameAsRaft' ? 'way primary' : 'quiet'}
+          onClick={() => void courseStep.open()}
+        >
+          {courseStep.label}
+        </Button>
+      )}
+    </header>
   );
 }
 

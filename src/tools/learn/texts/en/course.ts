@@ -18,7 +18,6 @@ export const course = {
       title: 'Elections',
       about: 'Timeouts, votes and terms.',
       task: 'Make S3 the leader',
-      rule: 'When to step down',
     },
     majorities: {
       title: 'Majorities',
@@ -27,7 +26,12 @@ export const course = {
       rule: 'When a candidate has won',
     },
     log: { title: 'The log', about: 'When a command is safe to run.', task: 'Commit with two servers crashed' },
-    twoLeaders: { title: 'Two leaders', about: 'Only one of them can commit.', task: 'Write two entries at one index' },
+    twoLeaders: {
+      title: 'Two leaders',
+      about: 'Only one of them can commit.',
+      task: 'Write two entries at one index',
+      rule: 'When to step down',
+    },
     repair: {
       title: 'Repairing logs',
       about: 'Followers must match the log of the leader.',

@@ -11,7 +11,7 @@ export const course: typeof english = {
   more: '课程之外',
   chapters: {
     order: { title: '一个次序', about: '只有由一台服务器决定次序，副本才会一致。', task: '在全部五台上提交一条命令' },
-    elections: { title: '选举', about: '超时、投票和任期。', task: '让 S3 成为领导者', rule: '何时卸任' },
+    elections: { title: '选举', about: '超时、投票和任期。', task: '让 S3 成为领导者' },
     majorities: {
       title: '多数派',
       about: '任意两个多数派都有一台共同的服务器。',
@@ -19,7 +19,12 @@ export const course: typeof english = {
       rule: '候选者何时获胜',
     },
     log: { title: '日志', about: '命令何时可以安全地执行。', task: '在两台服务器崩溃时提交' },
-    twoLeaders: { title: '两个领导者', about: '其中只有一个能提交。', task: '在同一索引写入两个条目' },
+    twoLeaders: {
+      title: '两个领导者',
+      about: '其中只有一个能提交。',
+      task: '在同一索引写入两个条目',
+      rule: '何时卸任',
+    },
     repair: {
       title: '修复日志',
       about: '跟随者必须与领导者的日志一致。',
