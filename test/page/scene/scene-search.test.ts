@@ -60,7 +60,7 @@ Picking the Best Leader: best-leader
 Two majorities must intersect: figure-3-8
 Committing Entry from Current Term: committing-own-term
 Committing Entry from Earlier Term: committing-old-term old-term-trap
-New Commitment Rules: old-term-trap
+New Commitment Rules: old-term-trap last-trap
 Neutralizing Old Leaders: two-leaders
 Deposed leader: two-leaders deposed-leader-commits
 Client Protocol: run-once
