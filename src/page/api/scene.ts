@@ -26,7 +26,6 @@ export {
   exitPresentationMode,
   findStopAtOrBeforeCursor,
   hasJustAutoPaused,
-  isAtSceneEnd,
   navigateByArrowKey,
   returnToOriginalScene,
   seekToStop,

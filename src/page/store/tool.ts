@@ -53,7 +53,7 @@ export interface ToolPlugin {
   readonly onAnswered?: (source: ScenarioOrigin, isRight: boolean) => void;
 }
 
-export interface CourseStepProvider {
+interface CourseStepProvider {
   readonly kind: Exclude<CourseStepKind, 'scene'>;
   readonly open: (name: string) => Promise<void> | void;
   /** Has a member for each step that the user has solved. Absent if there is nothing to solve. */
