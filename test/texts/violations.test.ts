@@ -38,6 +38,9 @@ it('names the servers and the position involved', () => {
   expect(en.findingOf(violation('leaderCompleteness', { servers: [5] }), formatAddress)).toBe(
     'S5 leads term 3 without the committed entry at index 2.',
   );
+  expect(en.findingOf(violation('leaderCompleteness'), formatAddress)).toBe(
+    'S1 commits index 2, but S5 had won term 3 without that entry.',
+  );
   const forgotten = { where: 'restart', votedForBefore: 2, votedFor: null };
   expect(en.findingOf(violation('termsAndVotes', { servers: [1], values: forgotten }), formatAddress)).toBe(
     'S1 has forgotten that it voted for S2 in term 3.',

@@ -324,7 +324,8 @@ function drawSelectionBand({ grid, rows, selected }: Table): FigureMark[] {
 
 function drawPointers(table: Table, { address, member }: LogRowData, row: number): GroupMark[] {
   const { grid, leader, name, text } = table;
-  const bar = table.isCommitmentHidden ? [] : drawCommitBar(grid, row, member.raft);
+  const bar =
+    table.isCommitmentHidden || table.columns?.commitIndex === false ? [] : drawCommitBar(grid, row, member.raft);
   const next = leader?.nextIndex[address] ?? 0;
   if (leader === null || leader.id === address || next === 0) return bar;
   const match = leader.matchIndex[address] ?? 0;

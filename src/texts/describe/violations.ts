@@ -48,6 +48,11 @@ function getFindingKey({
       return first === second ? 'electedTwice' : 'electionSafety';
     case 'stateMachineSafety':
       return first === second ? 'appliedOther' : 'stateMachineSafety';
+    // Found by a late commit or answer, when the leader of the newer term may have stepped down.
+    case 'leaderCompleteness':
+      return first === second ? 'leaderCompleteness' : 'committedAfterElection';
+    case 'acknowledgedStays':
+      return first === second ? 'acknowledgedStays' : 'acknowledgedAfterElection';
     case 'logMatching':
       return first === second ? 'ownLogDiffers' : 'logMatching';
     case 'termsAndVotes':

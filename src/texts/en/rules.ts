@@ -156,6 +156,7 @@ export const findings = {
     '{first} and {second} both have an entry with index {index} and term {term}, but their logs differ up to there.',
   ownLogDiffers: '{first} has an entry with index {index} and term {term} again, but its log up to there has changed.',
   leaderCompleteness: '{second} leads term {term} without the committed entry at index {index}.',
+  committedAfterElection: '{first} commits index {index}, but {second} had won term {term} without that entry.',
   stateMachineSafety: '{first} and {second} apply different entries at index {index}.',
   appliedOther: '{first} applies another entry than before at index {index}.',
   committedIsDurable: '{first} committed index {index}, but only {disks} of {voters} disks have it.',
@@ -196,6 +197,8 @@ export const findings = {
     '{first} answers {client}’s “{operation}” with “{answer}” at {answeredAtUs}, but no order of the commands leads to this answer.',
   sameTime: '{otherClient} got its answer at event {otherAnsweredStep}, and {client} asked at event {askedStep}.',
   durableBeforeReply: '{first} answers {second} before its disk has what the answer says.',
+  acknowledgedAfterElection:
+    '{first} tells a client that index {index} is done, but {second} had won term {term} without that entry.',
   acknowledgedStays: '{second} leads term {term} without the entry at index {index} that a client was told is done.',
   onlyVotersCount: '{first} commits index {index}, which is not on the disks of a majority of its voters.',
   otherConfiguration: '{first} uses a configuration that its log does not have.',

@@ -325,6 +325,7 @@ export const findings = {
   logMatching: '{first} 和 {second} 都有索引 {index}、任期 {term} 的条目，但两份日志到那里为止并不相同。',
   ownLogDiffers: '{first} 再次有了索引 {index}、任期 {term} 的条目，但它的日志到那里为止已经不同。',
   leaderCompleteness: '{second} 领导任期 {term}，却没有索引 {index} 处已提交的条目。',
+  committedAfterElection: '{first} 提交了索引 {index}，但 {second} 此前已在没有该条目的情况下赢得任期 {term}。',
   stateMachineSafety: '{first} 与 {second} 在索引 {index} 处应用了不同的条目。',
   appliedOther: '{first} 在索引 {index} 处应用的条目与以前不同。',
   committedIsDurable: '{first} 提交了索引 {index}，而 {voters} 块磁盘中只有 {disks} 块存有它。',
@@ -361,6 +362,8 @@ export const findings = {
   answerOfNoOrder:
     '{first} 在 {answeredAtUs} 以“{answer}”应答 {client} 的“{operation}”，但命令的任何次序都不会产生这个应答。',
   durableBeforeReply: '{first} 在磁盘存好应答内容之前就应答了 {second}。',
+  acknowledgedAfterElection:
+    '{first} 向客户端确认了索引 {index}，但 {second} 此前已在没有该条目的情况下赢得任期 {term}。',
   acknowledgedStays: '{second} 领导任期 {term}，却没有索引 {index}，而它已向客户端确认。',
   onlyVotersCount: '{first} 提交了索引 {index}，而它还不在投票者的多数派的磁盘上。',
   otherConfiguration: '{first} 使用了日志中没有的配置。',

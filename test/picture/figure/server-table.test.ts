@@ -288,3 +288,9 @@ it.each([330, 380, 440, 520])('draws each lock below its own entry in a table of
   expect(offsets).toHaveLength(5);
   expect(offsets.filter((share) => share < 0 || share > 1)).toEqual([]);
 });
+
+it('leaves out the commit bars together with the column that they show', async () => {
+  const { timeline } = await simulateSceneToLastStop('same-log');
+  expect(drawAt(timeline, timeline.steps).pointers).toHaveLength(3);
+  expect(drawAt(timeline, timeline.steps, { columns: { commitIndex: false } }).pointers).toEqual([]);
+});

@@ -64,7 +64,7 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
     const room = await opening;
     await expect(room.locator('.stage-box .headline-main')).toHaveText('Same log, same state');
     const scenes = speaker.locator('.speaker-playlist option');
-    await expect(scenes).toHaveCount(11);
+    await expect(scenes).toHaveCount(10);
     await expect(scenes.filter({ hasText: 'Split vote' })).toHaveCount(0);
 
     await speaker.getByRole('button', { name: 'Ask the class' }).click();
@@ -98,7 +98,7 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
     for (const [nth, phone] of phones.entries())
       await expect(phone.getByRole('status')).toContainText(nth === 1 ? 'was right' : 'was not right');
     await button(speaker, 'Next').click();
-    await expect(room.locator('.stage-box .headline-main')).toHaveText('How many servers may crash?');
+    await expect(room.locator('.stage-box .headline-main')).toHaveText('The first election');
   } finally {
     for (const context of browser.contexts()) if (!others.includes(context)) await context.close();
     await server.stop();

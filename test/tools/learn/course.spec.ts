@@ -1,5 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import { COURSE_CHAPTERS, type CourseChapter } from '../../../src/run/scenario/course.ts';
+import { messages as ruleTexts } from '../../../src/tools/rules/texts/en/index.ts';
 import { expect, test } from '../../browser/fixture.ts';
 import { en } from './texts.ts';
 import { finishFirstVisit, walkCourse } from './walk.ts';
@@ -14,12 +15,15 @@ test('Go on leads from the first visit through the whole course', async ({ page 
   await walkCourse(page, async (screen) => {
     if (screen === 'stop') return;
     const isPage = ['course', 'article', 'recap'].includes(screen);
-    const where = isPage ? new URL(page.url()).hash : await page.getByRole('link', { name: /^Chapter/ }).textContent();
-    if (steps.at(-1) !== `${screen} ${where}`) steps.push(`${screen} ${where}`);
+    // The rule editor has no top bar, and is known by its question.
+    const heading = screen === 'rule' ? page.locator('.rule-pane h2') : page.getByRole('link', { name: /^Chapter/ });
+    const step = `${screen} ${isPage ? new URL(page.url()).hash : await heading.textContent()}`;
+    if (steps.at(-1) !== step) steps.push(step);
   });
   const chapters = COURSE_CHAPTERS.flatMap(({ article, rule }: CourseChapter, index) => [
     `article ${article && `#${article}`}`,
-    ...['question', 'task', ...(rule ? ['rule'] : [])].map((kind) => `${kind} ${en.course.position(index + 1, 8)}`),
+    ...['question', 'task'].map((kind) => `${kind} ${en.course.position(index + 1, 8)}`),
+    ...(rule ? [`rule ${ruleTexts.rules.questions[rule]}`] : []),
   ]);
   expect(steps.slice(1, -1)).toEqual(chapters);
 

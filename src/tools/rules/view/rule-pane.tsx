@@ -122,7 +122,7 @@ function Editor({ editor, isAudience }: { readonly editor: RuleEditorState; read
   );
 }
 
-/** In the course, the way on replaces the exercise's number and the close button. */
+/** In the course, the way on replaces the exercise's number. */
 function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; readonly fieldId: string }) {
   const { rules } = useToolTexts(getRuleTexts);
   const { name, isExercise, trial } = editor;
@@ -135,9 +135,7 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
       <h2>
         <label htmlFor={fieldId}>{rules.questions[name]}</label>
       </h2>
-      {courseStep === null ? (
-        <CloseButton editor={editor} />
-      ) : (
+      {courseStep !== null && (
         <Button
           className={trial?.verdict?.kind === 'sameAsRaft' ? 'way primary' : 'quiet'}
           onClick={() => void courseStep.open()}
@@ -145,6 +143,7 @@ function EditorHeader({ editor, fieldId }: { readonly editor: RuleEditorState; r
           {courseStep.label}
         </Button>
       )}
+      <CloseButton editor={editor} />
     </header>
   );
 }

@@ -1,7 +1,7 @@
 /** The texts that the tool shows before its chunks have loaded. */
 export const labels = {
   aboutSafetyRules:
-    'What Raft must always keep true is called a safety rule. The page checks these rules at every step.',
+    'What Raft must always keep true is called a safety rule. The page checks these rules at every step. Legend explains each mark.',
   toTask: 'Go on to the task',
   toRule: 'Go on to write the rule',
   toChapter: (number: number) => `Go on to chapter ${number}`,

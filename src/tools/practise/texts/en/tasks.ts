@@ -17,7 +17,7 @@ export const tasks = {
   left: (left: number, most: number) => `You have ${left} of ${acts(most)} left. Waiting is free.`,
   begin: 'Begin',
   region: 'Your acts',
-  firstAct: 'Click a server, a client, a connection or a message.',
+  firstAct: 'Click a server, a client or a message to see what you can do.',
   at: (ms: number) => `at ${ms} ms`,
   without: {
     crash: 'You may not crash a server.',

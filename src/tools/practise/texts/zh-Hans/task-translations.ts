@@ -1,7 +1,7 @@
 export const taskTranslations: Readonly<Record<string, string>> = {
   'Make S3 the leader': '让 S3 成为领导者',
-  'The first server whose election timer runs out asks the others for their votes.':
-    '选举定时器最先到期的服务器会向其他服务器请求选票。',
+  'The first server whose election timer runs out asks the others for their votes. The menu of a server can make it run out now.':
+    '选举定时器最先到期的服务器会向其他服务器请求选票。服务器的菜单可以让它立即到期。',
   'S3 leads, because a majority voted for it in a newer term.': 'S3 成为领导者，因为多数派在更新的任期里投票给了它。',
   'Let the followers elect a new leader by themselves': '让跟随者自己选出新的领导者',
   'A follower starts an election when it has not heard from the leader for a while.':
@@ -39,7 +39,7 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'The leader needs a majority, and it counts itself.': '领导者需要多数派，而它自己也算在内。',
   'Three of five servers are a majority, so the cluster works without the other two.':
     '五台中的三台就是多数派，所以少了另外两台，集群照样工作。',
-  'Make two leaders at once': '让两位领导者同时出现',
+  'Make two leaders at once, in different terms': '让两位不同任期的领导者同时出现',
   'A leader steps down only when it hears of a newer term.': '领导者只有听说更新的任期才会退位。',
   'Two servers lead, in different terms. The old leader has not heard of the newer term, and can commit nothing new.':
     '两台服务器在不同的任期担任领导者。旧领导者还没听说更新的任期，也无法提交新的条目。',
@@ -104,8 +104,8 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'Each candidate has two votes and needs three. This term has no leader, and random timeouts decide the next one.':
     '两位候选人各有两票，却都需要三票。这个任期没有领导者，随机的超时会决定下一个任期。',
   'Get an entry of term 1 onto a majority, and then replace it': '让任期 1 的条目到达多数派，然后替换它',
-  'This is Figure 8 of the paper. A leader of term 2 keeps its own entry to itself, while a later leader spreads the old one.':
-    '这就是论文的图 8。任期 2 的领导者把自己的条目留在本地，而更晚的领导者传播旧条目。',
+  'This is Figure 8. Cut off S1 and S2, and write to S1. Write to the next leader too, and cut it off instead, before its entry spreads. Let the old entry reach a majority, and then bring that leader back.':
+    '这就是图 8。隔离 S1 和 S2，并向 S1 写入。再向下一位领导者写入，并在它的条目传开之前隔离它。让旧条目到达多数派，然后让那位领导者回来。',
   'A majority stored the entry, and it was still replaced. So a leader must not commit an older entry by counting its copies.':
     '多数派存有这个条目，它仍然被替换了。所以领导者不能靠数副本来提交旧条目。',
   'Votes are not written to disk here. Get two leaders in term 2': '这里投票不写入磁盘。让任期 2 出现两个领导者',

@@ -41,7 +41,7 @@ const rules = {
     myLastLogIndex: 'where my log ends',
     myLastLogTerm: 'the term of my last entry',
     votes: 'the votes that I have, with my own',
-    servers: 'how many servers vote; / rounds down',
+    servers: 'how many servers have a vote; servers / 2 rounds down',
     prevLogIndex: 'the index just before the new entries',
     prevLogTerm: 'the term of the leader’s entry there',
     myPrevLogTerm: 'the term of my entry there, or none',

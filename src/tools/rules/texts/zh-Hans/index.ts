@@ -41,7 +41,7 @@ const rules: (typeof english)['rules'] = {
     myLastLogIndex: '我的日志在哪里结束',
     myLastLogTerm: '我最后一个条目的任期',
     votes: '我得到的票数，包括自己的',
-    servers: '有多少台服务器投票；除法向下取整',
+    servers: '有多少台服务器有投票权；servers / 2 向下取整',
     prevLogIndex: '新条目之前的那个索引',
     prevLogTerm: '领导者在该处的条目的任期',
     myPrevLogTerm: '我在该处的条目的任期，或 none',
