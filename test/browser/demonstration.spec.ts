@@ -93,8 +93,8 @@ function measureReadingMs(frames: readonly Frame[], step: number, words: RegExp)
   return start < 0 ? 0 : (end?.ms ?? 0) - (frames[start]?.ms ?? 0);
 }
 
-/** Seed 10 is that of a new cluster. */
-const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? 100);
+/** Seed 10 is that of a new cluster. With 109, the old leader's last heartbeat arrives after the erasure. */
+const FIRST_SEED = Number(process.env['FIRST_SEED'] ?? (isEveryWay ? 100 : 109));
 const SEEDS = [10, ...Array.from({ length: isEveryWay ? 20 : 1 }, (_, nth) => FIRST_SEED + nth)];
 
 for (const seed of SEEDS) {

@@ -38,6 +38,17 @@ function isRefusedForEarlierVote(step: StoryStep): boolean {
   return objection === 'voted' || objection === 'votedForItself';
 }
 
+/**
+ * The last requests of a leader that has since stepped down are old news, and would stay in the headline in place of
+ * the step-down or the erasure. One that is late is worth a row.
+ */
+function isRefusedAfterStepDown(step: StoryStep): boolean {
+  const request = getReceived(step);
+  if (request?.message.type !== 'AppendEntriesRequest' || step.transit?.isLate === true) return false;
+  const sender = getRaftState(step.hosts.find(({ address }) => address === request.from));
+  return findObjection(step)?.kind === 'olderTerm' && sender !== null && sender.currentTerm > request.message.term;
+}
+
 /** Returns the updates of a block of steps up to `lastStep`, in the order of the run. */
 function listBlockUpdates(timeline: Timeline, block: number, lastStep: number): RowUpdate[] {
   const steps = listStoryRows(timeline, block * BLOCK_STEPS + 1, Math.min(lastStep, (block + 1) * BLOCK_STEPS))
@@ -59,7 +70,8 @@ function listBlockUpdates(timeline: Timeline, block: number, lastStep: number): 
       getLogChange(step).removed !== null;
     // Rows overlap in time. One that has been replaced returns only for an outcome.
     const isReplaced = current !== null && getFirstStep(row).step < getFirstStep(current).step;
-    if (!isOutcome && (isDecided || isReplaced || isRefusedForEarlierVote(step))) return [];
+    const isRoutineRefusal = isRefusedForEarlierVote(step) || isRefusedAfterStepDown(step);
+    if (!isOutcome && (isDecided || isReplaced || isRoutineRefusal)) return [];
     current = row;
     return { row, step, splitsVote, isOutcome };
   });
