@@ -190,7 +190,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
       holds: 'count(log[2].term == 2) == 4 && S1.currentTerm == 4',
     },
     { says: 'By our rule, it is committed', at: [120, 200], and: 'Any entry', atMs: 120, holds: 'S1.commitIndex == 2' },
-    { says: 'Whatever a leader counts, it is overwritten', holds: 'leader(S5) && count(log[2].term == 3) == 4' },
+    { says: 'It is overwritten however the leader counts', holds: 'leader(S5) && count(log[2].term == 3) == 4' },
     { says: 'this one never gets a lock', and: 'Entries of its own term', atMs: 129, holds: 'max(commitIndex) == 1' },
     { says: 'The answer is to make no promise', and: 'Entries of its own term', holds: '!broken' },
   ],

@@ -17,7 +17,7 @@ export const tasks = {
   left: (left: number, most: number) => `You have ${left} of ${acts(most)} left. Waiting is free.`,
   begin: 'Begin',
   region: 'Your acts',
-  firstAct: 'Click a server, a client or a message to see what you can do.',
+  firstAct: 'Click a server, a client or a message, and choose an act.',
   at: (ms: number) => `at ${ms} ms`,
   without: {
     crash: 'You may not crash a server.',

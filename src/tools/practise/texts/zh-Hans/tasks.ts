@@ -13,7 +13,7 @@ export const tasks: typeof english = {
   left: (left, most) => `${most} 次操作还剩 ${left} 次。等待不算操作。`,
   begin: '开始',
   region: '您的操作',
-  firstAct: '点击一台服务器、一个客户端或一条消息，看看能做什么。',
+  firstAct: '点击一台服务器、一个客户端或一条消息，然后选择一个操作。',
   at: (ms) => `在 ${ms} ms`,
   without: {
     crash: '不可以让服务器崩溃。',
