@@ -9,6 +9,7 @@ import type { ClaimVerdict } from '../run/query/scan.ts';
 import type { QueryProblem } from '../run/query/syntax.ts';
 import type { SceneProblem } from '../run/questions/check.ts';
 import type { LinkParamWarning } from '../run/scenario/handwritten-link.ts';
+import type { UnusedInput } from '../run/scenario/unused-input.ts';
 import type { LapsedAction } from '../run/timeline/lapsed-actions.ts';
 import type { RaftGuaranteeCaveats } from '../run/why-not/deviations.ts';
 import type { LeadershipStatus } from '../run/why-not/stall.ts';
@@ -26,6 +27,7 @@ import {
   describeLinkMistakes,
   describeQueryError,
   describeSceneProblem,
+  summarizeUnusedInput,
 } from './describe/problems.ts';
 import { describeBrokenRuleCost, describeViolationDetails } from './describe/violations.ts';
 import type { TextTemplates } from './texts.ts';
@@ -59,6 +61,7 @@ export function createTextFormatters(texts: TextTemplates) {
     queryProblem: (problem: QueryProblem) => describeQueryError(problem, texts),
     sceneProblem: (problem: SceneProblem) => describeSceneProblem(problem, texts),
     slipsText: (slips: readonly LinkParamWarning[]) => describeLinkMistakes(slips, texts),
+    unusedInputText: (unused: readonly UnusedInput[]) => summarizeUnusedInput(unused, texts),
     namesText: (ids: readonly Address[], name: HostNamer) => formatHostList(ids, { name, texts }),
     costOf: (broken: BrokenRuleName) => describeBrokenRuleCost(broken, texts),
     editProblem: (edit: ServerEdit, problem: EditProblem, who: string, name: HostNamer) =>

@@ -13,10 +13,11 @@ import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { LinkPosition, LinkViewOptions } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import { findUnusedLinkInput } from '../../run/scenario/unused-input.ts';
 import { StopFinder } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { deflateCompression } from '../../runner/compression.ts';
-import { describeLinkMistakes } from '../../texts/describe/problems.ts';
+import { describeLinkMistakes, describeUnusedInput } from '../../texts/describe/problems.ts';
 import { texts } from '../../texts/en/texts.ts';
 import { type CliIo, type ExitCode, extendWithProgress } from './io.ts';
 
@@ -115,6 +116,7 @@ export async function loadLinkArgument(
   const located = used.includes('moment') ? locateMoment(link, first, warnings, io) : null;
   const { scenario, moment, notes } = await chooseCurrentRun(link, first, located, warnings);
   warnings.push(...findRuleWarnings(scenario).map(formatScenarioProblem));
+  notes.push(...findUnusedLinkInput(scenario, link.view, request).map((input) => describeUnusedInput(input, texts)));
   const unused = listParts(link, task).filter((part) => !used.includes(part));
   if (unused.length > 0)
     notes.push(`not used from this link: its ${unused.map((part) => LINK_PARTS[part]).join(', its ')}`);

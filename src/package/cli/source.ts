@@ -6,6 +6,9 @@ import { parseScenarioFile } from '../../run/scenario/parse.ts';
 import { formatScenarioProblem, type ScenarioProblem } from '../../run/scenario/problem.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
+import { findUnusedInput } from '../../run/scenario/unused-input.ts';
+import { describeUnusedInput } from '../../texts/describe/problems.ts';
+import { texts } from '../../texts/en/texts.ts';
 import type { CliIo } from './io.ts';
 import { isLink, type LoadedArgument } from './link-argument.ts';
 import type { Subcommand } from './subcommand.ts';
@@ -19,8 +22,8 @@ export async function loadScenarioArgument(
   io: CliIo,
   builtIn: NonNullable<Subcommand['scenarios']>,
 ): Promise<Result<LoadedArgument, readonly string[]>> {
-  const loaded = (scenario: Scenario, warnings: readonly string[] = []) =>
-    ok({ scenario, link: null, warnings, notes: [] });
+  const loaded = (scenario: Scenario, warnings: readonly string[] = [], notes: readonly string[] = []) =>
+    ok({ scenario, link: null, warnings, notes });
   const scene = /^scene:([^/]*)(?:\/(.*))?$/.exec(file);
   if (scene !== null) {
     const opened = await loadSceneScenario(scene[1] ?? '', scene[2] ?? null);
@@ -44,7 +47,8 @@ export async function loadScenarioArgument(
   if (!read.ok) return fail(formatScenarioProblems(file, read.error));
   const { scenario, warnings } = read.value;
   await loadLesson(scenario);
-  return loaded(scenario, formatScenarioProblems(file, warnings));
+  const notes = findUnusedInput(scenario).map((input) => `${file}: ${describeUnusedInput(input, texts)}`);
+  return loaded(scenario, formatScenarioProblems(file, warnings), notes);
 }
 
 /** Enough of a file to tell whether it begins with a link. */

@@ -30,6 +30,7 @@ import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { formatSceneLink, type LinkViewOptions, type SceneLink } from '../../run/scenario/scene-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { finalServerCount, type Scenario } from '../../run/scenario/types.ts';
+import { findUnusedInput, withoutSecrets } from '../../run/scenario/unused-input.ts';
 import { deflateCompression } from '../../runner/compression.ts';
 import { runWork } from '../../runner/run-work.ts';
 import { getMessages, loadMessages, matchLanguageTag } from '../../texts/index.ts';
@@ -334,7 +335,7 @@ const MAX_FILE_BYTES = 8_000_000;
 export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'arrayBuffer'>): Promise<OpenLinkResult> {
   const navigation = beginNavigation();
   await loadMessages(appStore.getState().language);
-  const { links } = getMessages(appStore.getState().language);
+  const { links, unusedInputText } = getMessages(appStore.getState().language);
   if (file.size > MAX_FILE_BYTES) return { kind: 'problem', message: links.fileTooLarge };
   const bytes = new Uint8Array(await file.arrayBuffer());
   const { text } = decodeFileText(bytes);
@@ -352,10 +353,12 @@ export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'array
   const problem = await runWork(validateQuestions(scenario));
   if (problem !== null) return { kind: 'problem', message: problem };
   if (!navigation.open(scenario, { kind: 'file', name: file.name })) return SUPERSEDED;
-  if (warnings.length > 0) {
-    appStore
-      .getState()
-      .setNotice({ kind: 'info', text: links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')) });
-  }
+  const notice = [
+    warnings.length === 0 ? '' : links.warnings(file.name, warnings.map(formatScenarioProblem).join('; ')),
+    unusedInputText(withoutSecrets(findUnusedInput(scenario), scenario)),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  if (notice !== '') appStore.getState().setNotice({ kind: 'info', text: notice });
   return { kind: 'fine' };
 }

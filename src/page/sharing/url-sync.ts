@@ -1,5 +1,6 @@
 import { isLinkTooLong } from '../../run/scenario/link.ts';
 import type { LinkScreen } from '../../run/scenario/link-screen.ts';
+import { findUnusedLinkInput, withoutSecrets } from '../../run/scenario/unused-input.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import { getMessages, loadMessages, type Messages } from '../../texts/index.ts';
 import { isFirstRunUnchanged } from '../scene/first-run.ts';
@@ -330,11 +331,15 @@ async function openFresh(hash: string, startFresh: () => void, navigation: Navig
   if (outcome.kind === 'superseded') return;
   // If the page is reloading for a newer version, never resolve, so that the link stays in the address bar.
   if (mayNeedNewerVersion(outcome) && !wasPresenting && (await reloadIfOutdated())) return new Promise(() => undefined);
-  if (!['fine', 'differs', 'written', 'badScreen'].includes(outcome.kind)) startFresh();
+  const isOpen = ['fine', 'differs', 'written', 'badScreen'].includes(outcome.kind);
+  if (!isOpen) startFresh();
+  const { scenario, view } = appStore.getState();
   if (outcome.kind !== 'home') await loadMessages(appStore.getState().language);
   const messages = getMessages(appStore.getState().language);
   const notices = [describeLinkProblem(outcome, messages)];
   const request = outcome.kind === 'written' ? outcome.request : null;
+  if (isOpen)
+    notices.push(messages.unusedInputText(withoutSecrets(findUnusedLinkInput(scenario, view, request), scenario)));
   for (const { openLink } of getTools()) notices.push((await openLink?.(appStore.getState().view, request)) ?? null);
   const text = notices.filter(Boolean).join(' ');
   if (text !== '') appStore.getState().setNotice({ kind: 'problem', text });

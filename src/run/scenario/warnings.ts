@@ -98,7 +98,8 @@ function checkWhen({ when }: TriggerJson, path: JsonPath, scenario: Scenario, pr
   }
 }
 
-function isOn({ raft = {}, servers }: Scenario, name: SwitchName): boolean {
+/** Returns whether the cluster or one of its servers starts with this switch changed from its default. */
+export function isOn({ raft = {}, servers }: Scenario, name: SwitchName): boolean {
   const isSet = (own: object = {}): boolean => {
     const value = (own as { readonly [name: string]: unknown })[name];
     return value !== undefined && value !== SWITCHES[name].absent;

@@ -2,6 +2,7 @@ import type { ClaimVerdict } from '../../run/query/scan.ts';
 import type { QueryProblem } from '../../run/query/syntax.ts';
 import type { SceneProblem } from '../../run/questions/check.ts';
 import type { LinkParamWarning } from '../../run/scenario/handwritten-link.ts';
+import type { UnusedInput } from '../../run/scenario/unused-input.ts';
 import { fillTemplate, fillTemplateUnchecked } from '../text.ts';
 import type { TextTemplates } from '../texts.ts';
 import { getActionLabelByName, translateIgnoredReason } from './phrases.ts';
@@ -82,4 +83,24 @@ export function describeLinkMistakes(
   return [...sentences, ...(count > 0 ? [fillTemplateUnchecked(links.moreLeftOut, { count })] : [])].join(
     betweenSentences,
   );
+}
+
+/** Says that a part of a file or link has no effect, and what to write instead. */
+export function describeUnusedInput(unused: UnusedInput, { links, betweenSentences }: TextTemplates): string {
+  if (unused.kind === 'brokenRule') return fillTemplateUnchecked(links.idleBrokenRule, unused);
+  const { name, known, meant } = unused;
+  const advice =
+    meant === null
+      ? fillTemplateUnchecked(links.slips.oneOf, { known: known.join(', ') })
+      : fillTemplateUnchecked(links.meant, { meant });
+  return fillTemplateUnchecked(links.unknownPanel, { name }) + betweenSentences + advice;
+}
+
+/** Describes unused input briefly enough for a notice. Empty if there is none. */
+export function summarizeUnusedInput(unused: readonly UnusedInput[], texts: TextTemplates): string {
+  const count = unused.length - MAX_REPORTED_MISTAKES;
+  return [
+    ...unused.slice(0, MAX_REPORTED_MISTAKES).map((input) => describeUnusedInput(input, texts)),
+    ...(count > 0 ? [fillTemplateUnchecked(texts.links.moreLeftOut, { count })] : []),
+  ].join(texts.betweenSentences);
 }

@@ -34,6 +34,9 @@ export const links = {
     refused: 'It is not possible here: {reason}.',
     find: 'Write “any”, “two-leaders”, “lost-entry”, the name of a safety rule, or a condition.',
   },
+  idleBrokenRule:
+    'The broken rule “{rule}” has no effect in this scenario. The setting “{setting}” turns on the feature that it breaks.',
+  unknownPanel: 'There is no panel “{name}”, so it is left out.',
   fileTooLarge: 'This file is larger than 8 MB and was not opened. A scenario file is much smaller.',
   warnings: (file: string, found: string) =>
     `${file} is open. Something in it probably does not do what it should: ${found}.`,

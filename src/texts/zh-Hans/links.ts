@@ -32,6 +32,8 @@ export const links: Messages['links'] = {
     refused: '这里做不到：{reason}。',
     find: '请写“any”“two-leaders”“lost-entry”、一条保证的名称，或一个条件。',
   },
+  idleBrokenRule: '被违反的规则“{rule}”在这个剧本中不起作用。它所针对的功能需要用设置“{setting}”开启。',
+  unknownPanel: '没有名为“{name}”的面板，已将其略去。',
   fileTooLarge: '文件超过 8 MB，没有打开。剧本文件要小得多。',
   warnings: (file, found) => `${file} 已打开。其中有些内容可能不会起作用：${found}。`,
 };

@@ -165,3 +165,17 @@ it('warns about an offset without the event that it counts from', async () => {
   expect((await cli('run #/scene/first-election?u=500')).errors).toContain('it counts from an event');
   expect((await cli('run #/scene/first-election?s=3&u=500')).errors).toBe('');
 });
+
+describe('input that is a note, and no error with --strict', () => {
+  const idle = 'The broken rule “preVotesCount” has no effect in this scenario. The setting “preVote” turns on';
+
+  it.each([
+    ['a.json', { broken: ['preVotesCount'] }, `note: a.json: ${idle}`],
+    ['#/run?servers=3&break=preVotesCount', {}, `note: ${idle}`],
+    ['a.json', { view: { panels: ['ring'] } }, 'note: a.json: There is no panel “ring”'],
+    ['#/scene/split-vote?p=logs,spacetim', {}, 'no panel “spacetim”, so it is left out. Did you mean “spacetime”?'],
+  ])('%s %j', async (source, scenario, note) => {
+    const { exit, errors } = await cli(['run', source, '--until', '1s', '--strict'], { 'a.json': scenario });
+    expect([exit, errors]).toEqual([0, expect.stringContaining(note)]);
+  });
+});

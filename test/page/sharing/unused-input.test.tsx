@@ -1,0 +1,33 @@
+import { beforeEach, expect, it } from 'vitest';
+import { openScenarioFile } from '../../../src/page/sharing/share.ts';
+import { startUrlSync } from '../../../src/page/sharing/url-sync.ts';
+import { appStore } from '../../../src/page/store/store.ts';
+import { resetAppStore } from '../reset-store.ts';
+
+const readNotice = (): string => appStore.getState().notice?.text ?? '';
+
+beforeEach(() => {
+  resetAppStore({ raftlight: 1, servers: 3 });
+  appStore.setState({ notice: null });
+});
+
+it.each([
+  [{ broken: ['stackChanges'] }, /“stackChanges” has no effect.*“membership”/],
+  [{ broken: ['stackChanges'], secret: true }, /^$/],
+  [{ view: { panels: ['events', 'ring'] } }, /^There is no panel “ring”/],
+])('a file with %j opens with its notice', async (members, notice) => {
+  const text = JSON.stringify({ raftlight: 1, servers: 3, ...members });
+  const arrayBuffer = () => Promise.resolve(new TextEncoder().encode(text).buffer);
+  expect(await openScenarioFile({ name: 'a.json', size: text.length, arrayBuffer })).toEqual({ kind: 'fine' });
+  expect(readNotice()).toMatch(notice);
+});
+
+it.each([
+  ['#/run?servers=3&event=0&break=preVotesCount', /“preVotesCount” has no effect.*“preVote”/],
+  ['#/run?servers=3&event=0&break=preVotesCount&preVote=on', /^$/],
+  ['#/scene/split-vote?m=embed&p=events,log', /^There is no panel “log”.*Did you mean “logs”\?$/],
+])('the link %s opens with its notice', async (hash, notice) => {
+  history.replaceState(null, '', hash);
+  await startUrlSync(() => expect.unreachable('the link did not open'), false);
+  expect(readNotice()).toMatch(notice);
+});
