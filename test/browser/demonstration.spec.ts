@@ -125,7 +125,7 @@ for (const seed of SEEDS) {
     await demonstrate(() => press(/^Partition$/).then(() => choose(/with a minority/)), /reaches a majority/);
     await demonstrate(sendTo(/(S\d) leads term \d+ but cannot commit/), /too few to commit/);
     await demonstrate(sendTo(/(S\d) leads term \d+ and reaches/), /is done/);
-    await demonstrate(() => press(en.actionBar.heal), /never committed/);
+    await demonstrate(() => press(en.actionBar.heal), /not committed/);
 
     const step = await getCursorStep(page);
     const outcomes = listOutcomes(await getEventsBetween(page, 0, step));

@@ -62,7 +62,7 @@ it('keeps the last row through the heartbeats after it, and names an event only 
   seekToMs(app().cursor.atUs / 1000);
   render(<Headline />);
   expect(read('main')).toBe(
-    'S2 replaces x=8 with x=9 on S1. x=8 was never committed. S1 learns of term 2 from S2 and steps down.',
+    'S2 replaces x=8 with x=9 on S1. x=8 was not committed. S1 learns of term 2 from S2 and steps down.',
   );
   expect(read('below')).toBe('C1 does not know whether x=8 took effect.');
   act(() => app().stepForward());

@@ -153,7 +153,10 @@ function describeErasures({ steps }: StoryRow, context: StoryTextContext): strin
   return [...erasures, ...describeHarmlessness(steps, context)];
 }
 
-/** Says that the erased entries were never committed, if all servers erase the same ones. */
+/**
+ * Says that the erased entries were not committed, if all servers erase the same ones. It claims nothing about later:
+ * another server's copy can still be committed.
+ */
 function describeHarmlessness(steps: readonly StoryStep[], context: StoryTextContext): string[] {
   const { timeline, texts } = context;
   const erasures = steps.flatMap((step) => {
@@ -169,9 +172,9 @@ function describeHarmlessness(steps: readonly StoryStep[], context: StoryTextCon
   const { removed, name } = last;
   const indexes = nameIndexes(removed, context);
   const isCommand = name !== indexes;
-  const { neverCommitted, oldNeverCommitted } = texts.story.logs;
+  const { erasedUncommitted, oldErasedUncommitted } = texts.story.logs;
   const size = countEntries(removed);
-  return [fillTemplate(isCommand ? neverCommitted : oldNeverCommitted, { removed: name, size })];
+  return [fillTemplate(isCommand ? erasedUncommitted : oldErasedUncommitted, { removed: name, size })];
 }
 
 function describeRejections({ steps }: StoryRow, context: StoryTextContext): string[] {
