@@ -1,5 +1,6 @@
+import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { formatCommandLabel } from '../../engine/cluster/command-text.ts';
-import type { World } from '../../engine/cluster/types.ts';
+import type { ClusterSpec, World } from '../../engine/cluster/types.ts';
 import type { CommittedPrefix } from '../../picture/figure/log-facts.ts';
 import type { Server } from '../../raft/server.ts';
 import { getLeadershipStatus, type LeadershipStatus } from '../../run/why-not/stall.ts';
@@ -34,7 +35,9 @@ export function describeSituation({ timeline, step }: TimelineStep, { text, name
     return { sentence: leadership, isRemarkable: true, ...findRepair(status, world) };
   if (leader.commitIndex < leader.log.lastIndex && leader.log.lastTerm < leader.currentTerm) {
     const followers = running.filter(({ id }) => newest.answers.includes(id));
-    const sentence = explainOlderEntries(leader, followers, committed?.index ?? 0, { text, name });
+    const sentence = hasRaftCommitRule(timeline.spec, world, leader)
+      ? explainOlderEntries(leader, followers, committed, { text, name })
+      : null;
     return sentence === null
       ? { sentence: leadership, isRemarkable: false }
       : { sentence, isRemarkable: true, offer: 'send' };
@@ -62,15 +65,33 @@ function describeElection(
 
 type SituationTexts = Messages['narration']['situation'];
 
+/** Under a custom, broken or forced rule, a leader may commit without an entry of its own term. */
+function hasRaftCommitRule({ rules, broken }: ClusterSpec, { hosts }: World, leader: Server): boolean {
+  const isForced = hosts.some(
+    ({ state }) => state.kind === 'server' && state.raft === leader && (state.forced?.length ?? 0) > 0,
+  );
+  return (
+    rules?.commit === undefined &&
+    !isForced &&
+    !broken.some((name) => getBrokenRule(name).falls?.includes('commitOwnTerm'))
+  );
+}
+
 /** A leader commits entries of older terms only together with one of its own. Null while it still repairs logs. */
 function explainOlderEntries(
   { id, log, commitIndex }: Server,
   followers: readonly Server[],
-  committedIndex: number,
+  committed: CommittedPrefix | null,
   { text, name }: Omit<TextContext, 'localize'>,
 ): string | null {
   const { situation } = text.narration;
-  if (committedIndex > commitIndex) return situation.cannotKnow(name(id), nameEntry(log, committedIndex, situation));
+  // Under a wrong rule, the leader may lack the committed entry.
+  if (
+    committed !== null &&
+    committed.index > commitIndex &&
+    log.termAt(committed.index) === committed.log.termAt(committed.index)
+  )
+    return situation.cannotKnow(name(id), nameEntry(log, committed.index, situation));
   const isCopied = followers.every((follower) => follower.log.termAt(log.lastIndex) === log.lastTerm);
   return isCopied ? situation.needsOwnEntry(name(id), nameEntry(log, log.lastIndex, situation)) : null;
 }

@@ -174,7 +174,8 @@ function noLeaderContactCondition(
   const leftUs = electionTimeoutUs - (sinceContactUs ?? electionTimeoutUs);
   const clock = view.host(voter)?.clock ?? null;
   const untilUs = localToVirtualTime(clock, view.localUs(voter) + leftUs);
-  const claim = { key: 'noContact', voter, candidate, sinceContactUs, electionTimeoutUs } as const;
+  const leads = view.server(voter)?.role === 'leader';
+  const claim = { key: 'noContact', voter, candidate, leads, sinceContactUs, electionTimeoutUs } as const;
   const next: ConditionRemedy[] = holds ? [] : [{ kind: 'wait', server: voter, untilUs }];
   return createCondition(claim, decision.rule, holds, { decision, next });
 }

@@ -57,7 +57,14 @@ interface ConditionClaims {
   hasDisk: { voter: ServerId };
   /** The leader has asked its commit rule since it had enough copies. It is listed only if it does not hold. */
   reconsidered: { server: ServerId; index: number };
-  noContact: { voter: ServerId; candidate: ServerId; sinceContactUs: number | null; electionTimeoutUs: number };
+  /** A voter that `leads` counts the time since a majority has answered it. */
+  noContact: {
+    voter: ServerId;
+    candidate: ServerId;
+    leads: boolean;
+    sinceContactUs: number | null;
+    electionTimeoutUs: number;
+  };
   termNotOlder: {
     /** Whether the request asks for a vote or for storing entries. */
     asksFor: 'vote' | 'entries';

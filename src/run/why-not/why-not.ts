@@ -145,7 +145,10 @@ function hasHappened(view: ClusterView, question: WhyNotQuestion): boolean {
 function hasVoted(view: ClusterView, voter: ServerId, candidate: ServerId): boolean {
   const its = view.server(voter);
   const theirs = view.server(candidate);
-  return its !== null && theirs !== null && its.votedFor === candidate && its.currentTerm === theirs.currentTerm;
+  if (its === null || theirs === null) return false;
+  // A vote that has been counted stays, although the voter may have gone on to a later term.
+  if ('votesGranted' in theirs && theirs.votesGranted.includes(voter)) return true;
+  return its.votedFor === candidate && its.currentTerm === theirs.currentTerm;
 }
 
 function buildConditions(

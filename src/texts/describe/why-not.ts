@@ -104,7 +104,7 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   hasDisk: 'hasDisk',
   reconsidered: 'reconsidered',
   ownVote: 'ownVoteUnwritten',
-  noContact: 'contact',
+  noContact: ({ leads }) => (leads ? 'leaderContact' : 'contact'),
   termNotOlder: ({ asksFor }) => (asksFor === 'vote' ? 'voterInNewerTerm' : 'followerInNewerTerm'),
   voteFree: 'voteGone',
   upToDate: ({ candidateLastIndex }) => (candidateLastIndex === 0 ? 'candidateLogIsEmpty' : 'outdated'),

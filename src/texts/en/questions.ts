@@ -111,12 +111,14 @@ const conditions = {
   noContact: '{voter} has not heard from a leader for an election timeout.',
   contact:
     '{voter} heard from a leader {sinceContactUs} ago. It ignores candidates until an election timeout ({electionTimeoutUs}) has passed.',
+  leaderContact:
+    '{voter} leads, and heard from a majority {sinceContactUs} ago. It ignores candidates as long as a majority answers it within an election timeout ({electionTimeoutUs}).',
   termNotOlder: '{server} is not in a newer term than {asker}.',
   voterInNewerTerm:
     '{server} is in term {currentTerm}, and {asker} would ask in term {askedTerm}. {asker} has to learn of the newer term and start another election.',
   followerInNewerTerm:
     '{server} is in term {currentTerm}, which is newer than term {askedTerm} of {asker}. So {server} accepts nothing from it.',
-  voteFree: '{voter} has not voted yet and can vote for {candidate}.',
+  voteFree: '{voter} has not voted in term {term} and can vote for {candidate}.',
   voteRepeated: '{voter} has voted for {candidate} before and would give the same answer again.',
   voteGone: '{voter} voted for {votedFor} in term {term}.',
   upToDate: 'The log of {candidate} is at least as up to date as the log of {voter}.',

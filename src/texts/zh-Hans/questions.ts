@@ -114,12 +114,14 @@ const conditions = {
   noContact: '{voter} 已有一个选举超时没有听到领导者。',
   contact:
     '{voter} 在 {sinceContactUs} 之前听到过领导者。一个选举超时 ({electionTimeoutUs}) 过去之前，它不理会候选人。',
+  leaderContact:
+    '{voter} 是领导者，在 {sinceContactUs} 之前听到过多数派的应答。只要多数派在一个选举超时 ({electionTimeoutUs}) 内应答它，它就不理会候选人。',
   termNotOlder: '{server} 的任期不比 {asker} 的新。',
   voterInNewerTerm:
     '{server} 在任期 {currentTerm}，而 {asker} 会在任期 {askedTerm} 拉票。{asker} 要先得知更新的任期，再次参选。',
   followerInNewerTerm:
     '{server} 在任期 {currentTerm}，比 {asker} 的任期 {askedTerm} 新。所以 {server} 不接受它的任何内容。',
-  voteFree: '{voter} 还没有投票，可以投票给 {candidate}。',
+  voteFree: '{voter} 在任期 {term} 还没有投票，可以投票给 {candidate}。',
   voteRepeated: '{voter} 此前已投票给 {candidate}，会再次给出同样的应答。',
   voteGone: '{voter} 在任期 {term} 已投票给 {votedFor}。',
   upToDate: '{candidate} 的日志至少与 {voter} 的一样新。',

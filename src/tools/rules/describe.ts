@@ -32,7 +32,11 @@ export function describeVerdict(verdict: RuleVerdict, { rules: { verdicts } }: R
 }
 
 /** Says what a verdict rests on, where its story does not. */
-export function describeEvidence(verdict: RuleVerdict, { events, progress }: RuleTrial, texts: RuleTexts): string {
+export function describeEvidence(
+  verdict: RuleVerdict,
+  { events, progress }: Pick<RuleTrial, 'events' | 'progress'>,
+  texts: RuleTexts,
+): string {
   const { verdicts } = texts.rules;
   switch (verdict.kind) {
     case 'unsafe':

@@ -98,18 +98,14 @@ class Moment {
   }
 
   /** Hands the voter a request of the candidate, for the candidate's term or for a later one. */
-  grantsVote(voter: number, id: number, term: number): boolean {
+  grantsVote(voter: number, id: number, term: number, isPreVote = false): boolean {
     const [server, candidate, host] = [this.servers[voter - 1], this.servers[id - 1], this.host(voter)];
     if (server === undefined || candidate === undefined || host === undefined) return false;
     const { lastIndex: lastLogIndex, lastTerm: lastLogTerm } = candidate.log;
-    const message = {
-      type: 'RequestVoteRequest',
-      term,
-      candidateId: id,
-      lastLogIndex,
-      lastLogTerm,
-      byTransfer: false,
-    } as const;
+    const request = { term, candidateId: id, lastLogIndex, lastLogTerm };
+    const message = isPreVote
+      ? ({ type: 'PreVoteRequest', ...request } as const)
+      : ({ type: 'RequestVoteRequest', ...request, byTransfer: false } as const);
     const input = {
       type: 'MessageReceived',
       from: id,
@@ -145,6 +141,49 @@ function lacksMajority(at: Moment, needed: number, all: number): boolean {
   return at.needsMajority && needed <= all && needed === Math.floor(all / 2) + 1 && halves.some(isShort);
 }
 
+function isShortHalf(at: Moment, half: 'voters' | 'old', ids: readonly number[], needed: number): boolean {
+  const isHalf = at.servers.some(
+    ({ configuration }) => configuration.old !== null && configuration[half]?.join() === ids.join(),
+  );
+  return isHalf && lacksMajority(at, needed, ids.length);
+}
+
+const listNewer = (at: Moment, id: number): number[] =>
+  at.servers.filter(({ currentTerm }) => currentTerm > termOf(at, id)).map((server) => server.id);
+
+/** A candidate's question is about its current election or its next one, and any other server's about its next one. */
+function cannotVote(at: Moment, voter: number, isPreVote: boolean): boolean {
+  const { candidate: id } = at;
+  if (id === 0 || !at.listAnswering(id).includes(voter)) return true;
+  const terms = at.servers[id - 1]?.role === 'candidate' && !isPreVote ? [0, 1] : [1];
+  return terms.some((later) => !at.grantsVote(voter, id, termOf(at, id) + later, isPreVote));
+}
+
+function listAnswers({ servers }: Moment, id: number, answer: 'granted' | 'refused'): readonly number[] {
+  const server = servers[id - 1];
+  if (server?.role === 'candidate') return answer === 'granted' ? server.votesGranted : server.votesRefused;
+  if (server?.role === 'pre-candidate') return answer === 'granted' ? server.preVotesGranted : server.preVotesRefused;
+  return server?.role === 'leader' && answer === 'granted' ? server.votesGranted : [];
+}
+
+function hasRecentMajority(at: Moment, id: number, withinUs = at.spec.electionTimeout.lowUs): boolean {
+  const [leader, host] = [at.servers[id - 1], at.host(id)];
+  if (leader?.role !== 'leader' || host === undefined) return false;
+  const nowUs = readClockAt(host.clock, at.world.nowUs);
+  const getAgeUs = (other: number): number => (other === id ? 0 : nowUs - (leader.heardUs[other] ?? -Infinity));
+  return isMajorityOfVoters(
+    leader,
+    at.servers.map((server) => server.id).filter((other) => getAgeUs(other) < withinUs),
+  );
+}
+
+function getMatchIndex(at: Moment, id: number, follower: number): number {
+  const leader = at.leader(id);
+  return leader?.role === 'leader' ? (leader.matchIndex[follower] ?? 0) : 0;
+}
+
+const getCommitIndex = (at: Moment, id: number): number => at.servers[id - 1]?.commitIndex ?? 0;
+
 const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
   // Who leads which term
   ['No server leads', (at) => listRunningLeaders(at.world).length === 0],
@@ -158,6 +197,21 @@ const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
   ],
   ['@ asks? for votes', (at, ids) => ids.every((id) => at.servers[id - 1]?.role === 'candidate' && at.host(id)?.up)],
   ['(S\\d) is in term #', (at, [id = 0], [term]) => termOf(at, id) === term],
+  [
+    '(S\\d) is not a candidate',
+    (at, [id = 0]) => at.servers[id - 1]?.role !== 'candidate' || at.host(id)?.up === false,
+  ],
+  ['(S\\d) is not in a newer term than (S\\d)', (at, [id = 0], [other = 0]) => termOf(at, id) <= termOf(at, other)],
+  [
+    '@ (?:is|are) in a newer term than (S\\d)',
+    (at, ids, [id = 0]) => ids.every((other) => listNewer(at, id).includes(other)),
+  ],
+  [
+    'No majority is in a newer term than (S\\d)',
+    (at, [id = 0]) => at.servers.some((server) => server.id === id && !isMajorityOfVoters(server, listNewer(at, id))),
+  ],
+  ['(S\\d) knows that (S\\d) leads', (at, [id = 0], [leader]) => at.servers[id - 1]?.leaderId === leader],
+  ['(S\\d) has not heard yet that (S\\d) leads', (at, [id = 0], [leader]) => at.servers[id - 1]?.leaderId !== leader],
 
   // Who is down
   ['@ (?:has|have) crashed', (at, ids) => ids.every((id) => at.host(id)?.up === false)],
@@ -206,8 +260,60 @@ const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
     (at, [ms = 0]) => at.world.links.some((link) => link.highUs === toUs(ms)),
   ],
   ['the shortest election timeout is # ms', (at, [ms = 0]) => at.spec.electionTimeout.lowUs === toUs(ms)],
+  ['A majority has answered (S\\d) within', (at, [id = 0]) => hasRecentMajority(at, id)],
+  ['No majority has answered (S\\d) for', (at, [id = 0]) => !hasRecentMajority(at, id)],
+  [
+    '(S\\d) leads, and heard from a majority # ms ago',
+    (at, [id = 0], [ms = 0]) => hasRecentMajority(at, id, toUs(ms) + 1) && !hasRecentMajority(at, id, toUs(ms)),
+  ],
+  [
+    '(S\\d) heard from a leader # ms ago',
+    (at, [id = 0], [ms = 0]) => {
+      const [server, host] = [at.servers[id - 1], at.host(id)];
+      if (server === undefined || host === undefined) return false;
+      const agoUs = readClockAt(host.clock, at.world.nowUs) - (server.heardLeaderUs ?? -Infinity);
+      return server.role !== 'leader' && agoUs === toUs(ms);
+    },
+  ],
+  [
+    '(S\\d) has no answer from (S\\d) yet',
+    (at, [id = 0], [voter = 0]) => !listAnswers(at, id, 'granted').includes(voter),
+  ],
+  [
+    '(S\\d) knows only that (S\\d) stores everything up to index #',
+    (at, [id = 0], [follower = 0], [index]) => getMatchIndex(at, id, follower) === index,
+  ],
+  [
+    '(S\\d) does not know yet what (S\\d) stores',
+    (at, [id = 0], [follower = 0]) => getMatchIndex(at, id, follower) === 0,
+  ],
 
   // Counts
+  [
+    'its new half \\(@\\) has no majority: it takes # of #',
+    (at, ids, [needed = 0], [all = 0]) => isShortHalf(at, 'voters', ids, needed) && ids.length === all,
+  ],
+  [
+    'its old half \\(@\\) has no majority: it takes # of #',
+    (at, ids, [needed = 0], [all = 0]) => isShortHalf(at, 'old', ids, needed) && ids.length === all,
+  ],
+  [
+    '(S\\d) would need # of # (?:pre-)?votes',
+    (at, [id = 0], [needed], [all = 0]) =>
+      at.servers[id - 1]?.configuration.voters.length === all &&
+      (needed === Math.floor(all / 2) + 1 || !at.needsMajority),
+  ],
+  [
+    '(S\\d) has # of # pre-votes',
+    (at, [id = 0], [held], [all]) => {
+      const voters = at.servers[id - 1]?.configuration.voters ?? [];
+      const given = [id, ...listAnswers(at, id, 'granted')];
+      return voters.length === all && voters.filter((voter) => given.includes(voter)).length === held;
+    },
+  ],
+  ['(S\\d) knows only that everything up to index #', (at, [id = 0], [index]) => getCommitIndex(at, id) === index],
+  ['(S\\d) has committed index #', (at, [id = 0], [index = 0]) => getCommitIndex(at, id) >= index],
+  ['(S\\d) does not know yet that index # is', (at, [id = 0], [index = 0]) => getCommitIndex(at, id) < index],
   ['no majority: # of (?:its )?# servers', (at, [needed = 0], [all = 0]) => lacksMajority(at, needed, all)],
   [
     'The configuration is joint, so it takes a majority of @, and also one of @',
@@ -274,6 +380,31 @@ const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
   ],
 
   // Who would vote
+  [
+    '(S\\d) would give its pre-vote',
+    (at, [voter = 0]) => at.candidate === 0 || at.grantsVote(voter, at.candidate, termOf(at, at.candidate) + 1, true),
+  ],
+  ['(S\\d) cannot give its vote', (at, [voter = 0]) => cannotVote(at, voter, false)],
+  ['(S\\d) cannot give its pre-vote', (at, [voter = 0]) => cannotVote(at, voter, true)],
+  ['(S\\d) has given (S\\d) its', (at, [voter = 0], [id = 0]) => listAnswers(at, id, 'granted').includes(voter)],
+  ['(S\\d) has refused (S\\d) its', (at, [voter = 0], [id = 0]) => listAnswers(at, id, 'refused').includes(voter)],
+  [
+    '(S\\d) does not have the vote of (S\\d)',
+    (at, [id = 0], [voter = 0]) =>
+      at.servers[id - 1]?.role === 'pre-candidate' || !listAnswers(at, id, 'granted').includes(voter),
+  ],
+  [
+    '(S\\d) has not voted in term #',
+    (at, [voter = 0], [term = 0]) =>
+      termOf(at, voter) < term || (termOf(at, voter) === term && at.servers[voter - 1]?.votedFor === null),
+  ],
+  [
+    'The last entry of (S\\d) is index # of term #, that of (S\\d) is index # of term #. So',
+    (at, [id = 0], [index], [term], [voter = 0], [ownIndex], [ownTerm]) => {
+      const ends = [id, voter].flatMap((of) => [at.servers[of - 1]?.log.lastIndex, at.servers[of - 1]?.log.lastTerm]);
+      return ends.join() === [index, term, ownIndex, ownTerm].join() && hasNewerLog(at, voter, id);
+    },
+  ],
   [
     '(S\\d) would give its vote\\.',
     (at, [voter = 0]) => at.candidate === 0 || at.grantsVote(voter, at.candidate, termOf(at, at.candidate) + 1),

@@ -19,7 +19,7 @@ const CUSTOM_RULES = {
 const BROKEN_RULES = ['voteTwice', 'longerLogWins', 'commitOldTerm', 'candidateWaits', 'voteInNewerTermOnly'];
 
 /** Returns a scenario with random faults, settings and rules, and moments in milliseconds to ask about. */
-export function generateRandomRun(seed: number): { readonly scenario: object; readonly momentsMs: readonly number[] } {
+export function generateRandomRun(seed: number) {
   const dice = new RandomStream(seed, 81);
   const base = generateScenario(seed, dice.pick(['plain', 'plain', 'plain', 'removed', 'lossy', 'flapping']), dice);
   const rules = Object.entries(CUSTOM_RULES).flatMap(([name, sources]) =>
@@ -49,4 +49,23 @@ export function generateRandomRun(seed: number): { readonly scenario: object; re
     actions: [...base.actions, ...restarts.filter(() => dice.chance(40))],
   };
   return { scenario, momentsMs: [dice.between(150, 500), dice.between(1100, 1800), dice.between(1800, 3000)] };
+}
+
+/**
+ * Returns a random run whose leaders crash just after a command, so that their successors inherit entries. Each command
+ * sets x to another value, which identifies its entry.
+ */
+export function generateInterruptedRun(seed: number): object {
+  const dice = new RandomStream(seed, 83);
+  const { actions, raft, ...base } = generateRandomRun(seed).scenario;
+  const rounds = [500, 1100, 1700, 2300].flatMap((ms, nth) => [
+    { at: ms, do: 'submit', client: 'C1', server: 'leader', command: `set x ${nth + 1}` },
+    { at: ms + dice.between(10, 60), do: 'crash', server: 'leader' },
+    ...Array.from({ length: base.servers }, (_, index) => ({ at: ms + 450, do: 'restart', server: `S${index + 1}` })),
+  ]);
+  return {
+    ...base,
+    raft: { ...raft, noOpOnElection: dice.chance(15) },
+    actions: [...actions.filter((action) => !('command' in action) && dice.chance(30)), ...rounds],
+  };
 }

@@ -28,7 +28,8 @@ function voteQuestions(candidate: Server, servers: readonly Server[]): WhyNotQue
   const peers = peersOf(candidate);
   return servers
     .filter(({ id, votedFor, currentTerm }) => {
-      const hasVoted = votedFor === candidate.id && currentTerm === candidate.currentTerm;
+      const isCounted = 'votesGranted' in candidate && candidate.votesGranted.includes(id);
+      const hasVoted = isCounted || (votedFor === candidate.id && currentTerm === candidate.currentTerm);
       return peers.includes(id) && !hasVoted;
     })
     .map(({ id: voter }) => ({ kind: 'vote', voter, candidate: candidate.id }));

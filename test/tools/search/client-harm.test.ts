@@ -7,6 +7,7 @@ import { SCRIPTED_CLIENT_ADDRESS } from '../../../src/run/search/leader-successi
 import type { FoundRun } from '../../../src/run/search/moves.ts';
 import { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { heavyTest } from '../../full-suite.ts';
+import { checkFoundRun } from '../../run/truth/search-facts.ts';
 import { createRandomHarmSearch } from './harm.ts';
 
 /**
@@ -24,7 +25,9 @@ function findHarmfulRun(scenario: Scenario, maxEvents: number): FoundRun {
 
 heavyTest('figure 8: a client reads a committed value, the entry is overwritten, and the value is gone', () => {
   const cluster: Scenario = { ...emptyClusterScenario(3), broken: ['commitOldTerm'] };
-  const { spec, step, harm } = findHarmfulRun(cluster, 32);
+  const found = findHarmfulRun(cluster, 32);
+  expect(checkFoundRun(found)).toEqual({ checked: 2, wrong: [] });
+  const { spec, step, harm } = found;
   if (harm?.kind !== 'lostValue') throw new Error('expected a lost value');
   const saved = scenarioToSpec(mergeSpecIntoScenario(cluster, spec));
   const timeline = Timeline.of(saved);

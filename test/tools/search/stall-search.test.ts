@@ -7,6 +7,7 @@ import type { Scenario, ScheduledActionJson } from '../../../src/run/scenario/ty
 import { detectPermanentStall, THOROUGH_STALL_CHECK } from '../../../src/run/search/lasting-harm.ts';
 import { describeDecisiveEvent } from '../../../src/tools/search/describe.ts';
 import { caseCount, heavyTest, releaseTest } from '../../full-suite.ts';
+import { checkFoundRun } from '../../run/truth/search-facts.ts';
 import { createRandomHarmSearch, crossCheckFoundStall } from './harm.ts';
 import { en } from './texts.ts';
 
@@ -81,6 +82,7 @@ heavyTest('the stall that is found persists whenever commands arrive, and Raft d
   expect(foundRun.later, 'commands that show it').toBeGreaterThan(0);
   expect(scenarioToSpec(mergeSpecIntoScenario(emptyClusterScenario(3), foundRun.spec))).toEqual(foundRun.spec);
   expect(crossCheckFoundStall(foundRun, 3)).toEqual([]);
+  expect(checkFoundRun(foundRun)).toEqual({ checked: 2, wrong: [] });
 });
 
 // `npm run more -- broken-rules` searches each of these rules for a minute.
