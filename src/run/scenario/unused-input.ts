@@ -170,7 +170,7 @@ export const FEATURES: readonly Feature[] = [
 ];
 
 /** The names in a link's `p=`: the views of a frame, the audience's window, and the dialogs of a class. */
-export const LINK_PANEL_NAMES = ['cluster', 'logs', 'spacetime', 'events', 'inspector', 'follow', 'class', 'cards'];
+const LINK_PANEL_NAMES = ['cluster', 'logs', 'spacetime', 'events', 'inspector', 'follow', 'class', 'cards'];
 
 function findIdleBrokenRules(scenario: Scenario): UnusedInput[] {
   // A small protocol gets one warning about all its broken rules.
