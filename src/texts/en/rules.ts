@@ -159,7 +159,7 @@ export const findings = {
   committedAfterElection: '{first} commits index {index}, but {second} had won term {term} without that entry.',
   stateMachineSafety: '{first} and {second} apply different entries at index {index}.',
   appliedOther: '{first} applies another entry than before at index {index}.',
-  committedIsDurable: 'Index {index} is committed, but only {disks} of {voters} disks have it.',
+  committedIsDurable: 'An event at {first} leaves the committed index {index} on only {disks} of {voters} disks.',
   termDecreased: '{first} goes back from term {currentTermBefore} to term {currentTerm}.',
   votedTwice: '{first} votes for {votedFor} in term {term}, but it voted for {votedForBefore} before.',
   voteForgotten: '{first} has forgotten that it voted for {votedForBefore} in term {term}.',

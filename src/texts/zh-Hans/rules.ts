@@ -328,7 +328,7 @@ export const findings = {
   committedAfterElection: '{first} 提交了索引 {index}，但 {second} 此前已在没有该条目的情况下赢得任期 {term}。',
   stateMachineSafety: '{first} 与 {second} 在索引 {index} 处应用了不同的条目。',
   appliedOther: '{first} 在索引 {index} 处应用的条目与以前不同。',
-  committedIsDurable: '索引 {index} 已提交，而 {voters} 块磁盘中只有 {disks} 块存有它。',
+  committedIsDurable: '{first} 上的一个事件之后，{voters} 块磁盘中只有 {disks} 块存有已提交的索引 {index}。',
   termDecreased: '{first} 从任期 {currentTermBefore} 退回到任期 {currentTerm}。',
   votedTwice: '{first} 在任期 {term} 投票给 {votedFor}，但此前已投票给 {votedForBefore}。',
   voteForgotten: '{first} 忘了自己在任期 {term} 已投票给 {votedForBefore}。',

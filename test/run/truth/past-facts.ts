@@ -182,7 +182,7 @@ function countDisks({ is, world }: Change, index: number, term: unknown): number
 
 const VERDICT_FACTS: readonly FactPattern<Verdict>[] = [
   [
-    'Index # is committed, but only # of # disks',
+    'the committed index # on only # of # disks',
     // The voters are those of the leader that committed it, which the server that loses it may no longer know.
     ({ changes, entryTerm }, [index = 0], [disks], [voters]) =>
       changes.some(
