@@ -115,7 +115,9 @@ for (const { width, height, mode } of SCREENS) {
     const lessons = scenes.flatMap(({ found, ...run }) =>
       found.ok && found.value.lesson ? { ...run, ...found.value } : [],
     );
-    for (const { id, variant, about, beats = [] } of selectCases(lessons, 9)) {
+    const cases = selectCases(lessons, 9);
+    test.setTimeout(60_000 * cases.length);
+    for (const { id, variant, about, beats = [] } of cases) {
       const link = `#/scene/${id}${variant === null ? '' : `/${variant}`}`;
       await page.goto('about:blank');
       await openScenePage(page, `${link}?event=0${mode}`);
