@@ -113,7 +113,7 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
         captionAt(end.x + 10, labelYs[nth] ?? end.y, labels[nth] ?? '', style),
       ];
     }),
-    ...drawNamedEvents(input, toPoint, zero),
+    ...drawNamedEvents(input, toPoint, zero, box.bottom),
     captionAt(box.left, size.height - 11, apart, { size: FONT_SIZE, ink: 'text' }),
   ];
   const description = [labels.join(text.betweenNames), apart].join(text.fullStop + text.betweenSentences);
@@ -125,6 +125,7 @@ function drawNamedEvents(
   { timeline, step, fromUs, text }: ChartInput,
   toPoint: (sample: Sample) => Point,
   zero: number,
+  bottom: number,
 ): FigureMark[] {
   const marks: FigureMark[] = [];
   const points = new Map<number, Point>();
@@ -140,7 +141,8 @@ function drawNamedEvents(
     if (sent) marks.push({ kind: 'line', points: [sent, point], stroke: 'accent', thickness: 1.5, hasArrow: true });
     const time = text.lessons.time(String(Math.round(us / 100) / 10));
     const label = fillTemplate(text.lessonTexts.chart.event, { event: reading.event, time });
-    const at = { x: point.x - 4, y: point.y + (point.y > zero ? 15 : -15) };
+    // A label faces away from the true time, but stays clear of the time axis.
+    const at = { x: point.x - 4, y: Math.min(bottom, point.y + (point.y > zero ? 15 : -15)) };
     marks.push(
       { kind: 'circle', ...point, radius: 4.5, fill: 'accent' },
       labelAt(at, label, FONT_SIZE, { anchor: at.x > 130 ? 'end' : 'start', ink: 'accent-text', hasHalo: true }),
