@@ -62,8 +62,8 @@ it('describes a what-if accurately, offers repairs, and returns to the open ques
 it('ends with a summary of the scene and a link to the next one', async () => {
   await openAt('old-term-trap', 12);
   expect(headline()).toHaveTextContent(/A majority alone does not make/);
-  await userEvent.click(screen.getByRole('button', { name: /^Next scene: Which entries are safe/ }));
-  await expect.poll(() => app().source).toMatchObject({ id: 'safe-to-apply' });
+  await userEvent.click(screen.getByRole('button', { name: /^Next scene: A majority is not enough/ }));
+  await expect.poll(() => app().source).toMatchObject({ id: 'last-trap' });
 });
 
 it('leads from a scene to the variant that continues it, and then to the next scene', async () => {
