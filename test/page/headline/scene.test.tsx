@@ -62,7 +62,7 @@ it('describes a what-if accurately, offers repairs, and returns to the open ques
 it('ends with a summary of the scene and a link to the next one', async () => {
   await openAt('old-term-trap', 12);
   expect(headline()).toHaveTextContent(/A majority alone does not make/);
-  await userEvent.click(screen.getByRole('button', { name: /^Next scene: A majority is not enough/ }));
+  await userEvent.click(await screen.findByRole('button', { name: /^Next scene: A majority is not enough/ }));
   await expect.poll(() => app().source).toMatchObject({ id: 'last-trap' });
 });
 
