@@ -213,9 +213,9 @@ async function listInteractions(page, run) {
   const search = (words) => field.fill(words).then(() => whenDone(page));
   const breakAt = async (condition, key) => {
     await runPaletteCommand(page, 'Breakpoints');
-    await page.locator('dialog:not(:has(.palette-input)) input:focus').fill(condition);
+    await page.locator('.query-new textarea').fill(condition);
     await pressKey(page, 'Enter');
-    await pressKey(page, 'Escape');
+    await page.getByRole('tab', { name: 'Story' }).click();
     await pressKey(page, key);
   };
   const click = (locator) => locator.click({ force: true }).then(() => rest(500));
