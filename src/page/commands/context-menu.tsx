@@ -181,7 +181,7 @@ const toPlainRect = ({ left, right, top, bottom }: DOMRect) => ({ left, right, t
 /** A menu stays this close to its target, in px, even if it then covers something. */
 const MAX_GAP = 4 * MARGIN;
 
-/** A line of the headline is one element, but has to outweigh a server with all its labels. */
+/** Returns the penalty for covering an element. A headline line costs more than a server and all its labels. */
 function getCoveringWeight(element: Element): number {
   if (element.matches('.headline > *')) return 30;
   return element.matches('svg *, h2') ? 3 : 0.3;

@@ -128,7 +128,7 @@ export function isCourseActive({ view }: Pick<AppState, 'view'>): boolean {
   return view.list === 'course';
 }
 
-/** Call this before opening an exercise outside the course, or it would lead on to the course's next step. */
+/** Deactivates the course, so that an exercise opened next does not offer the course's next step. */
 export function leaveCourse(): void {
   if (isCourseActive(appStore.getState())) leavePlaylist();
 }

@@ -61,7 +61,7 @@ function listLabelParts({ tallies, isOlderTerm }: StoredCount, { table }: Messag
   return isOlderTerm ? [...parts, table.olderTerm] : parts;
 }
 
-/** Whether the lock alone says all that the count's label does. */
+/** Returns whether the label can be omitted: the entry is committed and needs no joint or older-term note. */
 function isLockEnough({ isLocked, tallies, isOlderTerm }: StoredCount): boolean {
   return isLocked && tallies.length === 1 && !isOlderTerm;
 }

@@ -6,7 +6,7 @@ export type CourseStepKind = (typeof COURSE_STEP_KINDS)[number];
 
 interface Chapter {
   readonly id: string;
-  /** The anchor at which its part of the article begins. The part ends where the next one begins. */
+  /** The article anchor where this chapter's reading starts. It ends at the next chapter's anchor. */
   readonly article: string;
   readonly scene: string;
   /** The scene of the playlist `path` that teaches the same. Its stored answers count for `scene`. */

@@ -61,7 +61,7 @@ function hasConfigurationEntry(scenario: Scenario): boolean {
   return entries.some((entry) => typeof entry !== 'number' && entry.command.startsWith('configuration'));
 }
 
-export const FEATURES: readonly Feature[] = [
+export const OPTIONAL_RAFT_FEATURES: readonly Feature[] = [
   {
     setting: 'preVote',
     isUsed: (scenario) => isEverOn(scenario, 'preVote') || hasMessage(scenario, 'PreVote') || hasPreCandidate(scenario),
@@ -176,7 +176,7 @@ function findIdleBrokenRules(scenario: Scenario): UnusedInput[] {
   // A small protocol gets one warning about all its broken rules.
   if (scenario.lesson !== undefined) return [];
   return (scenario.broken ?? []).flatMap((rule) => {
-    const missing = FEATURES.find(({ rules, isUsed }) => rules.includes(rule) && !isUsed(scenario));
+    const missing = OPTIONAL_RAFT_FEATURES.find(({ rules, isUsed }) => rules.includes(rule) && !isUsed(scenario));
     return missing === undefined ? [] : { kind: 'brokenRule', rule, setting: missing.setting };
   });
 }

@@ -57,7 +57,7 @@ interface ConditionClaims {
   hasDisk: { voter: ServerId };
   /** The leader has asked its commit rule since it had enough copies. It is listed only if it does not hold. */
   reconsidered: { server: ServerId; index: number };
-  /** A voter that `leads` counts the time since a majority has answered it. */
+  /** If the voter is the leader (`leads`), `sinceContactUs` is the time since a majority last answered it. */
   noContact: {
     voter: ServerId;
     candidate: ServerId;

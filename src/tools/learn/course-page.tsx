@@ -11,7 +11,7 @@ import {
   listCourseSteps,
   openCourseStep,
   RECAP_PART,
-  subscribeToProgress,
+  subscribeToCourseProgress,
 } from './course.ts';
 import { LIBRARY_PART, OTHER_PROTOCOLS_PART } from './library.tsx';
 import { getLearnTexts } from './texts/index.ts';
@@ -23,7 +23,7 @@ const getProgressSnapshot = (): string => JSON.stringify([listCourseSteps().map(
 export function CoursePage() {
   const { course, learn, topbar } = useToolTexts(getLearnTexts);
   const { toRecap } = useToolTexts(getLearnLabels);
-  useSyncExternalStore(subscribeToProgress, getProgressSnapshot);
+  useSyncExternalStore(subscribeToCourseProgress, getProgressSnapshot);
   const steps = listCourseSteps();
   const next = findNextOpenStep();
   const kinds = COURSE_STEP_KINDS.filter((kind) => steps.some((step) => step.kind === kind));

@@ -65,7 +65,7 @@ export function findNextOpenStep(): CourseStep | undefined {
   return listCourseSteps().find((step) => !isStepDone(step) && !isSkipped(step));
 }
 
-export function subscribeToProgress(listener: () => void): () => void {
+export function subscribeToCourseProgress(listener: () => void): () => void {
   const values = [passedSteps, persistedAnswers, ...listProviders().flatMap(({ solved }) => solved ?? [])];
   const stops = values.map(({ subscribe }) => subscribe(listener));
   return () => {
@@ -94,14 +94,14 @@ function isOpen({ kind, name }: CourseStep, { source, scenario }: StepState): bo
 }
 
 /** Returns the open step and the one after it. Empty outside the course. */
-export function listStepsFromCurrent(state: StepState): readonly CourseStep[] {
+export function getCurrentAndNextStep(state: StepState): readonly CourseStep[] {
   const steps = isCourseActive(state) ? listCourseSteps() : [];
   const index = steps.findIndex((step) => isOpen(step, state));
   return index < 0 ? [] : steps.slice(index, index + 2);
 }
 
 export const getCourseFollowUp: NonNullable<ToolPlugin['followUp']> = (state) => {
-  const [current, next] = listStepsFromCurrent(state);
+  const [current, next] = getCurrentAndNextStep(state);
   if (current === undefined) return null;
   const { toTask, toRule, toChapter, toRecap } = getLearnLabels(state.language);
   const open = (): Promise<void> => {
@@ -115,7 +115,7 @@ export const getCourseFollowUp: NonNullable<ToolPlugin['followUp']> = (state) =>
 
 /** The first scene begins by explaining the status line, which is on every screen of the course. */
 export const getCourseHeadline: NonNullable<ToolPlugin['headline']> = (state) => {
-  const [current] = state.cursor.atUs === 0 && !state.playing ? listStepsFromCurrent(state) : [];
+  const [current] = state.cursor.atUs === 0 && !state.playing ? getCurrentAndNextStep(state) : [];
   const isFirstScene = current?.kind === 'scene' && current.chapterNumber === 1;
   return isFirstScene ? { below: getLearnLabels(state.language).aboutSafetyRules } : null;
 };
@@ -123,6 +123,6 @@ export const getCourseHeadline: NonNullable<ToolPlugin['headline']> = (state) =>
 /** The article is a page of its own. A part counts as read when the link at its end opens the chapter's scene. */
 export function markArticlePartRead(): undefined {
   const state = appStore.getState();
-  const [current] = listStepsFromCurrent(state);
+  const [current] = getCurrentAndNextStep(state);
   if (current?.kind === 'scene' && state.cursor.step === 0) markPassed({ ...current, kind: 'article' });
 }

@@ -12,7 +12,7 @@ import { Button, RouteLink } from '../../page/api/ui.ts';
 import { Icon } from '../../picture/marks/icons.tsx';
 import { COURSE_CHAPTERS } from '../../run/scenario/course.ts';
 import { MAX_PLAYLIST_LENGTH, type Playlist, type SceneRef } from '../../run/scenario/playlist.ts';
-import { listStepsFromCurrent } from './course.ts';
+import { getCurrentAndNextStep } from './course.ts';
 import { getLearnTexts } from './texts/index.ts';
 
 function findSceneIndex(list: Playlist, scene: SceneRef): number {
@@ -45,7 +45,7 @@ export default function ListPosition() {
 
 function CoursePosition() {
   const { course } = useToolTexts(getLearnTexts);
-  const number = useAppState((state) => listStepsFromCurrent(state)[0]?.chapterNumber);
+  const number = useAppState((state) => getCurrentAndNextStep(state)[0]?.chapterNumber);
   return (
     number !== undefined && (
       <nav aria-label={course.title}>

@@ -3,7 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { stateHash } from '../../../src/engine/cluster/encode.ts';
 import { PANES_BY_LINK_NAME } from '../../../src/page/layout/layout.ts';
 import { loadSceneScenario } from '../../../src/run/scenario/scene.ts';
-import { FEATURES, findUnusedInput, findUnusedLinkInput } from '../../../src/run/scenario/unused-input.ts';
+import {
+  findUnusedInput,
+  findUnusedLinkInput,
+  OPTIONAL_RAFT_FEATURES,
+} from '../../../src/run/scenario/unused-input.ts';
 import { heavyTest, sampleCases } from '../../full-suite.ts';
 import { parseOrThrow, runTimeline } from '../../run-timeline.ts';
 
@@ -93,14 +97,17 @@ describe('a broken rule whose feature is off', () => {
     };
   }
 
-  it.each(sampleCases(FEATURES, 6))('really leaves a run without $setting unchanged', ({ setting, rules }) => {
-    const play = (broken: readonly string[]) => {
-      const timeline = runTimeline(cluster({ ...createRunWithout(setting), broken }), { atUs: 2_500_000 });
-      return stateHash(timeline.worldAt(timeline.steps));
-    };
-    expect(findUnusedInput(cluster({ ...createRunWithout(setting), broken: rules }))).toHaveLength(rules.length);
-    expect(play(rules)).toBe(play([]));
-  });
+  it.each(sampleCases(OPTIONAL_RAFT_FEATURES, 6))(
+    'really leaves a run without $setting unchanged',
+    ({ setting, rules }) => {
+      const play = (broken: readonly string[]) => {
+        const timeline = runTimeline(cluster({ ...createRunWithout(setting), broken }), { atUs: 2_500_000 });
+        return stateHash(timeline.worldAt(timeline.steps));
+      };
+      expect(findUnusedInput(cluster({ ...createRunWithout(setting), broken: rules }))).toHaveLength(rules.length);
+      expect(play(rules)).toBe(play([]));
+    },
+  );
 });
 
 it('reports only the panel names that the page does not know', () => {

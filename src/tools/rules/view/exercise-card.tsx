@@ -7,7 +7,7 @@ import { openExercise } from '../state/editor.ts';
 import { solvedRules } from '../state/solved-rules.ts';
 import { getRuleTexts } from '../texts/index.ts';
 
-/** The seven exercises on the page of exercises. */
+/** Lists the seven rule exercises on the exercises page. */
 export default function ExerciseCard() {
   const { rules } = useToolTexts(getRuleTexts);
   const solved = useSyncExternalStore(solvedRules.subscribe, solvedRules.get);

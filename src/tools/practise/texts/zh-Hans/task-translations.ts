@@ -1,7 +1,7 @@
 export const taskTranslations: Readonly<Record<string, string>> = {
   'Make S3 the leader': '让 S3 成为领导者',
-  'The first server whose election timer runs out asks the others for their votes. The menu of a server can make it run out now.':
-    '选举定时器最先到期的服务器会向其他服务器请求选票。服务器的菜单可以让它立即到期。',
+  'The first server whose election timer runs out asks the others for their votes. Click a server and choose “Time out now”.':
+    '选举定时器最先到期的服务器会向其他服务器请求选票。点击一台服务器，让它立即超时。',
   'S3 leads, because a majority voted for it in a newer term.': 'S3 成为领导者，因为多数派在更新的任期里投票给了它。',
   'Let the followers elect a new leader by themselves': '让跟随者自己选出新的领导者',
   'A follower starts an election when it has not heard from the leader for a while.':
