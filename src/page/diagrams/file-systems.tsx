@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { type FileSharingCosts, measureFileSharingCosts } from '../../engine/safety/file-costs.ts';
 import { loadSceneScenario } from '../../run/scenario/scene.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
+import { LoadingPlaceholder } from '../controls/error-boundary.tsx';
 import { useText } from '../store/text.ts';
 
 const SCENE = 'who-has-the-file';
@@ -30,9 +31,9 @@ export default function FileSystemComparison() {
   }, []);
   const { lessonTexts, lessons } = useText();
   const { filesTable: labels } = lessonTexts;
-  if (rows.length === 0) return null;
+  if (rows.length === 0) return <LoadingPlaceholder />;
   return (
-    <table className="file-systems">
+    <table>
       <caption>{labels.title}</caption>
       <thead>
         <tr>

@@ -30,7 +30,7 @@ export default function ProcessesView() {
   const [names, ...fields] = columns.filter(({ head }) => isDebugging || !omitted.includes(head));
   const money = asking ? null : sumMoney(world);
   return (
-    <AutoFitBox className="processes">
+    <AutoFitBox className={isCompared ? 'processes file-systems' : 'processes'}>
       {isCompared && <FileSystemComparison />}
       <table hidden={isCompared && !isDebugging}>
         <thead>
