@@ -3,7 +3,7 @@
 //
 // - start: a first visit with the CPU throttled four times.
 // - tasks: the longest main-thread task of each interaction, in five runs of 160,000 events, or in the run of RUN=FILE.
-// - search: the time from the last key to the first hits, in a run of a million events.
+// - search: the time from the last key to the first hits, and between frames while scrolling, in a million events.
 //
 // The page is served compressed, at 1.6 Mbit/s with 150 ms of latency. The server does the throttling, because the
 // browser would not throttle its service worker.
@@ -287,6 +287,16 @@ async function tasks() {
   for (const [what, figures] of rows) printRow(what, figures);
 }
 
+/** Runs in the page: scrolls a little in each of 120 frames, and returns the times between them in ms. */
+async function scrollUp(scroller) {
+  const frames = [];
+  while (frames.length <= 120) {
+    frames.push(await new Promise(requestAnimationFrame));
+    scroller.scrollTop -= 60;
+  }
+  return frames.slice(1).map((ms, nth) => Math.round(ms - frames[nth]));
+}
+
 async function search() {
   const page = await openWarmPage('#/scene/split-vote');
   await (await prepareOpen(page, createScenario('Load', [LOAD, crash(60_000, 'leader')])))();
@@ -307,6 +317,11 @@ async function search() {
     await rest(500);
     printRow(words, await timed(page, () => field.fill(words), '.story-hits'));
   }
+  await field.fill('');
+  await page.getByLabel('every event').check();
+  await rest(1000);
+  const gaps = await page.locator('.story-scroll').evaluate(scrollUp);
+  printRow('between frames while scrolling, median and longest', `${median(gaps)} and ${Math.max(...gaps)} ms`);
   await page.close();
 }
 

@@ -55,7 +55,7 @@ export function useEventSearch(timeline: Timeline, firstStep: number, lastStep: 
   const findFirst = (step: number): number => lowerBound(0, found.length, (nth) => (found[nth]?.step ?? 0) < step);
   const [from, to] = [findFirst(firstStep), findFirst(lastStep + 1)];
   const hits = useMemo(
-    () => (search === null ? NO_HITS : found.slice(from, to).map(search.toListed)),
+    () => (search === null || from === to ? NO_HITS : found.slice(from, to).map(search.toListed)),
     [search, found, from, to],
   );
   const go = (direction: 1 | -1): void => {

@@ -1,4 +1,4 @@
-import type { HTMLAttributes, KeyboardEvent, MouseEvent, PointerEvent } from 'react';
+import { type HTMLAttributes, type KeyboardEvent, type MouseEvent, memo, type PointerEvent } from 'react';
 import { US_PER_MS } from '../../base/time.ts';
 import type { TraceEvent } from '../../engine/cluster/types.ts';
 import { getLaneX } from '../../picture/story/layout.ts';
@@ -12,11 +12,11 @@ import { createCommandContext, hasKey, isEnabled } from '../store/command.ts';
 import { getWorldAtCursor } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { appStore, pointAtStep } from '../store/store.ts';
-import { useTextContext } from '../store/text.ts';
+import { useText, useTextContext } from '../store/text.ts';
 import type { MenuTarget } from '../store/view-types.ts';
 import { getPrincipalEvents } from './principal-events.ts';
 import { findClickedLogStep, isVisible, toSheetPoint, type VisibleRange } from './story-canvas.tsx';
-import { findStepAbove, LINE_HEIGHT, type StorySheet } from './story-sheet.ts';
+import { type EventLine, findStepAbove, LINE_HEIGHT, type StorySheet } from './story-sheet.ts';
 
 /** The controls that lie over a story: its lanes, its marks, and its lines of events. */
 
@@ -62,8 +62,8 @@ function deleteOnKey(step: number, event: KeyboardEvent<HTMLElement>): void {
 }
 
 /** A mark opens its event's menu, and can be dragged and deleted. */
-function getMarkProps({ sheet, onPress }: Props, step: number): HTMLAttributes<HTMLButtonElement> {
-  const showMenu = (click: MouseEvent<HTMLElement>): void => showEventMenu(sheet.story.timeline, step, click);
+function getMarkProps(timeline: Timeline, step: number, onPress: Props['onPress']): HTMLAttributes<HTMLButtonElement> {
+  const showMenu = (click: MouseEvent<HTMLElement>): void => showEventMenu(timeline, step, click);
   return {
     'aria-haspopup': 'menu',
     onClick: showMenu,
@@ -102,8 +102,7 @@ export function Lanes({ sheet, step }: Pick<Props, 'sheet' | 'step'>) {
 }
 
 /** The ticks, diamonds and tags. Only those of the current row are tab stops. */
-export function Handles(props: Props) {
-  const { sheet, current, visible } = props;
+export function Handles({ sheet, current, visible, onPress }: Props) {
   const { text, name } = useTextContext();
   const shown = [...sheet.drawing.items.entries()]
     .filter(([, item]) => isVisible(item, visible) && listRowsOf(item.item).length > 0)
@@ -123,56 +122,70 @@ export function Handles(props: Props) {
         tabIndex={position === current ? 0 : -1}
         aria-label={label}
         title={`${label}\n${text.workbench.markHelp}`}
-        {...getMarkProps(props, step)}
+        {...getMarkProps(sheet.story.timeline, step, onPress)}
       />
     );
   });
 }
 
-/** A click on a line goes to its event. Its grip works like a mark. */
-export function EventLines(props: Props) {
-  const { sheet, step: cursorStep, visible } = props;
-  const { text, name } = useTextContext();
+/** The listed events in the visible range. */
+export function EventLines({ sheet, step: cursorStep, visible, onPress }: Props) {
+  const { shell } = useText();
   const { timeline } = sheet.story;
   const lines = sheet.lines.filter(({ top }) => isVisible({ top, bottom: top + LINE_HEIGHT }, visible));
   const steps = lines.map(({ step }) => step).sort((a, b) => a - b);
   const principals = getPrincipalEvents(timeline, steps);
-  const getEvent = (step: number, i: number): TraceEvent | null =>
-    (i < 0 ? principals[steps.indexOf(step)] : timeline.eventsOf(step)[i]) ?? null;
   if (lines.length === 0) return null;
   return (
-    <ol className="story-lines row-buttons" aria-label={text.shell.events}>
-      {lines.map(({ step, i, top }) => {
-        const event = getEvent(step, i);
-        const { title = '', sentence = '' } = event === null ? {} : text.describe(event, name);
-        const isViolation = (timeline.index.marks(step) & StepMark.violation) !== 0;
-        const go = (): void => {
-          goToStep(step);
-          if (i >= 0) appStore.getState().select({ kind: 'event', step, i });
-        };
-        return (
-          <li key={`${step}.${i}`} style={{ top, height: LINE_HEIGHT }}>
-            <Button tabIndex={-1} aria-current={step === cursorStep ? 'step' : undefined} title={sentence} onClick={go}>
-              <b>#{step}</b> <i>{Math.floor(timeline.index.atUs(step) / US_PER_MS)}</i>{' '}
-              {/* A search matches the sentence, so a hit shows it. */}
-              <span className={isViolation ? 'story-event against-raft' : 'story-event'}>
-                {i < 0 ? title : sentence}
-              </span>
-            </Button>
-            {step > 0 && (
-              <Button
-                className="story-grip"
-                tabIndex={step === cursorStep ? 0 : -1}
-                aria-label={text.workbench.change(`#${step}`)}
-                title={text.workbench.markHelp}
-                {...getMarkProps(props, step)}
-              >
-                ⋮
-              </Button>
-            )}
-          </li>
-        );
-      })}
+    <ol className="story-lines row-buttons" aria-label={shell.events}>
+      {lines.map(({ step, i, top }) => (
+        <Line
+          key={`${step}.${i}`}
+          {...{ timeline, step, i, top, onPress }}
+          event={(i < 0 ? principals[steps.indexOf(step)] : timeline.eventsOf(step)[i]) ?? null}
+          isCurrent={step === cursorStep}
+        />
+      ))}
     </ol>
   );
 }
+
+interface LineProps extends EventLine, Pick<Props, 'onPress'> {
+  readonly timeline: Timeline;
+  readonly event: TraceEvent | null;
+  readonly isCurrent: boolean;
+}
+
+/**
+ * A click on a line goes to its event, and its grip works like a mark. Memoized, so that scrolling describes only the
+ * events that come into range.
+ */
+const Line = memo(function Line({ timeline, step, i, top, event, isCurrent, onPress }: LineProps) {
+  const { text, name } = useTextContext();
+  const { title = '', sentence = '' } = event === null ? {} : text.describe(event, name);
+  const isViolation = (timeline.index.marks(step) & StepMark.violation) !== 0;
+  const go = (): void => {
+    goToStep(step);
+    if (i >= 0) appStore.getState().select({ kind: 'event', step, i });
+  };
+  return (
+    <li style={{ top, height: LINE_HEIGHT }}>
+      <Button tabIndex={-1} aria-current={isCurrent ? 'step' : undefined} title={sentence} onClick={go}>
+        <b>#{step}</b> <i>{Math.floor(timeline.index.atUs(step) / US_PER_MS)}</i>{' '}
+        {/* A search matches the sentence, so a hit shows it. */}
+        <span className={isViolation ? 'story-event against-raft' : 'story-event'}>{i < 0 ? title : sentence}</span>
+      </Button>
+      {step > 0 && (
+        <Button
+          className="story-grip"
+          tabIndex={isCurrent ? 0 : -1}
+          aria-label={text.workbench.change(`#${step}`)}
+          title={text.workbench.markHelp}
+          {...getMarkProps(timeline, step, onPress)}
+        >
+          ⋮
+        </Button>
+      )}
+    </li>
+  );
+});

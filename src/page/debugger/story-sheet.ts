@@ -12,7 +12,7 @@ export interface ListedEvent {
   readonly i: number;
 }
 
-interface EventLine extends ListedEvent {
+export interface EventLine extends ListedEvent {
   readonly top: number;
 }
 

@@ -1,4 +1,4 @@
-import { type HTMLAttributes, type PointerEvent, useEffect, useRef, useState } from 'react';
+import { type HTMLAttributes, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { findMovable, type Movable, planMove } from '../../run/timeline/move.ts';
 import { describeMove } from '../commands/edit-commands.ts';
 import { ActionEdit } from '../store/action-edit.ts';
@@ -111,11 +111,12 @@ export function useStoryDrag(sheet: StorySheet): StoryDragging {
     appStore.getState().seekTime(current.shownUs);
     void current.edit.reportLapses();
   };
+  const onPress = useCallback<StoryDragging['onPress']>((step, { button, clientY }) => {
+    press.current = button === 0 ? { step, clientY } : null;
+  }, []);
   return {
     pointer,
-    onPress: (step, { button, clientY }) => {
-      press.current = button === 0 ? { step, clientY } : null;
-    },
+    onPress,
     handlers: {
       onPointerMove,
       onPointerUp: () => end(false),

@@ -31,7 +31,10 @@ export function listActionsInRunOrder(timeline: Timeline): PlannedAction[] {
 
 /** Maps each action to the step in which it was applied, or first applied if it repeats. */
 export function getFirstStepByAction({ appliedActions }: Timeline): ReadonlyMap<ClusterAction, number> {
-  return new Map(appliedActions.map(({ action, step }) => [action, step] as const).reverse());
+  // A repeating action can have been applied 100,000 times, so this allocates nothing for a repetition.
+  const steps = new Map<ClusterAction, number>();
+  for (const { action, step } of appliedActions) if (!steps.has(action)) steps.set(action, step);
+  return steps;
 }
 
 export interface EditedRun {
