@@ -26,12 +26,13 @@ import { formatScenario } from '../../run/scenario/format.ts';
 import type { LinkToolRequest } from '../../run/scenario/handwritten-link.ts';
 import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import { getHostLabel, type Scenario, serverCount } from '../../run/scenario/types.ts';
+import { findUnusedInput } from '../../run/scenario/unused-input.ts';
 import { affectsLivenessOnly } from '../../run/search/methods.ts';
 import { tellCounterexample } from '../../run/story/counterexample.ts';
 import { listStopsReachedBy } from '../../run/timeline/stop-finder.ts';
 import { Timeline } from '../../run/timeline/timeline.ts';
 import { startJob } from '../../runner/background-job.ts';
-import { describeQueryError } from '../../texts/describe/problems.ts';
+import { describeQueryError, describeUnusedInput } from '../../texts/describe/problems.ts';
 import { formatCounterexample } from '../../texts/describe/story/transcript.ts';
 import { describeDecisiveEvent, describeExhaustiveCoverage } from './describe.ts';
 import { runJudgeCommand } from './judge-command.ts';
@@ -309,6 +310,15 @@ function buildTask(
     start === null && (aim.kind === 'anyRule' || (aim.kind === 'rule' && !affectsLivenessOnly(breaking)));
   if (breaking !== null && mayChoose) return { ...createBrokenRuleSearchTask(breaking, aim), seed };
   const scenario = breaking === null ? file : { ...file, broken: [...new Set([...(file.broken ?? []), breaking])] };
+  // The file's own idle rules were reported when it was read.
+  const idle = findUnusedInput(scenario).filter(
+    (input) => input.kind === 'brokenRule' && !file.broken?.includes(input.rule),
+  );
+  printDiagnostics(
+    idle.map((input) => `--break: ${describeUnusedInput(input, en)}`),
+    io,
+    'note',
+  );
   const run = openClusterRun(scenarioToSpec(scenario));
   while (start !== null && run.step < start.steps && run.advance(start.atUs))
     showRunProgress(io, run.step, run.nowUs, start.atUs);

@@ -42,3 +42,9 @@ it('refuses a search link whose goal it does not understand', async () => {
   const { exit, errors } = await runCliInMemory(['search', '#/search?find=trouble', '--seconds', '1']);
   expect([exit, errors]).toEqual([2, expect.stringContaining('find=trouble: expected')]);
 });
+
+it('says that --break changes nothing in a cluster that lacks the feature', async () => {
+  const line = ['search', 'a.json', '--break', 'preVotesCount', '--property', 'sometimes(S1.currentTerm == 0)'];
+  const { errors } = await runCliInMemory(line, { 'a.json': { servers: 3 } });
+  expect(errors).toMatch(/note: --break: .*preVotesCount.*preVote/);
+});
