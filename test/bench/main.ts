@@ -305,16 +305,10 @@ function benchStory(): void {
     const times = Array.from({ length: 31 }, (_, nth) => timed(() => tell(30_000 * nth + 10_750, 500)).ms);
     const figure = `${median(times).toFixed(1)} / ${percentile(times, 1).toFixed(1)}`;
     print(`story, ${name}: 500 events around the cursor, median / worst (ms)`, figure);
-    const retained: unknown[] = [];
+    // Memory is not measured: a story evicts cached blocks of earlier ones, which skews the heap's growth.
     for (const steps of [10_000, 100_000]) {
-      const before = heapBytes();
-      const { ms, value } = timed(() => tell(5 * steps, steps));
-      retained.push(value);
-      const bytes = (heapBytes() - before) / steps;
-      print(
-        `story, ${name}: ${steps} events, µs / bytes per event`,
-        `${((1000 * ms) / steps).toFixed(1)} / ${bytes.toFixed(0)}`,
-      );
+      const { ms } = timed(() => tell(5 * steps, steps));
+      print(`story, ${name}: ${steps} events, µs per event`, ((1000 * ms) / steps).toFixed(1));
     }
   }
 }
