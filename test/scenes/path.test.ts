@@ -17,8 +17,9 @@ describe('the course', async () => {
   it.each([
     [/\bterm\b/, /is called a term/],
     [/\bcommit/, /is committed, which means/],
-    [/\bheartbeat/, /heartbeats: regular messages/],
+    [/\bheartbeat/, /heartbeats tell the others that it is still there/],
     [/\bvotedFor/, /votedFor shows/],
+    [/\bAppendEntries/, /sends entries in AppendEntries messages/],
     [/\bcommitIndex/, /the index of its last committed entry/],
   ])('explains %s where it first uses it', (word, explanation) => {
     expect(texts.find((text) => word.test(text))).toMatch(explanation);

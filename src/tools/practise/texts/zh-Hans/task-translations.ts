@@ -82,7 +82,7 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'Leaders of two terms wrote at the same index. At most one of these entries will ever be committed.':
     '两个任期的领导者写了同一个索引。这两个条目最多只有一个会被提交。',
   'Make a server remove an entry from its log': '让一台服务器从日志中移除条目',
-  'A follower removes an entry only when the leader sends another one for the same index.':
+  'A follower removes entries only when the leader sends a different one for an index that it already has.':
     '只有领导者为同一个索引发来另一个条目时，跟随者才会移除条目。',
   'The leader has another entry at this index, and its log counts. The removed entry was never committed.':
     '领导者在这个索引有另一个条目，而一切以它的日志为准。被移除的条目从未提交。',
@@ -104,8 +104,8 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'Each candidate has two votes and needs three. This term has no leader, and random timeouts decide the next one.':
     '两位候选人各有两票，却都需要三票。这个任期没有领导者，随机的超时会决定下一个任期。',
   'Get an entry of term 1 onto a majority, and then replace it': '让任期 1 的条目到达多数派，然后替换它',
-  'This is Figure 8. Cut off S1 and S2, and write to S1. Write to the next leader too, and cut it off instead, before its entry spreads. Let the old entry reach a majority, and then bring that leader back.':
-    '这就是图 8。隔离 S1 和 S2，并向 S1 写入。再向下一位领导者写入，并在它的条目传开之前隔离它。让旧条目到达多数派，然后让那位领导者回来。',
+  'This is Figure 8. Cut off S1 and S2, and write to S1. Write to the second leader too, and at once cut off only that one. Let a third leader copy the entry of S1 to a majority. Then cut off only the third.':
+    '这就是图 8。隔离 S1 和 S2，并向 S1 写入。再向第二位领导者写入，并立即改为只隔离它。让第三位领导者把 S1 的条目复制到多数派。然后改为只隔离第三位领导者。',
   'A majority stored the entry, and it was still replaced. So a leader must not commit an older entry by counting its copies.':
     '多数派存有这个条目，它仍然被替换了。所以领导者不能靠数副本来提交旧条目。',
   'Votes are not written to disk here. Get two leaders in term 2': '这里投票不写入磁盘。让任期 2 出现两个领导者',
