@@ -1,15 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import LAYERS from '../../scripts/layers.json' with { type: 'json' };
-import PAGE_FOLDERS from '../../scripts/page-folders.json' with { type: 'json' };
 import { BROKEN_RULES, type BrokenRuleName, getBrokenRule } from '../../src/engine/broken-rules/broken-rules.ts';
 import { INVARIANTS } from '../../src/engine/safety/invariants.ts';
-import { buildHelpText } from '../../src/package/cli/command.ts';
 import { getRuleCode, getRuleSources, type RuleName } from '../../src/raft/rules/catalog.ts';
 import { rules } from '../../src/raft/rules.ts';
 import { SWITCH_NAMES, SWITCHES } from '../../src/raft/switches.ts';
 import { FACT_FIELDS } from '../../src/run/scenario/facts.ts';
 import { PRESETS } from '../../src/run/scenario/presets.ts';
-import { TOOL_CLI_COMMANDS } from '../../src/tools/commands.ts';
 import { RAFT_DEVIATION_KINDS } from '../../src/tools/diagnose/model/own-raft/findings.ts';
 
 /**
@@ -22,15 +19,13 @@ const TABLES: { readonly [name: string]: () => string } = {
   broken: brokenTable,
   switches: switchesTable,
   events: eventsTable,
-  layers: () => foldersTable('Layer', LAYERS),
-  page: () => foldersTable('Folder', PAGE_FOLDERS),
-  usage: () => `\`\`\`\n${buildHelpText(TOOL_CLI_COMMANDS)}\n\`\`\``,
+  layers: layersTable,
 };
 
-function foldersTable(heading: string, folders: Readonly<Record<string, string>>): string {
+function layersTable(): string {
   return table(
-    [heading, 'Contents'],
-    Object.entries(folders).map(([name, contents]) => [`\`${name}\``, contents]),
+    ['Layer', 'Contents'],
+    Object.entries(LAYERS).map(([name, contents]) => [`\`${name}\``, contents]),
   );
 }
 
@@ -40,7 +35,6 @@ export const PAGES_WITH_TABLES = [
   'docs/raft.md',
   'docs/scenario-format.md',
   'docs/traces.md',
-  'docs/cli.md',
 ] as const;
 
 export function regenerateTables(page: string): string {

@@ -23,7 +23,7 @@ or one of its variants, as in scene:figure-8/off. With --strict, warnings about 
 stands in for --at, and run plays at least that far.`;
 
 /** Returns the text that --help prints. */
-export function buildHelpText(toolSubcommands: readonly Subcommand[]): string {
+function buildHelpText(toolSubcommands: readonly Subcommand[]): string {
   return `Raftlight plays Raft clusters: on a page in your browser, or here without one.
 
 raftlight [FILE]                       opens the page, with this scenario if there is one
