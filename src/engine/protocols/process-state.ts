@@ -10,6 +10,11 @@ export function isEmptyChordPosition(values: ProcessValues): boolean {
   return String(values['successors'] ?? ' ') === '';
 }
 
+/** Returns whether a process takes part, which all do but the empty Chord positions where no node is trying to join. */
+export function takesPart(values: ProcessValues): boolean {
+  return !isEmptyChordPosition(values) || String(values['pending']) !== '';
+}
+
 /**
  * Returns the values that Paxos has chosen, judging by the servers' state: those that were learnt, and any that a
  * majority has accepted under the same number, even if no server knows it yet. There must never be more than one.

@@ -10,6 +10,7 @@ import {
   type SpaceTimeDrawing,
 } from '../../picture/figure/diagram.ts';
 import { withoutIdleMessages } from '../../picture/figure/idle-messages.ts';
+import { drawInitialStamp } from '../../picture/figure/stamps.ts';
 import { listLaneAddresses } from '../../picture/figure/subject.ts';
 import { distance, type Point, type Size } from '../../picture/layout/point.ts';
 import {
@@ -80,7 +81,9 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const right = Math.max(left + 40, size.width - 10);
   const claims = useAppState((state) => state.claims).length;
   const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right });
-  const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
+  // A stop before the first event lies beyond the end of the run so far, and the lanes must reach it.
+  const endUs = useAppState((state) => Math.max(paced.timeline.endUs, state.playing ? 0 : state.cursor.atUs));
+  const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, endUs] : [paced.step, nowUs];
   const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
   const { timeline, step, window } = shown;
   const frame = useMemo(
@@ -126,6 +129,12 @@ function Diagram() {
   const effects = showsFuture ? ofSelected : null;
   const { fromUs, spanUs } = frame.window;
   const { hosts } = timeline.worldAt(step);
+  const initialStamps = hosts
+    .filter(
+      ({ address, state }) =>
+        state.kind === 'process' && findAdjacentStepOfHost(timeline, address, step + 1, -1) === null,
+    )
+    .flatMap(({ address }) => drawInitialStamp(frame, address, stamps));
   return (
     <div className="st-panel">
       {hasPaneControls && (
@@ -156,6 +165,7 @@ function Diagram() {
           <MemoizedMarks marks={picture.marks} />
           {!playing && <DiagramHighlights {...{ frame, timeline, step, slants }} cones={ofSelected} />}
           <MemoizedMarks marks={picture.labels} />
+          <SvgMarks marks={initialStamps} />
           {!asking && <ClaimRows frame={frame} timeline={timeline} />}
           <g>
             {frame.addresses

@@ -1,5 +1,6 @@
 import './live-picture.css';
 import { type CSSProperties, Fragment, type TouchEvent, useRef } from 'react';
+import { takesPart } from '../../engine/protocols/process-state.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
 import { LegendButton } from '../cluster/legend-button.tsx';
 import { ActionBar } from '../commands/action-bar.tsx';
@@ -27,7 +28,8 @@ const LONG_LOG_ENTRIES = 8;
 
 function countTableRows(state: AppStore): number {
   const world = getWorldAtCursor(state);
-  return state.scenario.lesson === undefined ? listLogRows(world).length : world.hosts.length;
+  if (state.scenario.lesson === undefined) return listLogRows(world).length;
+  return world.hosts.filter((host) => host.state.kind === 'process' && takesPart(host.state.values)).length;
 }
 
 function hasLongLogs(state: AppStore): boolean {

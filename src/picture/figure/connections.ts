@@ -6,6 +6,7 @@ import { messageProgressAt } from '../../engine/simulation/world.ts';
 import {
   type ClusterLayout,
   getAreasOccupiedByHosts,
+  getHostClearance,
   getHostPosition,
   getLinkBetween,
   getPathBetweenHosts,
@@ -129,7 +130,7 @@ function placeCutSign(route: MessagePath, isBothWays: boolean, taken: OccupiedAr
 }
 
 /** Path options for the line that shows where a message travelled. It has the same sideways offset as the message. */
-const TRACE = { half: 3, ahead: 0, aside: MESSAGE_LANE_OFFSET };
+export const TRACE_CLEARANCE = { half: 3, ahead: 0, aside: MESSAGE_LANE_OFFSET };
 
 /** Draws what an event did to a message: the path by which it arrived, or the path up to a cross where it was lost. */
 export function drawMessageTrace(
@@ -139,7 +140,7 @@ export function drawMessageTrace(
 ): FigureMark[] {
   if (fact.type !== 'MessageReceived' && fact.type !== 'MessageLost') return [];
   const { from, to, message } = fact.envelope;
-  const route = getPathBetweenHosts(scene, from, to, TRACE);
+  const route = getPathBetweenHosts(scene, from, to, TRACE_CLEARANCE);
   if (fact.type === 'MessageReceived') {
     // A lookup's hops have their own arrows.
     if (message.type === 'Telling' && 'isHolder' in message.values && message.values['ask'] !== 'FINGER') return [];
@@ -197,7 +198,9 @@ export function drawHostPointers(
     const asked = getAwaitedServer(state);
     return asked === undefined ? [] : [strokedPathMark(pathTo(asked), WAITING)];
   }
-  if (!up || state.kind !== 'process') return [];
+  if (state.kind !== 'process') return [];
+  // A line between neighbours belongs to both, so it outlasts a crash of the one that draws it.
+  if (!up && !('neighbours' in state.values)) return [];
   const { ring } = scene;
   const { successors, fingers = [] } = state.values as Partial<ChordNode>;
   const hasArrow = successors !== undefined;
@@ -208,13 +211,17 @@ export function drawHostPointers(
   };
   const own = getHostPosition(scene, address);
   const trim = (SERVER_RADIUS + 4) * ring.scale;
+  const toRim = { half: trim - getHostClearance(address, ring), ahead: 0, aside: 0 };
   const lines = listKnownPeers(state.values, address).map((other): FigureMark => {
     if (other === address)
       return { kind: 'circle', ...polarToPoint(own, -trim, getOutwardAngle(ring, own)), radius: 12, ...style };
+    // A straight line behind a third process would seem to end there.
+    if (!hasArrow)
+      return strokedPathMark(formatTravelledPath(getPathBetweenHosts(scene, address, other, toRim), 1), style);
     const { start, end } = createMessagePath(own, getHostPosition(scene, other), {
       trimStart: trim,
       trimEnd: trim,
-      aside: hasArrow ? 4 : 0,
+      aside: 4,
     });
     return { kind: 'line', points: [start, end], hasArrow, ...style };
   });

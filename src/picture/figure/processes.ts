@@ -1,5 +1,6 @@
 import { formatFixedMs } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
+import { takesPart } from '../../engine/protocols/process-state.ts';
 import type { Messages } from '../../texts/index.ts';
 import type { HostNamer } from '../../texts/types.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
@@ -88,8 +89,7 @@ function listProcessRows({ hosts }: World, { fieldsOf }: Messages, name: HostNam
   return hosts.flatMap((host) => {
     if (host.state.kind !== 'process') return [];
     const { values, leads } = host.state;
-    const isOutside = String(values['successors'] ?? ' ') === '' && String(values['pending']) === '';
-    return isOutside ? [] : [{ host, leads, fields: new Map(fieldsOf(values, name)) }];
+    return takesPart(values) ? [{ host, leads, fields: new Map(fieldsOf(values, name)) }] : [];
   });
 }
 

@@ -1,11 +1,14 @@
 import { type Address, isClient } from '../../engine/simulation/types.ts';
 import { formatVectorClock, getLogicalClocks } from '../../run/timeline/causality.ts';
 import { getLaneY, type SpaceTimeFrame, timeToX, type VisibleStepRange } from '../layout/space-time.ts';
+import type { FigureMark } from './mark.ts';
 import type { FigureInput } from './subject.ts';
 
 /** If more events than this are visible, they get no individual dots or timestamps. */
 const MAX_LABELLED_EVENTS = 600;
 const LETTER_WIDTH = 7.8;
+/** A label ends this far before its dot, so that the cursor's line does not cross its last digit. */
+const CURSOR_GAP = 3;
 /** Vertical offset from a lane to the baseline of a label above it. */
 const ABOVE = -12;
 /** Vertical offset from a lane to the baseline of a label below it. */
@@ -20,7 +23,7 @@ export interface DiagramEventDot {
   /** The event's name and timestamp, such as `c (2,1,0)`. Empty if there is no space. */
   readonly label: string;
   /**
-   * The label's right edge. The label ends at the event's dot, because the area to the right of the current event
+   * The label's right edge. The label ends before the event's dot, because the area to the right of the current event
    * represents the future.
    */
   readonly endX: number;
@@ -49,7 +52,7 @@ export function layOutEventDots(
     if (!frame.addresses.includes(address) || x < frame.left || x > frame.right) return [];
     const fullLabel = [event.name, event.stamp].filter(Boolean).join(' ');
     const width = fullLabel.length * LETTER_WIDTH;
-    const endX = Math.max(frame.left + width, x + 5);
+    const endX = Math.max(frame.left + width, x - CURSOR_GAP);
     const y = lineY(address);
     // A message arriving from above would cross a label above the lane.
     const sides = fromAbove.has(step) && frame.laneGap >= 2 * BELOW ? [BELOW, ABOVE] : [ABOVE, BELOW];
@@ -58,6 +61,14 @@ export function layOutEventDots(
     if (label !== '') ends.set(`${address} ${side}`, endX);
     return [{ step, x, y, label, endX, labelY: y + (side ?? 0) }];
   });
+}
+
+/** Draws the timestamp with which a process begins, below the name of its lane. */
+export function drawInitialStamp(frame: SpaceTimeFrame, address: Address, stamps: StampSource['stamps']): FigureMark[] {
+  if (stamps === 'none' || frame.laneGap < 2 * BELOW) return [];
+  const text = stamps === 'lamport' ? '0' : formatVectorClock({ vector: new Map() }, frame.addresses);
+  const x = Math.max(0, frame.left - 16 - text.length * LETTER_WIDTH);
+  return [{ kind: 'text', x, y: getLaneY(frame, address) + BELOW, text, size: 13, isCode: true, hasHalo: true }];
 }
 
 interface StampedEvent {

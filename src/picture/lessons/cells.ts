@@ -13,7 +13,7 @@ export interface Cell {
 
 const FONT_SIZE = 13;
 const CELL_HEIGHT = 20;
-const CAPTION_HEIGHT = 17;
+const CAPTION_HEIGHT = 19;
 
 const LOOKS = {
   solid: { fill: 'text' },
@@ -35,7 +35,7 @@ export function buildCellRow(cells: readonly Cell[], caption = ''): Annotation {
       ...(label === '' ? [] : [labelAt(middle, label, FONT_SIZE, { ink: look === 'solid' ? 'paper' : 'text' })]),
     ];
   });
-  if (caption !== '') marks.push(captionAt(0, top - 9, caption, { size: FONT_SIZE, anchor: 'middle', hasHalo: true }));
+  if (caption !== '') marks.push(captionAt(0, top - 11, caption, { size: FONT_SIZE, anchor: 'middle', hasHalo: true }));
   return { width: Math.max(rowWidth, estimateTextWidth(caption, FONT_SIZE)), height, marks };
 }
 

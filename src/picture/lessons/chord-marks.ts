@@ -1,6 +1,6 @@
+import type { TraceEvent } from '../../engine/cluster/types.ts';
 import type { ChordNode } from '../../engine/protocols/chord-ring.ts';
 import type { Address } from '../../engine/simulation/types.ts';
-import type { Timeline } from '../../run/timeline/timeline.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import type { AnnotationLayout } from '../figure/annotations.ts';
 import type { LessonMoment } from '../figure/cluster.ts';
@@ -11,40 +11,40 @@ import { createMessagePath } from '../layout/message-path.ts';
 import { interpolatePoint, ORIGIN } from '../layout/point.ts';
 import { SERVER_RADIUS } from '../layout/ring.ts';
 import { buildCellRow } from './cells.ts';
+import { listRecentEvents, sinceLatestOrder } from './recent-events.ts';
 
-/** A lookup stays in the picture for this many steps, unless another one replaces it. */
-const LOOKUP_STEPS = 60;
-
-/** Returns the nodes that the latest lookup of a user has visited, or none if a join or nothing came last. */
-function findLatestLookup(timeline: Timeline, step: number): readonly Address[] {
+/** Returns the nodes that a user's lookup or join has visited. */
+function findVisitedNodes(events: readonly TraceEvent[]): readonly Address[] {
   let way: readonly Address[] = [];
-  timeline.visitEvents(Math.max(1, step - LOOKUP_STEPS), step, (_, events) => {
-    for (const { fact } of events) {
-      if (fact.type === 'OrderGiven' || fact.type === 'Crashed') way = [];
-      if (fact.type !== 'MessageReceived' || fact.envelope.message.type !== 'Telling') continue;
-      const { ask, way: visited } = fact.envelope.message.values;
-      if (Array.isArray(visited) && ask !== 'FINGER') way = visited as readonly Address[];
-    }
-  });
+  for (const { fact } of events) {
+    if (fact.type !== 'MessageReceived' || fact.envelope.message.type !== 'Telling') continue;
+    const { ask, way: visited } = fact.envelope.message.values;
+    if (Array.isArray(visited) && ask !== 'FINGER') way = visited as readonly Address[];
+  }
   return way;
 }
 
 /** Puts each key at its place on the circle, and returns the numbered hops of the latest lookup. */
 export function addChordMarks(
   notes: AnnotationLayout,
-  { world, timeline, step }: LessonMoment,
+  moment: LessonMoment,
   { scene, name, text }: ClusterDrawContext,
 ): FigureMark[] {
-  for (const { address, state } of world.hosts.filter(({ up }) => up)) {
+  const events = sinceLatestOrder(listRecentEvents(moment));
+  // Nodes store only keys, so a name is known only while it is being looked up.
+  const [hashed] = events.flatMap(({ fact }) => (fact.type === 'Did' && fact.deed === 'hashes' ? [fact.values] : []));
+  for (const { address, state } of moment.world.hosts.filter(({ up }) => up)) {
     const { keys = [] }: Partial<ChordNode> = state.kind === 'process' ? state.values : {};
     for (const [key, value] of keys) {
       const cells = [{ label: `${key} = ${value}`, look: 'solid' }] as const;
-      // The process with address n stands at place n - 1.
       const caption = fillTemplate(text.lessonTexts.storedAt, { node: name(address) });
-      notes.add(key + 1, 'chord-key', [buildCellRow(cells, caption), buildCellRow(cells)]);
+      const named = hashed?.['key'] === key ? [`${String(hashed['name'])} ${caption}`] : [];
+      const forms = [...named, caption, ''].map((words) => buildCellRow(cells, words));
+      // The process with address n stands at place n - 1.
+      notes.add(key + 1, 'chord-key', forms);
     }
   }
-  const way = findLatestLookup(timeline, step);
+  const way = findVisitedNodes(events);
   const trim = (SERVER_RADIUS + 5) * scene.ring.scale;
   return way.slice(1).flatMap((to, nth): FigureMark[] => {
     const from = way[nth] ?? to;

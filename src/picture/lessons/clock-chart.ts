@@ -1,10 +1,12 @@
 import { formatMs, US_PER_MS, US_PER_SECOND } from '../../base/time.ts';
 import type { ClusterHost, World } from '../../engine/cluster/types.ts';
 import { readClockAt } from '../../engine/simulation/clock.ts';
+import type { Address } from '../../engine/simulation/types.ts';
+import { messagesInFlight } from '../../engine/simulation/world.ts';
 import { fillTemplate } from '../../texts/text.ts';
 import { type Figure, type FigureMark, labelAt } from '../figure/mark.ts';
 import { captionAt, type FigureInput, horizontalLine, verticalLine } from '../figure/subject.ts';
-import type { Point, Size } from '../layout/point.ts';
+import { interpolatePoint, type Point, type Size } from '../layout/point.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 
 /** The chart of the clock lessons: how far each process's clock is ahead of the true time, over time. */
@@ -19,6 +21,10 @@ interface Sample {
 
 const FONT_SIZE = 14;
 const LINE_HEIGHT = 18;
+/** How far a label stands above or below a line. */
+const LABEL_OFFSET = 15;
+/** Wide enough for the usual labels, so that the time axis keeps its length when they change. */
+const MIN_LABEL_WIDTH = 100;
 /** Colour means term, so the lines differ in their dashes. */
 const DASHES: readonly (readonly number[] | undefined)[] = [undefined, [9, 4], [2, 4], [9, 4, 2, 4]];
 /** The vertical axis covers at least this much in both directions, so that a slow drift looks slow. */
@@ -51,10 +57,23 @@ function sampleClocks({ timeline, step, atUs, fromUs }: ChartInput): Sample[][] 
   return clocks;
 }
 
-function formatAhead(us: number): string {
+function formatAmount(us: number): string {
   const isLong = Math.abs(us) >= US_PER_SECOND;
-  const amount = Math.round((10 * Math.abs(us)) / (isLong ? US_PER_SECOND : US_PER_MS)) / 10;
-  return `${amount === 0 ? '' : us > 0 ? '+' : '−'}${amount} ${isLong ? 's' : 'ms'}`;
+  return `${Math.round((10 * Math.abs(us)) / (isLong ? US_PER_SECOND : US_PER_MS)) / 10} ${isLong ? 's' : 'ms'}`;
+}
+
+const NO_AMOUNT = formatAmount(0);
+
+function formatAhead(us: number): string {
+  const amount = formatAmount(us);
+  return amount === NO_AMOUNT ? amount : `${us > 0 ? '+' : '−'}${amount}`;
+}
+
+/** Returns the latest correction that is on its way to a process, or undefined if there is none. */
+function findCorrectionUs(world: World, address: Address): number | undefined {
+  return messagesInFlight(world)
+    .flatMap(({ to, message }) => (to === address && message.type === 'Telling' ? [message.values['byUs']] : []))
+    .findLast((byUs) => typeof byUs === 'number');
 }
 
 /** Moves labels apart vertically, keeping their order and staying above `bottom`. */
@@ -74,16 +93,23 @@ function spreadLabels(heights: readonly number[], bottom: number): number[] {
 export function buildClockChart(input: ChartInput, size: Size, untilUs = input.atUs): Figure {
   const { timeline, step, fromUs, name, text } = input;
   const { chart } = text.lessonTexts;
-  const { hosts } = timeline.worldAt(step);
+  const world = timeline.worldAt(step);
   const clocks = sampleClocks(input);
   const latest = clocks.map((samples) => samples.at(-1)?.aheadUs ?? 0);
-  const labels = hosts.map(({ address }, nth) => `${name(address)} ${formatAhead(latest[nth] ?? 0)}`);
-  const apart = text.lessons.apart(formatMs(Math.round(Math.max(...latest) - Math.min(...latest))));
+  const labels = world.hosts.flatMap(({ address }, clock) => {
+    const reading = { clock, words: `${name(address)} ${formatAhead(latest[clock] ?? 0)}`, ink: 'text' } as const;
+    const byUs = findCorrectionUs(world, address);
+    if (byUs === undefined) return [reading];
+    const words = fillTemplate(chart.correction, { amount: formatAhead(byUs) });
+    return [reading, { clock, words, ink: 'accent-text' } as const];
+  });
+  const amount = formatAmount(Math.max(...latest) - Math.min(...latest));
+  const apart = amount === NO_AMOUNT ? chart.agree : fillTemplate(chart.apart, { amount });
 
   const all = clocks.flat().map(({ aheadUs }) => aheadUs);
   const high = Math.max(MIN_REACH_US, ...all);
   const low = Math.min(-MIN_REACH_US, -high / 8, ...all);
-  const labelWidth = Math.max(90, ...labels.map((label) => estimateMaxTextWidth(label, FONT_SIZE)));
+  const labelWidth = Math.max(MIN_LABEL_WIDTH, ...labels.map(({ words }) => estimateMaxTextWidth(words, FONT_SIZE)));
   const box = { left: 6, right: size.width - labelWidth - 12, top: 38, bottom: size.height - 50 };
   const toPoint = ({ atUs, aheadUs }: Sample): Point => ({
     x: box.left + ((atUs - fromUs) / Math.max(1, untilUs - fromUs)) * (box.right - box.left),
@@ -93,7 +119,7 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
   const lines = clocks.map((samples) => samples.map(toPoint));
   const ends = lines.map((points) => points.at(-1) ?? { x: box.left, y: zero });
   const labelYs = spreadLabels(
-    ends.map(({ y }) => y),
+    labels.map(({ clock }) => ends[clock]?.y ?? zero),
     box.bottom,
   );
   const small = { size: FONT_SIZE - 1 };
@@ -106,17 +132,20 @@ export function buildClockChart(input: ChartInput, size: Size, untilUs = input.a
     ...lines.flatMap((points, nth): FigureMark[] => {
       const dash = DASHES[nth % DASHES.length];
       const end = ends[nth] as Point;
-      const style = { size: FONT_SIZE, ink: 'text', isStrong: true, hasHalo: true, className: 'clock-name' } as const;
       return [
         { kind: 'line', points, stroke: 'text', thickness: 2, ...(dash && { dash }) },
         { kind: 'circle', ...end, radius: 3.5, fill: 'text' },
-        captionAt(end.x + 10, labelYs[nth] ?? end.y, labels[nth] ?? '', style),
       ];
+    }),
+    ...labels.map(({ clock, words, ink }, nth) => {
+      const style = { size: FONT_SIZE, ink, isStrong: ink === 'text', hasHalo: true, className: 'clock-name' };
+      return captionAt((ends[clock] as Point).x + 10, labelYs[nth] ?? zero, words, style);
     }),
     ...drawNamedEvents(input, toPoint, zero, box.bottom),
     captionAt(box.left, size.height - 11, apart, { size: FONT_SIZE, ink: 'text' }),
   ];
-  const description = [labels.join(text.betweenNames), apart].join(text.fullStop + text.betweenSentences);
+  const readings = labels.map(({ words }) => words).join(text.betweenNames);
+  const description = [readings, apart].join(text.fullStop + text.betweenSentences);
   return { title: chart.title, description, ...size, marks };
 }
 
@@ -127,26 +156,40 @@ function drawNamedEvents(
   zero: number,
   bottom: number,
 ): FigureMark[] {
-  const marks: FigureMark[] = [];
-  const points = new Map<number, Point>();
+  const { chart } = text.lessonTexts;
+  const arrows: FigureMark[] = [];
+  const named: { readonly atUs: number; readonly point: Point; readonly label: string; otherY: number }[] = [];
+  const drawLabel = ({ x, y }: Point, label: string): FigureMark =>
+    labelAt({ x: x - 4, y: Math.min(bottom, y) }, label, FONT_SIZE, {
+      anchor: x > 134 ? 'end' : 'start',
+      ink: 'accent-text',
+      hasHalo: true,
+    });
   timeline.visitEvents(Math.max(1, timeline.index.stepAt(fromUs) + 1, step - MAX_STEPS), step, (current, events) => {
     const reading = events.map(({ fact }) => fact).find((fact) => fact.type === 'Did' && fact.deed === 'readsClock');
     if (reading?.type !== 'Did') return;
     const atUs = timeline.index.atUs(current);
     const us = Number(reading.values['us']);
     const point = toPoint({ atUs, aheadUs: us - atUs });
-    points.set(atUs, point);
-    const received = events.map(({ fact }) => fact).find((fact) => fact.type === 'MessageReceived');
-    const sent = received && points.get(received.envelope.sentAtUs);
-    if (sent) marks.push({ kind: 'line', points: [sent, point], stroke: 'accent', thickness: 1.5, hasArrow: true });
+    const envelope = events.map(({ fact }) => fact).find((fact) => fact.type === 'MessageReceived')?.envelope;
+    const cause = named.findLast((event) => event.atUs === envelope?.sentAtUs);
     const time = text.lessons.time(String(Math.round(us / 100) / 10));
-    const label = fillTemplate(text.lessonTexts.chart.event, { event: reading.event, time });
-    // A label faces away from the true time, but stays clear of the time axis.
-    const at = { x: point.x - 4, y: Math.min(bottom, point.y + (point.y > zero ? 15 : -15)) };
-    marks.push(
-      { kind: 'circle', ...point, radius: 4.5, fill: 'accent' },
-      labelAt(at, label, FONT_SIZE, { anchor: at.x > 130 ? 'end' : 'start', ink: 'accent-text', hasHalo: true }),
+    const label = fillTemplate(chart.event, { event: reading.event, time });
+    named.push({ atUs, point, label, otherY: cause?.point.y ?? zero });
+    if (cause === undefined || envelope?.message.type !== 'Telling') return;
+    cause.otherY = point.y;
+    const middle = interpolatePoint(cause.point, point, 0.5);
+    const y = Math.abs(middle.y - zero) < LABEL_OFFSET ? zero + LABEL_OFFSET : middle.y;
+    const delay = fillTemplate(chart.delay, { message: envelope.message.name, time: formatAmount(atUs - cause.atUs) });
+    arrows.push(
+      { kind: 'line', points: [cause.point, point], stroke: 'accent', thickness: 1.5, hasArrow: true },
+      drawLabel({ x: middle.x - 2, y }, delay),
     );
   });
-  return marks;
+  // A label faces away from the other end of the event's message, or else from the true time.
+  const dots = named.flatMap(({ point, label, otherY }): FigureMark[] => [
+    { kind: 'circle', ...point, radius: 4.5, fill: 'accent' },
+    drawLabel({ x: point.x, y: point.y + (point.y > otherY ? LABEL_OFFSET : -LABEL_OFFSET) }, label),
+  ]);
+  return [...arrows, ...dots];
 }

@@ -9,10 +9,14 @@ import type { ClusterDrawContext } from '../figure/hosts.ts';
 import type { FigureMark } from '../figure/mark.ts';
 import { buildCellRow, type Cell, listSizes, stackAnnotations } from './cells.ts';
 import { addChordMarks } from './chord-marks.ts';
+import { addFilePartMarks, addFileSearchMarks } from './file-marks.ts';
+import { addMessageTrail, listReceived } from './message-trail.ts';
+import { listRecentEvents } from './recent-events.ts';
 
 /** What a small protocol is about, drawn into the cluster: a queue, the parts of a file, lists or keys. */
 
-const FILE_PARTS = [1, 2, 3, 4];
+/** The latest message of each of these kinds stays in the picture. */
+const LOCK_MESSAGES = ['REQUEST', 'GRANT', 'RELEASE'];
 /** More lists than this do not fit inside the ring. The latest are shown. */
 const MAX_LISTS = 3;
 
@@ -23,20 +27,18 @@ export function addLessonMarks(
   context: ClusterDrawContext,
 ): FigureMark[] {
   const processes = listRunningProcesses(moment.world);
-  if (processes.some(({ values }) => 'successors' in values)) return addChordMarks(notes, moment, context);
+  const remembers = (field: string): boolean => processes.some(({ values }) => field in values);
+  if (remembers('successors')) return addChordMarks(notes, moment, context);
+  if (remembers('hasFile')) return addFileSearchMarks(notes, moment, context);
+  if (remembers('parts')) return addFilePartMarks(notes, moment, context);
   if (processes.some(({ values }) => formsRing(values))) addElectionLists(notes, processes, context);
-  for (const { address, values, leads } of processes) {
-    if (leads && 'queue' in values) addQueue(notes, address, values, context);
-    const { parts, hasFile } = values as { readonly parts?: readonly number[]; readonly hasFile?: boolean };
-    const owned = hasFile === true ? FILE_PARTS : (parts ?? []);
-    if (owned.length === 0) continue;
-    const cells = FILE_PARTS.map(
-      (part): Cell => (owned.includes(part) ? { label: String(part), look: 'solid' } : { label: '', look: 'empty' }),
-    );
-    const file = [{ label: context.text.lessonTexts.file, look: 'solid' }] as const;
-    notes.add(address, 'file-parts', listSizes(buildCellRow(parts === undefined ? file : cells), context.scene.ring));
-  }
-  return [];
+  const coordinator = processes.find(({ leads, values }) => leads && 'queue' in values);
+  if (coordinator === undefined) return [];
+  addQueue(notes, coordinator.address, coordinator.values, context);
+  const events = listRecentEvents(moment);
+  return LOCK_MESSAGES.flatMap((name) =>
+    addMessageTrail(notes, { name, envelopes: listReceived(events, name).slice(-1) }, context),
+  );
 }
 
 interface Process {

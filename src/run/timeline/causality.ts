@@ -17,7 +17,7 @@ export interface LogicalTimestamp {
 }
 
 /** Formats a vector clock in textbook notation, such as `(2,1,0)`, with one number for each given host. */
-export function formatVectorClock({ vector }: LogicalTimestamp, hosts: readonly Address[]): string {
+export function formatVectorClock({ vector }: Pick<LogicalTimestamp, 'vector'>, hosts: readonly Address[]): string {
   return `(${hosts.map((address) => vector.get(address) ?? 0).join(',')})`;
 }
 

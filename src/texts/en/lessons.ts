@@ -18,5 +18,4 @@ export const lessons = {
   remembers: 'What it remembers',
   remembersNothing: 'Nothing yet.',
   time: (ms: string) => `${ms} ms`,
-  apart: (ms: string) => `The clocks differ by up to ${ms} ms.`,
 };

@@ -16,5 +16,4 @@ export const lessons: Messages['lessons'] = {
   remembers: '它记得什么',
   remembersNothing: '还什么也没有。',
   time: (ms) => `${ms} ms`,
-  apart: (ms) => `各时钟最多相差 ${ms} ms。`,
 };

@@ -28,8 +28,13 @@ describe.each([DESK, PHONE])('at a width of $width px', (size) => {
     findTexts(buildClusterFigure(await openAt(...moment), size, addLessonMarks).marks, className);
 
   it('shows the queue of the coordinator, until it crashes', async () => {
-    expect(await read('lock-queue', 'coordinator', 66)).toEqual(['p1', 'let in', 'p2', 'queue']);
+    expect(await read('lock-queue', 'coordinator', 66)).toEqual(['p1', 'has the resource', 'p2', 'queue']);
     expect(await read('lock-queue', 'coordinator', 181)).toEqual([]);
+  });
+
+  it('keeps the latest request, grant and release in the picture', async () => {
+    expect(await read('trail-name', 'coordinator', 41)).toEqual(['REQUEST', 'GRANT']);
+    expect(await read('trail-name', 'coordinator', 111)).toEqual(['REQUEST', 'GRANT', 'RELEASE']);
   });
 
   it('shows each list that goes round the ring once', async () => {
@@ -43,6 +48,34 @@ describe.each([DESK, PHONE])('at a width of $width px', (size) => {
     expect(await read('chord-hop', 'finger-tables', 100)).toEqual(['1', '2', '3']);
   });
 
+  it('names the key that is being looked up by its name', async () => {
+    expect(await read('chord-key', 'chord', 451)).toContain('FOO at N4');
+  });
+
+  it('shows the lists of super-peers, and the ways of a question and its answer', async () => {
+    expect(await read('empty-list', 'who-has-the-file', 11, 'super-peers')).toEqual(['empty list', 'empty list']);
+    expect(await read('trail-name', 'who-has-the-file', 81, 'super-peers')).toEqual(['HIT', 'QUERY']);
+    expect(await read('trail-name', 'who-has-the-file', 399, 'super-peers')).toEqual([]);
+  });
+
+  it('keeps the lines to the neighbours of a crashed machine, and leads them round the others', async () => {
+    const listLines = async (atMs: number) =>
+      buildClusterFigure(await openAt('who-has-the-file', atMs, 'flooding'), size).marks.flatMap((mark) =>
+        mark.kind === 'path' && mark.className === 'pointer' ? mark.d : [],
+      );
+    const lines = await listLines(11);
+    expect(lines.some((d) => d.includes('Q'))).toBe(true);
+    expect(await listLines(401)).toEqual(lines);
+  });
+
+  it('shows whom the tracker knows, and which machines know each other', async () => {
+    expect(await read('tracker-list', 'who-has-the-file', 11, 'tracker')).toEqual(['P8', 'tracker knows']);
+    const { marks } = buildClusterFigure(await openAt('who-has-the-file', 101, 'tracker'), size, addLessonMarks);
+    const count = (name: string): number => marks.filter(({ className }) => className?.endsWith(name)).length;
+    expect(count('knows'), 'pairs of P1, P2, P3 and P8').toBe(6);
+    expect(count('file-parts'), 'rows of cells, also empty ones').toBe(4);
+  });
+
   it('shows who has which part of the file', async () => {
     expect((await read('file-parts', 'who-has-the-file', 11, 'tracker')).join('')).toBe('1234');
     expect((await read('file-parts', 'who-has-the-file', 690, 'tracker')).join('')).toBe('1234'.repeat(4));
@@ -50,7 +83,23 @@ describe.each([DESK, PHONE])('at a width of $width px', (size) => {
 
   it('charts the clocks, with the time that each gave its event', async () => {
     expect(findTexts(buildClockChart(await openAt('clocks-drift', 1900), size).marks)).toEqual(
-      expect.arrayContaining(['T 0 ms', 'p1 +19 ms', 'p2 −19 ms', 'x at 1898.8 ms', 'y at 1876.1 ms']),
+      expect.arrayContaining(['T 0 ms', 'p1 +19 ms', 'p2 −19 ms', 'x at 1898.8 ms', 'y at 1876.1 ms', 'm: 15 ms']),
+    );
+  });
+
+  it('charts the corrections that are on their way, and says how far the clocks differ', async () => {
+    const readChart = async (atMs: number) =>
+      findTexts(buildClockChart(await openAt('averaging-clocks', atMs), size).marks);
+    expect((await readChart(51)).join()).toContain('p1 +25 ms,gets −20 ms,p2 −10 ms,gets +15 ms,p3 0 ms,gets +5 ms');
+    expect(await readChart(119)).toContain('All clocks show the same time.');
+    expect(await readChart(121)).toContain('The clocks differ by up to 60 s.');
+  });
+
+  it('ends the story with the messages that are on their way', async () => {
+    const figure = buildRecentStory(await openAt('two-proposers', 58), size);
+    expect(figure.height).toBeLessThanOrEqual(size.height);
+    expect(findTexts(figure.marks).join(' ').replace(/ +/g, ' ')).toMatch(
+      /On the way: ACCEPT 1 from S1 to S2 and S3; PROMISE 3 from S1 and S2 to S3\.$/,
     );
   });
 
