@@ -29,6 +29,8 @@ export type ViolationReporter = (example: Counterexample, key: string) => void;
 /** A response that a client has just received. */
 export interface ClientAnswer {
   readonly client: number;
+  /** The server that has answered. After a retry, it need not be the one that the client asked last. */
+  readonly server: number;
   readonly finished: FinishedOperation;
   /** All hosts in their current state. */
   readonly hosts: readonly ClusterHost[];

@@ -89,7 +89,7 @@ export class InvariantMonitor {
     this.atUs = record.atUs;
     const isEdit = (record.action !== null || this.openEdit !== null) && this.observeEdit(run);
     if (!isEdit && before !== after && before !== null && after !== null) {
-      if (after.address > CLIENT_ADDRESS_BASE) this.checkAnswers(before, after, run.hosts);
+      if (after.address > CLIENT_ADDRESS_BASE) this.checkAnswers(before, after, run);
       else this.checkHosts(before, after, run);
       if (before.clock !== after.clock)
         recordClockChange(run.hosts, this.atUs, hasClockJumped(before, after, this.atUs), this.facts);
@@ -195,13 +195,13 @@ export class InvariantMonitor {
     this.check(change, this.checks.changes);
   }
 
-  private checkAnswers(before: ClusterHost, after: ClusterHost, hosts: readonly ClusterHost[]): void {
+  private checkAnswers(before: ClusterHost, after: ClusterHost, { hosts, record }: ClusterRun): void {
     if (before.state.kind !== 'client' || after.state.kind !== 'client') return;
     const { facts, report } = this;
     for (let index = before.state.finished.length; index < after.state.finished.length; index++) {
       const finished = after.state.finished.get(index);
       if (finished === undefined) continue;
-      const answer = { client: after.address, finished, hosts };
+      const answer = { client: after.address, server: record.envelope?.from ?? finished.server, finished, hosts };
       for (const { name, checkAnswer } of this.checks.answers) {
         this.checking = name;
         checkAnswer(answer, facts, report);

@@ -117,7 +117,14 @@ function listVoterObjections(
   if (ignored !== null) parts.push(noLeaderContactCondition(view, voter, from, ignored));
   const heard = dryRunRaftStep(view, server, { type: 'MessageReceived', from, message }, { stickiness: false });
   const vote = findDecisionByRule(heard.notes, 'voteRule');
-  return vote === null ? parts : [...parts, ...buildVoteRuleConditions(view, from, server, vote)];
+  if (vote === null) return parts;
+  const byRaft = buildVoteRuleConditions(view, from, server, vote);
+  // A rule that says no would still do so once the other obstacles are gone.
+  const isOverruled = parts.length > 0 && !vote.outcome && byRaft.every(({ holds }) => holds);
+  const overruled = isOverruled
+    ? [overruledCondition(view, { server: voter, other: from, decides: 'vote' }, vote)]
+    : [];
+  return [...parts, ...byRaft, ...overruled];
 }
 
 /**

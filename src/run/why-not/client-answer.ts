@@ -128,6 +128,11 @@ function trackedConditions(view: ClusterView, client: Address, request: number):
 function leadershipOfReceiver(view: ClusterView, leader: Leader): LeaderWithConditions {
   const leadership = findCurrentOrNextLeader(view);
   if (leadership.leader?.id === leader.id && leadership.isActual) return leadership;
+  // Under a wrong rule, a term may have two leaders, and neither deposes the other.
+  if (leadership.isActual && leadership.leader?.currentTerm === leader.currentTerm) {
+    const leads = createCondition({ key: 'leads', server: leader.id, deposed: null }, 'electionRule', true);
+    return { conditions: [leads, serverRunningCondition(view, leader.id)], leader, isActual: true };
+  }
   const claim = { key: 'leads', server: leader.id, deposed: leader.id } as const;
   const parts = leadership.conditions;
   return { conditions: [createCondition(claim, 'noFalseFailure', false, { parts })], leader, isActual: true };

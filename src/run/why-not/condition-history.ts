@@ -102,7 +102,7 @@ function evaluateClaim(view: ClusterView, claim: ConditionClaim): boolean | null
     case 'running':
       return view.isRunning(claim.server);
     case 'linked':
-      return !view.isCut(claim.from, claim.to);
+      return view.isOpen(claim.from, claim.to);
     case 'mayStand':
       return server !== null && server.role !== 'leader' && isVoter(view.configurationOf(server), claim.server);
     case 'termNotOlder':

@@ -20,11 +20,21 @@ interface NeededCounts {
 
 interface ConditionClaims {
   running: { server: ServerId; state: 'up' | 'down' | 'paused' };
-  linked: { from: Address; to: Address };
+  /** `losesAll`: the link is not cut, but loses every message. */
+  linked: { from: Address; to: Address; losesAll?: true };
   /** The server may start an election. */
   mayStand: { server: ServerId; role: Role };
   /** The server's election timer has expired. */
-  timerOut: { server: ServerId; dueAtUs: number | null; again: boolean };
+  timerOut: {
+    server: ServerId;
+    dueAtUs: number | null;
+    /** It takes another election than the one that the server has started. */
+    again: boolean;
+    /** That election can still be won, so only the vote in question needs another. */
+    isOpen?: true;
+    /** A broken rule keeps the server from starting another. */
+    isLast?: true;
+  };
   /** A majority votes for the server, in its current or next election. The votes of `chosen` would be enough. */
   majority: NeededCounts & {
     of: 'votes' | 'preVotes';
@@ -238,9 +248,12 @@ export function serverRunningCondition(view: ClusterView, server: ServerId): Why
 
 /** The condition that the link in this direction is not cut. */
 export function linkOpenCondition(view: ClusterView, from: Address, to: Address): WhyNotCondition {
-  const isCut = view.isCut(from, to);
-  const next: ConditionRemedy[] = isCut ? [{ kind: 'act', actions: [{ do: 'heal', from, to }] }] : [];
-  return createCondition({ key: 'linked', from, to }, null, !isCut, { next });
+  const claim = { key: 'linked', from, to } as const;
+  if (view.isOpen(from, to)) return createCondition(claim, null, true);
+  if (view.isCut(from, to))
+    return createCondition(claim, null, false, { next: [{ kind: 'act', actions: [{ do: 'heal', from, to }] }] });
+  const repair = { do: 'setLink', from, to, change: { lossPpm: 0 } } as const;
+  return createCondition({ ...claim, losesAll: true }, null, false, { next: [{ kind: 'act', actions: [repair] }] });
 }
 
 /** The conditions that the link is open in both directions. Empty for a server and itself. */

@@ -49,7 +49,7 @@ export function evaluateElectionProspect(view: ClusterView, id: ServerId): Elect
 /** Evaluates a new election after the server's next timeout, ignoring any ongoing one. */
 export function evaluateNextElectionProspect(view: ClusterView, id: ServerId): ElectionProspect | null {
   const server = getServerAsIfRunning(view, id);
-  return server === null ? null : evaluateNewElection(view, server);
+  return server === null ? null : evaluateNewElection(view, server, evaluateOngoingElection(view, server) !== null);
 }
 
 function startConditions(view: ClusterView, server: Server): WhyNotCondition[] {
@@ -74,14 +74,16 @@ function evaluateOngoingElection(view: ClusterView, server: Server): ElectionPro
   return going.leader === null ? null : going;
 }
 
-/** Evaluates the next election, which starts when the timer expires. */
-function evaluateNewElection(view: ClusterView, server: Server): ElectionProspect {
+/** Evaluates the next election, which starts when the timer expires. `isOpen`: the current one can still be won. */
+function evaluateNewElection(view: ClusterView, server: Server, isOpen = false): ElectionProspect {
   const base = startConditions(view, server);
   const { id } = server;
   if (base.some(({ claim, holds }) => claim.key === 'mayStand' && !holds)) return createProspect(id, base, [], null);
   const fired = dryRunRaftStep(view, server, { type: 'ElectionTimerFired' }).server;
   const pre = fired.role === 'pre-candidate' ? [analyzeVoteMajority(view, fired).majority] : [];
-  const starting = [...base, timerExpiredCondition(view, server, false), ...pre];
+  const isLast = fired.role === 'candidate' && fired.currentTerm === server.currentTerm;
+  const outlook = { ...(isOpen && { isOpen }), ...(isLast && { isLast }) };
+  const starting = [...base, timerExpiredCondition(view, server, false, outlook), ...pre];
   return evaluateCandidacy(view, server, starting, simulateBecomingCandidate(view, server));
 }
 
@@ -166,7 +168,12 @@ function applyGrantedVotes(view: ClusterView, candidate: Candidate, chosen: read
 }
 
 /** The condition that the election timer has expired. For a candidate that has lost, it must expire again. */
-function timerExpiredCondition(view: ClusterView, server: Server, isCandidate: boolean): WhyNotCondition {
+function timerExpiredCondition(
+  view: ClusterView,
+  server: Server,
+  isCandidate: boolean,
+  outlook: { readonly isOpen?: true; readonly isLast?: true } = {},
+): WhyNotCondition {
   const { id, role } = server;
   const dueAtUs = view.electionDueUs(id);
   const again = role !== 'follower' && !isCandidate;
@@ -176,7 +183,8 @@ function timerExpiredCondition(view: ClusterView, server: Server, isCandidate: b
     if (dueAtUs !== null) next.push({ kind: 'timer', server: id, timer: ELECTION_TIMER, dueAtUs });
   }
   const rule = again ? (role === 'pre-candidate' ? 'repeatPreVoteRequests' : 'splitVote') : 'electionTimeoutRule';
-  return createCondition({ key: 'timerOut', server: id, dueAtUs, again }, rule, isCandidate, { next });
+  const claim = { key: 'timerOut', server: id, dueAtUs, again, ...outlook } as const;
+  return createCondition(claim, rule, isCandidate, { next });
 }
 
 /** Returns the servers that could become leader next, the easiest first. `fits` filters them by their logs. */

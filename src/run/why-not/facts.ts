@@ -1,3 +1,4 @@
+import { getBrokenRule } from '../../engine/broken-rules/broken-rules.ts';
 import { findCurrentLeader } from '../../engine/cluster/leader.ts';
 import type { ClusterSpec, FinishedOperation, World } from '../../engine/cluster/types.ts';
 import { type ServerId, votersOf } from '../../raft/configuration.ts';
@@ -14,6 +15,8 @@ import { listWaitingCommands } from './unserved.ts';
 
 /** What is true at the moment of a question, and what clients have got lately. It takes no simulation. */
 export interface ClusterFacts extends Pick<LeadershipStatus, 'leaders' | 'candidates'> {
+  /** False if a custom or broken rule may commit without a majority, or lose what is committed. */
+  readonly isCommitSafe: boolean;
   readonly unavailable: UnavailableVoters;
   /** The running servers that are no voters. Empty while a majority follows a leader. */
   readonly nonVoters: readonly ServerId[];
@@ -53,7 +56,17 @@ export function getClusterFacts(spec: ClusterSpec, world: World): ClusterFacts {
   const clients = getClientResults(world, world.nowUs - WATCHED_UNITS * spec.electionTimeout.highUs);
   const unavailable = listUnavailable(view, view.serverIds);
   const nonVoters = leaders.some(({ state }) => state === 'followed') ? [] : listNonVoters(view);
-  return { leaders, candidates, unavailable, nonVoters, behind, clients, overdue: getOverdueCommands(world) };
+  const isCommitSafe = spec.rules === undefined && spec.broken.every((name) => getBrokenRule(name).falls === undefined);
+  return {
+    leaders,
+    candidates,
+    isCommitSafe,
+    unavailable,
+    nonVoters,
+    behind,
+    clients,
+    overdue: getOverdueCommands(world),
+  };
 }
 
 /** Servers can disagree about the configuration, so a server counts only if its own agrees. */

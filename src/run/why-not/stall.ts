@@ -28,8 +28,6 @@ export interface ClusterStall {
   readonly cause: StallCause | null;
 }
 
-const TOTAL_LOSS_PPM = 1_000_000;
-
 /** The causes that also keep an existing leader from working. */
 const CAUSES_AFFECTING_LEADERS: readonly StallCause['key'][] = ['tooFewRun', 'split', 'heldBack', 'leaderHangs'];
 
@@ -228,7 +226,7 @@ export function findStallCause(spec: ClusterSpec, world: World): StallCause | nu
   const reach = among.map((server) => ({
     server,
     others: able.filter((id) => connects(view, server, id)),
-    unheard: able.filter((id) => id !== server && reaches(view, server, id) && !reaches(view, id, server)),
+    unheard: able.filter((id) => id !== server && view.isOpen(server, id) && !view.isOpen(id, server)),
   }));
   return (
     findBlockingLeader(view, able) ?? {
@@ -286,15 +284,9 @@ function isNewer({ log }: Server, { log: other }: Server): boolean {
   return other.lastTerm > log.lastTerm || (other.lastTerm === log.lastTerm && other.lastIndex > log.lastIndex);
 }
 
-/** Whether messages can get through. A link that loses every message counts as cut. */
-function reaches(view: ClusterView, from: ServerId, to: ServerId): boolean {
-  const { cut, lossPpm } = view.link(from, to);
-  return !cut && lossPpm < TOTAL_LOSS_PPM;
-}
-
 /** Whether messages get through in both directions. */
 function connects(view: ClusterView, a: ServerId, b: ServerId): boolean {
-  return a !== b && reaches(view, a, b) && reaches(view, b, a);
+  return a !== b && view.isOpen(a, b) && view.isOpen(b, a);
 }
 
 /** Whether the rule in use gives the vote in a new term, in which only the logs can speak against it. */
@@ -319,8 +311,8 @@ function findBlockingLeader(view: ClusterView, able: readonly ServerId[]): Stall
   for (const leader of view.serverIds.filter((id) => view.isRunning(id))) {
     const server = view.server(leader);
     if (server?.role !== 'leader') continue;
-    const hears = able.filter((id) => id !== leader && reaches(view, leader, id));
-    const answers = hears.filter((id) => reaches(view, id, leader));
+    const hears = able.filter((id) => id !== leader && view.isOpen(leader, id));
+    const answers = hears.filter((id) => view.isOpen(id, leader));
     if (hears.length > 0 && getUnavailableReason(view, leader) === 'hanging') return { key: 'leaderHangs', leader };
     if (hears.length > 0 && !isQuorum(view.configurationOf(server), [leader, ...answers])) {
       return { key: 'heldBack', leader, hears, answers, ...getJointHalves(view.configurationOf(server)) };

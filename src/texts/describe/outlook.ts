@@ -50,8 +50,10 @@ function describeMissing(finding: WhyNotFinding, context: FormatContext): string
   const { question, conditions } = finding;
   const { outages, whyNot } = context.texts;
   if (question.kind === 'anyLeader') return [];
-  if (isUnknownCommit(finding))
-    return [fillTemplateUnchecked(outages.committedUnknown, toTemplateValues(question, context.name))];
+  if (isUnknownCommit(finding)) {
+    const template = finding.facts.isCommitSafe ? outages.committedUnknown : outages.committedForgotten;
+    return [fillTemplateUnchecked(template, toTemplateValues(question, context.name))];
+  }
   const reasons = listMainReasons(conditions).flatMap((condition) => [
     ...(condition.claim.key === 'upToDate' && question.kind === 'lead'
       ? [fillTemplate(outages.cannotWin, { server: context.name(condition.claim.candidate) })]

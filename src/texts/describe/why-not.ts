@@ -76,17 +76,19 @@ function getKeyWhenUnmet(claim: ConditionClaim): Sentence {
 /** The text key for each condition when it does not hold. */
 const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
   running: ({ state }) => (state === 'up' ? 'running' : state),
-  linked: 'linkCut',
+  linked: ({ losesAll }) => (losesAll ? 'linkLosesAll' : 'linkCut'),
   leads: ({ server, deposed }) => {
-    if (server === null) return 'noneCanLead';
-    return deposed === null ? 'noneLeads' : 'leaderMustGo';
+    if (deposed === null) return server === null ? 'noneCanLead' : 'noneLeads';
+    return server === null || server === deposed ? 'deposed' : 'leaderMustGo';
   },
   undisputed: 'disputed',
   quorumContact: 'quorumLost',
   confirmed: 'unconfirmed',
 
   mayStand: ({ role }) => (role === 'leader' ? 'leaderNeverStands' : 'hasNoVote'),
-  timerOut: ({ dueAtUs, again }) => {
+  timerOut: ({ dueAtUs, again, isOpen, isLast }) => {
+    if (isLast) return 'lastElection';
+    if (isOpen) return dueAtUs === null ? 'timerStopped' : 'asksAgain';
     if (dueAtUs === null) return again ? 'noNextElection' : 'timerStopped';
     return again ? 'nextElection' : 'timerRuns';
   },

@@ -173,6 +173,7 @@ const trials = {
 /** The answer to a "why not?" question, beyond its conditions. */
 export const outages = {
   cannotWin: '{server} cannot win with its log, which is behind that of too many voters.',
+  committedForgotten: 'The entry at index {index}, term {term}, was committed, but no server knows that any more.',
   committedUnknown:
     'The entry at index {index}, term {term}, is committed and cannot be lost, because a majority has stored it in its leader’s term. But no server knows that yet.',
   facts,

@@ -186,7 +186,7 @@ export const findings = {
   exactlyOnce:
     '{first} applies request {request} of {client} at index {index}, but it has applied it at index {firstAppliedAt} before.',
   machineDiffers:
-    '{first}’s state machine does not match its log at index {index}: a command has run twice, or not at all.',
+    'At index {index}, {first}’s state machine does not match the committed commands: one has run twice, not at all, or in place of another.',
   staleRead:
     '{first} answers {client}’s “{operation}” with {answer} at {answeredAtUs}, but {otherClient}’s “{otherOperation}” had been acknowledged at {otherAnsweredAtUs}.',
   readGoesBack:

@@ -156,6 +156,7 @@ const trials = {
 /** “为什么没有”的答案中，条件以外的部分。 */
 export const outages = {
   cannotWin: '{server} 的日志比太多投票者的旧，凭它无法当选。',
+  committedForgotten: '索引 {index}、任期 {term} 的条目曾被提交，但已经没有服务器知道这一点。',
   committedUnknown:
     '索引 {index}、任期 {term} 的条目已经提交，不会丢失，因为多数派在其领导者的任期内存下了它。但还没有服务器知道这一点。',
   facts,

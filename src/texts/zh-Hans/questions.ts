@@ -78,10 +78,12 @@ const conditions = {
   paused: '{server} 被暂停。',
   linked: '消息能从 {from} 到达 {to}。',
   linkCut: '{from} 到 {to} 的链路已切断。',
+  linkLosesAll: '{from} 发往 {to} 的消息全部丢失。',
 
   leads: '{server} 是领导者。',
   noneCanLead: '没有领导者，照现在的样子也没有服务器能赢得选举。',
   noneLeads: '没有领导者。离当选最近的是 {server}。',
+  deposed: '{deposed} 无法继续领导。',
   leaderMustGo: '{deposed} 无法继续领导。离当选最近的是 {server}。',
   undisputed: '没有多数派处于比 {server} 更新的任期。',
   disputed: '{newer} 的任期比 {server} 的新，所以 {server} 必须退位。',
@@ -97,6 +99,8 @@ const conditions = {
   timerRuns: '{server} 的选举定时器要到 {dueAtUs} 才到期。',
   timerStopped: '{server} 的选举定时器没有运行。',
   nextElection: '这次选举已经输了。{server} 的选举定时器在 {dueAtUs} 到期时，它可以再次参选。',
+  asksAgain: '{server} 的选举定时器在 {dueAtUs} 到期时，它可以在新的选举中再次请求。',
+  lastElection: '由于一条被违反的规则，{server} 不会再发起选举。',
   noNextElection: '这次选举已经输了，而 {server} 的选举定时器没有运行。',
   votesNeeded: '{server} 需要 {all} 个投票者中 {needed} 个的{votes}。',
   bothVotesNeeded:

@@ -351,7 +351,8 @@ export const findings = {
   oneChangeAtATime: '{first} 在索引 {index} 有一个配置，而索引 {indexBefore} 处的配置尚无定论。',
   majoritiesOverlap: '{first} 在索引 {index} 的配置与前一个配置，有没有共同服务器的多数派。',
   exactlyOnce: '{first} 在索引 {index} 处应用 {client} 的请求 {request}，但此前已在索引 {firstAppliedAt} 处应用过。',
-  machineDiffers: '{first} 的状态机在索引 {index} 处与日志不符：有命令执行了两次，或根本没有执行。',
+  machineDiffers:
+    '{first} 的状态机在索引 {index} 处与已提交的命令不符：有命令执行了两次、根本没有执行，或顶替了另一条命令。',
   staleRead:
     '{first} 在 {answeredAtUs} 以 {answer} 应答 {client} 的“{operation}”，而 {otherClient} 的“{otherOperation}”早在 {otherAnsweredAtUs} 已得到确认。',
   sameTime: '{otherClient} 在事件 {otherAnsweredStep} 得到应答，而 {client} 在事件 {askedStep} 才发问。',

@@ -3,6 +3,7 @@ import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import type { Entry } from '../../../src/raft/log.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import { listRaftServerStates, listRunningLeaders } from '../why-not/observed.ts';
+import { readStep, type Step } from './step.ts';
 
 export interface IndexedEntry extends Entry {
   readonly index: number;
@@ -24,6 +25,8 @@ export function stores({ log }: Pick<Server, 'log'>, { index, term, command }: I
 /** Replays a run and records who led and what was committed, from server states alone. It uses no monitor or timeline. */
 export class History {
   readonly spec: ClusterSpec;
+  /** Step `n` is at index `n - 1`. */
+  readonly steps: Step[] = [];
   /** Each leader, as it was when it won. */
   readonly leaders: Server[] = [];
   /** Every log that a server has had. */
@@ -36,7 +39,7 @@ export class History {
 
   constructor(spec: ClusterSpec) {
     this.spec = spec;
-    this.run = openClusterRun(spec);
+    this.run = openClusterRun(spec, null, true);
     this.leaders.push(...listRunningLeaders(this.run));
     this.logs.push(...this.servers);
     for (const server of this.servers) this.recordCommits(server, 0);
@@ -53,6 +56,7 @@ export class History {
   advanceTo(step: number): this {
     while (this.run.step < step && this.run.advance()) {
       const { before, after } = this.run.record;
+      this.steps.push(readStep(this.run));
       this.lastChanges = [];
       if (before?.state.kind !== 'server' || after?.state.kind !== 'server') continue;
       const [was, is] = [before.state.raft, after.state.raft];

@@ -4,12 +4,15 @@ import type { ClusterSpec, World } from '../../../src/engine/cluster/types.ts';
 import type { InvariantName } from '../../../src/engine/safety/invariants.ts';
 import { runActionStep } from '../../../src/engine/simulation/actions.ts';
 import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
+import type { SearchGoal } from '../../../src/run/query/goal.ts';
 import type { FoundRun } from '../../../src/run/search/moves.ts';
 import { describeDecisiveEvent } from '../../../src/tools/search/describe.ts';
 import { en } from '../../tools/search/texts.ts';
 import { listRaftServerStates, listRunningLeaders } from '../why-not/observed.ts';
+import { checkFacts, type FactCheck, type FactPattern, mergeChecks } from './facts.ts';
 import { History, listEntries, stores } from './history.ts';
-import { checkFacts, type FactCheck, type FactPattern } from './present-facts.ts';
+import { isLinearizable, listCalls } from './linearizable.ts';
+import { withRaftRules } from './moment.ts';
 
 /** Compares the verdict of a search with a replay of the run that it shows. */
 
@@ -72,8 +75,7 @@ function listLeftBehind(history: History, spec = history.spec): number[] | null 
 }
 
 function recoversUnderRaft(history: History): boolean {
-  const { rules: _, ...raft } = history.spec;
-  return listLeftBehind(history, { ...raft, broken: [] })?.length === 0;
+  return listLeftBehind(history, withRaftRules(history.spec))?.length === 0;
 }
 
 /** Returns what the client's successful reads have returned, up to a step. A missing value is an empty string. */
@@ -86,6 +88,35 @@ function listReads(spec: ClusterSpec, client: number, step: number): string[] {
   );
 }
 
+const hasWrongAnswer = ({ world }: History): boolean => !isLinearizable(listCalls(world));
+
+const dropsAcknowledgedEntry = ({ steps, leaders }: History): boolean =>
+  steps.some(({ sent }) =>
+    sent.some(({ message }) => {
+      if (message.type !== 'ClientResponse' || message.status !== 'ok') return false;
+      const { index, term } = message;
+      return leaders.some(
+        ({ currentTerm, log }) => currentTerm > term && index > log.baseIndex && log.termAt(index) !== term,
+      );
+    }),
+  );
+
+function readsOtherValue({ spec, world }: History, client: number, value: string, instead: string): boolean {
+  const before = listReads(spec, client, world.step);
+  const next = listReads(spec, client, spec.actions.length)[before.length];
+  return before.at(-1) === value && next === instead;
+}
+
+/** Conditions of the query language that a user may search for, each with its meaning. */
+export const USER_CONDITIONS: Readonly<Record<string, (history: History) => boolean>> = {
+  'count(up && role == "candidate") >= 2': ({ servers }) =>
+    servers.filter(({ role }) => role === 'candidate').length >= 2,
+  'S2.commitIndex > S1.commitIndex': ({ servers: [a, b] }) => (b?.commitIndex ?? 0) > (a?.commitIndex ?? 0),
+  'any(role == "leader" && currentTerm >= 3)': ({ servers }) =>
+    servers.some((s) => s.role === 'leader' && s.currentTerm >= 3),
+  'count(!up) >= 1': (history) => listDown(history).length >= 1,
+};
+
 const breaks = (name: InvariantName): string => `breaks .*“${en.invariants[name].title}”`;
 
 const SEARCH_FACTS: readonly FactPattern<History>[] = [
@@ -93,19 +124,23 @@ const SEARCH_FACTS: readonly FactPattern<History>[] = [
   [`makes a leader overwrite its own log|${breaks('leaderAppendOnly')}`, overwritesOwnLog],
   [`lets logs differ before an entry that they share|${breaks('logMatching')}`, hasMismatchedLogs],
   [`allows a leader that lacks a committed entry|${breaks('leaderCompleteness')}`, hasIncompleteLeader],
-  [`loses a committed entry|overwrites a committed entry|${breaks('committedStays')}`, losesCommittedEntry],
+  [`loses a committed entry|overwrites (?:a|the) committed entry|${breaks('committedStays')}`, losesCommittedEntry],
   [`lets servers apply different commands|${breaks('stateMachineSafety')}`, appliesDifferentEntries],
+  [breaks('acknowledgedStays'), dropsAcknowledgedEntry],
+  [`gives a client a wrong answer|${breaks('linearizability')}`, hasWrongAnswer],
   [
-    '(C\\d) has read (\\w+) for \\w+ from this entry. When C\\d asks again, it gets (\\w+)',
-    ({ spec, world }, [client = 0], value, instead) => {
-      const before = listReads(spec, client, world.step);
-      const next = listReads(spec, client, spec.actions.length)[before.length];
-      return before.at(-1) === value.join() && next === instead.join();
-    },
+    '(C\\d) has read (\\w+) for \\w+(?: from this entry)?. When \\1 asks again, it gets (\\w+)',
+    (history, [client = 0], value, instead) => readsOtherValue(history, client, value.join(), instead.join()),
   ],
-  ['never commits again|nothing is committed any more', ({ spec, world }) => !probe(spec, world).commits],
+  ['two servers both think that they lead', ({ world }) => listRunningLeaders(world).length >= 2],
+  ['this has happened: sometimes (.*)', (history, { text }) => USER_CONDITIONS[text]?.(history) === true],
+  ['this does not hold: always !\\((.*)\\)$', (history, { text }) => USER_CONDITIONS[text]?.(history) === true],
+  ['never commits again|nothing is committed', ({ spec, world }) => !probe(spec, world).commits],
   ['a server is left behind for good', (history) => (listLeftBehind(history)?.length ?? 0) > 0],
-  ['@ never takes? part again', (history, ids) => listLeftBehind(history)?.join() === ids.join()],
+  [
+    '@ (?:never takes? part again|gets? none of them)',
+    (history, ids) => listLeftBehind(history)?.join() === ids.join(),
+  ],
   [
     '[Aa]ll servers run and reach each other',
     ({ world }) => world.hosts.every(({ up, paused }) => up && !paused) && world.links.every(({ cut }) => !cut),
@@ -119,8 +154,13 @@ export function checkSearchVerdict(text: string, spec: ClusterSpec, step: number
   return checkFacts(text, new History(spec).advanceTo(step), SEARCH_FACTS);
 }
 
-/** Checks what the search tool says about a run that it has found. */
-export function checkFoundRun({ spec, step, broken, harm }: FoundRun): FactCheck {
+/** Checks what the search tool says about a run that it has found, after its decisive event and before it. */
+export function checkFoundRun(
+  { spec, step, broken, harm }: FoundRun,
+  goal: SearchGoal = { kind: 'anyRule' },
+): FactCheck {
   const outcome = { broken: broken.map(({ invariant }) => invariant), harm };
-  return checkSearchVerdict(describeDecisiveEvent({ kind: 'anyRule' }, outcome, formatAddress, en), spec, step);
+  const history = new History(spec).advanceTo(step);
+  const texts = [false, true].map((isNext) => describeDecisiveEvent(goal, outcome, formatAddress, en, isNext));
+  return mergeChecks(texts.map((text) => checkFacts(text, history, SEARCH_FACTS)));
 }

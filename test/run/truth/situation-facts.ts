@@ -2,8 +2,10 @@ import { openClusterRun } from '../../../src/engine/cluster/cluster.ts';
 import type { Log } from '../../../src/raft/log.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import { isMajorityOfVoters, listRunningLeaders } from '../why-not/observed.ts';
+import { checkFacts, type FactCheck, type FactPattern } from './facts.ts';
 import { type History, type IndexedEntry, listEntries, stores } from './history.ts';
-import { checkFacts, checkPresentFacts, type FactCheck, type FactPattern } from './present-facts.ts';
+import { Moment } from './moment.ts';
+import { PRESENT_FACTS } from './present-facts.ts';
 
 /** Checks what the headline says about entries in free play. Each command of the run must set x to another value. */
 
@@ -94,6 +96,16 @@ const SITUATION_FACTS: readonly FactPattern<History>[] = [
   ],
 ];
 
-export function checkSituation(text: string, history: History): FactCheck[] {
-  return [checkFacts(text, history, SITUATION_FACTS), checkPresentFacts(text, history)];
+const HEADLINE_FACTS: readonly FactPattern<History>[] = [
+  ...SITUATION_FACTS,
+  ...PRESENT_FACTS.map(
+    ([pattern, isTrue]): FactPattern<History> => [
+      pattern,
+      (history, ...found) => isTrue(new Moment(history), ...found),
+    ],
+  ),
+];
+
+export function checkSituation(text: string, history: History): FactCheck {
+  return checkFacts(text, history, HEADLINE_FACTS);
 }

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { groupBy } from '../../../src/base/arrays.ts';
 import { at } from '../../../src/base/assert.ts';
 import type { BrokenRuleName } from '../../../src/engine/broken-rules/broken-rules.ts';
 import { formatAddress } from '../../../src/engine/cluster/names.ts';
 import { describeViolation } from '../../../src/engine/safety/invariants.ts';
 import { RandomStream } from '../../../src/engine/safety/swarm/random-stream.ts';
 import { describeSituation } from '../../../src/page/headline/situation.ts';
+import { createGoalChecker, type SearchGoal } from '../../../src/run/query/goal.ts';
 import { emptyClusterScenario } from '../../../src/run/scenario/defaults.ts';
 import { KNOWN_RUNS } from '../../../src/run/scenario/known-runs.ts';
 import { scenarioToSpec } from '../../../src/run/scenario/spec.ts';
@@ -12,27 +14,35 @@ import { isGuaranteeViolation } from '../../../src/run/search/guarantees.ts';
 import { SEARCH_METHODS } from '../../../src/run/search/methods.ts';
 import { judgeRules } from '../../../src/run/search/rule-verdict.ts';
 import type { RuleSources } from '../../../src/run/story/custom-rules.ts';
-import { buildStory, listRowsOf, listStepNumbers } from '../../../src/run/story/story.ts';
+import { buildStory, listRowsOf } from '../../../src/run/story/story.ts';
 import type { Timeline } from '../../../src/run/timeline/timeline.ts';
 import { getLeadershipStatus } from '../../../src/run/why-not/stall.ts';
 import type { WhyNotQuestion } from '../../../src/run/why-not/why-not.ts';
-import { describeStoryItem, toPlainText } from '../../../src/texts/describe/story/story.ts';
+import { describeStoryItem } from '../../../src/texts/describe/story/story.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { describeEvidence, describeVerdict } from '../../../src/tools/rules/describe.ts';
 import { messages as ruleMessages } from '../../../src/tools/rules/texts/en/index.ts';
-import { testSeeds } from '../../full-suite.ts';
+import { TWO_LEADERS_PROPERTY } from '../../../src/tools/search/describe.ts';
+import { sampleCases, testSeeds } from '../../full-suite.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { answerInWords } from '../why-not/judge.ts';
 import { getMomentAtStep } from '../why-not/observed.ts';
 import { listAllOpenWhyNotQuestions } from '../why-not/questions.ts';
+import { checkAnswer } from './answers/check-answer.ts';
+import { type FactCheck, mergeChecks } from './facts.ts';
 import { History } from './history.ts';
-import { checkStoryRow, checkVerdict } from './past-facts.ts';
-import { checkPresentFacts, type FactCheck } from './present-facts.ts';
+import { checkPresentFacts } from './present-facts.ts';
 import { generateInterruptedRun, generateRandomRun } from './random-run.ts';
-import { checkFoundRun, checkSearchVerdict } from './search-facts.ts';
+import { checkComparison } from './rule-facts.ts';
+import { checkFoundRun, checkSearchVerdict, USER_CONDITIONS } from './search-facts.ts';
 import { checkSituation } from './situation-facts.ts';
+import { checkStoryRow } from './story/check-row.ts';
+import { checkFinding, checkViolationLine } from './violation-facts.ts';
 
-/** Every fact that the product states about a random run is compared with that run. */
+/**
+ * Every fact that the product states about a random run is compared with that run. A sentence that no pattern covers
+ * fails as well, unless factless.ts lists it.
+ */
 
 const SEEDS = testSeeds([3], 360);
 /** Few runs violate a safety rule, so verdicts need a larger sample. */
@@ -40,7 +50,11 @@ const VERDICT_SEEDS = testSeeds([3, 572], 1800);
 
 /** The pinned runs commit entries of older terms by counting copies. */
 const SITUATION_SEEDS = testSeeds([7, 22], 240);
+/** The pinned run gives a client a wrong answer. */
+const UNSAFE_SEEDS = testSeeds([3], 240);
 const SEARCH_SEEDS = testSeeds([6], 60);
+/** The pinned searches are for two leaders, a `sometimes` property and an `always` property. */
+const GOAL_SEEDS = testSeeds([9, 1, 4], 108);
 
 /** Custom rules whose harm a search finds quickly: unsafe ones, and both kinds of stall. */
 const JUDGED_RULES: readonly RuleSources[] = [
@@ -65,14 +79,45 @@ const SEARCHED_RULES: readonly BrokenRuleName[] = [
 /** After this many steps, a new leader has heard from its followers. */
 const STEPS_TO_SETTLE = 25;
 
-/** Checking a row replays its steps, so a long story is sampled. */
-const MAX_ROWS = 30;
+/** Custom rules that a short search does not refute: Raft's in other words, and others. */
+const COMPARED_RULES: readonly RuleSources[] = [
+  { win: '2 * votes > servers' },
+  { followerCommit: 'max(commitIndex, min(lastNewIndex, leaderCommit))' },
+  { accept: 'myPrevLogTerm == prevLogTerm && prevLogIndex < 8' },
+  { stepDown: '!(term <= currentTerm)', truncate: 'myTerm < newTerm || myTerm > newTerm' },
+  {
+    vote: '(votedFor == none || votedFor == candidateId) && lastLogTerm * 100 + lastLogIndex >= myLastLogTerm * 100 + myLastLogIndex',
+  },
+  { commit: 'entryTerm >= currentTerm && copies > servers - copies' },
+  { commit: 'copies > servers / 2 && (entryTerm == currentTerm || copies == servers)' },
+  {
+    vote: 'votedFor == none && (lastLogTerm > myLastLogTerm || lastLogTerm == myLastLogTerm && lastLogIndex >= myLastLogIndex)',
+  },
+  { followerCommit: 'min(min(leaderCommit, lastNewIndex), commitIndex + 1)' },
+  { win: 'votes > servers / 2 && servers < 7' },
+];
 
-/** Collects the false facts of all seeds, and makes sure that the checker has understood some. */
+/** Rules that often violate a guarantee without any search. */
+const UNSAFE_RULES: readonly RuleSources[] = [{ commit: 'copies >= 1' }, { win: 'votes > 0' }];
+
+const SEARCHED_GOALS: readonly SearchGoal[] = [
+  { kind: 'sometimes', source: TWO_LEADERS_PROPERTY },
+  ...Object.keys(USER_CONDITIONS).flatMap((condition): SearchGoal[] => [
+    { kind: 'sometimes', source: `sometimes ${condition}` },
+    { kind: 'always', source: `always !(${condition})` },
+  ]),
+];
+
+/** Describing a row replays its steps, so a long story is sampled. */
+const MAX_ROWS = 60;
+
+const RULE_TEXTS = { ...en, ...ruleMessages };
+
+/** Collects the false and unchecked sentences of all seeds, and makes sure that there were some to check. */
 function expectTrueForSeeds(seeds: readonly number[], check: (seed: number) => readonly FactCheck[]): void {
-  const results = seeds.flatMap((seed) => check(seed).map((result) => ({ ...result, seed })));
-  expect(results.flatMap(({ seed, wrong }) => wrong.map((fact) => `seed ${seed}: ${fact}`))).toEqual([]);
-  expect(results.reduce((sum, { checked }) => sum + checked, 0)).toBeGreaterThan(seeds.length / 10);
+  const { checked, ...failures } = mergeChecks(seeds.map((seed) => mergeChecks(check(seed), `seed ${seed}: `)));
+  expect(failures).toEqual({ wrong: [], unchecked: [] });
+  expect(checked).toBeGreaterThan(seeds.length / 10);
 }
 
 function expectAllTrue(
@@ -82,12 +127,9 @@ function expectAllTrue(
 ): void {
   expectTrueForSeeds(seeds, (seed) => {
     const { scenario, momentsMs } = generateRandomRun(seed);
-    return momentsMs.slice(isEachMoment ? 0 : -1).flatMap((ms) =>
-      check(runTimeline(scenario, { atUs: ms * 1000 }), seed).map(({ checked, wrong }) => ({
-        checked,
-        wrong: wrong.map((fact) => `at ${ms} ms: ${fact}`),
-      })),
-    );
+    return momentsMs
+      .slice(isEachMoment ? 0 : -1)
+      .map((ms) => mergeChecks(check(runTimeline(scenario, { atUs: ms * 1000 }), seed), `at ${ms} ms: `));
   });
 }
 
@@ -104,14 +146,10 @@ describe('in random runs with random settings and rules', () => {
     expectAllTrue((timeline, seed) =>
       pickQuestions(timeline, seed).flatMap((question) => {
         const { finding, paragraphs, conditions } = answerInWords(timeline, question, false);
-        const candidate =
-          question.kind === 'lead' ? question.server : question.kind === 'vote' ? question.candidate : 0;
         const isEmpty = question.kind === 'commit' && finding.conditions.every(({ holds }) => holds);
         return [
-          ...[...paragraphs, ...conditions].map((text) =>
-            checkPresentFacts(text, getMomentAtStep(timeline), candidate),
-          ),
-          { checked: 0, wrong: isEmpty ? ['every condition holds'] : [] },
+          checkAnswer([...paragraphs, ...conditions], getMomentAtStep(timeline), question),
+          { checked: 0, wrong: isEmpty ? ['every condition holds'] : [], unchecked: [] },
         ];
       }),
     );
@@ -152,21 +190,26 @@ describe('in random runs with random settings and rules', () => {
       const context = { timeline, name: formatAddress, texts: en };
       const rows = buildStory(timeline, { lastStep: timeline.steps }).items.flatMap(listRowsOf);
       const stride = Math.ceil(rows.length / MAX_ROWS);
+      const history = new History(timeline.spec).advanceTo(timeline.steps);
       return rows
         .filter((_, index) => index % stride === 0)
-        .map((row) =>
-          checkStoryRow(toPlainText(describeStoryItem(row, context), context), timeline, listStepNumbers(row)),
-        );
+        .map((row) => checkStoryRow(describeStoryItem(row, context), row, timeline, history));
     }, false);
   });
 
   test('verdicts on safety rules are true', () => {
     expectAllTrue(
-      (timeline) =>
-        timeline.violations.slice(0, 20).map((violation) => {
-          const text = `${en.findingOf(violation, formatAddress)} ${describeViolation(violation)}`;
-          return checkVerdict(text, timeline, violation);
-        }),
+      ({ spec, steps, violations }) => {
+        if (violations.length === 0) return [];
+        const history = new History(spec).advanceTo(steps);
+        return violations.slice(0, 20).flatMap((violation) => {
+          const { invariant, step } = violation;
+          return [
+            checkFinding(en.invariants[invariant].title, en.findingOf(violation, formatAddress), history, step),
+            checkViolationLine(describeViolation(violation), history, step),
+          ];
+        });
+      },
       false,
       VERDICT_SEEDS,
     );
@@ -178,7 +221,6 @@ describe('the verdict is true of the run that it shows', () => {
   const MAX_EVENTS = 10_000;
 
   test('for a custom rule', () => {
-    const texts = { ...en, ...ruleMessages };
     expectTrueForSeeds(SEARCH_SEEDS, (seed) => {
       const search = judgeRules(at(JUDGED_RULES, seed % JUDGED_RULES.length), {
         seed,
@@ -188,12 +230,39 @@ describe('the verdict is true of the run that it shows', () => {
         const { done, value } = search.next();
         const { verdict, events } = done === true ? value : value();
         if ('step' in verdict) {
-          const evidence = describeEvidence(verdict, { events, progress: 'stopped' }, texts);
-          const text = `${describeVerdict(verdict, texts)} ${evidence}`;
+          const evidence = describeEvidence(verdict, { events, progress: 'stopped' }, RULE_TEXTS);
+          const text = `${describeVerdict(verdict, RULE_TEXTS)} ${evidence}`;
           return [checkSearchVerdict(text, scenarioToSpec(verdict.scenario), verdict.step)];
         }
         if (done === true || events > MAX_EVENTS) return [];
       }
+    });
+  });
+
+  test('for each guarantee that an unsafe rule violates in a random run', () => {
+    expectTrueForSeeds(UNSAFE_SEEDS, (seed) => {
+      const { scenario } = generateRandomRun(seed);
+      const rules = { ...scenario.rules, ...at(UNSAFE_RULES, seed % UNSAFE_RULES.length) };
+      // Rules are judged without broken rules and snapshots.
+      const judged = { ...scenario, rules, broken: [], raft: { ...scenario.raft, snapshotEntries: 0 } };
+      const { spec, violations } = runTimeline(judged, { atUs: 3_000_000 });
+      return groupBy(violations.filter(isGuaranteeViolation), ({ invariant }) => invariant).map(([violation]) => {
+        const { step } = violation;
+        const verdict = { kind: 'unsafe', violation, step, scenario: emptyClusterScenario(3) } as const;
+        return checkSearchVerdict(describeVerdict(verdict, RULE_TEXTS), spec, step);
+      });
+    });
+  });
+
+  test('for two leaders at once, and for a property of the user', () => {
+    expectTrueForSeeds(GOAL_SEEDS, (seed) => {
+      const goal = at(SEARCHED_GOALS, seed % SEARCHED_GOALS.length);
+      const start = { spec: scenarioToSpec(emptyClusterScenario(3)), step: 0 };
+      const wanted = createGoalChecker(goal).isReached;
+      const search = SEARCH_METHODS.random({ ...start, breaking: null, seed, wanted, goesOn: false });
+      while (search.progress.foundRun === null && search.progress.events < MAX_EVENTS) search.advance(200);
+      const found = search.progress.foundRun;
+      return found === null ? [] : [checkFoundRun(found, goal)];
     });
   });
 
@@ -214,32 +283,9 @@ describe('the verdict is true of the run that it shows', () => {
   });
 });
 
-describe('the checker rejects', () => {
-  const crash = (server: string) => ({ at: 500, do: 'crash', server });
-  const getMoment = (members: object) =>
-    getMomentAtStep(
-      runTimeline({ raftlight: 1, servers: 3, timers: { scriptMs: { S1: [100] } }, ...members }, { atUs: 600_000 }),
-    );
-
-  test.each([
-    ['a forecast in the present tense', 'Index 2 is of term 1, and S2 leads term 2.', {}],
-    [
-      'a wrong account of who answers',
-      'S1 still has the role of leader, but no majority answers it at the moment.',
-      { actions: [crash('S2')] },
-    ],
-    [
-      'a vote that the rule in use refuses',
-      'S3 would give its vote.',
-      { rules: { vote: 'votedFor == none && myLastLogIndex > 0' } },
-    ],
-    [
-      'a majority that the rule in use does not need',
-      'There is no majority: 2 of 3 servers are needed.',
-      { rules: { win: 'votes > 0' }, actions: [crash('S2'), crash('S3')] },
-    ],
-    ['a crash of a running server', 'S2 and S3 have crashed.', { actions: [crash('S2')] }],
-  ])('%s', (_, sentence, members) => {
-    expect(checkPresentFacts(sentence, getMoment(members), 2).wrong).toHaveLength(1);
-  });
+test.each(sampleCases(COMPARED_RULES, 2))('the verdict is true of a rule that no run refutes: %j', (rules) => {
+  const { done, value } = judgeRules(rules, { seed: 1, knownRuns: [] }).next();
+  const { verdict, events } = done === true ? value : value();
+  const evidence = describeEvidence(verdict, { events, progress: 'stopped' }, RULE_TEXTS);
+  expectTrueForSeeds([1], () => [checkComparison(`${describeVerdict(verdict, RULE_TEXTS)} ${evidence}`, rules)]);
 });

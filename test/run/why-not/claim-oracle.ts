@@ -3,6 +3,8 @@ import { CLIENT_ADDRESS_BASE } from '../../../src/engine/simulation/types.ts';
 import type { Server } from '../../../src/raft/server.ts';
 import type { ConditionClaim } from '../../../src/run/why-not/condition.ts';
 
+const isOpen = (link: World['links'][number] | undefined): boolean => link?.cut === false && link.lossPpm < 1_000_000;
+
 /**
  * Evaluates a claim directly from a state, independently of the code that produces answers. Returns null for claims
  * about what would happen, which `npm run more -- why-not` tests instead.
@@ -22,7 +24,7 @@ export function evaluateClaimFromState(claim: ConditionClaim, world: World): boo
       return host?.up === true && !host.paused;
     }
     case 'linked':
-      return world.links[hostIndex(claim.from) * world.hosts.length + hostIndex(claim.to)]?.cut === false;
+      return isOpen(world.links[hostIndex(claim.from) * world.hosts.length + hostIndex(claim.to)]);
     case 'termNotOlder':
       return (server(claim.server)?.currentTerm ?? 0) <= claim.askedTerm;
     case 'upToDate': {

@@ -26,7 +26,7 @@ function findHarmfulRun(scenario: Scenario, maxEvents: number): FoundRun {
 heavyTest('figure 8: a client reads a committed value, the entry is overwritten, and the value is gone', () => {
   const cluster: Scenario = { ...emptyClusterScenario(3), broken: ['commitOldTerm'] };
   const found = findHarmfulRun(cluster, 32);
-  expect(checkFoundRun(found)).toEqual({ checked: 2, wrong: [] });
+  expect(checkFoundRun(found)).toMatchObject({ wrong: [], unchecked: [] });
   const { spec, step, harm } = found;
   if (harm?.kind !== 'lostValue') throw new Error('expected a lost value');
   const saved = scenarioToSpec(mergeSpecIntoScenario(cluster, spec));

@@ -82,7 +82,7 @@ heavyTest('the stall that is found persists whenever commands arrive, and Raft d
   expect(foundRun.later, 'commands that show it').toBeGreaterThan(0);
   expect(scenarioToSpec(mergeSpecIntoScenario(emptyClusterScenario(3), foundRun.spec))).toEqual(foundRun.spec);
   expect(crossCheckFoundStall(foundRun, 3)).toEqual([]);
-  expect(checkFoundRun(foundRun)).toEqual({ checked: 2, wrong: [] });
+  expect(checkFoundRun(foundRun)).toMatchObject({ wrong: [], unchecked: [] });
 });
 
 // `npm run more -- broken-rules` searches each of these rules for a minute.

@@ -191,8 +191,8 @@ function reportAnswer(
   allowedBy: StaleReadExcuse | null,
   report: ViolationReporter,
 ): void {
-  const { client, finished } = answer;
-  const { request, server, operation, result, startedAtUs, finishedAtUs, startedStep } = finished;
+  const { client, server, finished } = answer;
+  const { request, operation, result, startedAtUs, finishedAtUs, startedStep } = finished;
   const values: Counterexample['values'] = {
     client,
     operation: formatOperation(operation),

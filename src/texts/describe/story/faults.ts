@@ -46,10 +46,14 @@ export function describeFaults(row: StoryRow, context: StoryTextContext): string
         const list = edits.map((edit) => describeManualEdit(edit, context)).join(texts.betweenNames);
         return fillTemplate(faults.edit, { ...nameHosts([group[0].host], context), edits: list });
       });
-    case 'LinkChanged':
-      return steps.length > 1
-        ? [fillTemplate(faults.linksChanged, { count: steps.length })]
-        : [describeEvent({ server: null, fact: fault }, name, texts, null).sentence];
+    case 'LinkChanged': {
+      // A link may be changed more than once.
+      const changes = steps.flatMap((step) => findFact(step, 'LinkChanged') ?? []);
+      const count = new Set(changes.map(({ from, to }) => `${from}>${to}`)).size;
+      return count > 1
+        ? [fillTemplate(faults.linksChanged, { count })]
+        : [describeEvent({ server: null, fact: changes.at(-1) ?? fault }, name, texts, null).sentence];
+    }
     default:
       return describeAlike(
         steps.flatMap((step) =>

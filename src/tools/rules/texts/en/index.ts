@@ -88,7 +88,7 @@ const rules = {
     allRun: 'All servers run and reach each other, and Raft would recover.',
     whileCrashed: (who: string, count: number) =>
       fillTemplate('{who} {count:stays|stay} crashed, and Raft would go on without {count:it|them}.', { who, count }),
-    sameAsRaft: 'Your rule is the same as Raft’s.',
+    sameAsRaft: 'Your rule is the same as Raft’s in every case that was compared.',
     compared: (numbers: number, servers: number) =>
       `Both agree for all terms and indexes up to ${numbers}, and up to ${servers} servers.`,
     nothingFound: 'Undecided: nothing was found, which is no proof.',

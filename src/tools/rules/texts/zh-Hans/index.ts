@@ -87,7 +87,7 @@ const rules: (typeof english)['rules'] = {
     leftOut: '您的规则会卡住：有服务器永远落后。',
     allRun: '所有服务器都在运行且彼此连通，而 Raft 能够恢复。',
     whileCrashed: (who) => `${who} 一直处于崩溃状态，而 Raft 仍能继续工作。`,
-    sameAsRaft: '您的规则与 Raft 的相同。',
+    sameAsRaft: '在比较过的所有情况下，您的规则都与 Raft 的相同。',
     compared: (numbers, servers) => `对于不超过 ${numbers} 的所有任期和索引，以及最多 ${servers} 台服务器，两者一致。`,
     nothingFound: '尚无定论：没有发现问题，但这不是证明。',
     searched: (events) => `搜索在三、四、五台服务器上尝试了 ${events.toLocaleString('en')} 个事件后放弃。`,

@@ -1,0 +1,11 @@
+/** The only sentences that may go unchecked, because they state no fact about a run. */
+export const FACTLESS_SENTENCES: readonly RegExp[] = [
+  // Rules of Raft
+  /^A leader sends only what it has\.$/,
+  /^It decides again when a server stores a further entry\.$/,
+  // How to read the picture
+  /^The grey arcs show how long each server waits for one\.$/,
+  // How far a search has gone
+  /^Undecided: nothing was found, which is no proof\.$/,
+  /^You stopped the search after [\d,]+ events, before it was done\.$/,
+];
