@@ -18,10 +18,12 @@ export type UnusedInput =
 
 /** A part of Raft that runs only if a scenario asks for it. */
 interface Feature {
-  /** The setting that turns it on, as a link writes it. */
+  /** The setting that turns it on, as a link writes it, or else as a file does. */
   readonly setting: string;
   /** Errs towards true. Besides the setting, an action, a message in flight or an initial state can use a feature. */
   readonly isUsed: (scenario: Scenario) => boolean;
+  /** A search uses it through actions of its own, whatever the scenario says. */
+  readonly isUsedBySearch?: true;
   /** The broken rules that change nothing without it. */
   readonly rules: readonly BrokenRuleName[];
 }
@@ -84,6 +86,7 @@ export const OPTIONAL_RAFT_FEATURES: readonly Feature[] = [
   {
     setting: 'snapshotEntries',
     isUsed: usesSnapshots,
+    isUsedBySearch: true,
     rules: [
       'refuseCoveredPrefix',
       'replayCoveredEntries',
@@ -98,6 +101,7 @@ export const OPTIONAL_RAFT_FEATURES: readonly Feature[] = [
     // This one also overrides a custom or forced decision about conflicts.
     isUsed: (scenario) =>
       usesSnapshots(scenario) || scenario.rules?.truncate !== undefined || hasAction(scenario, 'decide'),
+    isUsedBySearch: true,
     rules: ['emptyLogOnCoveredPrefix'],
   },
   {
@@ -140,16 +144,19 @@ export const OPTIONAL_RAFT_FEATURES: readonly Feature[] = [
   {
     setting: 'reads=readIndex',
     isUsed: (scenario) => readsBy(scenario, 'readIndex', 'lease'),
+    isUsedBySearch: true,
     rules: ['skipReadBarrierCommit', 'answerBeforeRound', 'reuseReadContext'],
   },
   {
     setting: 'reads=readIndex',
     isUsed: (scenario) => readsBy(scenario, 'readIndex', 'lease', 'local'),
+    isUsedBySearch: true,
     rules: ['readBeforeApplied'],
   },
   {
     setting: 'reads=lease',
     isUsed: (scenario) => readsBy(scenario, 'lease'),
+    isUsedBySearch: true,
     rules: ['ignoreClockDrift', 'keepLeaseOnTransfer'],
   },
   {
@@ -167,16 +174,26 @@ export const OPTIONAL_RAFT_FEATURES: readonly Feature[] = [
     isUsed: (scenario) => isOn(scenario, 'sessionTimeoutMs'),
     rules: ['expireByLocalClock'],
   },
+  {
+    setting: 'disks.writeMs',
+    isUsed: (scenario) => scenario.disks !== undefined || hasAction(scenario, 'setDisk'),
+    isUsedBySearch: true,
+    rules: ['replyBeforeDurable', 'trustSupersededWrite', 'countUnwritten', 'countUnwrittenVote'],
+  },
 ];
 
 /** The names in a link's `p=`: the views of a frame, the audience's window, and the dialogs of a class. */
 const LINK_PANEL_NAMES = ['cluster', 'logs', 'spacetime', 'events', 'inspector', 'follow', 'class', 'cards'];
 
-function findIdleBrokenRules(scenario: Scenario): UnusedInput[] {
+/** A scenario is played as it is, or is the start of a search. */
+type Purpose = 'play' | 'search';
+
+function findIdleBrokenRules(scenario: Scenario, purpose: Purpose): UnusedInput[] {
   // A small protocol gets one warning about all its broken rules.
   if (scenario.lesson !== undefined) return [];
+  const features = OPTIONAL_RAFT_FEATURES.filter(({ isUsedBySearch }) => purpose === 'play' || !isUsedBySearch);
   return (scenario.broken ?? []).flatMap((rule) => {
-    const missing = OPTIONAL_RAFT_FEATURES.find(({ rules, isUsed }) => rules.includes(rule) && !isUsed(scenario));
+    const missing = features.find(({ rules, isUsed }) => rules.includes(rule) && !isUsed(scenario));
     return missing === undefined ? [] : { kind: 'brokenRule', rule, setting: missing.setting };
   });
 }
@@ -188,8 +205,8 @@ function findUnknownPanels(panels: readonly string[] = [], known: readonly strin
     .map((name) => ({ kind: 'panel', name, known, meant: findClosestName(name, known) }));
 }
 
-export function findUnusedInput(scenario: Scenario): UnusedInput[] {
-  return [...findIdleBrokenRules(scenario), ...findUnknownPanels(scenario.view?.panels, ['class'])];
+export function findUnusedInput(scenario: Scenario, purpose: Purpose = 'play'): UnusedInput[] {
+  return [...findIdleBrokenRules(scenario, purpose), ...findUnknownPanels(scenario.view?.panels, ['class'])];
 }
 
 /** A task brings its own cluster, and so may a search that is given none, so their scenario is not judged. */
@@ -199,7 +216,8 @@ export function findUnusedLinkInput(
   request: LinkToolRequest | null,
 ): UnusedInput[] {
   const isPlayed = request === null || (request.kind === 'search' && request.hasCluster);
-  return [...(isPlayed ? findUnusedInput(scenario) : []), ...findUnknownPanels(panels, LINK_PANEL_NAMES)];
+  const purpose = request === null ? 'play' : 'search';
+  return [...(isPlayed ? findUnusedInput(scenario, purpose) : []), ...findUnknownPanels(panels, LINK_PANEL_NAMES)];
 }
 
 /** Leaves out what would give away the broken rules of a scenario that hides them. */

@@ -311,7 +311,7 @@ function buildTask(
   if (breaking !== null && mayChoose) return { ...createBrokenRuleSearchTask(breaking, aim), seed };
   const scenario = breaking === null ? file : { ...file, broken: [...new Set([...(file.broken ?? []), breaking])] };
   // The file's own idle rules were reported when it was read.
-  const idle = findUnusedInput(scenario).filter(
+  const idle = findUnusedInput(scenario, 'search').filter(
     (input) => input.kind === 'brokenRule' && !file.broken?.includes(input.rule),
   );
   printDiagnostics(

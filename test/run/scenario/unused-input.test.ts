@@ -20,6 +20,7 @@ describe('a broken rule whose feature is off', () => {
     ['jointDecidesAlone', { membership: 'single' }, 'membership=joint'],
     ['keepLeaseOnTransfer', { leadershipTransfer: true }, 'reads=lease'],
     ['filterWhenProposed', { sessions: 'scanLog' }, 'sessions=sessions'],
+    ['replyBeforeDurable', {}, 'disks.writeMs'],
   ])('is reported with the missing setting: %s', (rule, raft, setting) => {
     expect(findUnusedInput(cluster({ raft, broken: ['voteTwice', rule] }))).toEqual([
       { kind: 'brokenRule', rule, setting },
@@ -41,6 +42,8 @@ describe('a broken rule whose feature is off', () => {
         ],
       },
     ],
+    ['replyBeforeDurable', { disks: { servers: { S2: [1, 3] } } }],
+    ['trustSupersededWrite', { actions: [{ at: 900, do: 'setDisk', server: 'S1', hangs: true }] }],
     ['refuseOutsiders', { configuration: ['S1', 'S2'] }],
     ['answerBeforeRound', { actions: [{ at: 900, do: 'submit', client: 'C1', command: 'get x', read: 'readIndex' }] }],
   ])('is not reported if the scenario uses the feature in another way: %s %j', (rule, members) => {
@@ -51,6 +54,12 @@ describe('a broken rule whose feature is off', () => {
     const count = (hasCluster: boolean) =>
       findUnusedLinkInput(cluster({ broken: ['preVotesCount'] }), {}, { kind: 'search', find: '', hasCluster }).length;
     expect([count(false), count(true)]).toEqual([0, 1]);
+  });
+
+  it('is not reported for a search that uses the feature by itself', () => {
+    const scenario = cluster({ broken: ['replyBeforeDurable', 'installOldSnapshot', 'answerBeforeRound'] });
+    expect(findUnusedInput(scenario)).toHaveLength(3);
+    expect(findUnusedLinkInput(scenario, {}, { kind: 'search', find: '', hasCluster: true })).toEqual([]);
   });
 
   const ALL_ON = {
