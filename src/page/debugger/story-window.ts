@@ -1,14 +1,12 @@
 import { useState } from 'react';
-import type { StopJson } from '../../run/scenario/types.ts';
 import { findEventfulStep } from '../../run/story/navigation.ts';
 import { BLOCK_STEPS } from '../../run/story/rows.ts';
 import { getForecast } from '../../run/timeline/forecast.ts';
 import type { Timeline } from '../../run/timeline/timeline.ts';
 import type { TimelineStep } from '../controls/displayed-step.ts';
 import { getLayout } from '../layout/use-layout.ts';
-import { compareCursors, getActiveQuestion } from '../scene/quiz.ts';
+import { getActiveQuestion, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState } from '../store/hooks.ts';
-import { findStopByIndex, getStopFinder } from '../store/scene-stops.ts';
 import type { AppState } from '../store/types.ts';
 
 /** The part of a run that the page tells. */
@@ -24,14 +22,8 @@ export interface StoryWindow {
 
 /** Returns whether a story may go on beyond the cursor. It would give away the answer to any question ahead. */
 export function canTellFuture(state: AppState): boolean {
-  const { cursor, guesses, scenario, isChoosing } = state;
-  const isOpen = ({ question }: StopJson, stopIndex: number): boolean => {
-    if (question === undefined || guesses[stopIndex] !== undefined) return false;
-    const stop = findStopByIndex(getStopFinder(state), stopIndex);
-    return stop === null || compareCursors(stop, cursor) >= 0;
-  };
   const isRevealing = getActiveQuestion(state)?.stage === 'running';
-  return !isChoosing && getLayout(state).showsFuture && !isRevealing && !(scenario.beats ?? []).some(isOpen);
+  return !state.isChoosing && getLayout(state).showsFuture && !isRevealing && !isQuestionAhead(state);
 }
 
 /** Returns the steps from the block before a step to the block after it. */

@@ -41,7 +41,7 @@ import { findAdjacentStepOfHost, getVisibleStepRange, useTimeWindow } from '../c
 import { useElementSize } from '../controls/use-size.ts';
 import { getLayout, useLayout } from '../layout/use-layout.ts';
 import { getTimestampMode } from '../scene/diagram-options.ts';
-import { isAwaitingAnswer } from '../scene/quiz.ts';
+import { isAwaitingAnswer, isQuestionAhead } from '../scene/quiz.ts';
 import { useAppState } from '../store/hooks.ts';
 import { openMenu } from '../store/open-menu.ts';
 import { appStore, currentTimeline } from '../store/store.ts';
@@ -63,7 +63,7 @@ export default function SpaceTimeView() {
 }
 
 function hidesFuture(state: AppState): boolean {
-  return !getLayout(state).showsFuture || isAwaitingAnswer(state);
+  return !getLayout(state).showsFuture || isAwaitingAnswer(state) || isQuestionAhead(state);
 }
 
 function useDiagram(size: Size, showsIdle: boolean) {
@@ -81,9 +81,7 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const right = Math.max(left + 40, size.width - 10);
   const claims = useAppState((state) => state.claims).length;
   const { window: wanted, show, zoomBy } = useTimeWindow(svg, { left, right });
-  // A stop before the first event lies beyond the end of the run so far, and the lanes must reach it.
-  const endUs = useAppState((state) => Math.max(paced.timeline.endUs, state.playing ? 0 : state.cursor.atUs));
-  const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, endUs] : [paced.step, nowUs];
+  const [lastStep, atUs] = nowUs === null ? [paced.timeline.steps, paced.timeline.endUs] : [paced.step, nowUs];
   const shown = useDeferredIfRunIsLong({ ...paced, lastStep, atUs, window: wanted });
   const { timeline, step, window } = shown;
   const frame = useMemo(
@@ -96,7 +94,9 @@ function useDiagram(size: Size, showsIdle: boolean) {
   const keptStep = useAppState((state) => (hidesIdle && !state.playing ? step : -1));
   const drawn = useMemo(() => {
     const range = getVisibleStepRange(timeline, shown.lastStep, frame);
-    const run = { timeline, step: shown.lastStep, atUs: shown.atUs, name, stamps, text };
+    // A lesson stops where a message is sent, so its lanes and messages go on under the veil to show where it goes.
+    const untilUs = name.isLesson === true ? frame.window.fromUs + frame.window.spanUs : shown.atUs;
+    const run = { timeline, step: shown.lastStep, atUs: untilUs, name, stamps, text };
     const passages =
       hidesIdle && range.passages !== null
         ? withoutIdleMessages(range.passages, timeline.index, keptStep)
@@ -124,7 +124,8 @@ function Diagram() {
   const { slants } = picture;
   const playing = useAppState((state) => state.playing);
   const asking = useAppState(isAwaitingAnswer);
-  const { hasPaneControls, showsFuture } = useLayout();
+  const showsFuture = !useAppState(hidesFuture);
+  const { hasPaneControls } = useLayout();
   const { selected, cones, ofSelected } = useHighlights({ timeline, step }, stamps, !playing && !asking);
   const effects = showsFuture ? ofSelected : null;
   const { fromUs, spanUs } = frame.window;
@@ -177,7 +178,7 @@ function Diagram() {
           <Axis frame={frame} />
           <rect className="st-spot" width={2 * HIT_RADIUS} height={2 * HIT_RADIUS} />
         </SvgCanvas>
-        <TimeCursor frame={frame} futureOpacity={asking || !showsFuture ? Number(playing) : 0.62} />
+        <TimeCursor frame={frame} futureOpacity={playing && !showsFuture ? 1 : 0.62} />
       </div>
       {range.passages === null && <p>{text.tooMany((range.toStep - range.fromStep).toLocaleString('en'))}</p>}
       {cones !== null && hasPaneControls && <p className="st-legend">{effects !== null ? text.reached : text.known}</p>}

@@ -86,6 +86,16 @@ export function isAwaitingAnswer(state: AppState): boolean {
   return getActiveQuestion(state)?.stage === 'asked';
 }
 
+/** Returns whether an unanswered question lies at or after the cursor. The run's future would give its answer away. */
+export function isQuestionAhead(state: AppState): boolean {
+  const { cursor, guesses, scenario } = state;
+  return (scenario.beats ?? []).some(({ question }, stopIndex) => {
+    if (question === undefined || guesses[stopIndex] !== undefined) return false;
+    const stop = findStopByIndex(getStopFinder(state), stopIndex);
+    return stop === null || compareCursors(stop, cursor) >= 0;
+  });
+}
+
 function getStageAtStop(state: AppState, stopIndex: number): QuestionStage {
   if (state.guesses[stopIndex] === undefined) return 'asked';
   return state.scenario.beats?.[stopIndex]?.reveal === undefined ? 'resolved' : 'running';

@@ -24,6 +24,15 @@ it('ends the label of an event before its dot, where the line of the cursor may 
   expect(Number(label.getAttribute('x'))).toBeLessThan(Number(dot?.getAttribute('cx')));
 });
 
+it('draws a message that has just been sent, but not the events that a question ahead asks about', async () => {
+  await openSceneAt('global-state', null, 40);
+  render(<SpaceTimeView />);
+  expect(screen.getByText('records 70')).toBeInTheDocument();
+  seekToMs(10);
+  expect(screen.getByText('PAY 30')).toBeInTheDocument();
+  expect(screen.queryByText('records 70')).toBeNull();
+});
+
 it('leaves the space of the empty places of a Chord ring to the ring instead of the table', async () => {
   await openSceneAt('chord', null, 10);
   const { container } = render(<LivePicture screen="phone" />);
