@@ -120,7 +120,7 @@ export const scenePlayback = {
   /** Follows the words "What if". */
   changes: (actions: readonly string[]) => `you ${listed(actions)}?`,
   stopWatching: 'Pause here',
-  send: 'Send this moment',
+  send: 'Share this moment',
 };
 
 /** Texts for presentation mode. */

@@ -164,7 +164,7 @@ export const story = {
     votes: 'Raft would make {who} refuse',
     accepts: 'Raft would make {who} reject it',
     refuses: 'Under Raft, {who} would agree.',
-    winsWithCount: 'Under Raft, {votes} of {voters} votes would not be enough.',
+    winsWithCount: 'Raft would wait for more than {votes} of {voters} votes.',
     oldTerm:
       'Raft would not commit {entries} yet: it is from term {entryTerm}, not from {leader}’s term {currentTerm}.',
     fewCopies: 'Raft would not commit {entries} with {stored} of {voters} copies.',

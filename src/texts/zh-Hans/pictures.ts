@@ -107,7 +107,7 @@ export const logs: Messages['logs'] = {
     grant: '投票',
     refuse: '拒绝',
     fits: '吻合',
-    replaced: (theirs, own) => `此处原为任期 ${own}，现为 ${theirs}`,
+    replaced: (theirs, own) => `原条目的任期是 ${own}，新条目是 ${theirs}`,
     newerTerm: (theirs, own, verdict) => `任期 ${theirs} ${theirs > own ? '>' : '<'} ${own}，${verdict}`,
     sameTerm: (theirs, own, verdict) => `任期相同，${theirs} ${theirs >= own ? '≥' : '<'} ${own}，${verdict}`,
     termThere: (theirs, own, verdict) => `任期 ${theirs} ${theirs === own ? '=' : '≠'} ${own}，${verdict}`,

@@ -109,7 +109,7 @@ export const scenePlayback: Messages['scenePlayback'] = {
   skip: '跳过问题',
   changes: (actions) => `${actions.join('，')}，会怎样？`,
   stopWatching: '在这里暂停',
-  send: '发送这一时刻',
+  send: '分享这一时刻',
 };
 
 /** For a room: the stage, and what only the speaker sees. */

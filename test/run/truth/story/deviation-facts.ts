@@ -54,7 +54,7 @@ export const DEVIATION_FACTS: readonly FactPattern<Row>[] = [
       ),
   ],
   [
-    '^Under Raft, # of # votes would not be enough\\.',
+    '^Raft would wait for more than # of # votes\\.',
     (row, [votes], [voters]) =>
       some(row, (step) => {
         const { is } = step;
