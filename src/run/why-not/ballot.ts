@@ -45,6 +45,11 @@ export function buildVoteCondition(
   if (given.includes(voter) || refused) {
     return createCondition({ ...about, would: false }, getVoteRuleName(of), given.includes(voter));
   }
+  // A vote that has been given counts when it arrives, whatever has happened to the voter since.
+  if (isUnderWay && isVoteInFlight(view, asker, voter)) {
+    const parts = [voteArrivedCondition(view, asker, voter, of)];
+    return createCondition({ ...about, would: true, isSent: true }, getVoteRuleName(of), false, { parts });
+  }
   const conditions = isVoteRequest(request) ? listVoterConditions(view, asker, voter, request) : [];
   // An outdated log or a rule that says no outlasts every other obstacle, so it comes first.
   const lasting = conditions.filter(isLastingRefusal);
@@ -61,6 +66,14 @@ export function buildVoteCondition(
 
 export function isLastingRefusal({ claim, holds }: WhyNotCondition): boolean {
   return (claim.key === 'upToDate' || claim.key === 'allowed') && !holds;
+}
+
+function isVoteInFlight(view: ClusterView, { id, role, currentTerm }: Asker, voter: ServerId): boolean {
+  const [type, term] =
+    role === 'candidate' ? ['RequestVoteResponse', currentTerm] : ['PreVoteResponse', currentTerm + 1];
+  const grants = (message: WireMessage): boolean =>
+    message.type === type && 'voteGranted' in message && message.voteGranted && message.term === term;
+  return view.findMessagesInFlight(voter, id, grants).some(({ doomed }) => !doomed);
 }
 
 function isVoteRequest(message: Message | null): message is VoteRequest {
@@ -247,9 +260,13 @@ function logUpToDateCondition(
 }
 
 /** Whether the server is really requesting votes at this moment, as opposed to in a hypothetical election. */
-function isRequestingVotes(view: ClusterView, { id, role, currentTerm }: Asker): boolean {
-  const server = view.server(id);
-  return view.host(id)?.up === true && server?.role === role && server.currentTerm === currentTerm;
+function isRequestingVotes(view: ClusterView, asker: Asker): boolean {
+  const server = view.server(asker.id);
+  if (view.host(asker.id)?.up !== true) return false;
+  // A new round of pre-votes has the same term as the last one, but a new list of answers.
+  if (asker.role === 'pre-candidate')
+    return server?.role === 'pre-candidate' && server.preVotesGranted === asker.preVotesGranted;
+  return server?.role === 'candidate' && server.currentTerm === asker.currentTerm;
 }
 
 /** The condition that the request has reached the voter and the response has come back. */

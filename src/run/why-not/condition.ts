@@ -53,6 +53,8 @@ interface ConditionClaims {
     isUnderWay: boolean;
     /** True if the voter would grant its vote if asked now. */
     would: boolean;
+    /** The voter has granted it, and the answer is in flight. */
+    isSent?: true;
     refused: boolean;
   };
   ownVote: { server: ServerId };

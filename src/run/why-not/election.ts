@@ -3,7 +3,7 @@ import { isVoter, type ServerId } from '../../raft/configuration.ts';
 import { nonVoterElectionValues } from '../../raft/extensions/latest-configuration.ts';
 import type { Message } from '../../raft/messages.ts';
 import type { Decision } from '../../raft/rules.ts';
-import { type Candidate, type Leader, peersOf, type Server } from '../../raft/server.ts';
+import { type Candidate, cloneServer, type Leader, peersOf, type Server } from '../../raft/server.ts';
 import { analyzeVoteMajority, ownVotePersistedConditions, type VoteMajorityAnalysis } from './ballot.ts';
 import {
   type ClusterView,
@@ -119,7 +119,9 @@ function simulateWinningElection(view: ClusterView, candidate: Candidate, poll: 
   if (newest <= candidate.currentTerm) return applyGrantedVotes(view, candidate, poll.chosen);
   const message = { type: 'RequestVoteResponse', term: newest, voteGranted: false } as const;
   const from = poll.chosen[0] ?? candidate.id;
-  const updated = dryRunRaftStep(view, candidate, { type: 'MessageReceived', from, message }).server;
+  const updated = cloneServer(dryRunRaftStep(view, candidate, { type: 'MessageReceived', from, message }).server);
+  // A custom rule may ignore the term of a response, but no server wins before it has learnt that term.
+  updated.currentTerm = newest;
   const contender = withWritesCompleted(view, simulateBecomingCandidate(view, updated));
   return contender.role === 'candidate' ? applyGrantedVotes(view, contender, poll.chosen) : null;
 }

@@ -97,8 +97,9 @@ const UNMET_TEXT_KEYS: { readonly [K in Key]: Choice<K> } = {
     if (isUnderWay) return old === null ? 'votesHeld' : 'bothVotesHeld';
     return old === null ? 'votesNeeded' : 'bothVotesNeeded';
   },
-  ballot: ({ refused, would, isUnderWay }) => {
+  ballot: ({ refused, would, isSent, isUnderWay }) => {
     if (refused) return 'ballotRefused';
+    if (isSent) return 'ballotSent';
     if (!would) return 'ballotImpossible';
     return isUnderWay ? 'ballotOnItsWay' : 'ballotPossible';
   },

@@ -107,10 +107,11 @@ const conditions = {
     '{server} has {oldHeld} of {oldAll} old and {held} of {all} new {votes}. It needs {oldNeeded} and {needed}.',
   ballot: '{voter} has given {candidate} its {vote}.',
   ballotRefused: '{voter} has refused {candidate} its {vote} in this election.',
+  ballotSent: 'The {vote} of {voter} is on its way to {candidate}.',
   ballotOnItsWay: '{voter} would give its {vote}, but {candidate} has no answer from it yet.',
   ballotPossible: '{voter} would give its {vote}.',
   ballotImpossible: '{voter} cannot give its {vote}.',
-  ownVote: '{server}’s own vote is on its disk.',
+  ownVote: '{server} has written its own vote to its disk.',
   ownVoteUnwritten: '{server}’s own vote is not on its disk yet.',
   noContact: '{voter} has not heard from a leader for an election timeout.',
   contact:

@@ -110,6 +110,7 @@ const conditions = {
     '{server} 有旧配置 {oldAll} 个投票者中 {oldHeld} 个、新配置 {all} 个投票者中 {held} 个的{votes}。分别需要 {oldNeeded} 个和 {needed} 个。',
   ballot: '{voter} 已把{vote}给 {candidate}。',
   ballotRefused: '{voter} 在这次选举中拒绝把{vote}给 {candidate}。',
+  ballotSent: '{voter} 的{vote}正在发往 {candidate} 的途中。',
   ballotOnItsWay: '{voter} 愿意给出{vote}，但 {candidate} 还没有收到它的应答。',
   ballotPossible: '{voter} 愿意给出{vote}。',
   ballotImpossible: '{voter} 不能给出{vote}。',

@@ -34,7 +34,11 @@ const hasMismatchedLogs = ({ servers, logs }: History): boolean =>
   servers.some((a) =>
     logs.some((b) => {
       const shared = listEntries(a).findLast(({ index, term }) => b.log.termAt(index) === term)?.index ?? 0;
-      return listEntries(a).some((entry) => entry.index <= shared && !stores(b, entry));
+      // A snapshot keeps the term of its last entry.
+      return listEntries(a).some(
+        (entry) =>
+          entry.index <= shared && (!stores(b, entry) || (b.log.termAt(entry.index) ?? entry.term) !== entry.term),
+      );
     }),
   );
 

@@ -45,6 +45,8 @@ import { checkFinding, checkViolationLine } from './violation-facts.ts';
  */
 
 const SEEDS = testSeeds([3], 360);
+/** The pinned runs have a second round of pre-votes, and custom rules for voting and stepping down. */
+const ANSWER_SEEDS = testSeeds([3, 50019, 50104, 50303], 360);
 /** Few runs violate a safety rule, so verdicts need a larger sample. */
 const VERDICT_SEEDS = testSeeds([3, 572], 1800);
 
@@ -143,15 +145,18 @@ function pickQuestions(timeline: Timeline, seed: number): WhyNotQuestion[] {
 
 describe('in random runs with random settings and rules', () => {
   test('why-not answers and their conditions are true, and name something that is missing', () => {
-    expectAllTrue((timeline, seed) =>
-      pickQuestions(timeline, seed).flatMap((question) => {
-        const { finding, paragraphs, conditions } = answerInWords(timeline, question, false);
-        const isEmpty = question.kind === 'commit' && finding.conditions.every(({ holds }) => holds);
-        return [
-          checkAnswer([...paragraphs, ...conditions], getMomentAtStep(timeline), question),
-          { checked: 0, wrong: isEmpty ? ['every condition holds'] : [], unchecked: [] },
-        ];
-      }),
+    expectAllTrue(
+      (timeline, seed) =>
+        pickQuestions(timeline, seed).flatMap((question) => {
+          const { finding, paragraphs, conditions } = answerInWords(timeline, question, false);
+          const isEmpty = question.kind === 'commit' && finding.conditions.every(({ holds }) => holds);
+          return [
+            checkAnswer([...paragraphs, ...conditions], getMomentAtStep(timeline), question),
+            { checked: 0, wrong: isEmpty ? ['every condition holds'] : [], unchecked: [] },
+          ];
+        }),
+      true,
+      ANSWER_SEEDS,
     );
   });
 

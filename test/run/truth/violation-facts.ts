@@ -130,6 +130,18 @@ const FINDINGS: Readonly<Record<string, readonly FactPattern<Evidence>[]>> = {
         does(at, id, ({ was, is }) => was.votedFor === earlier && is.votedFor === null && is.currentTerm === term),
     ],
   ],
+  'Leader Append-Only': [
+    [
+      '(S\\d) is the leader and loses an entry of its own log at index #',
+      (at, [id], [index = 0]) =>
+        does(
+          at,
+          id,
+          ({ was, is }) =>
+            was.role === 'leader' && is.role === 'leader' && getEntry(was.log, index) !== getEntry(is.log, index),
+        ),
+    ],
+  ],
   'Log Matching': [
     [
       '@ both have an entry with index # and term #, but their logs differ up to there',
@@ -162,6 +174,18 @@ const FINDINGS: Readonly<Record<string, readonly FactPattern<Evidence>[]>> = {
     ],
   ],
   'What a leader knows': [
+    [
+      '(S\\d)’s nextIndex for (S\\d) is #. That does not fit its matchIndex, #, and the end of its log, #',
+      (at, [id], [other = 0], [next = 0], [match = 0], [last = 0]) =>
+        (next <= match || next > last + 1) &&
+        does(
+          at,
+          id,
+          ({ is }) =>
+            is.role === 'leader' &&
+            [is.nextIndex[other], is.matchIndex[other], is.log.lastIndex].join() === [next, match, last].join(),
+        ),
+    ],
     [
       '(S\\d) takes (S\\d)’s log for equal to its own up to index #, but it is not',
       (at, [id], [other = 0], [index = 0]) => {

@@ -512,3 +512,17 @@ it('names the clause of a safety rule that has failed', async () => {
   const { output } = await runCliInMemory('run a.json --until 1s', { 'a.json': scenario });
   expect(output).toContain('I8 Commit goes forward: commitIndex never goes past the end of the log.');
 });
+
+it('counts a vote in flight, although its voter has moved on to a newer term', () => {
+  const scenario = {
+    raftlight: 1,
+    servers: 3,
+    network: { latencyMs: 10 },
+    timers: { scriptMs: { S1: [20], S2: [1000], S3: [1000] } },
+    actions: on('fireTimer', 32, 'S2', 'S3').map((action) => ({ ...action, timer: 'election' })),
+  };
+  const timeline = runTimeline(scenario, { atUs: 35_000 });
+  const { conditions } = answerInWords(timeline, { kind: 'lead', server: 1 }, false);
+  expect(conditions).toContain('The vote of S2 is on its way to S1.');
+  expect(conditions.join()).not.toContain('This election is lost');
+});

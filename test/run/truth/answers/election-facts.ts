@@ -42,6 +42,14 @@ function listAnswers({ servers }: Answer, id: number, answer: 'granted' | 'refus
   return server?.role === 'leader' && answer === 'granted' ? server.votesGranted : [];
 }
 
+function listVotesInFlight(at: Answer, id: number, isPreVote: boolean): number[] {
+  const type = isPreVote ? 'PreVoteResponse' : 'RequestVoteResponse';
+  const term = at.termOf(id) + (isPreVote ? 1 : 0);
+  return messagesInFlight(at.world).flatMap(({ from, to, message }) =>
+    to === id && message.type === type && message.voteGranted && message.term === term ? from : [],
+  );
+}
+
 /** No repair of the network or of a server would give the candidate enough votes in its election. */
 function isElectionLost(at: Answer): boolean {
   const { candidate: id } = at;
@@ -49,9 +57,7 @@ function isElectionLost(at: Answer): boolean {
   if (server === undefined || !isAsking(at, id)) return false;
   const isPreVote = server.role === 'pre-candidate';
   const term = server.currentTerm + (isPreVote ? 1 : 0);
-  const coming = messagesInFlight(at.world).flatMap(({ from, to, message }) =>
-    to === id && 'voteGranted' in message && message.voteGranted && message.term === term ? from : [],
-  );
+  const coming = listVotesInFlight(at, id, isPreVote);
   const willing = at.servers
     .map((voter) => voter.id)
     .filter((voter) => !listAnswers(at, id, 'refused').includes(voter))
@@ -177,12 +183,11 @@ export const ELECTION_FACTS: readonly FactPattern<Answer>[] = [
       ),
   ],
   [
-    '(S\\d)’s own vote is (not |)on its disk',
-    (at, [id = 0], { text }) => {
-      const disk = at.host(id)?.disk;
-      return (disk?.currentTerm === at.termOf(id) && disk.votedFor === id) === (text === '');
-    },
+    '(S\\d) has written its own vote to its disk',
+    // A candidate writes its vote together with its term. Under a custom rule, it may vote again later.
+    (at, [id = 0]) => isAsking(at, id) && at.host(id)?.disk?.currentTerm === at.termOf(id),
   ],
+  ['(S\\d)’s own vote is not on its disk', (at, [id = 0]) => at.host(id)?.disk?.currentTerm !== at.termOf(id)],
 
   // Who would vote
   [
@@ -194,6 +199,10 @@ export const ELECTION_FACTS: readonly FactPattern<Answer>[] = [
     (at, [voter = 0], { text }, [id = 0]) =>
       wouldVote(at, voter, id, at.termOf(id) + (text === '' ? 0 : 1), text !== '') &&
       !listAnswers(at, id, 'granted').includes(voter),
+  ],
+  [
+    'The (pre-|)vote of (S\\d) is on its way to (S\\d)',
+    (at, { text }, [voter = 0], [id = 0]) => listVotesInFlight(at, id, text !== '').includes(voter),
   ],
   ['(S\\d) cannot give its (pre-|)vote', (at, [voter = 0], { text }) => cannotVote(at, voter, text !== '')],
   ['(S\\d) has given (S\\d) its', (at, [voter = 0], [id = 0]) => listAnswers(at, id, 'granted').includes(voter)],

@@ -126,6 +126,12 @@ export const FAULT_FACTS: readonly FactPattern<Row>[] = [
       ),
   ],
   [
+    '^@ answers REFUSED: this change cannot be made here\\.',
+    (row, ids) =>
+      each(row, ids, ({ facts }) => facts.some((fact) => fact.type === 'ChangeAnswered' && fact.status === 'REFUSED')),
+  ],
+  ['^@’s write is on disk\\.', (row, ids) => each(row, ids, ({ before, after }) => before?.disk !== after?.disk)],
+  [
     '^@ is told to remove (S\\d)\\.',
     (row, ids, [id]) =>
       each(row, ids, ({ action }) => JSON.stringify(action).includes(`"removeServer","server":${id}`)),
