@@ -122,10 +122,13 @@ function buildProtocol(entries: NamedRules, onDecision: BehaviourSpec['onDecisio
   let protocol = RAFT;
   for (const [, { replaces }] of entries) protocol = { ...protocol, ...replaces?.(protocol) };
   const overrule = (turn: Turn, raft: Decision, index?: number): Decision => {
-    const decision = entries.reduce(
-      (decided, [name, rule]) => overrideDecision(turn, decided, name, rule, index),
-      raft,
-    );
+    const decision = entries.reduce((decided, [name, rule]) => {
+      const next = overrideDecision(turn, decided, name, rule, index);
+      // A custom rule that restores Raft's answer cancels the deviation of a broken rule.
+      const isRestored =
+        name === BROKEN_BY_CUSTOM_RULE && decided.outcome !== raft.outcome && next.outcome === raft.outcome;
+      return isRestored && next.values === raft.values ? raft : next;
+    }, raft);
     onDecision?.(decision, turn, index);
     return decision;
   };

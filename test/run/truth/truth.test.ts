@@ -47,6 +47,8 @@ import { checkFinding, checkViolationLine } from './violation-facts.ts';
 const SEEDS = testSeeds([3], 360);
 /** The pinned runs have a second round of pre-votes, and custom rules for voting and stepping down. */
 const ANSWER_SEEDS = testSeeds([3, 50019, 50104, 50303], 360);
+/** In the second pinned run, a custom rule restores the answer that a broken rule has changed. */
+const STORY_SEEDS = testSeeds([3, 90233], 360);
 /** Few runs violate a safety rule, so verdicts need a larger sample. */
 const VERDICT_SEEDS = testSeeds([3, 572], 1800);
 
@@ -191,15 +193,19 @@ describe('in random runs with random settings and rules', () => {
   });
 
   test('story rows are true', () => {
-    expectAllTrue((timeline) => {
-      const context = { timeline, name: formatAddress, texts: en };
-      const rows = buildStory(timeline, { lastStep: timeline.steps }).items.flatMap(listRowsOf);
-      const stride = Math.ceil(rows.length / MAX_ROWS);
-      const history = new History(timeline.spec).advanceTo(timeline.steps);
-      return rows
-        .filter((_, index) => index % stride === 0)
-        .map((row) => checkStoryRow(describeStoryItem(row, context), row, timeline, history));
-    }, false);
+    expectAllTrue(
+      (timeline) => {
+        const context = { timeline, name: formatAddress, texts: en };
+        const rows = buildStory(timeline, { lastStep: timeline.steps }).items.flatMap(listRowsOf);
+        const stride = Math.ceil(rows.length / MAX_ROWS);
+        const history = new History(timeline.spec).advanceTo(timeline.steps);
+        return rows
+          .filter((_, index) => index % stride === 0)
+          .map((row) => checkStoryRow(describeStoryItem(row, context), row, timeline, history));
+      },
+      false,
+      STORY_SEEDS,
+    );
   });
 
   test('verdicts on safety rules are true', () => {

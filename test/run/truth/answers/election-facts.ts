@@ -45,8 +45,8 @@ function listAnswers({ servers }: Answer, id: number, answer: 'granted' | 'refus
 function listVotesInFlight(at: Answer, id: number, isPreVote: boolean): number[] {
   const type = isPreVote ? 'PreVoteResponse' : 'RequestVoteResponse';
   const term = at.termOf(id) + (isPreVote ? 1 : 0);
-  return messagesInFlight(at.world).flatMap(({ from, to, message }) =>
-    to === id && message.type === type && message.voteGranted && message.term === term ? from : [],
+  return messagesInFlight(at.world).flatMap(({ from, to, doomed, message }) =>
+    to === id && !doomed && message.type === type && message.voteGranted && message.term === term ? from : [],
   );
 }
 
