@@ -15,7 +15,7 @@ describe('the course', async () => {
     );
 
   it.each([
-    [/\bterm\b/, /is called a term/],
+    [/\bterms?\b/, /numbered periods, called terms/],
     [/\bcommit/, /is committed, which means/],
     [/\bheartbeat/, /heartbeats tell the others that it is still there/],
     [/\bvotedFor/, /votedFor shows/],

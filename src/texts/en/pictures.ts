@@ -122,7 +122,7 @@ export const logs = {
     grant: 'so it votes yes',
     refuse: 'so it refuses',
     fits: 'so the logs match',
-    replaced: (theirs: number, own: number) => `this entry had term ${own}, the new one has ${theirs}`,
+    replaced: (theirs: number, own: number) => `old entry has term ${own}, new one term ${theirs}`,
     newerTerm: (theirs: number, own: number, verdict: string) =>
       `term ${theirs} ${theirs > own ? '>' : '<'} ${own}, ${verdict}`,
     sameTerm: (theirs: number, own: number, verdict: string) =>
