@@ -49,8 +49,11 @@ const SEEDS = testSeeds([3], 360);
 const ANSWER_SEEDS = testSeeds([3, 50019, 50104, 50303], 360);
 /** In the second pinned run, a custom rule restores the answer that a broken rule has changed. */
 const STORY_SEEDS = testSeeds([3, 90233], 360);
-/** Few runs violate a safety rule, so verdicts need a larger sample. */
-const VERDICT_SEEDS = testSeeds([3, 572], 1800);
+/**
+ * Few runs violate a safety rule, so verdicts need a larger sample. In the last pinned run, a snapshot ends in another
+ * entry than the committed one.
+ */
+const VERDICT_SEEDS = testSeeds([3, 572, 91383], 1800);
 
 /** The pinned runs commit entries of older terms by counting copies. */
 const SITUATION_SEEDS = testSeeds([7, 22], 240);

@@ -3,7 +3,6 @@ import type { AppendEntriesResponse } from '../../../raft/messages.ts';
 import type { Durable } from '../../../raft/server.ts';
 import type { ClusterHost } from '../../cluster/types.ts';
 import { firstChangedLogIndex, type ServerChange } from '../change.ts';
-import { logHoldsEntry } from '../facts/elections.ts';
 import type { CommittedEntry, MonitorFacts } from '../facts/facts.ts';
 import type { InvariantTable, ViolationReporter } from '../invariant.ts';
 
@@ -127,7 +126,11 @@ function entriesDurable({ matchIndex, term }: Stored, disk: Durable, sender: Clu
   return termInMemory === undefined || termInMemory === disk.log.termAt(matchIndex);
 }
 
-/** Whether a server's disk has the entry of `term` at `index`. */
+/**
+ * Whether a server's disk has the entry of `term` at `index`. A snapshot keeps only the term of its last entry, so the
+ * entries before that one count as present.
+ */
 export function isEntryOnDisk(host: ClusterHost | undefined, index: number, term: number): boolean {
-  return host?.disk !== undefined && host.disk !== null && logHoldsEntry(host.disk.log, index, term);
+  const log = host?.disk?.log;
+  return log !== undefined && (index < log.baseIndex || log.termAt(index) === term);
 }
