@@ -402,11 +402,11 @@ export class Timeline {
 
   /**
    * Creates a branch that shares this run up to `step` and uses this action list, which must include all applied so
-   * far.
+   * far. Another `spec` must produce the same run up to `step`.
    */
-  branchWithActionList(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
+  branchWithActionList(step: number, actions: readonly ClusterPlacedAction[], spec: ClusterSpec = this.spec): Timeline {
     const taken = this.takenUntil(step);
-    const engine = createEngine({ ...this.getSegment(step).engine.spec, actions });
+    const engine = createEngine({ ...spec, actions });
     const world: World = { ...this.worldAt(step), actionsDone: computePlanProgress(engine.plan, taken) };
     const sharedSegments = this.segments.filter((segment) => segment.fromStep < step || segment === this.segments[0]);
     const monitor = this.monitorAt(step);
