@@ -53,14 +53,13 @@ export function findClickedLogStep({ drawing }: StorySheet, click: MouseEvent<HT
     ?.step;
 }
 
-/** Keys items by their text, so that an inserted row does not make React redraw each later one as its neighbour. */
+/** Keys items by kind, so that React updates a row from a similar one even after another row is inserted above it. */
 function listItemKeys(items: readonly DrawnItem[]): string[] {
   const counts = new Map<string, number>();
-  return items.map(({ item, label }) => {
-    const name = item.kind === 'quiet' || item.kind === 'fold' ? item.kind : label;
-    const count = (counts.get(name) ?? 0) + 1;
-    counts.set(name, count);
-    return `${count} ${name}`;
+  return items.map(({ item: { kind } }) => {
+    const count = (counts.get(kind) ?? 0) + 1;
+    counts.set(kind, count);
+    return `${kind} ${count}`;
   });
 }
 

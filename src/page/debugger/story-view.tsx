@@ -43,7 +43,9 @@ export function StoryView({ story, step, events, onOpen, isOpen, before, after }
   const current = findCurrentPosition(sheet, step);
   useScrollIntoView(scroller, pointer === null ? findCursorRange(sheet, current, step) : null, size.height, step);
 
-  const visible = { top: scrollTop - size.height, bottom: scrollTop + 2 * size.height };
+  // A drag redraws the rows in every frame, so it leaves out those that are rendered ahead for scrolling.
+  const overscan = pointer === null ? size.height : 2 * LINE_HEIGHT;
+  const visible = { top: scrollTop - overscan, bottom: scrollTop + size.height + overscan };
   const controls = { sheet, current, step, visible, onPress };
   const drawn = sheet.drawing.items[current];
 
