@@ -302,7 +302,8 @@ async function benchScript(browser) {
   await openFile(page, scenario);
   await page.keyboard.press('p');
   await page.getByRole('button', { name: 'Script', exact: true }).click();
-  await page.getByRole('textbox', { name: 'Script' }).fill(['servers: A B C D E', ...rounds].join('\n'));
+  await page.getByRole('textbox', { name: 'Script' }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(['servers: A B C D E', ...rounds].join('\n'));
   await page.waitForTimeout(2000);
 
   await page.evaluate(() => {
