@@ -9,7 +9,7 @@ import { useAppState } from '../store/hooks.ts';
 import { appStore } from '../store/store.ts';
 
 /** Above this playback speed, in virtual seconds per real second, events follow each other too fast to animate. */
-const MAX_ANIMATED_SPEED = 0.05;
+const MAX_ANIMATED_SPEED = 0.1;
 const SECONDS = 0.3;
 
 interface Props extends TimelineStep {
