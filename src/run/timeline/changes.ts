@@ -57,6 +57,8 @@ export function isIdleHeartbeatStep(record: ClusterStep, index: StepIndex): bool
   if (kind !== StepKind.delivery || envelope === null) return false;
   const { message, sentStep } = envelope;
   const isAnswer = message.type === 'AppendEntriesResponse' && (index.marks(sentStep) & StepMark.heartbeat) !== 0;
+  // The reply that confirms a leader lets it serve a read.
+  if (isAnswer && sent.some((outgoing) => outgoing.message.type === 'ClientResponse')) return false;
   return (isAnswer || isHeartbeatRequest(message)) && isRaftStateUnchanged(before, after);
 }
 

@@ -5,7 +5,7 @@ import { listFaults } from '../../../src/page/debugger/handler-steps.ts';
 import { getGuaranteeCaveatsAt } from '../../../src/run/why-not/deviations.ts';
 import { describeEvent } from '../../../src/texts/describe/events.ts';
 import { en } from '../../../src/texts/en/index.ts';
-import { sampleSize } from '../../level.ts';
+import { sampleSeeds } from '../../level.ts';
 import { runTimeline } from '../../run-timeline.ts';
 import { checkDecisionReasons, sampleBrokenRuleRun } from './check-reasons.ts';
 
@@ -75,7 +75,7 @@ describe('the reason names the broken rule', () => {
   });
 });
 
-it.each(Array.from({ length: sampleSize(1, 40) }, (_, index) => index + 1))(
+it.each(sampleSeeds([6], 40))(
   'every sentence about a decision is true in the random run %i with a broken rule',
   (seed) => {
     const { mistakes, decisions } = checkDecisionReasons(sampleBrokenRuleRun(seed));
