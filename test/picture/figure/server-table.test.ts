@@ -140,13 +140,15 @@ function listExpectedCounts({ grid }: LogsDrawing, world: World, committed: Read
   const byLog = servers.toSorted(
     ({ raft: a }, { raft: b }) => b.log.lastTerm - a.log.lastTerm || b.log.lastIndex - a.log.lastIndex,
   );
-  const [newest = byLog[0]] = servers
-    .filter(({ up, raft }) => up && raft.role === 'leader' && raft.currentTerm >= (byLog[0]?.raft.log.lastTerm ?? 0))
+  const leaders = servers
+    .filter(({ up, raft }) => up && raft.role === 'leader')
     .sort((a, b) => b.raft.currentTerm - a.raft.currentTerm);
+  const newest = leaders.find(({ raft }) => raft.currentTerm >= (byLog[0]?.raft.log.lastTerm ?? 0)) ?? byLog[0];
   if (newest === undefined) throw new Error('a cluster has servers');
-  const { log, configuration } = newest.raft;
   const counts = [];
-  for (let index = grid.first; index <= Math.min(grid.last, log.lastIndex); index++) {
+  for (let index = grid.first; index <= grid.last; index++) {
+    const source = [newest, ...leaders].find(({ raft }) => index <= raft.log.lastIndex);
+    const { log, configuration } = (source ?? newest).raft;
     const term = (index < log.baseIndex ? committed.get(index) : log.termAt(index)) ?? null;
     if (term === null) continue;
     const hasLock = committed.get(index) === term;

@@ -150,7 +150,9 @@ describe('in random runs with random settings and rules', () => {
           const { finding, paragraphs, conditions } = answerInWords(timeline, question, false);
           const isEmpty = question.kind === 'commit' && finding.conditions.every(({ holds }) => holds);
           return [
-            checkAnswer([...paragraphs, ...conditions], getMomentAtStep(timeline), question),
+            // If no server can win, the answer and the list of conditions may name different candidates.
+            checkAnswer(paragraphs, getMomentAtStep(timeline), question),
+            checkAnswer(conditions, getMomentAtStep(timeline), question),
             { checked: 0, wrong: isEmpty ? ['every condition holds'] : [], unchecked: [] },
           ];
         }),
