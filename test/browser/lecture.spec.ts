@@ -21,7 +21,7 @@ test('three clicks lead from the start page to a chosen prediction', async ({ pa
   await page.goto('/');
   await page.getByRole('link', { name: en.topbar.places.teach }).click();
   await page.getByRole('link', { name: labels.sheets }).click();
-  await page.getByRole('button', { name: 'How many servers may crash?' }).click();
+  await page.getByRole('button', { name: 'How many servers can crash?' }).click();
   await expect(page.locator('.live')).toContainText('How many of the four servers can crash without blocking writes?');
   expect(await asking(page)).toBe(true);
   await page.getByRole('button', { name: 'One', exact: true }).click();

@@ -96,7 +96,7 @@ test.describe('on a screen of 1366 by 768', () => {
     await openPage(page, formatSceneLink({ scene: 'first-election', variant: null, position, view: {} }));
     await expect.poll(() => getCursorStep(page)).toBe(20_000);
     await page.keyboard.press('s');
-    await expect(summaryPanel(page)).toContainText(/counting, \d+ %/);
+    await expect(summaryPanel(page)).toContainText(/counting, \d+%/);
     await page.keyboard.press('Shift+ArrowLeft');
     await expect.poll(async () => (await getCursorPosition(page)).step).toBe(19_999);
     await expect(summaryPanel(page)).toContainText(summary.about);

@@ -216,7 +216,7 @@ const REMOVED_LEADER_RESTARTS: Scenario = {
 test('openraft 2091: nobody leads while a removed leader that has restarted starts no election', async ({ page }) => {
   await openInWorkbench(page, REMOVED_LEADER_RESTARTS, 641);
   const restart = await getCursorStep(page);
-  await flipNext(page, 'Removed, but still start an election.');
+  await flipNext(page, 'Removed: start an election anyway.');
   const events = await listEventsOfNext(page, restart, 20);
   expect(listNewLeaders(events)).toEqual([]);
   const votes = events.filter(({ type }) => type === 'VoteDecided');

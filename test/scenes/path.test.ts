@@ -17,7 +17,7 @@ describe('the course', async () => {
   it.each([
     [/\bterms?\b/, /numbered periods, called terms/],
     [/\bcommit/, /is committed, which means/],
-    [/\bheartbeat/, /heartbeats tell the others that it is still alive/],
+    [/\bheartbeat/, /heartbeats to show that it is alive/],
     [/\bvotedFor/, /votedFor column shows/],
     [/\bAppendEntries/, /sends entries in AppendEntries messages/],
     [/\bcommitIndex/, /the index of its last committed entry/],

@@ -51,7 +51,7 @@ export const BROKEN_READ_RULES = {
     replaces: () => ({ isRoundAnswered: () => true }),
   },
 
-  /** A leader counts old responses for a new read. */
+  /** A leader uses old responses to confirm a new read. */
   reuseReadContext: {
     breaks: 'readIndexRule',
     falls: ['linearizability'],

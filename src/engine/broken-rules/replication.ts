@@ -40,7 +40,7 @@ export const BROKEN_REPLICATION_RULES = {
     }),
   },
 
-  /** A follower removes everything after prevLogIndex. A late request then removes entries that it has acknowledged. */
+  /** A follower removes everything after prevLogIndex. A late request can then erase acknowledged entries. */
   alwaysTruncate: {
     breaks: 'conflictRule',
     falls: ['matchIndexIsTrue', 'committedIsDurable', 'committedStays', 'leaderCompleteness'],

@@ -93,8 +93,8 @@ function Direction({ from, to }: { readonly from: Address; readonly to: Address 
       end={link.cut ? inspector.cut : inspector.open}
       rows={[
         [inspector.latency, `${range} ms`],
-        [inspector.loss, `${link.lossPpm / 10_000} %`],
-        [inspector.duplicates, `${link.duplicatePpm / 10_000} %`],
+        [inspector.loss, `${link.lossPpm / 10_000}%`],
+        [inspector.duplicates, `${link.duplicatePpm / 10_000}%`],
       ]}
     />
   );

@@ -169,7 +169,7 @@ export const EXTENSION_RULES = {
    * appends C_new.
    */
   finishJointChange: ['P102', '§4.3'],
-  /** At no time can the old voters and the new voters each decide alone. */
+  /** The old and new voters can never both make decisions independently. */
   overlappingMajorities: ['P103', '§4.3, figure 4.2'],
   /**
    * Servers that do not know they have been removed keep starting elections. With `stickiness`, the other servers

@@ -315,7 +315,7 @@ export const LINES = {
   },
   isLost: {
     examples: ['x=1 is lost', 'x=1 is not lost', 'who has x=1?'],
-    meaning: 'Checks who has the entry. It is lost, or overwritten, if no server does.',
+    meaning: 'Checks who has the entry. If no server has it, it counts as lost (overwritten).',
     spellings: [
       `[expect] {entries} (be ${GONE}|${IS_NOT} ${GONE} <not>)`,
       `(nobody|no (server|node)) ${HAVE} {entries}`,

@@ -120,7 +120,7 @@ function describeFactor(factor: PlainFactor, context: FormatContext): string {
 
 type PlainFactor = Extract<OutageCause, { readonly key: 'factor' }>['factor'];
 
-const formatPercent = (ppm: number): string => `${ppmToPercent(ppm)} %`;
+const formatPercent = (ppm: number): string => `${ppmToPercent(ppm)}%`;
 
 export function quoteAll(labels: readonly string[], { texts }: FormatContext): string {
   return formatListWithAnd(

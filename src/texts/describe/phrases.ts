@@ -85,7 +85,7 @@ export function getTimerLabel(timer: number, { self, name, texts: { timers } }: 
 
 const PPM_PER_PERCENT = 10_000;
 
-/** Describes a clock's rate: `runs true`, `runs 10 % fast` or `runs 2.5 % slow`. */
+/** Describes a clock's rate: `runs true`, `runs 10% fast` or `runs 2.5% slow`. */
 export function describeClockRate(ratePpm: number, { clocks }: TextTemplates): string {
   const percent = (ratePpm - NOMINAL_CLOCK_RATE_PPM) / PPM_PER_PERCENT;
   if (percent === 0) return clocks.true;

@@ -39,7 +39,7 @@ export const actionBar = {
     remove: (server: string) => `Remove ${server} from the cluster`,
     shutDownAndRemove: (server: string) => `Shut down ${server} and remove it`,
     withMembership: 'with membership changes',
-    messyLogs: 'Start over with logs to repair',
+    messyLogs: 'Start over with divergent logs',
     cluster: (servers: number) => `Start over with ${servers} servers`,
   },
   unavailable: (reason: string) => `Not possible now: ${reason}.`,

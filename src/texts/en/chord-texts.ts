@@ -6,7 +6,7 @@ export const chordTitles = {
   asksHolder: PASSES_ON,
   asksSuccessor: PASSES_ON,
   asksNearest: PASSES_ON,
-  answersItself: '{who} is responsible for key {key} itself',
+  answersItself: '{who} itself is responsible for key {key}',
   storesValue: '{who} stores {value} under key {key}',
   hasValue: '{who} has key {key}',
   hasNoValue: '{who} has nothing under key {key}',
@@ -33,11 +33,11 @@ export const chordTitles = {
 export const chordSentences = {
   hashes: '{who} computes the SHA-1 of {name}. On this ring, that is key {key}.',
   asksHolder:
-    'Key {key} lies after {who} and no further than its successor, {to}. So {to} is responsible for the key, and {who} forwards the lookup to {to}.',
+    '{who}’s successor, {to}, is the first node at or after key {key}. That makes {to} responsible for the key, so {who} forwards the lookup there.',
   asksSuccessor:
-    'Key {key} lies beyond {to}, {who}’s successor. So {to} is not responsible for it, and only forwards the lookup.',
+    'Key {key} lies beyond {who}’s successor, {to}, so {to} is not responsible for the key and just forwards the lookup.',
   asksNearest:
-    'Key {key} lies beyond {successor}, {who}’s successor. {to} is the closest node before key {key} that {who} knows about. So {who} forwards the lookup to {to}.',
+    'Key {key} lies beyond {who}’s successor, {successor}, so {who} forwards the lookup to {to}, the closest preceding node it knows of.',
   answersItself:
     'Key {key} lies between {who}’s predecessor and {who}, so {who} is responsible for it and does not need to ask another node.',
   storesValue: '{who} is responsible for key {key}, and stores the value {value} there.',
@@ -52,13 +52,13 @@ export const chordSentences = {
   letsIn:
     '{newcomer} lies between {who} and its successor {successor}. So {who} tells {newcomer} which nodes come next. {who} itself keeps {successor} as its successor for now.',
   joins:
-    '{who} knows its successor {successor} and its predecessor {predecessor}. It tells {successor} that it is {successor}’s new predecessor.',
+    '{who} knows its successor {successor} and its predecessor {predecessor}. It introduces itself to {successor} as the new predecessor.',
   hearsOfCloser:
     '{from} says that its predecessor is {closer}. {closer} lies between {who} and {from}, so {who} asks {closer} next.',
   findsSuccessor: '{who}’s successor changes from {was} to {successor}.',
   takesPredecessor:
-    '{predecessor} lies between {was}, the old predecessor, and {who}. So {predecessor} becomes {who}’s predecessor, and is responsible for the keys up to its own position.',
-  getsPredecessor: '{who} had no known live predecessor, so it adopts {predecessor}.',
+    '{predecessor} lies between {was} and {who}, so it replaces {was} as {who}’s predecessor and is responsible for the keys up to its own position.',
+  getsPredecessor: '{who} did not know of a live predecessor, so it adopts {predecessor}.',
   getsKeys: '{who} takes over these keys from {from}: {keys}.',
   losesNode: '{gone} has not replied in time, so {who} removes {gone} from its lists. Its successor is {successor}.',
   namesPredecessor: '{who} tells {to} that its predecessor is {predecessor}.',
@@ -66,7 +66,7 @@ export const chordSentences = {
   doubtsPredecessor:
     '{from} claims to be {who}’s predecessor. But {who}’s current predecessor is {predecessor}, so it checks whether {predecessor} is still running.',
   checksSuccessor:
-    '{who} asks its successor {successor} for that node’s predecessor. Every node does this periodically.',
+    '{who} asks its successor, {successor}, which node comes before {successor}. Every node does this periodically.',
 } as const;
 
 export const chordFields = {

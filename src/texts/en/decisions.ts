@@ -34,7 +34,7 @@ const whys = {
   oneHalfIsMissing:
     'The configuration is joint, so a majority of the old voters and a majority of the new voters are needed. {who} does not have both yet.',
   quorumLost:
-    'A majority last replied to {who} {sinceContactUs} ago, and the election timeout is {electionTimeoutUs}. {who} cannot commit anything, and the others may have a new leader. So it steps down, and clients look for that leader.',
+    'A majority last replied to {who} {sinceContactUs} ago, and the election timeout is {electionTimeoutUs}. {who} cannot commit anything, and the others may have a new leader. It therefore steps down, so that clients will look elsewhere.',
 
   preVotesWon:
     '{preVotes} of {voters} voters would vote for {who}. That is a majority, so {who} starts a real election.',
@@ -45,29 +45,29 @@ const whys = {
   leaderWorks:
     '{who} would vote for {candidateId}, but it heard from a leader {sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs}), so an election would only disrupt that leader.',
   wouldVote:
-    '{who} has not heard from a leader for a full election timeout, and {candidateId}’s log is at least as up to date as its own. So it would vote for {candidateId}. A pre-vote changes nothing on {who}.',
+    '{who} has not heard from a leader for a full election timeout, and {candidateId}’s log is at least as up to date as its own. So it would vote for {candidateId}. Granting a pre-vote does not change {who}’s state.',
   votesAreForgotten:
     '{who} lost its disk. It may have voted in any term, and may have held committed entries, so it does not vote until it has caught up with a leader.',
   voteMayBeForgotten:
     '{who} lost its disk, and may already have voted in this term. It can vote again in the next term.',
   candidateDisturbs:
-    '{who} heard from a leader, or restarted, {sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs}), so a leader may still be active. {who} ignores both the candidate and its term.',
+    '{who} either restarted or heard from a leader {sinceContactUs} ago. That is less than an election timeout ({electionTimeoutUs}), so a leader may still be active. {who} ignores both the candidate and its term.',
 
   startOfLog: 'No entry comes before index 1, so entries that start there always pass the consistency check.',
   previousEntryMatches:
     'Just before the new entries, at index {prevLogIndex}, the leader has an entry from term {prevLogTerm}, and so does {who}. This means that all earlier entries match too.',
   logIsTooShort: '{who}’s log ends before index {prevLogIndex}, so the new entries would leave a gap.',
   previousEntryDiffers:
-    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}, but {who} has one from term {termAtPrevLogIndex}. The logs differ there, so {who} cannot append what comes after it.',
+    'At index {prevLogIndex} the leader has an entry from term {prevLogTerm}, but {who} has one from term {termAtPrevLogIndex}. The logs differ there, so {who} cannot append the new entries.',
   conflict:
-    'The leader has an entry from term {newTerm} at this index, and {who} has one from term {existingTerm}. These are different entries, so {who} removes its own and everything after it.',
+    'The leader has an entry from term {newTerm} at this index, and {who} has one from term {existingTerm}. These are different entries, so {who} removes its own entry and all later ones.',
   followerCommits:
     'The leader has committed up to index {leaderCommit}, and this request shows that {who}’s log matches up to index {lastNewIndex}. {who} can safely commit up to the smaller of the two.',
   writeCounts: 'The entries up to index {lastIndex} have not changed since the write began, so they are on disk.',
   writeOfOldEntry:
     'The write ended at index {lastIndex}, where {who} now has an entry from a different term. So the new entry may not be on disk yet.',
   writeOfEqualEntry:
-    '{who} replaced the entry at index {lastIndex} and then received the same entry again, and is still writing it. The entry counts as on disk only when that newer write completes.',
+    '{who} replaced the entry at index {lastIndex} but then received it again, and is still rewriting it. The entry does not count as durable until that newer write completes.',
 
   notLeader: 'Only the leader appends new commands to the log, and {who} is not the leader.',
   matchGrows:
@@ -82,21 +82,21 @@ const whys = {
   entryOfOwnTerm:
     '{stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}. So every future leader will have this entry and all earlier ones.',
   entryOfOldTerm:
-    '{stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because a majority does not always make them safe.',
+    '{stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
   tooFewCopies: 'As far as {who} knows, {stored} of {voters} voters store index {index}. That is not a majority yet.',
   pipelineGoesBack:
     'The follower has no matching entry at index {prevLogIndex}. {who} knows that the logs match up to index {matchIndex}, and resends everything after that.',
   pipelineGoesOn:
     'The rejection is for index {prevLogIndex}, but {who} now knows that the follower stores everything up to index {matchIndex}. So the reply is stale.',
   windowIsFull:
-    '{underWay} requests with entries are in flight to the follower, and the limit is {maxInFlight}. {who} sends the next one when one of them is acknowledged.',
+    '{underWay} requests with entries are in flight to the follower, and the limit is {maxInFlight}. {who} waits for an acknowledgement before it sends another.',
 
   snapshotPossible:
     '{who} has applied everything up to index {lastApplied}. Applied entries are committed, so a snapshot can replace them for good.',
   nothingApplied: '{who} has not applied anything yet, so a snapshot would be empty.',
   nothingNewApplied: '{who} has not applied anything since its last snapshot, which ends at index {snapshotIndex}.',
   logIsLong:
-    '{who} has {applied} applied entries in its log, and takes a snapshot after {snapshotEntries}. The state machine already reflects them, so a snapshot can replace them.',
+    '{who} has {applied} applied entries in its log, and the snapshot threshold is {snapshotEntries}. The state machine already reflects these entries, so a snapshot can replace them.',
   logOutgrewSnapshot:
     '{who} has {applied} applied entries in its log. It takes a snapshot when that number reaches {snapshotFactor} times the size of its last snapshot ({previousSize}).',
   entryWasDiscarded:
@@ -121,7 +121,7 @@ const whys = {
     '{who} already uses the configuration at index {configurationIndex}, but its commitIndex is only {commitIndex}. Two changes at once could create two majorities that do not overlap.',
   changeIsUnderWay: 'Another change is still under way, and changes are made one at a time.',
   nothingCommittedInTerm:
-    '{who} has not committed anything in term {currentTerm} yet. There may be a configuration from an older term that it does not know about, and then two non-overlapping majorities could each make decisions. A committed entry from its own term rules this out.',
+    '{who} has not committed anything in term {currentTerm} yet. It may be unaware of a configuration from an older term, in which case two non-overlapping majorities could each make decisions. Committing an entry from its own term rules this out.',
   newServerIsStuck:
     'The new server has made no progress for {sinceProgressUs}. As a voter, it could hold up every commit, so {who} aborts the change.',
   newServerIsSlow:
@@ -131,7 +131,7 @@ const whys = {
   newServerIsReady:
     'The last round took less than an election timeout, so the new server is nearly up to date and may vote.',
   leaderWasRemoved:
-    '{who} is not a voter in the configuration at index {configurationIndex} and remained the leader only until it was committed. Now the others continue without it.',
+    '{who} is not a voter in the configuration at index {configurationIndex} and stayed on as leader only to commit that configuration. The other servers now continue on their own.',
   removedServerMayWin:
     '{who} stopped being a voter in the last configuration change, but does not know whether that change is committed. It may be the only server that can win, so it starts an election, in which its own vote does not count.',
 
@@ -140,7 +140,7 @@ const whys = {
   transferTakesTooLong:
     'The transfer began {sinceStartUs} ago, and the limit is one election timeout ({electionTimeoutUs}). {who} does not accept commands in the meantime, so it aborts the transfer and remains the leader.',
   transferGoesOn:
-    'A transfer to this server began {sinceStartUs} ago, and the limit is {electionTimeoutUs}. Asking again does not give it more time.',
+    'A transfer to this server began {sinceStartUs} ago, and the limit is {electionTimeoutUs}. Repeating the request does not extend the deadline.',
   targetCanLead: '{who} is the leader and the target is another voter, so the target can be elected in {who}’s place.',
   transfersAreOff: 'Leadership transfer is switched off in this cluster.',
   nothingToHandOver: 'Only the leader can transfer leadership, and {who} is not the leader.',
@@ -151,14 +151,14 @@ const whys = {
   leadsAlready: '{who} is already the leader.',
   hasNoVote: '{who} is not a voter in its own configuration, so it does not start an election.',
   transferOfOldTerm:
-    'The TimeoutNow is from term {requestTerm}, and {who} is in term {currentTerm}. Its sender is no longer the leader.',
+    'The TimeoutNow is from term {requestTerm}, and {who} is in term {currentTerm}. The server that sent it is no longer the leader.',
   transferOfOldLog:
     'When the TimeoutNow was sent, the leader’s log ended at index {leaderLastLogIndex}. {who}’s log ends at index {lastLogIndex}, so the message is old. The leader may since have aborted the transfer.',
   transferIsUnderWay:
     '{who} is handing over to {transferTo}. A new entry would put {transferTo} behind again, so {who} does not accept commands until the transfer has ended.',
 
   sessionExpired:
-    'The session is no longer open, and {who} has forgotten which of its commands have run. This one may have run, so it must not run again.',
+    'The session is no longer open, and {who} has forgotten which commands ran in it. This command may already have run, so it must not run again.',
   responseForgotten:
     'The client has acknowledged the replies to all requests below {firstKept}, so {who} has forgotten them. Request {sequence} is one of these and may have run, so it must not run again.',
   commandIsKnown:
@@ -187,9 +187,9 @@ const whys = {
   leaseIsVoid:
     '{who} has asked another server to take over, and the voters may elect that server at any time. So its lease is no longer valid.',
   leaseRuns:
-    'A majority will not vote for another server until {leaseUntilUs} by {who}’s clock, which now shows {localUs}. So no other leader can have changed anything, and {who} answers at once.',
+    'The servers in a majority will not vote for anyone else until {leaseUntilUs} by {who}’s clock, which now shows {localUs}. So no other leader can have changed anything, and {who} answers at once.',
   clientGoesForward:
-    'The client has seen everything up to index {minIndex}, and {who} has applied up to index {lastApplied}. So the client never sees an older state than before. Other clients may have seen a newer one.',
+    'The client has seen everything up to index {minIndex}, and {who} has applied up to index {lastApplied}. This client therefore never goes back to an older state, although other clients may have seen a newer one.',
 } as const;
 
 export const decisions = {

@@ -33,7 +33,7 @@ const uncertain = {
   entryOfOwnTerm:
     'As far as {who} knows, {stored} of {voters} servers store index {index}, and the entry is from the leader’s own term {currentTerm}.',
   entryOfOldTerm:
-    'As far as {who} knows, {stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because a majority does not always make them safe.',
+    'As far as {who} knows, {stored} of {voters} servers store index {index}, but the entry is from term {entryTerm} and {who} is the leader of term {currentTerm}. Copies of older entries do not count, because such entries can be lost even when a majority stores them.',
   pipelineGoesBack:
     'The follower has rejected the entries after index {prevLogIndex}. {who} resends everything after matchIndex {matchIndex}.',
   pipelineGoesOn: '{who}’s matchIndex for this follower is {matchIndex}, so it treats this rejection as stale.',
@@ -50,7 +50,7 @@ const uncertain = {
     '{who} has forgotten the replies to all requests below {firstKept}. Request {sequence} is one of these and may have run, so it must not run again.',
   tooManySessions:
     'A server keeps at most {sessionLimit} sessions, so the least recently used session is evicted to make room.',
-  sessionIsIdle: 'By {who}’s measurement, this session was idle for {idleUs}, longer than {sessionTimeoutUs}.',
+  sessionIsIdle: 'According to {who}, this session was idle for {idleUs}, longer than {sessionTimeoutUs}.',
   leadershipIsConfirmed:
     '{who} has counted replies from a majority for round {round}, and has applied everything up to index {readIndex}.',
   readIsFresh:
@@ -93,7 +93,7 @@ const behaviours = {
   preVoteGiven: 'Raft would refuse the pre-vote, but {who} grants it.',
   preVoteRefused: 'Raft would grant the pre-vote, but {who} refuses it.',
   outsiderRefused: 'Raft would compare the terms and the logs, but {who} refuses at once.',
-  majorityAssumed: 'Raft would wait for more, but {who} counts differently and finds a majority.',
+  majorityAssumed: 'Raft would wait for more, but {who} counts differently and thinks it has a majority.',
   majorityMissed: 'That is enough for Raft, but {who} counts differently and waits for more.',
   accepted: 'Raft would reject the request, but {who} accepts it.',
   rejected: 'Raft would accept the request, but {who} rejects it.',

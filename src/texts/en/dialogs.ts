@@ -22,7 +22,7 @@ export const dialogs = {
     modes: eventWords.readModes as Readonly<Record<ReadMode, string>>,
     aboutModes: {
       log: 'The read becomes a log entry and is answered when that entry is applied.',
-      readIndex: 'The leader asks a majority whether it is still the leader. Nothing is appended.',
+      readIndex: 'The leader confirms its leadership with a majority. Nothing is appended.',
       lease:
         'While its lease is valid, the leader answers without contacting other servers. Otherwise it uses ReadIndex.',
       local: 'The server answers from its own state, which may be stale.',
@@ -83,7 +83,7 @@ export const dialogs = {
     rules: 'Rules',
     preset: 'Preset',
     etcdDifferences:
-      'Real etcd differs. Its followers forward writes, and a leader with a stalled disk is replaced. It refuses to add a voter if that would break the quorum, and uses a configuration only once it is applied. Its defaults are a heartbeat every 100 ms and an election timeout of 1,000 ms; this preset leaves the timers as they are.',
+      'The real etcd behaves differently. Its followers forward writes, and a leader with a stalled disk is replaced. It refuses to add a voter if that would break the quorum, and uses a configuration only once it is applied. Its defaults are a heartbeat every 100 ms and an election timeout of 1,000 ms; this preset leaves the timers as they are.',
     ownChoice: 'custom',
     /** Labels of the switches, in the order of raft/switches.ts. */
     switches: {
@@ -92,7 +92,7 @@ export const dialogs = {
       conflictHint: 'A rejection includes the conflicting term',
       checkQuorum: 'CheckQuorum: a leader without a majority steps down',
       preVote: 'PreVote: a server asks for pre-votes before it starts an election',
-      stickiness: 'A server that hears from a leader ignores vote requests',
+      stickiness: 'Servers in contact with a leader ignore vote requests',
       membership: 'How servers are added and removed',
       commitBeforeChange: 'A leader commits an entry from its own term before it changes the configuration',
       catchUpRounds: 'Catch-up rounds before a new server can vote',
@@ -127,7 +127,7 @@ export const dialogs = {
     frozen: 'All timers are frozen until you fire one',
     hold: 'Every message is held until it is released',
     broken: 'Not Raft: rules broken on purpose',
-    brokenAbout: 'Each rule says what goes wrong without it. The link and the title list the broken rules.',
+    brokenAbout: 'Each option describes what can go wrong. Broken rules are listed in the link and the title.',
     brokenGroups: {
       elections: 'Elections',
       replication: 'Log replication',
@@ -164,17 +164,17 @@ export const dialogs = {
     removeThis: (source: string) => `Remove ${source}`,
     isOn: (source: string) => `Stop when ${source}`,
     fromHit: 'starting at hit',
-    fromHitOf: (source: string) => `First hit of ${source} to stop at`,
+    fromHitOf: (source: string) => `Hit count at which to stop for ${source}`,
     count: (count: number, before: number) =>
       count === 0 ? 'no hits' : fillTemplate('{count} {count:hit|hits}, {before} so far', { count, before }),
     forward: 'Run to next hit (F8)',
     back: 'Run back to previous hit (Shift F8)',
     hits: (count: number) => (count === 0 ? 'No hits in this run so far' : `Hits in this run so far: ${count}`),
     hitNumber: (hit: number, breakpoint: number) => `hit ${hit} of breakpoint ${breakpoint}`,
-    looking: (percent: number) => `Searching the run: ${percent} %`,
+    looking: (percent: number) => `Searching the run: ${percent}%`,
     stopLooking: 'Stop searching',
     goOnLooking: 'Keep searching',
-    noneOn: 'No breakpoints are enabled. Add one to stop the run when it is hit.',
+    noneOn: 'No breakpoints are enabled. Add one to choose where the run stops.',
     noneAhead: 'No breakpoint is hit in the next 60 virtual seconds.',
     noneBefore: 'No breakpoint was hit before this point.',
   },
@@ -213,7 +213,7 @@ export const embed = {
   fullScreen: 'Full screen',
   leaveFullScreen: 'Exit full screen',
   mayBeForbidden:
-    'The page that embeds this frame may block saving and printing. If nothing happens, open it in Raftlight.',
+    'The page that embeds this frame may block saving and printing. If nothing happens, open the run in Raftlight.',
 
   frame: 'Embed in a page or a slide',
   aboutFrame: 'Shows this moment in a frame with its own controls. The frame stores nothing in the reader’s browser.',

@@ -4,7 +4,7 @@ export const editTexts = {
   none: 'none',
   key: 'key {key}',
   entry: '{command} from term {term}',
-  logCut: 'log, without index {index} and everything after it',
+  logCut: 'log, truncated from index {index} onwards',
   keyRemoved: 'key {key}, removed',
   problems: {
     outside: '{who}’s {place} must be between {low} and {high} here.',

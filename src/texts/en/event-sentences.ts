@@ -50,9 +50,9 @@ export const eventSentences = {
   LinkHealed: 'Messages from {from} reach {to} again.',
   Partitioned: 'The network is split into {sides}. Messages cannot get from one side to another.',
   LinkChanged:
-    'A message from {from} to {to} now takes {duration}. {loss} % of the messages are lost, and {duplicates} % arrive twice.',
+    'A message from {from} to {to} now takes {duration}. {loss}% of the messages are lost, and {duplicates}% arrive twice.',
   linkNowRanges:
-    'A message from {from} to {to} now takes {shortest} to {longest}. {loss} % of the messages are lost, and {duplicates} % arrive twice.',
+    'A message from {from} to {to} now takes {shortest} to {longest}. {loss}% of the messages are lost, and {duplicates}% arrive twice.',
   OrderGiven: '{who} is told to {order}.',
   commandNotSent: 'The command cannot be sent: there is no leader.',
   ActionIgnored: '“{action}” does nothing: {reason}.',
@@ -67,7 +67,7 @@ export const eventSentences = {
   timesOutAgain: 'No server won the last election in time. {who} starts another one, for term {term}.',
   winsPreVotes:
     'A majority would vote for {who}, so it starts an election for term {term}. Pre-votes do not count as votes.',
-  toldToStand: 'The leader told {who} to take over, so {who} starts an election for term {term} without waiting.',
+  toldToStand: 'The leader told {who} to take over, so {who} immediately starts an election for term {term}.',
   wins: '{who} has votes from a majority and becomes the leader of term {term}.',
   discoversLeader: 'Term {term} has a leader, so {who} abandons its election and follows that leader.',
   discoversNewTerm: '{who} learns of the newer term {term}, so it stops being {a role} and becomes a follower.',
@@ -96,7 +96,7 @@ export const eventSentences = {
     '{who} removes {count} {count:entry|entries} from index {fromIndex} on, because the leader has different entries there.',
   WriteSuperseded:
     'A write up to index {lastIndex} has completed, but {who} has since replaced those entries. The new ones may not be on disk yet.',
-  LeaderHeard: '{leader} is the leader of term {term}. {who} follows it and redirects clients to it.',
+  LeaderHeard: '{leader} is the leader of term {term}. {who} now follows this leader and redirects clients there.',
   EntriesDurable: 'A write up to index {lastIndex} has completed. {who} keeps these entries even if it crashes.',
   EntriesAppended: '{who} appends {count} {count:entry|entries} to its log, at {indexes}.',
   notCommitted: 'A majority stores index {index}, but {who} may not commit it yet.',
@@ -110,7 +110,7 @@ export const eventSentences = {
   probes: '{who} sends {follower} one request at a time until it knows which entries have arrived.',
   WindowFull:
     'The limit on in-flight requests to {follower} has been reached. {who} sends the next request once {follower} acknowledges an earlier one.',
-  StaleRejectionIgnored: '{from} rejects an older request. {who} has sent others since, so it ignores the reply.',
+  StaleRejectionIgnored: '{from} rejects an older request. {who} has since sent newer ones, so it ignores the reply.',
   refusedInTransfer: '{who} is transferring leadership and does not accept commands until the transfer ends.',
   refusedWithoutLeader: '{who} is not the leader and does not know who is, so it rejects the command.',
   refusedByFollower: '{who} is not the leader, so it redirects the client to {leader}.',
@@ -127,16 +127,17 @@ export const eventSentences = {
   operationFailed: '“{operation}” did not take effect: {reason}.',
   operationUnknown: 'The outcome of “{operation}” is unknown: {reason}.',
 
-  ReadForwarded: '{who} may be behind, so it asks its leader {leader} which index it has to apply before it answers.',
+  ReadForwarded:
+    '{who} may be behind, so it asks its leader {leader} how much of the log must be applied before the read can be answered.',
   ReadStarted:
     '{who} records its commitIndex. It will answer once a majority has acknowledged round {round} of AppendEntries, which begins after the read arrives.',
   RoundBegun:
     'The messages that {who} sends from now on belong to round {round}. Each reply shows that {who} was still the leader when the round began.',
   RoundAnswered: '{answers} voters have acknowledged round {round} so far. {who} needs {needed}, itself included.',
   roundConfirmed:
-    '{answers} voters have acknowledged round {round}, and {needed} are needed. So {who} was still the leader when it began.',
+    '{answers} voters have acknowledged round {round}, and {needed} are needed. So {who} was still the leader when the round began.',
   ReadIndexKnown:
-    'A server that has applied index {readIndex} can answer the reads waiting at {who}: it has everything that was committed when they arrived.',
+    'The reads waiting at {who} can be answered once index {readIndex} is applied. That index covers everything that was committed when they arrived.',
   ReadWaits: 'The client has seen more than {who} has applied. {who} will answer once it has caught up.',
   ReadIndexGiven: '{who} tells {to} that index {readIndex} covers everything that was committed when the read arrived.',
   readIndex:
@@ -155,18 +156,18 @@ export const eventSentences = {
 
   CopyFound: '{who} finds {client}’s request {request} in its log, at index {index}, and does not append it again.',
   sessionAsked: '{who} asks {to} for a session, so that each of its commands runs only once.',
-  keepAliveAsked: '{who} tells {to} that it still needs its session.',
+  keepAliveAsked: '{who} asks {to} to keep its session open.',
   SessionGranted: '{who} has a session. Its ID, {session}, is the index of the entry that opened it.',
   SessionKept: '{who} is told that session {session} is still open, because its keep-alive has been applied.',
-  SessionLost: '{who} is told that session {session} has expired. The servers have forgotten the requests made in it.',
+  SessionLost: '{who} is told that session {session} has expired. The servers have forgotten that session’s requests.',
   sessionMissed: '{who} could not get a session, so it does not send the commands that were waiting for one.',
   keepAliveMissed: '{who} does not know whether its session was renewed.',
   SessionExpired:
-    '{who}’s state machine forgets session {session} and its responses. Every server does so at this entry.',
+    '{who}’s state machine forgets session {session} and its responses. Every server does the same when it applies this entry.',
   CopyFiltered:
     'Request {sequence} of session {session} has already run. {who} returns the stored response and changes nothing.',
   CommandExpired:
-    '{who} can no longer tell whether request {sequence} of session {session} has run. So it does not run it, and replies that the session has expired.',
+    '{who} can no longer tell whether request {sequence} of session {session} has run. It therefore skips the request and replies that the session has expired.',
 
   SnapshotTaken:
     '{who} has a snapshot of its state machine with {size} {size:item|items}. It ends at index {lastIndex}, term {lastTerm}.',
@@ -193,7 +194,7 @@ export const eventSentences = {
   TimeoutNowIgnored: '{from} told {who} to start an election, but {who} does not.',
 
   ConfigurationAdopted:
-    '{who} uses the configuration at index {index} from now on, even before it is committed: {configuration}.',
+    '{who} switches to the configuration at index {index} without waiting for it to be committed: {configuration}.',
   ConfigurationRestored:
     'The entry with {who}’s configuration was removed, so {who} reverts to the previous one: {configuration}.',
   CatchUpStarted:

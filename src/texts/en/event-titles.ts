@@ -46,7 +46,7 @@ export const eventTitles = {
   ActionIgnored: '“{action}” does nothing',
   editOrdered: '{who} is about to be edited by hand',
   EditedByHand: '{who} is edited by hand',
-  EditRefused: '{who} cannot be edited like this',
+  EditRefused: '{who} cannot be edited this way',
 
   TermChanged: '{who} moves from term {from} to term {to}',
   asksForPreVotes: '{who} asks for pre-votes',
@@ -81,7 +81,7 @@ export const eventTitles = {
   LogTruncated: '{who} removes {indexes}',
   WriteSuperseded: '{who} ignores an outdated write',
   LeaderHeard: '{who} follows {leader}',
-  EntriesDurable: '{who} has its log on disk up to index {lastIndex}',
+  EntriesDurable: '{who}’s log is on disk up to index {lastIndex}',
   EntriesAppended: '{who} appends {indexes}',
   notCommitted: '{who} does not commit index {index}',
   commitTakenBack: '{who}’s commitIndex goes back from {from} to {to}',

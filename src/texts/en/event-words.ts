@@ -38,8 +38,8 @@ export const eventWords = {
   /** Orders to a server, completing `S1 is told to …`. */
   orders: {
     TransferLeadership: 'transfer leadership to {server}',
-    decideYes: 'answer yes once where “{rule}” says no',
-    decideNo: 'answer no once where “{rule}” says yes',
+    decideYes: 'answer yes the next time “{rule}” says no',
+    decideNo: 'answer no the next time “{rule}” says yes',
     alwaysYes: 'answer yes whenever “{rule}” says no',
     alwaysNo: 'answer no whenever “{rule}” says yes',
     TakeSnapshot: 'take a snapshot',
@@ -68,7 +68,7 @@ export const eventWords = {
     sessionExpired: 'its session has expired, so no server can tell whether the command took effect',
     noSession: 'the client could not get a session, so it did not send the request',
   },
-  clocks: { true: 'runs at normal speed', fast: 'runs {percent} % fast', slow: 'runs {percent} % slow' },
+  clocks: { true: 'runs at normal speed', fast: 'runs {percent}% fast', slow: 'runs {percent}% slow' },
   onOrOff: { on: 'on', off: 'off' },
   readModes: { log: 'log', readIndex: 'ReadIndex', lease: 'lease', local: 'local' },
   /** Why an action had no effect, keyed by the engine's English reason. */

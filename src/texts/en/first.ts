@@ -74,7 +74,7 @@ export const shell = {
   noSuchEventBefore: 'No such event before this point.',
   mainBranch: 'main',
   branchName: (count: number) => `what if ${count - 1}`,
-  progress: (percent: number) => `Playing the run: ${percent} %`,
+  progress: (percent: number) => `Playing the run: ${percent}%`,
   stop: 'Stop here',
   closePane: (title: string) => `Close “${title}”`,
   dismiss: 'Close',

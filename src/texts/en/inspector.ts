@@ -76,7 +76,7 @@ export const inspector = {
     working: 'waiting for its sender to finish processing',
     doomed: 'will be lost',
     held: 'held',
-    waiting: 'waiting for its server',
+    waiting: 'waiting for the receiver',
   },
   copy: (copy: number) => `duplicate ${copy}`,
 

@@ -13,7 +13,7 @@ export const legend = {
   sections: { servers: 'Servers', processes: 'Processes', messages: 'Messages', logs: 'Logs' },
   items: {
     leader: 'Leader. Each term has its own colour.',
-    follower: 'Follower. It starts an election when its grey arc, the election timeout, runs out.',
+    follower: 'Follower. It starts an election when its election timer (the grey arc) runs out.',
     candidate: 'Candidate. It asks the others for their votes.',
     preCandidate: 'Pre-candidate. It asks whether it could win.',
     learner: 'Learner. It copies the log, but does not vote.',
@@ -44,7 +44,7 @@ export const legend = {
     neutral: 'An entry. Whether it is committed is not shown.',
     configuration: 'A round entry is a configuration. It lists the members.',
     commitBar: 'This server’s commitIndex.',
-    count: 'How many servers store it. A majority alone does not commit it.',
+    count: 'Copies of the entry. A majority alone does not commit it.',
     lock: 'The entry is committed. It can never be lost.',
     lockNotRaft: 'The entry is committed. With a changed rule, it may still be lost.',
     nextIndex: 'nextIndex: the next entry the leader will send.',

@@ -2,11 +2,11 @@
 const futures = {
   unplanned: 'If nobody intervenes',
   planned: 'If the scenario continues as planned',
-  never: 'Waiting does not help in a trial run.',
+  never: 'In a trial run, waiting does not help.',
   prevented: 'Waiting does not help, because of actions scheduled later in the scenario.',
   hearsLeader: '{server} will not start an election as long as it hears from {leader}.',
   followedLater: '{given}, a majority will confirm {server}’s log at {time}.',
-  othersBefore: 'Leaders will also be elected before then, but none will be followed by a majority.',
+  othersBefore: 'Leaders will be elected before then, but none will get a majority to follow it.',
   leadsUntil: '{server} will stop being the leader at {time}.',
   leaves:
     '{server} will commit up to index {index} at {time} and step down, because it has removed itself from the cluster.',
@@ -142,7 +142,7 @@ const repairs = {
   switchOff: 'Enable {name} on all servers',
   load: 'Send fewer commands',
   setting: 'Set {name} to {standard}',
-  broken: 'Follow Raft instead of the broken rule',
+  broken: 'Replace the broken rule with Raft’s own',
   brokenRule: 'Follow Raft instead of {label}',
   custom: 'Use Raft’s rule instead of the custom rule “{rule}”',
   pastAction: 'Leave out {actions}',
@@ -153,7 +153,7 @@ const repairs = {
 
 /** The heading above what helps, and the line that stands for what was tried. */
 const trials = {
-  goal: 'In trial runs, each of these makes it happen:',
+  goal: 'In trial runs, any one of these changes makes it happen:',
   service: 'In trial runs, each of these helps:',
   earlier: 'In trial runs replayed from {time}, each of these avoids the problem or ends it much sooner:',
   large: 'The search did not find a fix with three or fewer changes. These {count} work in combination:',
@@ -163,7 +163,7 @@ const trials = {
 
 /** The answer to a "why not?" question, beyond its conditions. */
 export const outages = {
-  committedForgotten: 'The entry at index {index}, term {term}, was committed, but no server knows that any more.',
+  committedForgotten: 'The entry at index {index}, term {term}, was committed, but no server remembers this.',
   committedUnknown:
     'The entry at index {index}, term {term}, is committed and cannot be lost, because a majority stored it during its leader’s term. But no server knows that yet.',
   facts,

@@ -19,7 +19,7 @@ export const paxosTitles = {
 
 export const paxosSentences = {
   prepares:
-    '{who} wants to propose {value} and starts attempt {number}. It asks the others to promise that they will reject attempts with a lower number.',
+    '{who} wants to propose {value} and starts attempt {number}. It asks the others to promise to reject lower-numbered attempts.',
   promises: '{who} promises {from} that it will reject attempts below {number}. This is its first promise.',
   promisesMore:
     '{who} promises {from} that it will reject attempts below {number}, because {number} is greater than {promised}, the highest number that it has promised so far.',
@@ -28,9 +28,9 @@ export const paxosSentences = {
   refuses: '{who} rejects {from}’s attempt {number}, because it has promised to reject attempts below {promised}.',
   counts: '{from} agrees. {who} now has {count} of the {majority} replies it needs, including its own.',
   asksForOwn:
-    '{answers} have promised, and they form a majority. None of them has accepted a value before, so {who} may propose its own value: {value}.',
+    'A majority ({answers}) has made the promise. None of them has accepted a value before, so {who} may propose its own value: {value}.',
   adopts:
-    '{answers} have promised, and they form a majority. One of them accepted {value} in attempt {earlier}. That value may have been chosen, so {who} has to propose it too.',
+    'A majority ({answers}) has made the promise. One of them accepted {value} in attempt {earlier}. That value may have been chosen, so {who} has to propose it too.',
   accepts: '{who} accepts {value} in attempt {number}, because it has not promised a higher number.',
   decides:
     '{answers} have accepted {value} in the same attempt. They form a majority, so {value} is chosen. {who} tells the others.',

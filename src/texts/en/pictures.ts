@@ -192,7 +192,7 @@ export const notes = {
 /** Texts inside exported figures. */
 export const figureLabels = {
   bars: (events: number) =>
-    `There are too many events (${events}) to draw individually. The bars show how many each server has.`,
+    `There are too many events (${events}) to draw individually. The bars show the number of events per server.`,
   /** Column headers of the exported event table. */
   who: 'Who',
   what: 'What',

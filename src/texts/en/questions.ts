@@ -30,7 +30,7 @@ export const queryTexts = {
   roundsDown: '/ rounds down, so 2 / 3 is 0. Multiply instead, as in 2 * a > b.',
   operatorMissing: 'Add an operator, such as && or ||, before “{found}”.',
   unknownName: 'Unknown name “{name}”.',
-  unknownField: 'This is {kind}, and it has no “{name}”.',
+  unknownField: 'This is {kind}, which has no field “{name}”.',
   wrongKind: 'Expected {wanted} here, but found {found}.',
   notComparable: 'You cannot compare {left} with {right} this way.',
   onlyInside: 'Specify whose “{name}” you mean: write S1.{name}, or any({name} …), count({name} …).',
@@ -85,7 +85,7 @@ const conditions = {
   noneLeads: 'There is no leader. {server} is closest to becoming leader.',
   deposed: '{deposed} cannot remain the leader.',
   leaderMustGo: '{deposed} cannot remain the leader. {server} is closest to becoming leader.',
-  undisputed: 'There is no majority in a newer term than {server}.',
+  undisputed: 'No majority has moved past {server}’s term.',
   disputed: '{newer} {count:is|are} in a newer term than {server}, so {server} has to step down.',
   quorumContact: 'A majority has replied to {server} within an election timeout.',
   quorumLost:
@@ -110,7 +110,7 @@ const conditions = {
   bothVotesHeld:
     '{server} has {oldHeld} of {oldAll} old and {held} of {all} new {votes}. It needs {oldNeeded} and {needed}.',
   ballot: '{voter} has given {candidate} its {vote}.',
-  ballotRefused: '{voter} has refused {candidate} its {vote} in this election.',
+  ballotRefused: '{voter} has refused to give {candidate} its {vote} in this election.',
   ballotSent: '{voter}’s {vote} is on its way to {candidate}.',
   ballotOnItsWay: '{voter} would grant its {vote}, but {candidate} has not received its reply yet.',
   ballotPossible: '{voter} would grant its {vote}.',
@@ -123,7 +123,7 @@ const conditions = {
   restartContact:
     'After a restart, {voter} ignores candidates for one election timeout ({electionTimeoutUs}), because a lease may rely on it.',
   leaderContact:
-    '{voter} is the leader and heard from a majority {sinceContactUs} ago, so it ignores candidates as long as a majority replies within an election timeout ({electionTimeoutUs}).',
+    '{voter} is the leader and heard from a majority {sinceContactUs} ago, so it ignores candidates. It will do so as long as a majority keeps replying within an election timeout ({electionTimeoutUs}).',
   termNotOlder: '{server} is not in a newer term than {asker}.',
   voterInNewerTerm:
     '{server} is in term {currentTerm}, and {asker} would ask in term {askedTerm}, so {asker} has to learn of the newer term and start another election.',
@@ -139,8 +139,9 @@ const conditions = {
   voteArrived: '{candidate} has not heard back from {voter} yet.',
 
   holdsEntry: '{server} has the entry.',
-  entryMissing: '{server} does not have the entry. A leader sends only what it has.',
-  otherEntry: '{server} has an entry from term {termThere} at index {index} instead. A leader sends only what it has.',
+  entryMissing: '{server} does not have the entry. A leader can send only entries from its own log.',
+  otherEntry:
+    '{server} has an entry from term {termThere} at index {index} instead. A leader can send only entries from its own log.',
   ownTermEntry: '{server} has an entry from its own term at or after index {index}.',
   oldTermEntry:
     'Index {index} is from term {entryTerm}, and {server} is the leader of term {currentTerm}. It can commit older entries only together with one from its own term.',
@@ -165,10 +166,10 @@ const conditions = {
 
   hasDisk: '{voter} lost its disk, and does not vote in this term.',
   reconsidered:
-    '{server} has enough copies of index {index}, but has not committed it, and will check again when a server stores another entry.',
-  voteOverruled: '{server} refuses {other} its vote because of {cause}, although under Raft it would grant it.',
+    '{server} knows of enough copies of index {index}, but has not committed it and will check again when a server stores another entry.',
+  voteOverruled: '{server} refuses to vote for {other} because of {cause}. Under Raft, the vote would be granted.',
   acceptOverruled:
-    '{server} rejects {other}’s next request because of {cause}, although under Raft it would accept it.',
+    '{server} rejects {other}’s next request because of {cause}. Under Raft, the request would be accepted.',
   commitOverruled: '{server} does not commit because of {cause}, although under Raft it would.',
   followerCommitOverruled:
     '{server} does not commit what {other} has committed, because of {cause}, although under Raft it would.',
@@ -254,11 +255,11 @@ export const whyNot = {
     lead: 'Why is it not the leader?',
     anyLeader: 'Why is there no leader?',
     stand: 'Why is it not a candidate?',
-    vote: (voter: string) => `Why does it not have ${voter}’s vote?`,
-    voteFor: (candidate: string) => `Why has it not voted for ${candidate}?`,
-    storeOn: (server: string) => `Why does ${server} not have it?`,
-    apply: (index: number) => `Why has it not applied index ${index}?`,
-    applyOn: (server: string) => `Why has ${server} not applied it?`,
+    vote: (voter: string) => `Why doesn’t it have ${voter}’s vote?`,
+    voteFor: (candidate: string) => `Why hasn’t it voted for ${candidate}?`,
+    storeOn: (server: string) => `Why doesn’t ${server} have it?`,
+    apply: (index: number) => `Why hasn’t it applied index ${index}?`,
+    applyOn: (server: string) => `Why hasn’t ${server} applied it?`,
     commitAt: (index: number) => `Why is index ${index} not committed?`,
     answer: (operation: string) => `Why is there no reply to ${operation}?`,
   },

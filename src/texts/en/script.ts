@@ -31,7 +31,7 @@ export const scriptTexts = {
     unanswered: 'The client gets no reply.',
     readUncommitted: 'The read goes into the log at index {value}, and has to be committed first.',
     isFalse: 'This condition is false here.',
-    notDone: 'This was attempted but did not happen.',
+    notDone: 'This step was attempted but failed.',
     isLeader: '{server} is the leader of term {value}.',
     isFollower: '{server} is a follower in term {value}.',
     isCandidate: '{server} is a candidate in term {value}.',
@@ -55,7 +55,7 @@ export const scriptTexts = {
     trialFails: 'No, it fails in a trial run from this point.',
     timesOutFirst: '{server} times out first.',
     requestsWait:
-      'The requests have not arrived yet: each one stays in flight until a line such as “… votes for {server}”.',
+      'The requests have not arrived yet: each one stays in flight until you add a line such as “… votes for {server}”.',
     alreadyFollows: '{server} is already a follower.',
     changeUncommitted: '{server} has not committed its last configuration yet. Write “{server} commits” first.',
     commitUnknown:
@@ -65,7 +65,7 @@ export const scriptTexts = {
     noSnapshot: '{server} has no snapshot. Write “{server} takes a snapshot” first.',
     snapshotNotNeeded: 'There is no need to send the snapshot to {others}.',
     inNoGroup: 'This also cuts off {others}, even after a restart.',
-    hasNoOp: '{server} appended it when it won.',
+    hasNoOp: '{server} appended the no-op when elected.',
     noOpCommand: 'A client command that changes nothing serves as the no-op.',
     canWin: '{others} can win now.',
     cannotWin: '{others} would not win now.',
@@ -97,19 +97,18 @@ export const scriptTexts = {
     noState:
       'Write the step that causes this, such as “A replicates to B”, or check the state, as in “expect B.lastLogIndex == 2” or “B has x=1”.',
     noReach: 'To cut the connection in both directions, write “A is cut off from B”.',
-    noDataLoss:
-      'In a script, a server always keeps its disk. For a server with an empty log, add a new one, as in “A adds D”.',
+    noDataLoss: 'In a script, a server always keeps its disk. To get an empty log, add a new server, as in “A adds D”.',
     noSnapshotMessage:
       'Write “A sends its snapshot to B”. The leader sends its snapshot if the follower needs entries that it has compacted.',
     noJoin:
       'The leader changes the membership: write “A adds D” or “A removes B”. There is no separate line for learners.',
     noPause:
-      'Scripts cannot freeze a server. For a silent server that keeps its memory, write “A is isolated”, and later “A comes back”.',
+      'Scripts cannot freeze a server. To silence one without losing its memory, write “A is isolated”, and later “A comes back”.',
     noTransfer:
       'Scripts do not support leadership transfer. Have the successor win an election, as in “B becomes leader”.',
     noOnly: '“{found}” cannot be checked. Check each part separately, as in “A has x=1” and “B does not have x=1”.',
     noPreVote: 'Pre-votes are off. Add the line “with: preVote” before the first step.',
-    noCount: 'Spell them out: repeat the line, or list the entries, as in “A commits x=1, x=2”.',
+    noCount: 'Write each one out: repeat the line, or list the entries, as in “A commits x=1, x=2”.',
     whichWrite:
       'Write “A commits x=1” for a write that completes, or “A appends x=1” for one that only reaches the leader.',
     unknownQuestion:
@@ -118,9 +117,9 @@ export const scriptTexts = {
       'A no-op has not been appended yet. To add one after each election, begin with “with: noOpOnElection”.',
     noMajority: 'Name the servers, as in “A replicates to B, C” or “A becomes leader with B, C”.',
     unknownServer:
-      'There is no server “{found}”. This script has “servers: {expected}”; a first line like that sets the names.',
+      'There is no server “{found}”. This script has “servers: {expected}”. To change the names, start the script with a line like that.',
     whichLeader: 'There is no single leader here. Name the one you mean, as in “A replicates to B” or “A adds D”.',
-    itself: 'A server cannot be on both sides of this line. Name another one.',
+    itself: 'This line needs two different servers. Change one of the names.',
     unknownEntry: 'There is no entry “{found}” yet. Have a leader append it first, as in “A appends x=1”.',
     whichEntry: '“{found}” matches several entries.',
     wrongIndex: 'The leader’s next entry is “{expected}”. Write that, or a command such as x=1.',
@@ -138,7 +137,8 @@ export const scriptTexts = {
     serverCount: 'A cluster must have 1 to 9 servers.',
     missingServer: '{expected} is missing. Number the servers without gaps.',
     badLog: '“{found}” is not a term from 1 to 999. Write a log as “A: 1 1 2”, or “A: -” if it is empty.',
-    badLeader: 'Name one leader and its term. It must have every entry from that term, and none from a later one.',
+    badLeader:
+      'Name one leader and its term. The leader must have every entry from that term, and none from a later one.',
     badCommitted: 'Write an index from 0 to {expected}.',
     unknownSwitch: '“{found}” is not a switch or a preset, such as preVote or etcd.',
     badValue: 'After “{found}=”, write one of: {expected}.',
@@ -146,7 +146,7 @@ export const scriptTexts = {
     termsGoBack: '{expected} has an older term than {found}, but the terms in a log never decrease.',
     logsDiffer: '{found} and {expected} have the same term, so the logs must be identical up to that point.',
     twoLeaders: '{found} and {expected} have the same term, but one leader cannot have written both.',
-    unreachable: 'No run of Raft with these servers leads to this starting state.',
+    unreachable: 'Raft can never reach this starting state with these servers.',
     noSessions: 'Sessions and client retries are off in scripts, because they add entries of their own.',
   },
   nearest: 'Did you mean “{nearest}”?',

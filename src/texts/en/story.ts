@@ -159,7 +159,7 @@ export const story = {
     counts: '{who} counts it.',
     alreadyCounted: '{who} has already counted it.',
     oldTerm: '{who} {count:ignores|ignore} it: it is from an older term.',
-    electionOver: '{who} no longer needs it: its election is over.',
+    electionOver: '{who} no longer needs it: the election is over.',
     other: '{who} {count:keeps its|keep their} term and log.',
   },
 
@@ -195,7 +195,7 @@ export const story = {
   /** Changes that a story leaves out, unless they go against Raft or violate a safety rule. */
   details: {
     commitIndex: '{who} {count:moves its|move their} commitIndex from {before} to {index}.',
-    matchIndex: '{who} counts {follower} as having its log up to index {index}.',
+    matchIndex: '{who} records that {follower}’s log matches up to index {index}.',
     acknowledges: '{who} {count:acknowledges|acknowledge} the log up to index {index}.',
     accepts: '{who} {count:accepts|accept} a heartbeat from {leader}.',
     forgetsVote: '{who} {count:forgets its|forget their} vote in term {term}.',

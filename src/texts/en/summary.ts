@@ -40,19 +40,19 @@ const clauses: { readonly [C in ClauseId]: string } = {
   appendConflict: 'A follower removes an entry that conflicts with a new one, along with all later entries.',
   appendNew: 'A follower appends any entries not already in its log.',
   appendCommit: 'A follower raises commitIndex to the leader’s, but not past the last entry sent.',
-  appendAnswer: 'A follower replies with how far the logs match, or where they differ.',
+  appendAnswer: 'A follower’s reply says how far the logs match, or where they differ.',
 
   allApply: 'If commitIndex is larger than lastApplied, a server applies the next entry.',
   allTerm: 'A server that sees a newer term adopts it and becomes a follower.',
   allStale: 'A server ignores replies from an older term or an earlier role.',
-  allDisk: 'A server sends a message that depends on a write only when that write is on disk.',
+  allDisk: 'If a message depends on a write, the server sends it only once the write is on disk.',
 
   followLeader: 'A follower treats whoever sends it entries in the current term as the leader.',
   followTimeout:
     'A follower starts an election if its random election timeout expires before it hears from a leader or grants a vote.',
 
   candidateStand: 'A candidate increments its term, votes for itself, and asks for votes.',
-  candidateWin: 'With votes from a majority, it becomes the leader.',
+  candidateWin: 'If a majority votes for it, it becomes the leader.',
   candidateLeader: 'If it receives entries from the leader of the current term, it becomes a follower.',
   candidateAgain: 'If its timer runs out before any server has won, it starts another election.',
 
@@ -62,8 +62,8 @@ const clauses: { readonly [C in ClauseId]: string } = {
   leaderCommand: 'A leader appends a client’s command, and replies once it is applied.',
   leaderElse: 'Every other server rejects commands and redirects the client to the leader.',
   leaderSend: 'A leader sends each follower the entries from nextIndex on, until they are stored.',
-  leaderSuccess: 'When they are stored, the leader raises the follower’s nextIndex and matchIndex.',
-  leaderBack: 'When a follower rejects them, the leader lowers its nextIndex and tries again.',
+  leaderSuccess: 'Once the entries are stored, the leader raises the follower’s nextIndex and matchIndex.',
+  leaderBack: 'If a follower rejects the entries, the leader lowers nextIndex and tries again.',
   leaderCommit: 'A leader commits an entry from its own term, and all earlier entries, once a majority stores it.',
 
   preVoteAsk: 'PreVote: before a server starts an election, it asks who would vote for it. Its term does not change.',
@@ -81,10 +81,10 @@ const clauses: { readonly [C in ClauseId]: string } = {
   snapshotOld: 'A server ignores a snapshot that covers only entries it already knows to be committed.',
   snapshotChunk: 'A server writes the parts of a snapshot in order.',
   snapshotInstall:
-    'Once all parts have arrived, it loads the snapshot into its state machine. It keeps the entries after the snapshot if its log contains the snapshot’s last entry, and otherwise removes the whole log.',
+    'Once all parts have arrived, the server loads the snapshot into its state machine. If its log contains the snapshot’s last entry, it keeps the later entries. Otherwise it discards the whole log.',
 
   memberOrder:
-    'A leader starts a change only once the previous change and an entry from its own term are committed. Without joint consensus, a change adds or removes one voter.',
+    'Before starting a change, a leader waits until both the previous change and an entry from its own term are committed. Without joint consensus, a change adds or removes one voter.',
   memberCatchUp: 'Before a server becomes a voter, the leader sends it the log, in rounds.',
   memberUse: 'A server uses the newest configuration in its log, whether it is committed or not.',
   memberJoint: 'During joint consensus, a decision needs a majority of the old voters and a majority of the new ones.',
@@ -103,7 +103,8 @@ const clauses: { readonly [C in ClauseId]: string } = {
 
   transferOrder:
     'A leader that is handing over sends the target all missing entries, and then tells it to start an election.',
-  transferStand: 'The target starts the election at once, unless the request is from an older term or it may not vote.',
+  transferStand:
+    'The target starts the election at once, unless the request is from an older term or the target is not a voter.',
   transferWait: 'Meanwhile, the leader does not accept commands. It gives up after an election timeout.',
 
   pipelineWindow:
@@ -115,7 +116,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 /** Texts for the one-page summary of Raft's rules. */
 export const summary = {
   about: 'The rules used in this event are highlighted. The numbers show how often each rule was used in this run.',
-  counting: (percent: number) => `counting, ${percent} % of the run`,
+  counting: (percent: number) => `counting, ${percent}% of the run`,
   boxes,
   clauses,
   now: 'used in this event',

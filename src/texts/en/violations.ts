@@ -41,7 +41,7 @@ export const findings = {
   logMatching:
     '{first} and {second} both have an entry with index {index} and term {term}, but their logs differ up to that point.',
   ownLogDiffers:
-    '{first} has an entry with index {index} and term {term} again, but its log up to that point has changed.',
+    '{first} once again has an entry with index {index} and term {term}, but its log up to that point has changed.',
   leaderCompleteness: '{second} is the leader of term {term} but is missing the committed entry at index {index}.',
   committedAfterElection: '{first} commits index {index}, but {second} had won term {term} without that entry.',
   stateMachineSafety: '{first} and {second} apply different entries at index {index}.',
@@ -67,11 +67,12 @@ export const findings = {
   matchIndexIsTrue: '{first} believes that {second}’s log matches its own up to index {index}, but it does not.',
   majorityElects: '{first} is the leader of term {term} without votes from a majority.',
   commitOwnTerm: '{first} commits index {index} from an older term ({entryTerm}) by counting its copies.',
-  oneChangeAtATime: '{first} has a configuration at index {index}, before the one at index {indexBefore} was settled.',
+  oneChangeAtATime:
+    '{first} has added a configuration at index {index} while the one at index {indexBefore} was still pending.',
   majoritiesOverlap:
     '{first}’s configuration at index {index} and the one before it have majorities that do not overlap.',
   exactlyOnce:
-    '{first} applies {client}’s request {request} at index {index}, but it already applied it at index {firstAppliedAt}.',
+    '{first} applies {client}’s request {request} at index {index}, but had already applied that request at index {firstAppliedAt}.',
   machineDiffers:
     'At index {index}, {first}’s state machine does not match the committed commands: one has run twice, not at all, or in place of another.',
   staleRead:
@@ -87,7 +88,7 @@ export const findings = {
   acknowledgedAfterElection:
     '{first} tells a client that index {index} is done, but {second} had won term {term} without that entry.',
   acknowledgedStays:
-    '{second} is the leader of term {term} but is missing the entry at index {index} that a client was told had succeeded.',
+    '{second} is the leader of term {term} but is missing the entry at index {index}, which was already acknowledged to a client.',
   onlyVotersCount: '{first} commits index {index}, which is not on the disks of a majority of its voters.',
   otherConfiguration: '{first} uses a configuration that is not in its log.',
 } as const;
@@ -98,5 +99,5 @@ export const allowances = {
   leaseWithoutStickiness:
     'The settings allow this: a lease relies on servers ignoring candidates, and that option is turned off.',
   leaseByWrongClocks:
-    'The settings allow this: a lease relies on clocks that agree, and these drift by more than the configured limit.',
+    'The settings allow this: a lease relies on accurate clocks, and these clocks drift by more than the configured limit.',
 } as const satisfies { readonly [name in StaleReadExcuse]: string };

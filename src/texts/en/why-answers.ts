@@ -38,7 +38,7 @@ const rules = {
     '{server} starts an election only when its election timer runs out, at {dueAtUs}, and each heartbeat that it accepts resets that timer.',
   timerStopped: '{server} starts an election only when its election timer runs out, but that timer is stopped.',
   noLeader:
-    'Only a leader can commit an entry, and there is none until an election timer runs out and a candidate wins.',
+    'Only a leader can commit an entry, and there will be no leader until an election timer runs out and a candidate wins.',
   leaderFirst:
     'A leader has to be elected first, and {server} starts an election only when its election timer runs out, at {dueAtUs}.',
   upToDate:
@@ -53,9 +53,9 @@ const rules = {
   told: '{server} applies only what it knows to be committed, and {leader} has yet to tell it about index {index}.',
   askedCrashed: 'The request has to go through {server}, but {server} has crashed.',
   askedFrozen: 'The request has to go through {server}, but {server} is frozen.',
-  leaderDisk: '{server} must write an entry to its own disk before it can commit it, but that disk has stalled.',
+  leaderDisk: '{server} cannot commit an entry without writing it to disk, but its disk has stalled.',
   silentLeaderDisk:
-    '{server} must write an entry to its stalled disk before it can commit it, and none of its heartbeats has arrived since {time}.',
+    '{server} cannot commit an entry without writing it to disk, but its disk has stalled, and none of its heartbeats has arrived since {time}.',
 } as const;
 
 /** Whether an entry can still be lost, and the endings that have been played. */

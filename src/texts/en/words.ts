@@ -6,7 +6,7 @@ const things = {
   refusedVote: 'a refusal to vote in term {term}',
   PreVoteRequest: 'a PreVote for term {term}',
   preVote: 'a pre-vote for term {term}',
-  refusedPreVote: 'a refusal to pre-vote for term {term}',
+  refusedPreVote: 'a pre-vote refusal for term {term}',
   heartbeat: 'a heartbeat for term {term}',
   AppendEntriesRequest: 'an AppendEntries for term {term} with {indexes}',
   acknowledgement: 'an acknowledgement',

@@ -9,7 +9,7 @@ const outcomes: { readonly [R in RuleId]?: readonly [yes: string, no: string] } 
   voteRule: ['Grant the vote.', 'Refuse the vote.'],
   preVoteRule: ['Grant the pre-vote.', 'Refuse the pre-vote.'],
   electionTimeoutRule: ['Start an election.', 'Do not start an election.'],
-  removedServerElectionRule: ['Removed, but still start an election.', 'Removed: do not start an election.'],
+  removedServerElectionRule: ['Removed: start an election anyway.', 'Removed: do not start an election.'],
   electionRule: ['Enough votes: become leader.', 'Not enough votes yet.'],
   currentLeaderRule: ['This term has a leader: follow it.', 'Stay a candidate.'],
   logMatchingCheck: ['The previous entry matches.', 'The previous entry does not match: reject.'],

@@ -162,7 +162,7 @@ export const dialogs: Messages['dialogs'] = {
     fromHitOf: (source) => `从 ${source} 的第几次命中起停下`,
     count: (count, before) => (count === 0 ? '没有命中' : `${count} 次命中，到此处为止 ${before} 次`),
     hitNumber: (hit, breakpoint) => `断点 ${breakpoint} 的第 ${hit} 次命中`,
-    looking: (percent) => `正在检查运行：${percent} %`,
+    looking: (percent) => `正在检查运行：${percent}%`,
     stopLooking: '停止检查',
     goOnLooking: '继续检查',
     noneOn: '没有启用断点。设一个断点，运行会停在命中处。',

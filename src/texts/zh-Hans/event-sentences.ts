@@ -44,9 +44,9 @@ export const eventSentences = {
   LinkCut: '{from} 的消息不再到达 {to}。',
   LinkHealed: '{from} 的消息又能到达 {to}。',
   Partitioned: '网络分为 {sides}。消息到不了另一侧。',
-  LinkChanged: '从 {from} 到 {to} 的消息现在需要 {duration}。{loss} % 的消息丢失，{duplicates} % 到达两次。',
+  LinkChanged: '从 {from} 到 {to} 的消息现在需要 {duration}。{loss}% 的消息丢失，{duplicates}% 到达两次。',
   linkNowRanges:
-    '从 {from} 到 {to} 的消息现在需要 {shortest} 至 {longest}。{loss} % 的消息丢失，{duplicates} % 到达两次。',
+    '从 {from} 到 {to} 的消息现在需要 {shortest} 至 {longest}。{loss}% 的消息丢失，{duplicates}% 到达两次。',
   OrderGiven: '{who} 受命{order}。',
   commandNotSent: '命令无法发送：没有领导者。',
   ActionIgnored: '“{action}”不起作用：{reason}。',

@@ -63,7 +63,7 @@ export const eventWords = {
     sessionExpired: '它的会话已过期，没有服务器说得清命令是否已生效',
     noSession: '客户端没能取得会话，因此没有发出请求',
   },
-  clocks: { true: '走得准', fast: '快 {percent} %', slow: '慢 {percent} %' },
+  clocks: { true: '走得准', fast: '快 {percent}%', slow: '慢 {percent}%' },
   onOrOff: { on: '开', off: '关' },
   readModes: { log: '日志', readIndex: 'ReadIndex', lease: '租约', local: '本地' },
   vainReasons: {

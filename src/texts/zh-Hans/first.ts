@@ -65,7 +65,7 @@ export const shell: Messages['shell'] = {
   noSuchEventBefore: '此前没有这类事件。',
   mainBranch: '主线',
   branchName: (count) => `假如 ${count - 1}`,
-  progress: (percent) => `前往途中：${percent} %`,
+  progress: (percent) => `前往途中：${percent}%`,
   stop: '停在这里',
   closePane: (title) => `关闭“${title}”`,
   dismiss: '关闭',

@@ -105,7 +105,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
 /** Raft on one page. */
 export const summary: Messages['summary'] = {
   about: '此事件用到的规则会突出显示。每条规则旁边是它在本次运行中用到的次数。',
-  counting: (percent) => `统计中，已到运行的 ${percent} %`,
+  counting: (percent) => `统计中，已到运行的 ${percent}%`,
   boxes,
   clauses,
   now: '在此事件中用到',

@@ -63,7 +63,7 @@ it('navigates from scene to scene in the top bar', async () => {
   render(<PlaylistWay />);
   expect(await screen.findByRole('link', { name: 'Scene 1 of 23 in the playlist' })).toHaveTextContent('1 / 23');
   expect(screen.getByRole('button', { name: 'This is the first scene in the playlist' })).toBeDisabled();
-  await userEvent.click(screen.getByRole('button', { name: 'Next scene: How many servers may crash?' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Next scene: How many servers can crash?' }));
   expect(await screen.findByRole('button', { name: 'Previous scene: Same log, same state' })).toBeEnabled();
   expect(app().source).toMatchObject({ id: 'how-many-may-die' });
 });

@@ -242,7 +242,7 @@ describe('why', () => {
         'In trial runs, it helps to restart S1, restart S2 or restart S3.',
         '',
         'Cause: There is no majority: 3 of 5 servers are needed. S1, S2 and S3 have crashed.',
-        'Waiting does not help in a trial run.',
+        'In a trial run, waiting does not help.',
         'In trial runs, each of these helps:',
         '  Restart S1',
         '  Restart S2',

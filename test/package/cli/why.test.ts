@@ -56,7 +56,7 @@ describe('the leader and what disrupts it', () => {
 describe('why there is no leader', () => {
   it('blames message loss, not the timing', async () => {
     const output = await why('--at 2s', { servers: 5, network: { lossPercent: 85 } });
-    expect(output).toMatch(/^There is no leader\..*\nThe network loses 85 % of the messages between the servers\./);
+    expect(output).toMatch(/^There is no leader\..*\nThe network loses 85% of the messages between the servers\./);
     expect(output).toContain('Turn off message loss');
     expect(output).not.toContain('timeout');
   });

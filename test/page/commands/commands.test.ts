@@ -96,7 +96,7 @@ describe('leadership transfer', () => {
   beforeEach(() => openDefaultRun({ raft: { leadershipTransfer: true } }, HEARTBEATS_MS));
 
   it('is offered on the target server, and names the leader that it asks', () => {
-    expect(find(target, 'takeOver')).toMatchObject({ label: 'Ask S1 to hand over to it', reasonIfNot: null });
+    expect(find(target, 'takeOver')).toMatchObject({ label: 'Take over from S1', reasonIfNot: null });
     find(target, 'takeOver').run();
     expect(factTypesAtCursor()).toContain('TransferStarted');
     expect(find(target, 'takeOver').reasonIfNot).toBe(en.menus.why.takesOverAlready);

@@ -128,9 +128,7 @@ it('shows a clock only if it is skewed', () => {
   expect(screen.queryByText(en.inspector.clock)).toBeNull();
   applyActions({ do: 'setClock', server: 2, ratePpm: 900_000 });
   select({ kind: 'server', id: 2 });
-  expect(screen.getByText(en.inspector.clock).nextElementSibling).toHaveTextContent(
-    /^runs 10 % slow, reads [\d.]+ ms$/,
-  );
+  expect(screen.getByText(en.inspector.clock).nextElementSibling).toHaveTextContent(/^runs 10% slow, reads [\d.]+ ms$/);
 });
 
 it('gives only a leader a heartbeat timer', () => {

@@ -133,7 +133,7 @@ it('explains a refused vote where it was refused', async () => {
   seekStep(32);
   render(<ContextMenu />);
   await userEvent.click(screen.getByRole('button', { name: en.inspector.more }));
-  await userEvent.click(screen.getByRole('menuitem', { name: 'Why has it not voted for S5?' }));
+  await userEvent.click(screen.getByRole('menuitem', { name: 'Why hasn’t it voted for S5?' }));
   expect(await answer()).toHaveTextContent(
     'S5 does not have S2’s vote. S2 will not vote for a less up-to-date log: its own ends at index 2 in term 2, and S5’s at index 1 in term 1.',
   );

@@ -74,7 +74,11 @@ describe('a query', () => {
 
 describe('a query error', () => {
   it.each([
-    ['S1.comitIndex > 3', 'comitIndex', 'This is a server, and it has no “comitIndex”. Did you mean “commitIndex”?'],
+    [
+      'S1.comitIndex > 3',
+      'comitIndex',
+      'This is a server, which has no field “comitIndex”. Did you mean “commitIndex”?',
+    ],
     ['leaderr(S1)', 'leaderr', 'Unknown name “leaderr”. Did you mean “leader”?'],
     [
       'commitIndex > 3',

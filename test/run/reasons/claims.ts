@@ -121,7 +121,10 @@ const ELECTIONS: readonly Claim[] = [
   ['Raft would wait for more', against(true)],
   ['That is enough for Raft', against(false)],
   ['A majority last replied to {who} {sinceContactUs} ago', (d) => !isRecent(d)],
-  ['cannot commit anything, and the others may have a new leader|So it steps down', (d) => d.is.role === 'follower'],
+  [
+    'cannot commit anything, and the others may have a new leader|It therefore steps down',
+    (d) => d.is.role === 'follower',
+  ],
   ['As far as {who} knows, there was a leader {sinceContactUs} ago', isRecent],
   ['That is less than an election timeout \\({electionTimeoutUs}\\)', isRecent],
   ['has not heard from a leader for a full election timeout', (d) => !isRecent(d) && newer(d) >= 0],
@@ -168,7 +171,7 @@ const LOGS: readonly Claim[] = [
   ['Raft would never lower a commitIndex', (d) => d.is.commitIndex < d.was.commitIndex],
   ['up to index {lastIndex} have not changed since the write began', agreed(true)],
   ['write ended at index {lastIndex}|{who} replaced the entry at index {lastIndex}', (d) => !d.raft],
-  ['So the new entry may not be on disk yet|only when that newer write', agreed(false)],
+  ['So the new entry may not be on disk yet|until that newer write', agreed(false)],
   ['Raft would wait for the newer write', against(true)],
   ['and {who} is not the leader', (d) => d.was.role !== 'leader'],
   ['takes the reply to mean that the logs match up to index {acknowledgedIndex}', always],
@@ -198,7 +201,7 @@ const LOGS: readonly Claim[] = [
   ['knows, {stored} of {voters} voters store index {index}', always],
   ['Raft would not commit the entry yet', (d) => against(true)(d) && commitsTo(d) === d.v('index')],
   ['{underWay} requests with entries are in flight to the follower, and the limit is {maxInFlight}', agreed(false)],
-  ['sends the next one when one of them is acknowledged', agreed(false)],
+  ['waits for an acknowledgement before it sends another', agreed(false)],
 ];
 
 const SNAPSHOTS: readonly Claim[] = [
@@ -231,14 +234,17 @@ const CHANGES: readonly Claim[] = [
     ({ v }) => v('configurationIndex') > v('commitIndex'),
   ],
   ['Another change is still under way', ({ v }) => v('isJoint') + v('catchingUp') > 0],
-  ['There may be a configuration from an older term|A committed entry from its own term rules this out', agreed(true)],
+  [
+    'It may be unaware of a configuration from an older term|Committing an entry from its own term rules this out',
+    agreed(true),
+  ],
   ['no progress for {sinceProgressUs}', ({ v }) => v('sinceProgressUs') >= v('electionTimeoutUs')],
   ['the last round took {tookUs}, longer', ({ v }) => v('tookUs') >= v('electionTimeoutUs')],
   ['so {who} aborts the change', agreed(true)],
   ['This was round {round} of {rounds}|Each round sends', (d) => d.v('round') < d.v('rounds') && !d.yes],
   ['The last round took less than an election timeout', (d) => d.v('tookUs') < d.v('electionTimeoutUs') && !d.yes],
   [
-    'configuration at index {configurationIndex} and remained the leader only until it was committed|the others continue without it',
+    'configuration at index {configurationIndex} and stayed on as leader only to commit that configuration|now continue on their own',
     agreed(true),
   ],
   [
@@ -248,7 +254,10 @@ const CHANGES: readonly Claim[] = [
   ['stopped being a voter in the last configuration change|may be the only server that can win', agreed(true)],
   ['the target stores everything up to index {matchIndex}, and {who}’s log ends at index {lastLogIndex}', agreed(true)],
   ['The transfer began {sinceStartUs} ago|so it aborts the transfer and remains the leader', agreed(true)],
-  ['A transfer to this server began {sinceStartUs} ago|Asking again does not give it more time', agreed(false)],
+  [
+    'A transfer to this server began {sinceStartUs} ago|Repeating the request does not extend the deadline',
+    agreed(false),
+  ],
   ['the target is another voter, so the target can be elected in {who}’s place', agreed(true)],
   ['Leadership transfer is switched off', ({ v }) => v('enabled') === 0],
   ['and the target is not a voter', ({ v }) => v('targetIsVoter') === 0],
@@ -267,7 +276,7 @@ const CHANGES: readonly Claim[] = [
   ],
   ['Raft would ignore the TimeoutNow', ({ is, was }) => is.currentTerm > was.currentTerm],
   [
-    'TimeoutNow is from term {requestTerm}, and {who} is in term {currentTerm}|Its sender is no longer the leader',
+    'TimeoutNow is from term {requestTerm}, and {who} is in term {currentTerm}|The server that sent it is no longer the leader',
     ({ v }) => v('requestTerm') < v('currentTerm'),
   ],
   [
@@ -278,7 +287,7 @@ const CHANGES: readonly Claim[] = [
 ];
 
 const CLIENTS: readonly Claim[] = [
-  ['The session is no longer open|This one may have run', ({ v }) => v('sessionOpen') === 0],
+  ['The session is no longer open|This command may already have run', ({ v }) => v('sessionOpen') === 0],
   [
     'replies to all requests below {firstKept}|Request {sequence} is one of these',
     ({ v }) => v('sequence') < v('firstKept'),
@@ -305,7 +314,7 @@ const CLIENTS: readonly Claim[] = [
     ({ v }) => v('lastApplied') < v('minIndex'),
   ],
   [
-    'up to index {minIndex}, and {who} has applied up to index {lastApplied}|never sees an older state than before|Other clients may',
+    'up to index {minIndex}, and {who} has applied up to index {lastApplied}|never goes back to an older state',
     agreed(true),
   ],
   ['Raft would make the read wait', against(true)],

@@ -57,7 +57,7 @@ describe('a hand-written link', () => {
   it.each([
     ['#/run?seed=7&sever=3', '“sever=3”', 'Did you mean “servers”?'],
     ['#/run?seed=7&break=comitOldTerm', '“break=comitOldTerm”', 'Did you mean “commitOldTerm”?'],
-    ['#/run?seed=7&at=2', '“at=2”', 'with its unit'],
+    ['#/run?seed=7&at=2', '“at=2”', 'include the unit'],
     ['#/run?seed=7&servers=12', '“servers=12”', 'from 1 to 9'],
     ['#/run?seed=7&do=crash-S7@1s', '“crash-S7@1s”', 'there is no server S7'],
     ['#/run?seed=7&do=crahs-S1@1s', '“crahs-S1@1s”', 'such as crash-S1@1s'],

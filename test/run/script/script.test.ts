@@ -105,7 +105,7 @@ test.each([
   ['A wins / A commits x / A snapshots / D joins / A sends its snapshot to D / D has x', 'done', 'snapshot'],
   ['A wins, commits x and adds D / A commits / remove B / is A leader?', 'answered', 'the leader'],
   ['A wins / A appends a no-op / A commits a no-op / show A’s log', 'answered', ': [1 noop].'],
-  ['with: noop / A wins / A appends a no-op', 'done', 'when it won'],
+  ['with: noop / A wins / A appends a no-op', 'done', 'when elected'],
   ['C crashes / partition A | B', 'done', 'cuts off C'],
   ['A tries to append x', 'tried', 'A is not the leader.'],
   ['A and B crash / who can win?', 'answered', 'No server would win now. With all servers back, A, B and C can win.'],

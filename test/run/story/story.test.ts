@@ -118,7 +118,7 @@ describe('a step that goes against Raft', () => {
 
   it.each([
     ['answerOnAppend', 'S1 appends x=1. S1 tells C1 that the command is done.'],
-    ['matchWholeLog', 'S1 counts S2 as having its log up to index 2.'],
+    ['matchWholeLog', 'S1 records that S2’s log matches up to index 2.'],
     ['leaderOverwrites', 'S1 copies x=1 to S2 and S3. S1 commits x=2.'],
   ])('says what %s changes', (rule, sentence) => {
     const actions = [submit(50, 'set x 1'), submit(51, 'set x 2')];

@@ -154,10 +154,10 @@ describe('in a verdict', () => {
 
   test.each([
     [
-      'They agree for all terms and indexes up to 6, and up to 6 servers.',
-      'They agree for all terms and indexes up to 6, and up to 7 servers.',
+      'The rules agree for all terms and indexes up to 6, and up to 6 servers.',
+      'The rules agree for all terms and indexes up to 6, and up to 7 servers.',
     ],
-    ['They agree for all terms and indexes up to 6, and up to 6 servers.', 'Your rule is the same as Raft’s.'],
+    ['The rules agree for all terms and indexes up to 6, and up to 6 servers.', 'Your rule is the same as Raft’s.'],
     [
       'Your rule differs from Raft’s: for votes = 4, servers = 7 it gives false, and Raft’s gives true.',
       'Your rule differs from Raft’s: for votes = 3, servers = 7 it gives false, and Raft’s gives true.',

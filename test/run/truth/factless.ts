@@ -1,7 +1,7 @@
 /** The only sentences that may go unchecked, because they state no fact about a run. */
 export const FACTLESS_SENTENCES: readonly RegExp[] = [
   // Rules of Raft
-  /^A leader sends only what it has\.$/,
+  /^A leader can send only entries from its own log\.$/,
   /^To win those votes, its log first has to catch up with a leader’s\.$/,
   // How to read the picture
   /^The grey arcs show how long each server waits for a leader\.$/,

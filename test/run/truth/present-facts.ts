@@ -102,7 +102,7 @@ export const PRESENT_FACTS: readonly FactPattern<Moment>[] = [
   ['([SC]\\d)–([SC]\\d)(?=[^.]* are cut)', (at, [a = 0], [b = 0]) => isCut(at, a, b)],
   ['# connections are cut', (at, [count = 0]) => at.world.links.filter(({ cut }) => cut).length >= count],
   [
-    'The network loses (?:up to )?# %',
+    'The network loses (?:up to )?#%',
     (at, [share = 0]) => at.world.links.some((link) => link.lossPpm === share * 10_000),
   ],
   [

@@ -167,7 +167,7 @@ const COMPARISON_FACTS: readonly FactPattern<Rules>[] = [
   // A claim without bounds must hold beyond those of the product.
   ['Your rule is the same as Raft’s\\.', (rules) => agreeUpTo(rules, 9, 11)],
   [
-    '(?:Correct: it matches Raft in every case tested. )?They agree for all terms and indexes up to #, and up to # servers',
+    '(?:Correct: it matches Raft in every case tested. )?The rules agree for all terms and indexes up to #, and up to # servers',
     (rules, [limit = 0], [servers = 0]) => agreeUpTo(rules, limit, servers),
   ],
   [

@@ -126,7 +126,7 @@ const breaks = (name: InvariantName): string => `breaks .*“${en.invariants[nam
 const SEARCH_FACTS: readonly FactPattern<History>[] = [
   [`elects two leaders in one term|${breaks('electionSafety')}`, hasTwoLeadersInATerm],
   [`makes a leader overwrite its own log|${breaks('leaderAppendOnly')}`, overwritesOwnLog],
-  [`lets logs differ before an entry that they share|${breaks('logMatching')}`, hasMismatchedLogs],
+  [`lets logs share an entry but differ before it|${breaks('logMatching')}`, hasMismatchedLogs],
   [`elects a leader that lacks a committed entry|${breaks('leaderCompleteness')}`, hasIncompleteLeader],
   [`loses a committed entry|overwrites (?:a|the) committed entry|${breaks('committedStays')}`, losesCommittedEntry],
   [`lets servers apply different commands|${breaks('stateMachineSafety')}`, appliesDifferentEntries],

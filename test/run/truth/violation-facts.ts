@@ -152,7 +152,7 @@ const FINDINGS: Readonly<Record<string, readonly FactPattern<Evidence>[]>> = {
         does(at, id, ({ is }) => listStates(at, other).some(({ log }) => differUpTo(is.log, log, index, term))),
     ],
     [
-      '(S\\d) has an entry with index # and term # again, but its log up to that point has changed',
+      '(S\\d) once again has an entry with index # and term #, but its log up to that point has changed',
       (at, [id], [index = 0], [term]) =>
         does(at, id, ({ is }) => listStates(at, id).some(({ log }) => differUpTo(is.log, log, index, term))),
     ],
@@ -225,7 +225,7 @@ const FINDINGS: Readonly<Record<string, readonly FactPattern<Evidence>[]>> = {
   ],
   'Acknowledged commands stay': [
     [
-      '(S\\d) is the leader of term # but is missing the entry at index # that a client was told had succeeded',
+      '(S\\d) is the leader of term # but is missing the entry at index #, which was already acknowledged to a client',
       (at, [id], [term], [index = 0]) =>
         at.past.flatMap((step) => listAcknowledged(step, index)).some((of) => lacks(findWin(at, id, term), index, of)),
     ],

@@ -287,7 +287,7 @@ const OUTAGES: readonly Outage[] = [
     'a vote that the user has forced',
     { actions: [{ at: 10, do: 'decide', server: 'S3', rule: 'voteRule', answer: false }] },
     '--at 20ms --about S1',
-    /S3 refuses S1 its vote because of a forced decision/,
+    /S3 refuses to vote for S1 because of a forced decision/,
   ],
   [
     'an election that a custom rule makes harder',

@@ -185,7 +185,7 @@ const SENTENCE_CHECKS: readonly (readonly [RegExp, SentenceCheck])[] = [
         (period) => period.server.id === id && isFollowed(period),
       ),
   ],
-  [/^Leaders will also be elected before then/, (truth) => /will become the leader at|will confirm/.test(truth.answer)],
+  [/^Leaders will be elected before then/, (truth) => /will become the leader at|will confirm/.test(truth.answer)],
   [
     /will stop being the leader at|will commit up to index/,
     (truth, { id, us }) => truth.listLeaderPeriods(id, us).some(({ untilUs }) => untilUs === us),

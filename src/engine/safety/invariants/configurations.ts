@@ -47,7 +47,7 @@ export const CONFIGURATION_INVARIANTS = {
 
   majoritiesOverlap: {
     title: 'Majorities overlap',
-    statement: 'Each majority shares a server with every majority before the change.',
+    statement: 'When the configuration changes, old and new majorities always overlap.',
     trustsFirstState: true,
     check({ is, firstNew }, _, report) {
       for (const added of newConfigurations(is, firstNew)) {

@@ -106,7 +106,7 @@ export const ELECTION_FACTS: readonly FactPattern<Answer>[] = [
     (at, ids, [id = 0]) => ids.every((other) => listNewer(at, id).includes(other)) && isDisputed(at, id),
   ],
   [
-    'There is no majority in a newer term than (S\\d)',
+    'No majority has moved past (S\\d)’s term',
     (at, [id = 0]) => at.servers.some((server) => server.id === id && !isMajorityOfVoters(server, listNewer(at, id))),
   ],
   ['A majority has replied to (S\\d) within', (at, [id = 0]) => hasRecentMajority(at, id)],
@@ -202,14 +202,17 @@ export const ELECTION_FACTS: readonly FactPattern<Answer>[] = [
   ],
   ['(S\\d) cannot grant its (pre-|)vote', (at, [voter = 0], { text }) => cannotVote(at, voter, text !== '')],
   ['(S\\d) has given (S\\d) its', (at, [voter = 0], [id = 0]) => listAnswers(at, id, 'granted').includes(voter)],
-  ['(S\\d) has refused (S\\d) its', (at, [voter = 0], [id = 0]) => listAnswers(at, id, 'refused').includes(voter)],
+  [
+    '(S\\d) has refused to give (S\\d) its',
+    (at, [voter = 0], [id = 0]) => listAnswers(at, id, 'refused').includes(voter),
+  ],
   [
     '(S\\d) (?:does not have(?= S\\d’s vote)|has not heard back from) (S\\d)',
     (at, [id = 0], [voter = 0]) =>
       getRole(at, id) === 'pre-candidate' || !listAnswers(at, id, 'granted').includes(voter),
   ],
   [
-    '(S\\d) refuses (S\\d) its vote because of a (?:custom|broken) rule, although under Raft it would grant it',
+    '(S\\d) refuses to vote for (S\\d) because of a (?:custom|broken) rule. Under Raft, the vote would be granted',
     (at, [voter = 0], [id = 0]) =>
       // The rule decides once the candidate has caught up with the voter's term, and no leader is heard.
       [...listAskedTerms(at, id), at.termOf(voter) + 1].some((term) =>
@@ -250,7 +253,7 @@ export const ELECTION_FACTS: readonly FactPattern<Answer>[] = [
   ],
   ['(S\\d)’s log is at least as up to date as (S\\d)’s', (at, [id = 0], [voter = 0]) => !at.hasNewerLog(voter, id)],
   [
-    '(S\\d) is the leader and heard from a majority # ms ago, so it ignores candidates as long as [^(]*\\(# ms\\)',
+    '(S\\d) is the leader and heard from a majority # ms ago, so it ignores candidates. It will do so as long as [^(]*\\(# ms\\)',
     (at, [id = 0], [ms = 0], [timeoutMs = 0]) =>
       hasRecentMajority(at, id, toUs(ms) + 1) &&
       !hasRecentMajority(at, id, toUs(ms)) &&

@@ -116,7 +116,7 @@ export const ENTRY_FACTS: readonly FactPattern<Answer>[] = [
       ) && term < at.termOf(to),
   ],
   [
-    '(S\\d) rejects (S\\d)’s next request because of a (?:custom|broken) rule, although under Raft it would accept it',
+    '(S\\d) rejects (S\\d)’s next request because of a (?:custom|broken) rule. Under Raft, the request would be accepted',
     (at, [to = 0], [id = 0]) =>
       asLeader(at, id, (leader) =>
         [false, true].every((isRaft) => deliverHeartbeat(at, leader, to, isRaft)?.accepts === isRaft),
@@ -148,7 +148,7 @@ export const ENTRY_FACTS: readonly FactPattern<Answer>[] = [
   ],
   ['Enough servers store index #', (at, [index = 0]) => anyLeader(at, (leader) => hasEnoughCopies(at, leader, index))],
   [
-    '(S\\d) has enough copies of index #, but has not committed it',
+    '(S\\d) knows of enough copies of index #, but has not committed it',
     (at, [id = 0], [index = 0]) =>
       asLeader(at, id, (leader) => hasEnoughCopies(at, leader, index) && leader.commitIndex < index),
   ],
@@ -206,7 +206,7 @@ export const ENTRY_FACTS: readonly FactPattern<Answer>[] = [
     },
   ],
   [
-    'index #, term #, was committed, but no server knows that any more',
+    'index #, term #, was committed, but no server remembers this',
     (at, [index = 0], [term]) =>
       !isKnownCommitted(at, index, term) &&
       new History(at.spec)

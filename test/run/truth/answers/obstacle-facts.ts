@@ -124,11 +124,14 @@ export const OBSTACLE_FACTS: readonly FactPattern<Moment>[] = [
   ],
   ['The request has to go through (S\\d), but \\1', (at, [id = 0]) => !at.works(id)],
   [
-    '(S\\d) must write an entry to its (?:own|stalled) disk',
+    '(S\\d) cannot commit an entry without writing it to disk',
     (at, [id = 0]) => at.host(id)?.diskSpeed === 'hangs' && !at.spec.raft.parallelLeaderWrite,
   ],
 
-  ['Only a leader can commit an entry, and there is none', (at) => at.servers.every(({ id }) => !at.leader(id))],
+  [
+    'Only a leader can commit an entry, and there will be no leader',
+    (at) => at.servers.every(({ id }) => !at.leader(id)),
+  ],
 
   // Advice
   ['contact the newer leader, (S\\d)', (at, [id = 0]) => at.leader(id) !== undefined && at.reachesMajority(id)],

@@ -45,7 +45,7 @@ export const course = {
     voteRule: {
       title: 'Who can be leader',
       about: 'Voters compare logs first.',
-      task: 'Make the longer log cause harm',
+      task: 'Show why length is not enough',
       rule: 'Who gets a vote',
     },
     trap: {

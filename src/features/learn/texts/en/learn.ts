@@ -27,7 +27,7 @@ export const teach = {
   title: 'Teach Raft',
   about: 'Ready-made lectures with speaker notes and questions for the class.',
   example: 'Your own example',
-  aboutExample: 'Type the logs from your slide, and what happens next.',
+  aboutExample: 'Enter your slide’s logs and describe what happens next.',
   writeScript: 'Write a script',
   homework: 'Homework',
   aboutHomework: 'The course’s scenes as links, a handout or a Moodle quiz.',

@@ -14,7 +14,7 @@ export const playlistCards = {
   plan: 'View plan',
   planOf: (name: string) => `View plan: ${name}`,
   elsewhere:
-    'Playlists are stored separately for each address and port. To move one here, save it as a file there and open that file here.',
+    'Playlists are stored separately for each address and port. To bring one over from another address, save it as a file and open it here.',
   open: 'Open',
   openList: (name: string) => `Open: ${name}`,
   present: 'Present',

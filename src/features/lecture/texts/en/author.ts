@@ -20,7 +20,7 @@ export const author = {
   answeredBy: 'Answer type',
   ways: {
     ticked: 'Multiple choice: I mark the answer',
-    formulas: 'Multiple choice: formulas decide',
+    formulas: 'Multiple choice: marked by formula',
     servers: 'Servers in the picture',
     index: 'A log index',
     open: 'None: for discussion',

@@ -25,8 +25,8 @@ export const figures = {
   recording: {
     heading: 'Recording',
     about: (seconds: number) => `The animation ends at this moment and lasts ${seconds} seconds.`,
-    pace: 'One second shows',
-    drawn: (percent: number) => `${percent} % rendered`,
+    pace: 'Playback per second',
+    drawn: (percent: number) => `${percent}% rendered`,
     stop: 'Stop',
     impossible: (kind: string) =>
       `This browser cannot create ${kind} videos. Try the other video format, or save a GIF.`,
@@ -36,7 +36,7 @@ export const figures = {
   handout: {
     heading: 'Print this scene’s stops',
     about:
-      'A handout has the questions, and a filmstrip has every stop. The browser’s print dialog can also save it as a PDF.',
+      'A handout lists the questions; a filmstrip shows every stop. You can save either as a PDF from the print dialog.',
     of: 'Pictures show',
     fitting: 'what each stop is about',
     print: { handout: 'Print a handout with questions', key: 'Print answer key', strip: 'Print a filmstrip' },
@@ -53,7 +53,7 @@ export const figures = {
     savePage: 'Save a page with the plan and embedded scenes',
     questions: 'Questions for Moodle or printing',
     coming: 'Running the scenes to work out the answers…',
-    aboutQuestions: 'Moodle imports GIFT, and spreadsheets open CSV. The browser’s print dialog can save a PDF.',
+    aboutQuestions: 'Use GIFT for Moodle and CSV for spreadsheets. The browser’s print dialog can save a PDF.',
     plan: 'The plan',
     columns: ['Minute', 'Scene', 'Questions'] as readonly string[],
   },

@@ -2,7 +2,7 @@ import { fillTemplate } from '../../../../texts/text.ts';
 
 const rules = {
   title: 'Write the rule',
-  pitch: 'Write one of Raft’s rules yourself, and Raftlight looks for a run in which it fails.',
+  pitch: 'Write one of Raft’s rules yourself, and Raftlight will look for a run where it fails.',
   start: 'Write a rule',
   exercise: (number: number, all: number) => `Write the rule: ${number} of ${all}`,
   solved: (question: string) => `${question} Solved.`,
@@ -17,9 +17,9 @@ const rules = {
     followerCommit: 'How far does a follower commit?',
   },
   about:
-    'Write the condition with <, >, == (equal), != (not equal), “and” and “or”. All servers will use it, and Raftlight looks for a run in which it fails.',
+    'Write the condition with <, >, == (equal), != (not equal), “and” and “or”. All servers will use it, and Raftlight will look for a run where it fails.',
   aboutNumber:
-    'Write an expression for the index. All followers will use it, and Raftlight looks for a run in which it fails.',
+    'Write an expression for the index. All followers will use it, and Raftlight will look for a run where it fails.',
   isWrong: 'This rule is wrong. Can you fix it?',
   isUntried: 'Does your rule hold?',
   steps: [
@@ -33,7 +33,7 @@ const rules = {
   hint: 'Hint',
   raft: 'Show Raft’s rule',
   noHint: 'Try to break the rule first. The hint comes from the run in which it fails.',
-  hintAt: (values: string) => `In the outlined row, Raft would have decided based on these values: ${values}.`,
+  hintAt: (values: string) => `In the outlined row, Raft would have based its decision on these values: ${values}.`,
   canUse: 'What the server can use',
   valuesAt: (step: number | null, answer: string) =>
     `and the values ${step === null ? 'in the outlined row' : `at event ${step}`}, where your rule gives ${answer}`,
@@ -51,11 +51,11 @@ const rules = {
     votes: 'votes received, including mine',
     servers: 'the number of voters; servers / 2 rounds down',
     prevLogIndex: 'the index just before the new entries',
-    prevLogTerm: 'the term of the leader’s entry there',
-    myPrevLogTerm: 'the term of my entry there, or none',
+    prevLogTerm: 'the term of that entry on the leader',
+    myPrevLogTerm: 'the term of that entry in my log, or none',
     index: 'the index of the entry',
-    newTerm: 'the term of the leader’s entry there',
-    myTerm: 'the term of my entry there',
+    newTerm: 'the term of that entry on the leader',
+    myTerm: 'the term of that entry in my log',
     commitIndex: 'how far I have committed',
     entryTerm: 'the term of that entry',
     copies: 'known copies, including mine',
@@ -86,7 +86,7 @@ const rules = {
     harms: {
       electionSafety: 'elects two leaders in one term',
       leaderAppendOnly: 'makes a leader overwrite its own log',
-      logMatching: 'lets logs differ before an entry that they share',
+      logMatching: 'lets logs share an entry but differ before it',
       leaderCompleteness: 'elects a leader that lacks a committed entry',
       committedStays: 'loses a committed entry',
       stateMachineSafety: 'lets servers apply different commands',
@@ -94,7 +94,7 @@ const rules = {
     },
     standstill: 'Your rule gets stuck: the cluster never commits again.',
     leftOut: 'Your rule gets stuck: a server is left behind for good.',
-    allRun: 'All servers are running and can reach each other, and Raft would recover.',
+    allRun: 'Raft would recover: all servers are running and can reach each other.',
     whileCrashed: (who: string, count: number) =>
       fillTemplate('{who} {count:stays|stay} crashed, and Raft would continue without {count:it|them}.', {
         who,
@@ -102,7 +102,7 @@ const rules = {
       }),
     sameAsRaft: 'Correct: it matches Raft in every case tested.',
     compared: (numbers: number, servers: number) =>
-      `They agree for all terms and indexes up to ${numbers}, and up to ${servers} servers.`,
+      `The rules agree for all terms and indexes up to ${numbers}, and up to ${servers} servers.`,
     nothingFound: 'Undecided: no failure was found, but that is not a proof.',
     searched: (events: number) =>
       `The search gave up after ${events.toLocaleString('en')} events on three, four and five servers.`,

@@ -27,8 +27,8 @@ export const findRun = {
     twoLeaders: 'There are two leaders at the same time',
     lostEntry: 'A committed entry is lost',
     anyRule: 'Any safety rule is broken',
-    state: 'Fewer events lead to the current state',
-    event: 'Fewer events lead to the current event',
+    state: 'This state is reached in fewer events',
+    event: 'This event is reached in fewer steps',
     own: 'A custom property fails…',
   },
   breakRule: 'The servers make this mistake',
@@ -60,7 +60,8 @@ export const findRun = {
   again: 'Search again',
 
   searching: (events: number, seconds: number) => `Searching: ${number(events)} events in ${seconds} s`,
-  seekingHarm: 'Still searching for a run in which a client is affected. Ctrl+C stops it; --rule NAME skips this.',
+  seekingHarm:
+    'Still searching for a run in which a client is affected. Press Ctrl+C to stop, or use --rule NAME to skip this search.',
   noFurtherHarm: 'No such run was found. The run above is the result.',
   resting: (events: number, seconds: number) => `Paused after ${number(events)} events in ${seconds} s`,
   pace: (perSecond: number) => `${number(perSecond)} events per second`,
@@ -77,7 +78,7 @@ export const findRun = {
     leftOut:
       'After its last event, {servers} {count:is|are} left behind for good: all servers are running and can reach each other, and the others commit commands, but {servers} {count:gets|get} none of them.',
     lostValue:
-      'Its last event overwrites a committed entry, and a client can see it: {client} read {value} for {key} from this entry. When {client} asks again, it gets {instead}.',
+      'Its last event overwrites a committed entry, and a client can tell: {client} read {value} for {key} from this entry. When {client} asks again, it gets {instead}.',
     rules: (titles: readonly string[]) => `Its last event breaks ${rulesNamed(titles)}.`,
     always: (source: string) => `After its last event, this does not hold: ${source}`,
     sometimes: (source: string) => `After its last event, this has happened: ${source}`,
@@ -113,11 +114,11 @@ export const findRun = {
   /** What breaking the rule costs, and why the cluster still recovers. */
   whyRecovers: {
     leaveWithoutAWord:
-      'The next leader tells the others what is committed, as soon as it has committed an entry from its own term. The same happens in Raft when the old leader’s last message is lost.',
+      'Once the next leader has committed an entry from its own term, it tells the others what is committed. The same happens in Raft when the old leader’s last message is lost.',
     acceptsWhileTransferring:
       'As long as clients keep sending commands, the target never catches up, so the transfer fails. The leader aborts it after an election timeout and remains the leader.',
     transferForgetsFlag:
-      'The others ignore the target while they are still hearing from the leader, so the transfer fails. The target’s newer term forces the leader to step down, and an ordinary election follows.',
+      'The other servers ignore the target while they are still hearing from the leader, so the transfer fails. The target’s newer term forces the leader to step down, and an ordinary election follows.',
     staleTimeoutNow:
       'A server that gets an old TimeoutNow starts one election, as if its election timer had run out early. After this election the cluster has a leader again.',
     outsiderStands:
