@@ -20,6 +20,7 @@ for (const viewport of VIEWPORTS) {
     await page.getByRole('option', { name: en.logs.toDifference }).click();
     await expect(page.locator('.notice')).toBeInViewport({ ratio: 1 });
 
+    await expect(page.locator('.notice-area'), 'placed by the stylesheet alone').not.toHaveAttribute('style');
     expect(await page.locator('.work').boundingBox()).toEqual(before);
     await expect.poll(() => page.locator('.notice-area').evaluate(listCoveredControls)).toEqual([]);
   });

@@ -17,7 +17,6 @@ import { useHasStarted } from '../store/tool.ts';
 import { PlaybackBar } from '../timeline/timeline-bar.tsx';
 import { useDocumentTitle } from './document-title.ts';
 import LivePicture from './live-picture.tsx';
-import { keepClearOfControls } from './notice-position.ts';
 import { TopBar } from './top-bar.tsx';
 
 const ContextMenu = lazyComponent(
@@ -33,7 +32,7 @@ const PresentationView = lazyComponent(() => import('./presentation-view.tsx'));
 export function AppShell() {
   useDocumentTitle();
   const { shell: kind, screen } = useLayout();
-  const hasNoticesInTopBar = kind === 'desk' && ['laptop', 'wide'].includes(screen);
+  const hasNoticesInTopBar = kind === 'desk' && screen !== 'phone';
 
   return (
     <div
@@ -47,7 +46,7 @@ export function AppShell() {
           (kind === 'desk' || kind === 'place') && <TopBar>{hasNoticesInTopBar && <NoticeArea />}</TopBar>
         )}
       </ErrorBoundary>
-      {!hasNoticesInTopBar && <NoticeArea isFloating={kind === 'desk'} />}
+      {!hasNoticesInTopBar && <NoticeArea />}
       {kind === 'opening' && <LoadingPlaceholder />}
       {kind === 'place' && <RoutePage />}
       {kind === 'presentation' && <PresentationView />}
@@ -69,9 +68,9 @@ export function AppShell() {
   );
 }
 
-function NoticeArea({ isFloating = false }: { readonly isFloating?: boolean }) {
+function NoticeArea() {
   return (
-    <div id={NOTICE_AREA_ID} className="notice-area" ref={isFloating ? keepClearOfControls : undefined}>
+    <div id={NOTICE_AREA_ID} className="notice-area">
       <Progress />
       <GlobalLoadError />
       <Notice />
