@@ -148,19 +148,24 @@ export const STRONG_TEXT = { ink: 'text', isStrong: true } as const;
 const FONT_SIZE = FontSize.label;
 const LINE_HEIGHT = 15;
 
-/** Returns variants of a text annotation in order of preference: wrapped ever narrower, and finally truncated. */
+/** Returns variants of a text annotation in order of preference: wrapped ever narrower. */
 export function buildTextAnnotationVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
   if (content === '') return [];
   // A narrow form breaks at a comma if it can, so that "waits for x=1, retry 2" keeps its phrases whole.
   const phrases = content.split(/(?<=, |，)/);
-  const wrapped = [170, 110, 70, 44]
+  return [170, 110, 70, 44]
     .map((maxWidth, nth) =>
       nth === 0 ? wrapText(content, maxWidth) : phrases.flatMap((phrase) => wrapText(phrase, maxWidth)),
     )
-    .filter((lines) => lines.length <= 4);
-  return [...wrapped, [truncateWithEllipsis(content, 14)], [truncateWithEllipsis(content, 7)]].map((lines) =>
-    buildTextLines(lines, style),
-  );
+    .filter((lines) => lines.length <= 4)
+    .map((lines) => buildTextLines(lines, style));
+}
+
+/** Adds truncated variants, for a name or value whose beginning is better than nothing. */
+export function buildTruncatableVariants(content: string, style: Partial<TextMark> = {}): Annotation[] {
+  if (content === '') return [];
+  const truncated = [14, 7].map((length) => buildTextLines([truncateWithEllipsis(content, length)], style));
+  return [...buildTextAnnotationVariants(content, style), ...truncated];
 }
 
 export function buildTextLines(lines: readonly string[], style: Partial<TextMark>): Annotation {
@@ -233,7 +238,7 @@ export function addFrozenAnnotation(
   if (!up || !(paused || (state.kind === 'server' && frozen[ELECTION_TIMER]))) return;
   const words = buildTextAnnotationVariants(paused ? text.common.paused : text.marks.timerFrozen, STRONG_TEXT);
   const symbol = { width: 10, height: 12, marks: [strokedPathMark('M-2.5 -4v8m5 -8v8')] };
-  notes.add(address, 'frozen-word', [...words.slice(0, -2), symbol]);
+  notes.add(address, 'frozen-word', [...words, symbol]);
 }
 
 /**

@@ -24,6 +24,7 @@ import {
   addLeaderAnnotations,
   buildConfigurationBadge,
   buildTextAnnotationVariants,
+  buildTruncatableVariants,
   STRONG_TEXT,
   VIOLATION_OCTAGON,
 } from './annotations.ts';
@@ -138,7 +139,7 @@ export function buildClusterAnnotations(
   for (const server of scene.servers.filter(
     (address) => getServerNameFontSize(name(address), scene.ring.scale) === null,
   )) {
-    notes.add(server, 'long-name', buildTextAnnotationVariants(name(server), STRONG_TEXT));
+    notes.add(server, 'long-name', buildTruncatableVariants(name(server), STRONG_TEXT));
   }
   if (spec.raft.membership !== 'off') {
     for (const raft of listServersWithBadge(servers, scene.ring.scale))
@@ -155,7 +156,7 @@ export function buildClusterAnnotations(
     if (labelsTimers) addFrozenAnnotation(notes, host, setting);
     if (!isServerHost(host)) continue;
     const forms = buildTextAnnotationVariants(buildHostFigure(host, setting).beside, STRONG_TEXT);
-    notes.add(host.address, 'role-word', forms.slice(0, -2));
+    notes.add(host.address, 'role-word', forms);
   }
   const lessonLines = highlights.addLessonMarks?.(notes, { ...highlights, world }, setting) ?? [];
   addPartitionLabels(notes, network, setting);
@@ -186,7 +187,7 @@ function addStatusAnnotations(notes: AnnotationLayout, world: World, setting: Cl
     const { address, state } = host;
     addDiskAnnotation(notes, host);
     if (state.kind === 'process')
-      notes.add(address, 'process-word', buildTextAnnotationVariants(buildProcessFigure(host, setting).beside));
+      notes.add(address, 'process-word', buildTruncatableVariants(buildProcessFigure(host, setting).beside));
   }
 }
 

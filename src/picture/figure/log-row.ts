@@ -6,7 +6,7 @@ import { getColumnEndX, getLogCellBox, getRowMiddleY, type LogGrid } from '../la
 import type { Box, Size } from '../layout/point.ts';
 import { estimateMaxTextWidth } from '../layout/text-metrics.ts';
 import { formatStateMachine } from './log-facts.ts';
-import { type FigureMark, type GroupMark, groupAt } from './mark.ts';
+import { type FigureMark, type GroupMark, groupAt, type PathMark } from './mark.ts';
 import { captionAt } from './subject.ts';
 
 const MIN_HATCHED_SHARE = 0.3;
@@ -114,22 +114,22 @@ export function drawProgressPointers(
   label: string,
 ): GroupMark[] {
   const cell = getLogCellBox(grid, row, grid.first);
-  // Between tight rows a pointer could belong to either, so it moves into a corner of its cell.
+  // Between tight rows a pointer could belong to either, so it moves into its cell's corner, away from the term.
   const isInside = grid.rowHeight - grid.cellHeight < MIN_POINTER_ROW_GAP;
   const y = cell.y + (isInside ? 3.5 : -2);
-  const getX = (index: number, side: number): number => {
+  const getX = (index: number): number => {
     const { x, width } = getLogCellBox(grid, row, index);
-    return Math.min(grid.right + MAX_POINTER_OVERHANG, x + width / 2 + (isInside ? side * (width / 2 - 4) : 0));
+    return Math.min(grid.right + MAX_POINTER_OVERHANG, x + (isInside ? width - 4 : width / 2));
   };
 
   const attributes = { role: 'img', 'aria-label': label };
-  const nextPointer = groupAt({ x: getX(next, -1), y }, [NEXT_INDEX_SYMBOL], {
+  const nextPointer = groupAt({ x: getX(next), y }, [isInside ? SMALL_NEXT_INDEX_SYMBOL : NEXT_INDEX_SYMBOL], {
     key: `next ${row}`,
     className: 'next-index',
     attributes,
   });
   if (match === 0) return [nextPointer];
-  const x = Math.min(getX(match, 1), nextPointer.x - MIN_POINTER_DISTANCE);
+  const x = Math.min(getX(match), nextPointer.x - MIN_POINTER_DISTANCE);
   return [groupAt({ x, y }, [MATCH_INDEX_SYMBOL], { key: `match ${row}` }), nextPointer];
 }
 
@@ -141,9 +141,10 @@ export const MATCH_INDEX_SYMBOL: FigureMark = {
   fill: 'text',
   stroke: 'paper',
 };
-export const NEXT_INDEX_SYMBOL: FigureMark = {
+export const NEXT_INDEX_SYMBOL: PathMark = {
   kind: 'path',
   d: 'M-7.5 -5.5h15l-7.5 12z',
   fill: 'accent',
   stroke: 'paper',
 };
+const SMALL_NEXT_INDEX_SYMBOL: PathMark = { ...NEXT_INDEX_SYMBOL, d: 'M-5.5 -5.5h11l-5.5 9z' };
