@@ -10,23 +10,24 @@ import { useText } from '../store/text.ts';
 import type { FollowUp } from '../store/tool.ts';
 
 /**
- * Advances through a scene, and then to a tool's follow-up or the next scene. It is absent while a question is open, so
- * that one press too many cannot skip the question.
+ * Advances through a scene, and then to a tool's follow-up or the next scene. It is absent while a question is open or
+ * the run plays towards the verdict, so that one press too many skips neither.
  */
 export default function NextButton() {
   const { scenePlayback } = useText();
   const getSceneTitle = useSceneTitle();
   const followUp = useFollowUp();
-  const { isStart, isEnd, stage, here, source, view } = useAppStateShallow((state) => ({
+  const { isStart, isEnd, stage, playing, here, source, view } = useAppStateShallow((state) => ({
     isStart:
       state.cursor.step === 0 && state.cursor.atUs === 0 && !state.playing && getDisplayedQuestion(state) === null,
     isEnd: isAtSceneEnd(state),
     stage: getDisplayedQuestion(state)?.stage,
+    playing: state.playing,
     here: state.source.kind === 'scene' ? state.source.id : null,
     source: getLayout(state).offersNextScene ? state.source : null,
     view: state.view,
   }));
-  if (stage === 'asked') return null;
+  if (stage === 'asked' || (stage === 'running' && playing)) return null;
 
   const findStep = (): FollowUp | null => {
     if (stage === 'resolved' && followUp?.followsAnswer === true) return followUp;

@@ -95,7 +95,12 @@ export function TopBar({ children }: { readonly children?: ReactNode }) {
           {topbar.tools} <Icon name="down" size={14} />
         </Button>
         {currentRoute === undefined && <LegendButton />}
-        <Button aria-label={topbar.share} title={topbar.share} onClick={() => openDialog({ kind: 'share' })}>
+        <Button
+          className="topbar-share"
+          aria-label={topbar.share}
+          title={topbar.share}
+          onClick={() => openDialog({ kind: 'share' })}
+        >
           <Icon name="share" />
         </Button>
         <Button aria-haspopup="menu" onClick={(event) => openMenuBelow({ kind: 'page' }, event)}>

@@ -25,6 +25,8 @@ import { Pins } from './pins.tsx';
 const HEIGHT = 44;
 const STOPS_Y = 11;
 const TERMS_Y = 30;
+/** Below the event counter, which lies over the scrubber on a phone. */
+const VIOLATION_TOP = 17;
 const STOP_WIDTH = 16;
 const PAGE_STEPS = 20;
 
@@ -147,7 +149,10 @@ export function TimelineScrubber({ plan }: { readonly plan: SceneProgress | null
       }}
     >
       <svg width="100%" height={HEIGHT} aria-hidden="true">
-        <path className="scrub-violation" d={broken.map(({ atUs }) => `M${xOf(atUs)} 2V${HEIGHT - 2}`).join('')} />
+        <path
+          className="scrub-violation"
+          d={broken.map(({ atUs }) => `M${xOf(atUs)} ${VIOLATION_TOP}V${HEIGHT}`).join('')}
+        />
         <Forks xOf={xOf} />
         <FirstDifferenceMark xOf={xOf} />
         <Terms

@@ -1,0 +1,36 @@
+import { en } from '../../src/texts/en/index.ts';
+import { expect, test } from './fixture.ts';
+import { openPage } from './raftlight.ts';
+
+test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+test('a question keeps its answers until the verdict, and then shows its buttons whole', async ({ page }) => {
+  await openPage(page, '#/scene/shared-voter');
+  await page.getByRole('button', { name: en.scenePlayback.start, exact: true }).click();
+  await page.getByRole('button', { name: en.scenePlayback.goOn, exact: true }).click();
+  const answer = page.locator('button.answer').last();
+  const before = await answer.boundingBox();
+
+  const pending = await answer.evaluate(async (button: HTMLElement) => {
+    button.click();
+    await new Promise(requestAnimationFrame);
+    return { y: button.getBoundingClientRect().y, canContinue: document.querySelector('.headline-next') !== null };
+  });
+  expect(pending).toEqual({ y: before?.y, canContinue: false });
+  await expect(page.getByRole('button', { name: en.scenePlayback.send })).toBeInViewport({ ratio: 1 });
+});
+
+test('a hint fits above the action bar and moves no button', async ({ page }) => {
+  await openPage(page, '#/task/remove-an-entry');
+  const before = await page.locator('.task-main').boundingBox();
+  await page.locator('.task-card .quiet').first().click();
+  await expect(page.locator('.task-acts')).toBeInViewport({ ratio: 1 });
+  expect(await page.locator('.task-main').boundingBox()).toEqual(before);
+});
+
+for (const hash of ['#/scene/two-leaders?list=lecture-45', '#/task/longer-log-wins']) {
+  test(`Learn is one tap away from ${hash}`, async ({ page }) => {
+    await openPage(page, hash);
+    await expect(page.getByRole('link', { name: en.topbar.places.learn, exact: true })).toBeInViewport({ ratio: 1 });
+  });
+}
