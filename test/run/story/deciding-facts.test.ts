@@ -176,3 +176,17 @@ it('says that a lost vote request has been sent again', () => {
   const sentences = runs.flatMap((run) => listSentences(run, 'receives'));
   expect(sentences).toContainEqual(expect.stringMatching(/a RequestVote that S\d has resent/));
 });
+
+it.each([
+  ['longerLogWins', 'olderLog', { currentTerm: 1 }],
+  ['voteTwice', 'voted', { currentTerm: 2, votedFor: 'S3' }],
+])('does not explain a refusal by the check that %s skips', (rule, kind, vote) => {
+  const log = [{ term: 1, command: 'set x 1' }];
+  const servers = [
+    { id: 'S1', state: { currentTerm: 1 } },
+    { id: 'S2', state: { ...vote, log } },
+    { id: 'S3', state: { ...vote, log } },
+  ];
+  expect(listFacts({ servers }, 'refuses')[0]).toMatchObject({ objection: { kind } });
+  expect(listFacts({ servers, broken: [rule] }, 'refuses')[0]).toMatchObject({ objection: null });
+});

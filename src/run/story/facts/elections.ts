@@ -56,12 +56,17 @@ function readCampaign(step: StoryStep): Statement[] {
   return [{ kind: 'toldToTakeOver', leader: received.from }, campaign];
 }
 
-/** A custom vote rule may compare logs in another way, so Raft's comparison does not explain its refusals. */
-function explainRefusal(step: StoryStep, { rules }: ClusterSpec): Objection | null {
+/** Raft's objection explains a refusal only if the vote rule in use makes the same check. */
+function explainRefusal(step: StoryStep, { rules, broken }: ClusterSpec): Objection | null {
   const objection = findObjection(step);
-  const comparesLogs = objection?.kind === 'olderLog' || objection?.kind === 'shorterLog';
-  const usesCustomRule = rules?.vote !== undefined && getVoteRequest(step)?.type === 'RequestVoteRequest';
-  return comparesLogs && usesCustomRule ? null : objection;
+  if (objection === null || getVoteRequest(step)?.type !== 'RequestVoteRequest') return objection;
+
+  const { kind } = objection;
+  if (rules?.vote !== undefined && (kind === 'olderLog' || kind === 'shorterLog')) return null;
+  if (broken.includes('longerLogWins') && kind === 'olderLog') return null;
+
+  const ignoresOwnVote = broken.includes('voteTwice') && getRaftState(step.before)?.role === 'follower';
+  return ignoresOwnVote && (kind === 'voted' || kind === 'votedForItself') ? null : objection;
 }
 
 function readVote(step: StoryStep, spec: ClusterSpec): Statement[] {
