@@ -16,7 +16,7 @@ export default function CompareWithFix() {
 
   const compare = (): void => {
     const { branchId } = appStore.getState();
-    openVariant(withMembershipFix, narration.withFix);
+    openVariant((scenario) => ({ ...withMembershipFix(scenario), title: narration.withFix }), narration.withFix);
     compareWith(branchId);
   };
 

@@ -86,6 +86,7 @@ it('offers the 2015 fix once the membership bug has struck, and shows it beside 
   seekToMs(600);
   render(<HeadlineActions />);
   await userEvent.click(await screen.findByRole('button', { name: en.narration.compareWithFix }));
+  expect(app().scenario.title).toBe(en.narration.withFix);
   expect(app().cursor.atUs).toBe(600_000);
   expect(getComparedBranches(app())?.map((branch) => branch.timeline.violations.length > 0)).toEqual([true, false]);
 });
