@@ -96,7 +96,7 @@ describe('a violation of Raft', () => {
   it('comes last in the report, and makes the command exit with 3', async () => {
     const { exit, output } = await logs('etcd.log', FILE);
     expect(exit).toBe(3);
-    expect(output).toMatch(/03:04:12\.0 {2}a and b.*\n.*\n\n.*These logs show 1 thing that Raft does not allow\.\n$/);
+    expect(output).toMatch(/03:04:12\.0 {2}a and b.*\n.*\n\n.*These logs show 1 violation of Raft’s rules\.\n$/);
     expect(output).toContain(
       'a and b were both leaders of term 4. A term has at most one leader.\n            etcd.log:2,3\n',
     );

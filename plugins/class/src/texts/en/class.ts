@@ -6,7 +6,7 @@ export const theClass = {
   command: labels.command,
   title: 'Ask the class',
   about:
-    'The class answers each question before the run shows who is right. → asks again, shows the results, or continues.',
+    'The class answers each question before the run shows who is right. Press → to ask again, show the results or continue.',
   named: (code: string) => `Class ${code}`,
   end: 'End the class',
 
@@ -61,7 +61,8 @@ export const theClass = {
 
   servers: 'The class is the cluster',
   plays: 'The class plays the servers in this run',
-  playsAbout: 'Each phone is assigned to a server. Each group decides by majority on votes, entries and commits.',
+  playsAbout:
+    'Each phone is assigned to a server. Each group decides by majority whether to grant votes, accept entries and commit.',
   onlyRaft: 'The class can only play a Raft run with no broken rules.',
   openScene: 'Open the role-play scene',
   youAre: (server: string) => `You are ${server}`,

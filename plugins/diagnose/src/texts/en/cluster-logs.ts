@@ -29,7 +29,7 @@ const found = {
   failed: 'The {count:process|processes} on {servers} ended with an error.',
   diskFull: 'The {count:process|processes} on {servers} exited because the disk was full.',
   vanished:
-    'The {count:process|processes} on {servers} ended, and {count:its log does|their logs do} not say why. Perhaps somebody killed {count:it|them}, or the machine failed.',
+    'The {count:process|processes} on {servers} ended, and {count:its log does|their logs do} not say why. {count:It|They} may have been killed, or the machine may have failed.',
   ended: 'The {count:process|processes} on {servers} {count:was|were} no longer running. These logs do not say why.',
   startedAgain: '{server} restarted.',
   startedAgainAt: '{servers} restarted at {to}.',
@@ -221,12 +221,12 @@ const violations = {
   twoChanges:
     '{server}, the leader, appended a configuration at index {next} before the one at index {index} was committed. A cluster makes one change at a time.',
   answerLost:
-    '{server} told a client that its command had succeeded, as the term {term} entry at index {index}. A different entry was committed there.',
+    '{server} told a client that its command had been committed at index {index} with term {term}. A different entry was committed there.',
   saidTerm: '{server} sent a message with term {said}, but its own term was {had}.',
   saidLastIndex: '{server} sent a message about its log up to index {said}, but its log ended at index {had}.',
   saidCommitIndex: '{server} sent a message with commit index {said}, but its own was {had}.',
   futureEntry: '{server} sent a message about a term {term} entry at index {index}, but had not reached that term yet.',
-  wrongRole: '{server} acted as a leader or as a candidate in term {term}, but it did not have that role.',
+  wrongRole: '{server} acted as a leader or as a candidate in term {term}, without holding that role.',
   gaps: 'Lines in this trace are missing or were changed: it is inconsistent in {count} {count:place|places}.',
 } as const;
 
@@ -257,7 +257,7 @@ const summary = {
   shutDown: 'When the logs end, there is no leader, because {peers} {count:was|were} told to stop.',
   unknownLeader: 'The logs do not show who the leader is.',
   legal: 'Nothing in these logs contradicts the rules of Raft.',
-  illegal: 'These logs show {count} {count:thing|things} that Raft does not allow.',
+  illegal: 'These logs show {count} {count:violation|violations} of Raft’s rules.',
   noTimes: 'These files have no timestamps, so this report only says whether the cluster followed Raft.',
   timeless: 'These lines have no timestamps, so the report only repeats what they state explicitly.',
   nothing: 'The logs show no events that affect leadership.',

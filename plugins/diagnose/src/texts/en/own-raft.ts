@@ -197,7 +197,7 @@ const harmless = {
     'A server ignores a candidate and its newer term. It does not vote, and learns the term from the next leader.',
   ignoresLateAnswer: 'A server drops a late reply that carries a newer term. This is equivalent to a lost reply.',
   answersOldTerm: 'A reply carries an older term than its sender’s. At worst the other side ignores it.',
-  notesLeaderAsVote: 'A server sets its vote to the sender of a message. Nobody counts that vote.',
+  notesLeaderAsVote: 'A server sets votedFor to the sender of a message. That vote is never counted.',
   staysCandidate: 'A server remains a candidate although its term has a leader. It cannot win this term any more.',
   stepsDown: 'A server gives up its role without hearing of a newer term. That costs an election at most.',
   stepsDownUnseen:
@@ -291,7 +291,7 @@ const mistakes = {
   unexplained:
     '{name} has changed, but the event on this line cannot be the cause. Call the logger wherever your code changes it, before the lock is released.',
   silentServer:
-    'Server {name} replies, but no line records that it started. Open the files from all servers together, and write Started in each.',
+    'Server {name} replies, but no line records that it started. Open the files from all servers together, and log Started on each server.',
   stranger:
     'Server {name} takes part, but the Cluster line does not include it. Put the total number of servers, or their names, on that line.',
   notJson:
@@ -431,7 +431,7 @@ export const ownRaft = {
   title: 'Your own Raft',
   about: 'Raftlight finds the first step that Raft would not take.',
   logger: 'Add this logger to your project.',
-  call: 'Call it wherever a server has handled something.',
+  call: 'Call it at the end of every event handler.',
   run: 'Run your test, and drop my.jsonl on this page.',
   byHand: 'Copy it manually',
   traceLimits: 'A trace does not record timeouts or cut connections, so its replay shows no running timers or cuts.',

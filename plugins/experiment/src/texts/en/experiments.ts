@@ -6,7 +6,8 @@ const MEASURED_SERVICE =
 
 /** Texts for experiments, which answer a question with thousands of runs. */
 export const experiments = {
-  about: 'Raftlight simulates thousands of runs of a cluster and measures them. Each run has its own random delays.',
+  about:
+    'Raftlight simulates a cluster thousands of times and measures the results. Each run has its own random delays.',
   cluster: 'Cluster',
   clusterOnShow: 'Current cluster',
   networks: {
@@ -144,7 +145,7 @@ export const experiments = {
 
   preVoteSaves: 'PreVote would have prevented {percent} % of these elections.',
   preVoteSavesNone: 'PreVote would not have prevented any elections here.',
-  preVoteCounts: 'The leader is deposed in {off} of {runs} runs without PreVote, compared with {on} when it is on.',
+  preVoteCounts: 'The leader is deposed in {off} of {runs} runs without PreVote, and in {on} with it.',
 
   figures: {
     '9.3': 'Figure 9.3: when the first server times out',
