@@ -15,6 +15,7 @@ import { buildPlaylistSchedule } from '../../../src/page/scene/playlist-schedule
 import { computeCorrectAnswer, getDisplayedQuestion } from '../../../src/page/scene/quiz.ts';
 import { buildLinkHash, buildScenarioFile, openUrlHash } from '../../../src/page/sharing/share.ts';
 import { leavePlaylist } from '../../../src/page/store/page-actions.ts';
+import { restoreSession, serializeSession } from '../../../src/page/store/session.ts';
 import { usePins } from '../../../src/page/timeline/pin-list.ts';
 import { parseScenario } from '../../../src/run/scenario/parse.ts';
 import { NAMED_PLAYLISTS, type SceneRef } from '../../../src/run/scenario/playlist.ts';
@@ -198,4 +199,12 @@ it('makes a scene of the current run, keeps its pins, and links to its start', a
 
   await act(async () => openUrlHash(await buildLinkHash()));
   expect(app()).toMatchObject({ cursor: { step: 0 }, scenario: { beats: [{}], actions: [{ do: 'crash' }] } });
+});
+
+it('keeps a half-written question in the session that a reload restores', async () => {
+  render(<SceneEditorPane />);
+  await click('Add question');
+  await userEvent.keyboard('Who');
+  const restored = restoreSession(JSON.parse(JSON.stringify(serializeSession(app(), app().cursor))));
+  expect(restored).toMatchObject({ source: { isDraft: true }, scenario: { beats: [{ question: { en: 'Who' } }] } });
 });
