@@ -162,7 +162,7 @@ describe('a task on the page', () => {
     expect(getCurrentTaskAttempt(app())?.state).toBe('solved');
   });
 
-  it.each(PRACTISE_TASKS.filter(({ deadEnd }) => deadEnd))('$name: its solution passes no dead end', (exercise) => {
+  it.each(PRACTISE_TASKS.filter(({ deadEnds }) => deadEnds))('$name: its solution passes no dead end', (exercise) => {
     act(() => openTask(exercise, createTaskScenarioWithMoves(exercise, exercise.solution)));
     seekToMs(3000);
     const reachedAt = getCurrentTaskAttempt(app())?.reachedAt ?? 0;

@@ -77,53 +77,95 @@ function isSingleMove(all: TaskMove): boolean {
   );
 }
 
-/** Checks a task's goal incrementally as the run grows, visiting each step once. */
+function compileCondition(source: string, { spec }: Timeline): Query {
+  const parsed = parseCondition(source, spec.servers);
+  if ('problem' in parsed) throw new Error(`the condition ${source} cannot be read: ${JSON.stringify(parsed.problem)}`);
+  return parsed.query;
+}
+
+/** Checks a task's goal and dead ends incrementally as the run grows, visiting each step once. */
 class GoalTracker {
   private readonly timeline: Timeline;
+  private readonly task: PractiseTask;
   /** The goal conditions that have not become true yet. */
   private readonly pending: Query[];
+  private compiledDeadEnds: { readonly key: string; readonly queries: readonly Query[] } | null = null;
   private seen = 0;
   private reached: number | null = null;
+  private deadEnd: number | null = null;
 
-  constructor(timeline: Timeline, goal: readonly string[]) {
+  constructor(timeline: Timeline, task: PractiseTask) {
     this.timeline = timeline;
-    this.pending = goal.map((source) => {
-      const parsed = parseCondition(source, timeline.spec.servers);
-      if ('problem' in parsed) throw new Error(`the goal ${source} cannot be read: ${JSON.stringify(parsed.problem)}`);
-      return parsed.query;
-    });
+    this.task = task;
+    this.pending = task.goal.map((source) => compileCondition(source, timeline));
   }
 
   findGoalStep(last: number): number | null {
-    const { pending } = this;
-    if (this.reached === null && last > this.seen) {
-      this.timeline.visitRuns(
-        this.seen + 1,
-        last,
-        ({ step, nowUs, hosts, events }) => {
-          const holds = ({ usesEvents, read }: Query): boolean =>
-            (usesEvents ? events : [null]).some((event) => read({ step, nowUs, hosts, event, broken: [] }) === true);
-          while (pending[0] !== undefined && holds(pending[0])) pending.shift();
-          this.seen = step;
-          if (pending.length === 0) this.reached = step;
-          return pending.length > 0;
-        },
-        () => pending.some(({ usesEvents }) => usesEvents),
-      );
-    }
+    this.visitUntil(last);
     return this.reached !== null && this.reached <= last ? this.reached : null;
+  }
+
+  findDeadEndStep(last: number): number | null {
+    this.visitUntil(last);
+    return this.deadEnd !== null && this.deadEnd <= last ? this.deadEnd : null;
+  }
+
+  private visitUntil(last: number): void {
+    if (this.reached !== null || last <= this.seen) return;
+
+    const { pending } = this;
+    this.timeline.visitRuns(
+      this.seen + 1,
+      last,
+      ({ step, nowUs, hosts, events }) => {
+        const holds = ({ usesEvents, read }: Query): boolean =>
+          (usesEvents ? events : [null]).some((event) => read({ step, nowUs, hosts, event, broken: [] }) === true);
+        while (pending[0] !== undefined && holds(pending[0])) pending.shift();
+        this.seen = step;
+        if (pending.length === 0) this.reached = step;
+        else if (this.deadEnd === null && this.compileDeadEnds(step).some(holds)) this.deadEnd = step;
+        return pending.length > 0;
+      },
+      () => pending.some(({ usesEvents }) => usesEvents),
+    );
+  }
+
+  /** The condition language knows nothing of tasks, so the attempt's counts are substituted into the source. */
+  private compileDeadEnds(step: number): readonly Query[] {
+    const { timeline, task } = this;
+    const { deadEnds = [] } = task;
+    if (deadEnds.length === 0) return [];
+
+    const actions = timeline.actionsUntil(step);
+    const goalsMet = task.goal.length - this.pending.length;
+    const key = `${actions.length} ${goalsMet}`;
+    if (this.compiledDeadEnds?.key === key) return this.compiledDeadEnds.queries;
+
+    const moves = groupActionsIntoMoves(sortActionsByTime(timeline, actions));
+    const counts = new Map([
+      ['movesLeft', Math.max(0, task.acts - moves.length)],
+      ['commandsSent', actions.filter(({ action }) => action.do === 'tell').length],
+      ['goalsMet', goalsMet],
+    ]);
+    const queries = deadEnds
+      .map((source) => source.replace(/\w+/g, (word) => String(counts.get(word) ?? word)))
+      .map((source) => compileCondition(source, timeline));
+    this.compiledDeadEnds = { key, queries };
+    return queries;
   }
 }
 
 const goalTrackers = new WeakMap<Timeline, GoalTracker>();
-const deadEndTrackers = new WeakMap<Timeline, GoalTracker>();
 
-/** Returns the step, up to the given one, at which the task's dead end was reached. Null if it was not. */
-export function findDeadEndStep({ deadEnd }: PractiseTask, timeline: Timeline, step: number): number | null {
-  if (deadEnd === undefined) return null;
-  const tracker = deadEndTrackers.get(timeline) ?? new GoalTracker(timeline, [deadEnd]);
-  deadEndTrackers.set(timeline, tracker);
-  return tracker.findGoalStep(step);
+function getGoalTracker(task: PractiseTask, timeline: Timeline): GoalTracker {
+  const tracker = goalTrackers.get(timeline) ?? new GoalTracker(timeline, task);
+  goalTrackers.set(timeline, tracker);
+  return tracker;
+}
+
+/** Returns the first step, up to the given one, that is one of the task's dead ends. Null if there is none. */
+export function findDeadEndStep(task: PractiseTask, timeline: Timeline, step: number): number | null {
+  return getGoalTracker(task, timeline).findDeadEndStep(step);
 }
 
 export interface TaskVerdict {
@@ -136,9 +178,7 @@ export interface TaskVerdict {
 
 /** Judges an attempt up to a simulated step. A timeline must only be used with one task. */
 export function judgeTaskAttempt(task: PractiseTask, timeline: Timeline, step: number): TaskVerdict {
-  const tracker = goalTrackers.get(timeline) ?? new GoalTracker(timeline, task.goal);
-  goalTrackers.set(timeline, tracker);
-  const reachedAt = tracker.findGoalStep(step);
+  const reachedAt = getGoalTracker(task, timeline).findGoalStep(step);
   const actions = sortActionsByTime(timeline, timeline.actionsUntil(reachedAt ?? step));
   const acts = groupActionsIntoMoves(actions);
   if (!actions.every((placed) => isActionAllowedInTask(task, placed))) return { acts, reachedAt, state: 'forbidden' };
@@ -160,7 +200,7 @@ export function isGoalReachedByWaiting(task: PractiseTask, timeline: Timeline, s
   const actions = timeline.actionsUntil(step);
   const waited = Timeline.of({ ...timeline.spec, actions });
   waited.extendTo({ atUs: getWaitingLimitUs(timeline, actions) });
-  return new GoalTracker(waited, task.goal).findGoalStep(waited.steps) !== null;
+  return new GoalTracker(waited, { ...task, deadEnds: [] }).findGoalStep(waited.steps) !== null;
 }
 
 /** Returns a task's starting scenario with the given moves, written in link syntax. */

@@ -16,8 +16,11 @@ interface TaskFile {
   readonly start?: Partial<Scenario>;
   /** Conditions that must become true in this order. */
   readonly goal: readonly string[];
-  /** A condition after which no moves can reach the goal. It need not cover every such state. */
-  readonly deadEnd?: string;
+  /**
+   * Conditions that each put the goal out of reach. They need not cover every such state. They can use `movesLeft`,
+   * `commandsSent` and `goalsMet`, which counts the conditions of `goal` that have become true.
+   */
+  readonly deadEnds?: readonly string[];
   /** The maximum number of moves. */
   readonly acts: number;
   readonly without?: readonly TaskMoveKind[];

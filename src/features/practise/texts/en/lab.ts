@@ -24,7 +24,7 @@ export const lab = {
   debug: 'Open the debugger',
   guess: 'What are the servers doing wrong?',
   commit: 'Submit answer',
-  wrong: (guess: string) => `That is not it: “${guess}”. Look again.`,
+  wrong: (guess: string) => `Not quite: the cause is not “${guess}”. Try again.`,
   giveUp: 'Show answer',
   ends: {
     found: 'Correct: you have traced the symptom to its cause.',
@@ -46,7 +46,7 @@ export const lab = {
     leaderOverwrites: 'A leader only adds entries to its log. It never replaces or removes one.',
     matchWholeLog: 'A leader counts only the entries that a follower has acknowledged.',
     commitOldTerm:
-      'A leader commits by counting copies only for entries from its own term. Older entries are committed along with those.',
+      'A leader counts copies only to commit entries from its own term. Older entries are committed along with them.',
     commitToLastLogIndex: 'A follower never commits past the last entry that the leader’s request confirms.',
   },
   rule: 'Read the rule',

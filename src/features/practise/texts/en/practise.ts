@@ -9,12 +9,12 @@ export const practise = {
       ? 'Predict what will happen, then watch the cluster do it. The questions never run out.'
       : `You got ${right} of the ${all} scene questions right. Random questions come next.`,
   answer: 'Answer a question',
-  choose: 'Choose a subject, or print questions',
+  choose: 'Choose a topic, or print questions',
   subject: 'Ask me about',
   anything: 'Anything about Raft',
   count: (right: number, all: number) =>
     right > 0 ? `${right} of ${all} right` : fillTemplate('{all} {all:question|questions}', { all }),
   lab: { about: 'All servers break the same rule of Raft. Find out which.', start: 'Start the servers' },
   found: (found: number, all: number) => `You have found ${found} of ${all}.`,
-  logs: { about: 'Enter some logs and see how Raft can produce them, or why it never can.', start: 'Write logs' },
+  logs: { about: 'Enter some logs and see how Raft can produce them, or why it never can.', start: 'Enter logs' },
 };

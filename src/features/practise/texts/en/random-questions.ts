@@ -48,7 +48,7 @@ export const randomQuestions = {
       'You chose the last entry that a majority has. But it is from an older term, so it is not safe yet: {candidate} can still win an election and replace it.',
     allOfLeader: 'You chose {leader}’s last entry. But another server can still win an election and replace it.',
     onAll:
-      'You chose only what all servers have. It is enough that a majority has an entry and will not vote for a server without it.',
+      'You chose the last entry that all servers have. But an entry is safe as soon as a majority has it and will not vote for a server without it.',
     longerLog: 'You compared only the lengths of the logs. But the terms of the last entries take priority.',
     lastTermOnly:
       'You compared only the terms of the last entries. If they are equal, the longer log is more up to date.',

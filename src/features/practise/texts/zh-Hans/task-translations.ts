@@ -12,11 +12,11 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'Commit a command on all five servers': '在全部五台服务器上提交一条命令',
   'Only the leader accepts commands. Click a client and send one to S1.':
     '只有领导者接受命令。请点击一个客户端，向 S1 发送一条命令。',
-  'The leader committed the entry when a majority had it. The followers learned that from a later message.':
+  'The leader committed the entry once a majority had it. The followers learned that from a later message.':
     '多数派有了这个条目后，领导者提交了它。跟随者从后来的消息中得知此事。',
   'Bring all servers to term 3': '让所有服务器进入任期 3',
   'Every election begins a new term.': '每次选举都开始一个新的任期。',
-  'Each election raises the term by one, and a server adopts every newer term that it hears of.':
+  'Each election raises the term by one, and a server adopts any newer term that it sees.':
     '每次选举把任期加一，而服务器会采用它听说的任何更新的任期。',
   'Get two candidates at once': '让两位候选人同时出现',
   'You can make two moves while the run is paused.': '运行暂停时，您可以连续操作两次。',
@@ -29,16 +29,16 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'Make a candidate start a second election': '让一位候选人发起第二次选举',
   'A candidate tries again if it gets too few votes and does not hear from a leader.':
     '候选人得票不够、又没听说有领导者时，会再试一次。',
-  'The candidate had no majority when its timer ran out, so it tries again in the next term.':
+  'The candidate had no majority when its timer ran out, so it tried again in the next term.':
     '定时器到期时候选人还没有得到多数派的选票，所以它在下一个任期再试。',
   'Make a server reject a vote request': '让一台服务器拒绝投票',
   'A server has one vote in each term, and a candidate votes for itself.':
     '服务器在每个任期只有一票，而候选人会投给自己。',
-  'A server votes only once in a term, and only for a candidate whose log is not behind its own.':
+  'A server votes only once per term, and only for a candidate whose log is at least as up to date as its own.':
     '服务器在一个任期只投一次票，而且只投给日志不比自己落后的候选人。',
-  'Commit a command with two crashed servers': '在两台服务器崩溃时提交一条命令',
+  'Crash two servers, and then commit a command': '先让两台服务器崩溃，再提交一条命令',
   'The leader needs a majority, and it counts itself.': '领导者需要多数派，而它自己也算在内。',
-  'Three of five servers are a majority, so the cluster works without the other two.':
+  'Three out of five servers form a majority, so the cluster works without the other two.':
     '五台中的三台就是多数派，所以少了另外两台，集群照样工作。',
   'Get two leaders at once, in different terms': '让两位不同任期的领导者同时出现',
   'In basic Raft, a leader steps down only when it hears of a newer term.':
@@ -54,7 +54,7 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'S2 kept its term, its vote and its log on disk. After the restart it could win like any other server.':
     'S2 把任期、选票和日志保存在磁盘上。重启后它和其他服务器一样可以获胜。',
   'Bring one server to term 5 while the others stay in term 1': '让一台服务器进入任期 5，其他服务器留在任期 1',
-  'Waiting is free. What does a follower do when it hears from no one?':
+  'Waiting is not a move. What does a follower do when it hears from no one?':
     '等待不算操作。收不到任何消息的跟随者会做什么？',
   'This server starts one election after another, but its requests reach no one. PreVote would keep its term low.':
     '这台服务器一次又一次发起选举，却没人听到。PreVote 可以让它的任期不再增长。',
@@ -65,14 +65,14 @@ export const taskTranslations: Readonly<Record<string, string>> = {
     'S1 听说了更新的任期，只好退位，尽管它本身毫无问题。',
   'Make S2 forget that an entry is committed': '让 S2 忘记一个条目已经提交',
   'Only the term, the vote and the log are on disk.': '磁盘上只有任期、选票和日志。',
-  'S2 still has the entry, but its commit index was only in memory. The next heartbeat tells it again.':
-    'S2 仍有这个条目，但提交索引只在内存里。下一次心跳会再告诉它。',
+  'S2 still has the entry, but its commit index was only in memory. It will learn the commit index again from the leader.':
+    'S2 仍有这个条目，但提交索引只在内存里。它会从领导者那里重新得知提交索引。',
   'Leave a client without a clear answer': '让客户端得不到明确的应答',
   'A leader answers OK only when the command is committed. A client gives up after a second.':
     '命令提交后领导者才会应答 OK。客户端等一秒钟就会放弃。',
   'The client cannot know whether its command was lost or will still take effect.':
     '客户端无法知道命令是丢了，还是仍会生效。',
-  'Get a vote request rejected because the candidate’s log is behind': '让候选人因日志落后而被拒绝投票',
+  'Make a server deny its vote because the candidate’s log is behind': '让候选人因日志落后而被拒绝投票',
   'The candidate must lack an entry that the voter has.': '候选人必须缺少投票者已有的某个条目。',
   'The voter has a more up-to-date log than the candidate. This rule ensures that leaders of later terms have every committed entry.':
     '投票者的日志比候选人的新。这条规则保证更晚任期的每位领导者的日志里都有已提交的条目。',
@@ -82,7 +82,7 @@ export const taskTranslations: Readonly<Record<string, string>> = {
     '投票给这位领导者的服务器都没有这个条目。它从未提交，所以领导者不需要它。',
   'Write two different entries at the same index': '在同一个索引写入两个不同的条目',
   'One leader never does this. You need two.': '一位领导者绝不会这样做。您需要两位。',
-  'Leaders of two terms wrote at the same index. At most one of these entries will ever be committed.':
+  'Leaders from two different terms wrote at the same index. At most one of these entries will ever be committed.':
     '两个任期的领导者写了同一个索引。这两个条目最多只有一个会被提交。',
   'Make a server remove an entry from its log': '让一台服务器从日志中移除条目',
   'A follower removes entries only when the leader sends a different one for an index that it already has.':
@@ -93,16 +93,16 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'Three servers are still a majority.': '三台服务器仍然是多数派。',
   'There are three leaders in three different terms. Only the newest of them can commit anything new.':
     '三台服务器分别领导三个不同的任期。只有最新的那位能提交新的条目。',
-  'Get a new leader while an entry is on all servers and every commit index is 0':
+  'Elect a new leader while an entry is on all servers and every commit index is 0':
     '让一个条目存在于所有服务器而提交索引都是 0，同时选出新领导者',
   'S1 must send the entry, but must not hear that it has arrived.': 'S1 必须发出这个条目，但不能得知它已经送达。',
   'An entry that reached a majority in its own term is committed, even if no server knows. A new leader finds out by committing an entry of its own.':
     '条目在它自己的任期内到达多数派就已提交，即使没有服务器知道。新领导者提交一个自己的条目后便会得知。',
   'Send one command and commit it, but leave the client in doubt': '只发送一条命令并提交它，却让客户端不知结果',
   'The reply is a message like any other.': '应答也只是一条普通的消息。',
-  'The command took effect, but the client does not know. If it retries, the command runs twice, unless there are sessions.':
+  'The command took effect, but the client does not know. If it retries, the command runs twice, unless the cluster uses client sessions.':
     '命令已经生效，客户端却不知道。如果它再问一次而又没有会话，命令就会执行两次。',
-  'Cause a two–two split vote among four servers': '让四台服务器的选票二比二分散',
+  'Cause a 2–2 split vote among four servers': '让四台服务器的选票二比二分散',
   'With equal logs, a server votes for the candidate whose request arrives first.':
     '日志相同时，谁的请求先到，服务器就投票给谁。',
   'Each candidate has two votes and needs three. This term has no leader, and random timeouts decide the next one.':
@@ -113,11 +113,11 @@ export const taskTranslations: Readonly<Record<string, string>> = {
   'A majority stored the entry, and it was still replaced. So a leader must not commit an older entry by counting its copies.':
     '多数派存有这个条目，它仍然被替换了。所以领导者不能靠数副本来提交旧条目。',
   'Votes are not written to disk here. Get two leaders in term 2': '这里投票不写入磁盘。让任期 2 出现两个领导者',
-  'S2 has voted for S1. Keep S1 away from the others, and make S2 forget its vote before S3 asks for it.':
+  'S2 has voted for S1. Isolate S1, and make S2 forget its vote before S3 asks for it.':
     'S2 已投票给 S1。把 S1 与其他服务器隔离，并在 S3 请求选票之前让 S2 忘记自己的投票。',
   'S2 voted twice, so term 2 has two leaders. This is why a server writes its vote to disk before it replies.':
     'S2 投了两次票，所以任期 2 有两个领导者。因此服务器要先把投票写入磁盘，再作应答。',
-  'The longer log wins the vote here. Erase the committed entry x=7': '这里较长的日志赢得选票。抹掉已提交的条目 x=7',
+  'Here, voters prefer the longer log. Erase the committed entry x=7': '这里较长的日志赢得选票。抹掉已提交的条目 x=7',
   'S3 lacks x=7, but its log is the longest. A leader makes the other logs match its own.':
     'S3 没有 x=7，但它的日志最长。领导者会让其他日志与自己的相同。',
   'A leader without x=7 was elected, and it erased a committed entry. This is why voters compare the terms of the last entries first.':
