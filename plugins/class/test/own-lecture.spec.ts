@@ -92,7 +92,7 @@ test('a copy of the 45-minute lecture gets an own question, travels as a link an
 
     for (const [nth, phone] of phones.entries()) await phone.getByRole('button', { name: CHOICES[nth] ?? '' }).click();
     await expect(room.locator('.class-head')).toContainText('2 answers');
-    await expect(speaker.getByText('50 % got it right.')).toBeVisible();
+    await expect(speaker.getByText('50% got it right.')).toBeVisible();
     await speaker.getByRole('button', { name: 'Show results' }).click();
     await expect(room.locator('.class-bars strong')).toHaveText([/1$/, /1$/, /0$/]);
     await button(speaker, 'Next').click();

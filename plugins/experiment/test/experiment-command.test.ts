@@ -28,7 +28,7 @@ test('measures another metric for several values, as a table and as JSON', async
 test.each(['returningServer', 'cutConnection'])('reports how often PreVote avoids an election: %s', async (measure) => {
   const { output } = await runCliInMemory(`experiment cluster.json --measure ${measure} --runs 10`, CLUSTER);
   expect(output).toMatch(
-    /^PreVote would have prevented 100 % of these elections\.\n.* in \d+ of 60 runs without PreVote, and in 0 with it\./,
+    /^PreVote would have prevented 100% of these elections\.\n.* in \d+ of 60 runs without PreVote, and in 0 with it\./,
   );
   // A short partition ends before any election timer expires, and a long one always deposes the leader.
   expect(output).toMatch(/off +0\.5 +0 /);

@@ -20,7 +20,7 @@ it('recommends an election timeout for the displayed cluster', async () => {
 it('compares a cluster with and without PreVote, and varies another parameter for the next question', async () => {
   const place = await renderRoute('experiment');
   await userEvent.click(screen.getByRole('button', { name: 'How PreVote helps when a server returns' }));
-  await waitFor(() => expect(place).toHaveTextContent('PreVote would have prevented 100 % of these elections.'));
+  await waitFor(() => expect(place).toHaveTextContent('PreVote would have prevented 100% of these elections.'));
   await userEvent.click(screen.getByRole('button', { name: 'Time to a new leader' }));
   expect(screen.getByLabelText('Setting to vary')).toHaveValue('timeoutMs');
 });

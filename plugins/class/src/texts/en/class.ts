@@ -49,7 +49,7 @@ export const theClass = {
   afterTalk: 'After discussion',
   secondRound: 'Second round',
   talk: 'Talk to your neighbour, then answer again.',
-  percentRight: (percent: number) => `${percent} % got it right.`,
+  percentRight: (percent: number) => `${percent}% got it right.`,
   advice: {
     explain: 'Explain it once more, then ask again.',
     talk: 'Let neighbours talk for a minute, then ask again.',

@@ -143,7 +143,7 @@ export const experiments = {
   planned: 'as planned',
   slower: '{factor} times as long',
 
-  preVoteSaves: 'PreVote would have prevented {percent} % of these elections.',
+  preVoteSaves: 'PreVote would have prevented {percent}% of these elections.',
   preVoteSavesNone: 'PreVote would not have prevented any elections here.',
   preVoteCounts: 'The leader is deposed in {off} of {runs} runs without PreVote, and in {on} with it.',
 
