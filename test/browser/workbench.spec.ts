@@ -244,7 +244,7 @@ test('redpanda 2606: a TimeoutNow that leaves before the target has caught up fa
   await flipNext(page, 'Wait until the target has caught up.');
   await expect(page.locator('.handler-end')).toContainText(workbench.sends('TimeoutNow', 'S2'));
   // Raftlight's target compares its log with the leader's before it obeys. That check has to go, too.
-  await flipNext(page, 'The term or the log differs: ignore it.');
+  await flipNext(page, 'The term or the log differs: ignore the request.');
   const events = await listEventsOfNext(page, ordered, 15);
   const votes = events.filter(({ type, candidate }) => type === 'VoteDecided' && candidate === 'S2');
   expect(new Set(votes.map(({ server, granted }) => `${server} ${String(granted)}`))).toEqual(

@@ -14,7 +14,7 @@ it('recommends an election timeout for the displayed cluster', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Stop' }));
   expect(place).not.toHaveTextContent('this recommendation may still change');
   await userEvent.selectOptions(screen.getByLabelText('Try another timeout'), '50 ms');
-  expect(place).toHaveTextContent(/With 50 to 100 ms .* and \d+ days if it takes 10 times as long\./);
+  expect(place).toHaveTextContent(/With timeouts of 50 to 100 ms .* and \d+ days if it takes 10 times as long\./);
 });
 
 it('compares a cluster with and without PreVote, and varies another parameter for the next question', async () => {

@@ -40,7 +40,7 @@ const uncertain = {
   snapshotPossible: '{who} has applied everything up to index {lastApplied}, so a snapshot can replace these entries.',
   snapshotIsOld: 'The snapshot ends at index {lastIndex}, and {who} has already committed up to index {commitIndex}.',
   logFollowsSnapshot:
-    '{who} has the last entry of the snapshot (term {lastTerm}) in its log. So it keeps the entries after it.',
+    '{who} has the last entry of the snapshot (term {lastTerm}) in its log. So it keeps the entries that follow.',
   changeIsUncommitted:
     '{who} has a configuration at index {configurationIndex}, but its commitIndex is only {commitIndex}. Two changes at once could create two majorities that do not overlap.',
   targetIsUpToDate:

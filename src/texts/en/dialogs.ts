@@ -164,7 +164,7 @@ export const dialogs = {
     removeThis: (source: string) => `Remove ${source}`,
     isOn: (source: string) => `Stop when ${source}`,
     fromHit: 'starting at hit',
-    fromHitOf: (source: string) => `Hit count at which to stop for ${source}`,
+    fromHitOf: (source: string) => `Minimum hit count for ${source}`,
     count: (count: number, before: number) =>
       count === 0 ? 'no hits' : fillTemplate('{count} {count:hit|hits}, {before} so far', { count, before }),
     forward: 'Run to next hit (F8)',

@@ -57,7 +57,7 @@ export const filesSentences = {
   namesPeers: '{who} does not have the file. It tells {to} who is sharing it: {asked}.',
   learnsPeers: '{who} tells {asked} which parts it has, and asks which parts they have.',
   serves:
-    '{who} sends parts to {serves}: its best supplier so far, plus one other machine so that newcomers can get started.',
+    '{who} sends parts to {serves}: the machine that has sent it the most, plus one other to help newcomers get started.',
   getsPart: '{who} gets part {part} from {from}, and announces this to its peers.',
   hasAllParts: '{who} gets part {part} from {from}. It now has all the parts and keeps sharing them.',
   trackerIsSilent: 'The tracker {gone} has not replied in time, so {who} does not learn who has parts of the file.',

@@ -26,7 +26,7 @@ export const legend = {
     partition: 'Partition. Messages cannot cross this line.',
     cut: 'This connection is cut.',
 
-    append: 'AppendEntries, with the entry it carries.',
+    append: 'AppendEntries carrying an entry.',
     heartbeat: 'Heartbeat: an AppendEntries without entries.',
     vote: 'RequestVote.',
     preVote: 'PreVote.',

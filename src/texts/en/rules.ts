@@ -81,7 +81,7 @@ export const brokenRules = {
   keepConflictingLog: 'A server keeps a log that does not match the installed snapshot',
   useCommittedConfiguration: 'A server uses a configuration only when it is committed',
   jointDecidesAlone: 'A joint configuration needs a majority of the new voters only',
-  forgetOwnOldVote: 'A candidate forgets its own vote among the old voters of a joint configuration',
+  forgetOwnOldVote: 'In a joint configuration, a candidate’s own vote does not count for the old majority',
   countLearners: 'Learners count toward a majority',
   leaderCountsItself: 'A server counts itself even though it is not in the configuration',
   directSwitch: 'Several voters change at once, without a joint configuration',

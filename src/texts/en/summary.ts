@@ -2,7 +2,7 @@ import type { ClauseBoxId, ClauseId } from '../../engine/cluster/clauses.ts';
 import { fillTemplate } from '../text.ts';
 
 const boxes: { readonly [B in ClauseBoxId]: readonly [title: string, note: string] } = {
-  state: ['State', 'term, vote, log: on disk'],
+  state: ['State', 'on disk: term, vote, log'],
   vote: ['RequestVote', 'candidate to all voters'],
   append: ['AppendEntries', 'leader to all'],
   all: ['All servers', ''],
@@ -59,7 +59,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
   leaderStart:
     'A new leader sets every nextIndex to its last index + 1 and every matchIndex to 0, and sends heartbeats at once.',
   leaderIdle: 'A leader sends all servers a heartbeat at every heartbeat interval.',
-  leaderCommand: 'A leader appends a client’s command, and replies once it is applied.',
+  leaderCommand: 'A leader appends a client’s command and replies after applying it.',
   leaderElse: 'Every other server rejects commands and redirects the client to the leader.',
   leaderSend: 'A leader sends each follower the entries from nextIndex on, until they are stored.',
   leaderSuccess: 'Once the entries are stored, the leader raises the follower’s nextIndex and matchIndex.',
@@ -72,7 +72,7 @@ const clauses: { readonly [C in ClauseId]: string } = {
   preVoteWin: 'If a majority says yes, the election starts.',
   quorumLost: 'CheckQuorum: a leader steps down if it has not heard from a majority for a full election timeout.',
   emptied: 'A server that lost its disk does not vote until it has caught up with a leader.',
-  sticky: 'Stickiness: a server that has just heard from its leader ignores vote requests and their term.',
+  sticky: 'Stickiness: a server that has just heard from its leader ignores vote requests, even from a newer term.',
 
   snapshotTake: 'When the log has grown to the limit, a server takes a snapshot of what it has applied.',
   snapshotSave:

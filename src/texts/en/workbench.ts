@@ -19,7 +19,7 @@ const outcomes: { readonly [R in RuleId]?: readonly [yes: string, no: string] } 
   matchIndexRule: ['The reply confirms more entries.', 'The reply confirms nothing new.'],
   rejectionRule: ['Rejected: try an earlier entry.', 'Stale rejection: ignore it.'],
   commitRule: ['Commit the entry.', 'Do not commit yet.'],
-  staleTimeoutNowRule: ['The term or the log differs: ignore it.', 'Obey the TimeoutNow.'],
+  staleTimeoutNowRule: ['The term or the log differs: ignore the request.', 'Obey the TimeoutNow.'],
   configurationChangeRule: ['This kind of change is allowed.', 'Not a valid change: refuse it.'],
   oneChangeAtATimeRule: ['Another change is in progress: refuse.', 'No other change to wait for.'],
   commitBeforeChangeRule: ['No commit in this term yet: refuse.', 'Do not wait for a commit.'],
@@ -29,7 +29,7 @@ const outcomes: { readonly [R in RuleId]?: readonly [yes: string, no: string] } 
 /** Texts for the debugger's workbench and its event pane. */
 export const workbench = {
   areas: { story: 'Story', now: 'Now', event: 'Event', side: 'Now and Event panes' },
-  splits: { story: 'Story pane width', now: 'Now pane height' },
+  splits: { story: 'Story pane width', now: 'Height of the “Now” pane' },
   maximise: (area: string) => `Maximise: ${area}`,
   restore: 'Show all panes',
   idle: 'heartbeats and retries',

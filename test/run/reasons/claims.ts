@@ -218,7 +218,7 @@ const SNAPSHOTS: readonly Claim[] = [
   ['already has this part of the snapshot', ({ v }) => v('offset') < v('received')],
   ['this part comes after item {offset}|There would be a gap', ({ v }) => v('offset') > v('received')],
   ['snapshot ends at index {lastIndex}, and {who} has already committed up to index {commitIndex}', agreed(false)],
-  ['has the last entry of the snapshot \\(term {lastTerm}\\)|So it keeps the entries after it', agreed(true)],
+  ['has the last entry of the snapshot \\(term {lastTerm}\\)|So it keeps the entries that follow', agreed(true)],
   ['log ends before the snapshot does', (d) => d.isNone('termAtLastIndex') && !d.yes],
   ['an entry from term {termAtLastIndex}, not term {lastTerm}', (d) => !d.raft],
   ['So the snapshot replaces {who}’s whole log', agreed(false)],

@@ -238,7 +238,8 @@ const summary = {
   utc: 'Times are in UTC.',
   asWritten: 'Times are shown as logged. Some have no time zone.',
   undated: 'Times are shown as logged, without a date.',
-  unknownClocks: 'The logs do not show whether the servers’ clocks agree. If not, times in this report are wrong.',
+  unknownClocks:
+    'The logs do not show whether the servers’ clocks agree. If the clocks differ, times in this report are wrong.',
   mixed:
     '{file} contains lines from several servers. Those that do not say which server wrote them are left out. To learn more, save each server’s log in a separate file.',
   noOutage: 'There was no outage.',

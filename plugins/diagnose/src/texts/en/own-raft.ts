@@ -205,7 +205,7 @@ const harmless = {
   leadsLate:
     'A candidate has a majority but is not the leader yet, which only costs time. If your code becomes leader immediately, it calls the logger too early.',
   commitsLate:
-    'A server commits later than it could, so clients wait longer. If your code commits immediately, it calls the logger too early.',
+    'A server commits later than it could, so clients wait longer. If your code does commit immediately, it must be calling the logger too early.',
   cutsEarly:
     'A follower removes conflicting entries as soon as it rejects a request. The leader would replace them anyway.',
   installsLate:

@@ -127,7 +127,7 @@ export const experiments = {
   noneWorks:
     'None of the timeouts tested keeps a stable leader if messages and disks take {factor} times as long as planned. Check this cluster’s message loss and heartbeat interval.',
   costs:
-    'With {low} to {high} ms and a leader that crashes once a month, there is no leader for {planned} a year. That changes to {ifSlower} if everything takes {slower} times as long, and {ifSlowest} if it takes {slowest} times as long.',
+    'With timeouts of {low} to {high} ms and one leader crash a month, there is no leader for {planned} a year. That changes to {ifSlower} if everything takes {slower} times as long, and {ifSlowest} if it takes {slowest} times as long.',
   durations: { seconds: '{count} s', minutes: '{count} minutes', hours: '{count} hours', days: '{count} days' },
   tryAnother: 'Try another timeout',
   pauses:

@@ -53,7 +53,7 @@ export const author = {
   fine: 'Nothing is missing: every stop is reached, and every question gets an answer.',
   gaps: {
     question: (stop: number) => `Stop ${stop}: type the question.`,
-    choice: (stop: number) => `Stop ${stop}: a choice is empty. Fill it in or delete it.`,
+    choice: (stop: number) => `A choice at stop ${stop} is empty. Fill it in or delete it.`,
     answer: (stop: number) => `Stop ${stop}: tick the correct choice.`,
   },
   save: 'Save as a file',

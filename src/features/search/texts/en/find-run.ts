@@ -52,7 +52,7 @@ export const findRun = {
   },
   fromMoment: (step: number) => `Each run begins at event ${number(step)}, the current moment.`,
   fromStart: 'Each run begins with a new cluster.',
-  length: 'Search for',
+  length: 'Time limit',
   lengths: { 5: '5 seconds', 30: '30 seconds', 120: '2 minutes' },
   pause: 'Pause',
   goOn: 'Continue',
