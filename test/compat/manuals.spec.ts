@@ -13,7 +13,7 @@ import {
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { serveStaticFiles } from '../browser/serve.ts';
-import { splitArguments } from '../docs/split-arguments.ts';
+import { splitArguments } from '../split-arguments.ts';
 import { CURRENT, manualBlocks, RELEASES, releaseFolder } from './releases.ts';
 
 /** What the manuals of released versions tell people to type or write must work with the current build. */

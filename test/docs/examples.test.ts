@@ -6,7 +6,7 @@ import { parseScenario } from '../../src/run/scenario/parse.ts';
 import { atLevel } from '../level.ts';
 import { runCliInMemory } from '../package/cli/memory-io.ts';
 import { listManualPages } from '../project-files.ts';
-import { splitArguments } from './split-arguments.ts';
+import { splitArguments } from '../split-arguments.ts';
 
 /**
  * Runs every script, scenario and command line in the manual's code blocks, in a folder that contains only the files
