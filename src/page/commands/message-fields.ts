@@ -63,7 +63,7 @@ function formatCompositeFields(message: WireMessage, text: Messages, name: HostN
     case 'RequestVoteRequest':
       return { byTransfer: message.byTransfer || undefined };
     case 'AppendEntriesRequest':
-      return { 'entries[]': formatEntries(message.entries, text) };
+      return { 'entries[]': formatEntries(message.entries, message.prevLogIndex + 1, text) };
     case 'AppendEntriesResponse':
       return { 'conflict term': message.conflict?.term, 'conflict index': message.conflict?.index };
     case 'ReadIndexRequest':
@@ -88,9 +88,10 @@ function formatSnapshotItems(part: SnapshotPart, { common }: Messages): string {
     .join('\n');
 }
 
-function formatEntries(range: EntryRange, { common, cluster }: Messages): string {
+/** `range.first` need not be the index: a message written in a scenario keeps its entries in a log of their own. */
+function formatEntries(range: EntryRange, firstIndex: number, { common, cluster }: Messages): string {
   if (range.count === 0) return common.none;
   return entriesOf(range)
-    .map(({ term, command }, offset) => `${range.first + offset}: ${formatCommand(command)} (${cluster.term(term)})`)
+    .map(({ term, command }, offset) => `${firstIndex + offset}: ${formatCommand(command)} (${cluster.term(term)})`)
     .join('\n');
 }

@@ -24,9 +24,9 @@ export function describeWireMessage(message: WireMessage, texts: MessageTexts): 
     case 'PreVoteResponse':
       return fillTemplate(message.voteGranted ? things.preVote : things.refusedPreVote, message);
     case 'AppendEntriesRequest': {
-      const { term, entries } = message;
+      const { term, entries, prevLogIndex } = message;
       if (entries.count === 0) return fillTemplate(things.heartbeat, message);
-      const indexes = formatIndexRange(entries.first, entries.first + entries.count - 1, texts);
+      const indexes = formatIndexRange(prevLogIndex + 1, prevLogIndex + entries.count, texts);
       return fillTemplate(things.AppendEntriesRequest, { term, indexes });
     }
     case 'AppendEntriesResponse':

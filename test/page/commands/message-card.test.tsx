@@ -8,6 +8,7 @@ import { ContextMenu } from '../../../src/page/commands/context-menu.tsx';
 import { listMessageFields } from '../../../src/page/commands/message-fields.ts';
 import { openMenu } from '../../../src/page/store/open-menu.ts';
 import { appStore } from '../../../src/page/store/store.ts';
+import { Log } from '../../../src/raft/log.ts';
 import { en } from '../../../src/texts/en/index.ts';
 import { app, factTypesAtCursor, openDefaultRun, seekToMs, timeline, world } from '../page.tsx';
 import { stubElementSize } from '../stub-element-size.ts';
@@ -115,4 +116,15 @@ it('masks leaderCommit and the reply to a client while a question is open', () =
     ['request', '1'],
     ['status', '?'],
   ]);
+});
+
+it('numbers entries from prevLogIndex, also in a message that a scenario starts with', () => {
+  const request = messagesInFlight(world())
+    .map(({ message }) => message)
+    .find((message) => message.type === 'AppendEntriesRequest');
+  if (request === undefined) throw new Error('No request is in flight.');
+
+  const log = Log.of([{ term: 1, command: { kind: 'client', operation: { kind: 'set', key: 'x', value: 7 } } }]);
+  const message = { ...request, prevLogIndex: 3, entries: { log, first: 1, count: 1 } };
+  expect(listMessageFields(message, en, String, false)).toContainEqual(['entries[]', '4: set x 7 (term 1)']);
 });
