@@ -76,6 +76,7 @@ export const story = {
   /** Reasons against a request. `{sender}` sent it, and the receivers are the subject of the statement. */
   objections: {
     olderTerm: '{sender}’s term is out of date ({theirs} < {own})',
+    emptyLog: '{sender}’s log is empty',
     olderLog: '{sender}’s last entry is from an older term ({theirs} < {own})',
     shorterLog: '{sender}’s log ends at index {theirs}, and {count:its own|theirs} at {own}',
     otherEntry: '{count:its|their} entry {index} is from term {own}, not {theirs}',

@@ -68,6 +68,7 @@ export const story = {
   because: '{statement}：{reason}。',
   objections: {
     olderTerm: '{sender} 的任期 {theirs} 比自己的 {own} 旧',
+    emptyLog: '{sender} 的日志是空的',
     olderLog: '{sender} 最后一个条目的任期 {theirs} 比自己的 {own} 旧',
     shorterLog: '{sender} 的日志到索引 {theirs} 为止，自己的到 {own}',
     otherEntry: '自己的条目 {index} 属于任期 {own}，不是 {theirs}',

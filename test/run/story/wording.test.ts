@@ -47,6 +47,7 @@ const EXAMPLES: Examples = {
   votes: [{ candidate: 1, isPreVote: false, isRepeated: false }, { isPreVote: true }, { isRepeated: true }],
   refuses: [
     { candidate: 1, isIgnored: false, objection: { kind: 'olderLog', theirs: 1, own: 2 } },
+    { objection: { kind: 'olderLog', theirs: 0, own: 2 } },
     { objection: { kind: 'voted', votedFor: 3 } },
     { isIgnored: true, objection: { kind: 'justStarted' } },
   ],

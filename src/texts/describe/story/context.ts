@@ -103,7 +103,8 @@ export function addObjection(
 ): string {
   if (objection === null) return statement + texts.fullStop;
   const values = { ...toTemplateValues(objection, name), sender, count };
-  const reason = fillTemplateUnchecked(texts.story.objections[objection.kind], values);
+  const key = objection.kind === 'olderLog' && objection.theirs === 0 ? 'emptyLog' : objection.kind;
+  const reason = fillTemplateUnchecked(texts.story.objections[key], values);
   return fillTemplate(texts.story.because, { statement, reason });
 }
 
