@@ -37,7 +37,7 @@ export function pickLeader(world: World, selection: Selection | null): Address |
 export function parseTypedOperation(text: string): Result<Operation, string> {
   const parsed = parseOperation(text.replace(/^\s*(\w+)\s*=/, 'set $1 '));
   if (parsed.ok) return parsed;
-  return fail(`"${text}" is not a command: write one of: x=3, ${COMMAND_FORMS}. A value is one word or integer.`);
+  return fail(`"${text}" is not a command: write one of: x=3, ${COMMAND_FORMS}. A value is one word or integer`);
 }
 
 /** Suggests a write that differs from the run's earlier suggestions and its script's writes, to be easy to follow. */
