@@ -24,7 +24,8 @@ export function describeRunEvent(timeline: Timeline, event: TraceEvent, texts: M
 interface CurrentHeadline {
   readonly step: number;
   readonly headline: Headline | null;
-  readonly texts: WeakMap<Messages, HeadlineText>;
+  /** The namer is part of the key: when a run opens, a selector can still hold the previous run's. */
+  described?: { readonly texts: Messages; readonly name: HostNamer; readonly text: HeadlineText };
 }
 
 /** Store selectors ask on every change, so the answer for the latest step is kept. */
@@ -33,7 +34,7 @@ const cache = new WeakMap<Timeline, CurrentHeadline>();
 function getCurrent({ timeline, step }: TimelineStep): CurrentHeadline {
   const cached = cache.get(timeline);
   if (cached?.step === step) return cached;
-  const current: CurrentHeadline = { step, headline: findHeadline(timeline, step), texts: new WeakMap() };
+  const current: CurrentHeadline = { step, headline: findHeadline(timeline, step) };
   cache.set(timeline, current);
   return current;
 }
@@ -47,9 +48,10 @@ export function describeCurrentFact(
 ): HeadlineText | null {
   const current = getCurrent(moment);
   if (current.headline === null || current.headline.atUs <= sinceUs) return null;
-  const text =
-    current.texts.get(texts) ?? describeHeadline(current.headline.fact, { timeline: moment.timeline, name, texts });
-  current.texts.set(texts, text);
+  if (current.described?.texts === texts && current.described.name === name) return current.described.text;
+
+  const text = describeHeadline(current.headline.fact, { timeline: moment.timeline, name, texts });
+  current.described = { texts, name, text };
   return text;
 }
 
