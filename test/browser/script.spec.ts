@@ -200,3 +200,22 @@ test('the last line stays in view when the editor shrinks', async ({ page }) => 
   await click(page, labels.help);
   await expect(getLines(page).last()).toBeInViewport({ ratio: 0.9 });
 });
+
+for (const closesEditor of [false, true]) {
+  test(`the run that a script replaces is one click away, with the editor ${closesEditor ? 'closed' : 'open'}`, async ({
+    page,
+  }) => {
+    await openPage(page, '');
+    await page.getByRole('button', { name: /^Crash S1/ }).click();
+    await click(page, en.actionBar.script);
+    await expect(getEditor(page)).toBeFocused();
+    if (closesEditor) {
+      await click(page, en.actionBar.script);
+      await expect(page.locator('.headline-main')).toHaveText('B refuses to vote for C.');
+    }
+
+    await click(page, labels.backToRun);
+    await expect(getEditor(page)).toBeHidden();
+    await expect(page.getByRole('button', { name: /^Restart S1/ }).first()).toBeVisible();
+  });
+}

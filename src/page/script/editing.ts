@@ -36,8 +36,22 @@ export function openEditor(): void {
   const { script } = state.scenario;
   replacedLogs = script === undefined ? writeStartingLogs(getWorldAtCursor(state)) : null;
   closeRoute();
-  if (script === undefined) openText(savedScripts.get()[0] ?? getExample('takeover'));
-  else showScriptDraft(script.text);
+  if (script !== undefined) return showScriptDraft(script.text);
+
+  openText(savedScripts.get()[0] ?? getExample('takeover'));
+  if (state.undoStack.length > 0) offerReplacedRun();
+}
+
+/** Closing the editor keeps the script's run, so the user's earlier work would seem lost. */
+function offerReplacedRun(): void {
+  const { language, setNotice, undo, undoStack } = appStore.getState();
+  const { replacedRun, backToRun } = getMessages(language).scriptEditor;
+  setNotice({
+    kind: 'info',
+    text: replacedRun,
+    holds: () => appStore.getState().undoStack === undoStack,
+    action: { label: backToRun, run: undo },
+  });
 }
 
 export function openEditorWithLogs(): void {

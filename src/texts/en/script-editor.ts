@@ -7,6 +7,8 @@ export const scriptEditor = {
   aboutLines: 'Write one step per line. Nothing happens unless you write it. Setup lines (with a colon) go first.',
   empty: 'New script',
   saved: 'Your recent scripts',
+  replacedRun: 'This script starts a new run.',
+  backToRun: 'Back to your run',
   titles: {
     takeover: 'Can a server without the entry take over?',
     figure8: 'Is an entry safe once a majority has it?',

@@ -7,6 +7,8 @@ export const scriptEditor = {
   aboutLines: '每行写一步。只有写出的事才会发生。带冒号的行写在最前面。',
   empty: '新建脚本',
   saved: '您最近的脚本',
+  replacedRun: '此脚本开始了一次新的运行。',
+  backToRun: '返回您的运行',
   titles: {
     takeover: '没有该条目的服务器能接任吗？',
     figure8: '存于多数派的条目安全吗？',
