@@ -128,6 +128,7 @@ test('an iframe in a WordPress article works, although its sandbox blocks popups
   await test.step('if popups are blocked, the link is offered for copying', async () => {
     await frame.getByRole('link', { name: en.embed.openWhole }).click();
     await expect(dialog.getByRole('textbox', { name: en.dialogs.share.link })).toHaveValue(/#\//);
+    await dialog.getByText(en.dialogs.share.file, { exact: true }).click();
     await expect(dialog.getByText(en.embed.mayBeForbidden)).toBeVisible();
   });
   await page.close();
