@@ -45,6 +45,8 @@ import { type Annotation, frameAsTag, listClientTagPositions } from './tags.ts';
 const POINT_OWNER_RADIUS = 4;
 const MIN_DISTANCE_TO_CUT = 5;
 const RIVAL_MARGIN = 4;
+/** A line of text is this much taller than its tag, at the top and at the bottom. */
+const TEXT_OVERHANG = 2;
 /** Turning an annotation by one radian around its owner is as bad as moving it this far away. */
 const TURN_COST = 16;
 const DISK_BADGE_WIDTH = 32;
@@ -96,7 +98,9 @@ export class AnnotationLayout {
     const position = getHostPosition(this.scene, owner);
     const circles = this.taken.circles.filter(({ x, y }) => x !== position.x || y !== position.y);
     const boxes = this.taken.boxes.filter((box) => distanceToBox(position, box) > 0);
-    return isAreaFree(boxAround(middle, { width: width / 2, height: height / 2 }), { ...this.taken, circles, boxes });
+    const paper = expandBox(this.taken.paper, 0, -TEXT_OVERHANG);
+    const box = boxAround(middle, { width: width / 2, height: height / 2 });
+    return isAreaFree(box, { ...this.taken, paper, circles, boxes });
   }
 
   addTag(owner: Address, middle: Point, className: string, tag: Annotation, label: string): void {
