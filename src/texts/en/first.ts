@@ -85,7 +85,7 @@ export const shell = {
 export const topbar = {
   region: 'Top bar',
   untitled: 'A cluster',
-  notRaft: 'Not Raft:',
+  notRaft: 'Not Raft',
   home: 'Raftlight home',
   tagline: 'Raft keeps servers in agreement.',
   backTo: (title: string) => `Back to “${title}”`,

@@ -125,7 +125,7 @@ export const logs = {
   verdicts: {
     grant: 'so it votes yes',
     refuse: 'so it refuses',
-    fits: 'so the logs match',
+    fits: 'so it accepts',
     replaced: (theirs: number, own: number) => `entry has term ${own}, new one has ${theirs}`,
     newerTerm: (theirs: number, own: number, verdict: string) =>
       `term ${theirs} ${theirs > own ? '>' : '<'} ${own}, ${verdict}`,

@@ -76,7 +76,7 @@ export const shell: Messages['shell'] = {
 export const topbar: Messages['topbar'] = {
   region: '其他操作',
   untitled: '一个集群',
-  notRaft: '不是 Raft：',
+  notRaft: '不是 Raft',
   home: 'Raftlight 首页',
   tagline: 'Raft 让服务器保持一致。',
   backTo: (title) => `回到“${title}”`,
