@@ -3,7 +3,7 @@
 // The name `plugins` removes all plugins at once.
 //
 // A plugin is its folder and its entries in the two lists. A feature also takes along the tests and scripts that import
-// it, and the tests of the manual, which describes it.
+// it, directly or through a helper, and the tests of the manual, which describes it.
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -16,7 +16,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
 const LISTS = ['src/features/list.ts', 'src/features/commands.ts'];
@@ -52,8 +52,7 @@ const files = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { m
 /** Removes a tool's import and its entry from the source of a tool list. */
 function withoutTool(list, tool) {
   const [line = '', name] = new RegExp(`import \\{ (\\w+) \\} from '.*/${tool}/.*\\n`).exec(list) ?? [];
-  const others = (names) => names.split(/,\s*/).filter((other) => other !== name);
-  return list.replace(line, '').replace(/(?<= = \[)[^\]]*/g, (names) => others(names.trim()).join(', '));
+  return line === '' ? list : list.replace(line, '').replace(new RegExp(`\\b${name}\\b,?`, 'g'), '');
 }
 
 function belongsTo(file, tool) {
@@ -62,9 +61,12 @@ function belongsTo(file, tool) {
 
   const folder = `features/${tool}/`;
   if (file.includes(folder) || file.startsWith('test/docs/')) return true;
-  return (
-    /^(test|scripts\/more|plugins\/\w+\/test)\/.*\.tsx?$/.test(file) && readFileSync(file, 'utf8').includes(folder)
-  );
+  if (!/^(test|scripts\/more|plugins\/\w+\/test)\/.*\.tsx?$/.test(file)) return false;
+
+  const source = readFileSync(file, 'utf8');
+  const helpers = [...source.matchAll(/from '(\.\/[^']+\.tsx?)';$/gm)].map(([, path]) => join(dirname(file), path));
+  const helperSources = helpers.filter(existsSync).map((helper) => readFileSync(helper, 'utf8'));
+  return [source, ...helperSources].some((text) => text.includes(folder));
 }
 
 let failed = 0;

@@ -48,7 +48,7 @@ it('counts the answers, tasks and rules that are already stored', async () => {
   expect(screen.getByTitle('Predict: Same log, same state (answered incorrectly)')).toHaveTextContent('✗');
   expect(screen.getByRole('button', { name: en.learn.askAgain(1) })).toBeVisible();
   await userEvent.click(screen.getByRole('button', { name: en.course.goOn(3) }));
-  await expect.poll(() => app().overlay.ruleEditor?.name).toBe('win');
+  await expect.poll(() => app().overlay).toHaveProperty('ruleEditor.name', 'win');
 });
 
 it('goes on after a task that was skipped, without calling it done', async () => {
