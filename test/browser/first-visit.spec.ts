@@ -189,7 +189,7 @@ test('neither fonts nor optional code compete with the scripts that the page wai
   page.on('request', (request) => requested.push(request.url()));
   const releaseFirst = await holdBack(page, '**/assets/first-*.js');
   const releaseDesk = await holdBack(page, '**/assets/desk-*.js');
-  const optionalCode = /\/(menus|panels|zoom|table-motion)-/;
+  const optionalCode = /\/(menus|panels|zoom)-/;
 
   await page.goto('./', { waitUntil: 'commit' });
   await expect(page.locator('#first-frame .headline-main:visible')).toBeVisible();

@@ -1,14 +1,5 @@
 import './logs.css';
-import {
-  type ComponentProps,
-  type KeyboardEvent,
-  type MouseEvent,
-  memo,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, type MouseEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
 import { clamp } from '../../base/clamp.ts';
 import { formatRole } from '../../picture/figure/log-columns.ts';
 import { listLogRows } from '../../picture/figure/log-facts.ts';
@@ -57,9 +48,8 @@ import { openMenu } from '../store/open-menu.ts';
 import { hasStopList } from '../store/stop-list.ts';
 import { appStore } from '../store/store.ts';
 import { useHostNamer, useText } from '../store/text.ts';
-import { useHasStarted } from '../store/tool.ts';
 import { ColumnsMenu } from './columns-menu.tsx';
-import type { TableMotion } from './table-motion.tsx';
+import { TableMotion } from './table-motion.tsx';
 
 /** Height of the toolbar below the logs, in px. */
 const TOOLBAR_HEIGHT = matchMedia('(pointer: coarse)').matches ? 44 : 24;
@@ -173,7 +163,7 @@ function Logs({ width, height }: Size) {
         <g pointerEvents="none">
           <SvgMarks marks={rows.flatMap(({ head }) => head.filter(({ x }) => x >= grid.left))} />
           <SvgMarks marks={picture.marks} />
-          <Pointers picture={picture} timeline={options.timeline} step={options.step} />
+          <TableMotion picture={picture} timeline={options.timeline} step={options.step} />
         </g>
       </SvgCanvas>
       {hasPaneControls && grid.hasCountLine && <ColumnsMenu grid={grid} zoom={zoom} columns={options.columns ?? {}} />}
@@ -285,16 +275,6 @@ const Cell = memo(function Cell(
     </g>
   );
 });
-
-/** Draws static pointers until the animations have loaded. The table is complete without those, so failure is ignored. */
-function Pointers(props: ComponentProps<typeof TableMotion>) {
-  const [module, setModule] = useState<{ readonly TableMotion: typeof TableMotion } | null>(null);
-  const hasStarted = useHasStarted();
-  useEffect(() => {
-    if (hasStarted) import('./table-motion.tsx').then(setModule, () => undefined);
-  }, [hasStarted]);
-  return module === null ? <SvgMarks marks={props.picture.pointers} /> : <module.TableMotion {...props} />;
-}
 
 /** The row and index offsets by which each key moves the focus. */
 const MOVES: { readonly [key: string]: readonly [number, number] } = {

@@ -1,4 +1,3 @@
-import { domAnimation, LazyMotion, m, type TargetAndTransition } from 'framer-motion';
 import { useState } from 'react';
 import { drawEmptyLogCell } from '../../picture/figure/log-row.ts';
 import { drawLogCell, type LogCell, type LogsDrawing } from '../../picture/figure/logs.ts';
@@ -10,7 +9,6 @@ import { appStore } from '../store/store.ts';
 
 /** Above this playback speed, in virtual seconds per real second, events follow each other too fast to animate. */
 const MAX_ANIMATED_SPEED = 0.1;
-const SECONDS = 0.3;
 
 interface Props extends TimelineStep {
   readonly picture: LogsDrawing;
@@ -22,13 +20,6 @@ interface CellChange {
   readonly kind: 'appended' | 'committed' | 'truncated';
   readonly cell: LogCell;
 }
-
-const ANIMATIONS: { readonly [K in CellChange['kind']]: TargetAndTransition } = {
-  appended: { opacity: [0, 1, 1], scale: [0.6, 1.08, 1], transition: { duration: SECONDS } },
-  // The dashed cell fades and uncovers the solid one. That is quick, because their texts have different colours.
-  committed: { opacity: [1, 0], transition: { duration: SECONDS / 2, delay: SECONDS / 3 } },
-  truncated: { y: [0, 0, 26], opacity: [1, 1, 0], transition: { duration: 2.5 * SECONDS, ease: 'easeIn' } },
-};
 
 /**
  * Draws the table's pointers, which slide, and animates changed cells. The animations lie on top of a table that
@@ -53,7 +44,7 @@ export function TableMotion(props: Props) {
   const finish = (change: CellChange): void =>
     setState((state) => ({ ...state, changes: state.changes.filter((other) => other !== change) }));
   return (
-    <LazyMotion features={domAnimation}>
+    <>
       {changes.map((change) => (
         <ChangedCell key={change.key} change={change} onDone={() => finish(change)} />
       ))}
@@ -61,12 +52,12 @@ export function TableMotion(props: Props) {
         isInstant ? (
           <SvgMarks key={pointer.key} marks={[pointer]} />
         ) : (
-          <m.g key={pointer.key} initial={false} animate={{ x: pointer.x }} transition={{ duration: SECONDS }}>
+          <g key={pointer.key} className="table-pointer" style={{ transform: `translateX(${pointer.x}px)` }}>
             <SvgMarks marks={[{ ...pointer, x: 0 }]} />
-          </m.g>
+          </g>
         ),
       )}
-    </LazyMotion>
+    </>
   );
 }
 
@@ -76,10 +67,10 @@ function ChangedCell({ change: { kind, cell }, onDone }: { readonly change: Cell
   return (
     <g className={`cell-${kind}`} transform={`translate(${x} ${y})`} aria-hidden>
       {kind === 'appended' && <SvgMarks marks={[cover, ...drawEmptyLogCell(cell)]} />}
-      <m.g initial={{ opacity: kind === 'appended' ? 0 : 1 }} animate={ANIMATIONS[kind]} onAnimationComplete={onDone}>
+      <g className="cell-motion" onAnimationEnd={onDone}>
         <SvgMarks marks={drawLogCell(cell)} />
         {kind === 'truncated' && <path d={`M2 ${height / 2}H${width - 2}`} stroke="var(--text)" strokeWidth={2} />}
-      </m.g>
+      </g>
     </g>
   );
 }

@@ -117,7 +117,6 @@ it.each([
 ])('animates overwritten entries falling, unless motion is reduced (%s)', async (isReduced, fallen) => {
   const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
   const { container } = render(<LogsView />);
-  await act(() => vi.dynamicImportSettled());
   seekToFirstEvent('LogTruncated');
   expect([...container.querySelectorAll('.cell-truncated')].map((cell) => cell.textContent)).toEqual(fallen);
   motion.mockRestore();
@@ -127,7 +126,6 @@ it('animates an append and a commit when the run moves forward, and nothing when
   await openSceneAt('lagging-commit');
   const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(false);
   const { container } = render(<LogsView />);
-  await act(() => vi.dynamicImportSettled());
   const count = (kind: string): number => container.querySelectorAll(`.cell-${kind}`).length;
   seekToFirstEvent('EntriesAppended');
   expect([count('appended'), count('committed')]).toEqual([1, 0]);
