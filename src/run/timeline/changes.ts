@@ -58,8 +58,13 @@ export function isIdleHeartbeatStep(record: ClusterStep, index: StepIndex): bool
   const { message, sentStep } = envelope;
   const isAnswer = message.type === 'AppendEntriesResponse' && (index.marks(sentStep) & StepMark.heartbeat) !== 0;
   // The reply that confirms a leader lets it serve a read.
-  if (isAnswer && sent.some((outgoing) => outgoing.message.type === 'ClientResponse')) return false;
+  if (isAnswer && answersClient(sent)) return false;
   return (isAnswer || isHeartbeatRequest(message)) && isRaftStateUnchanged(before, after);
+}
+
+function answersClient(sent: ClusterStep['sent']): boolean {
+  for (const { message } of sent) if (message.type === 'ClientResponse') return true;
+  return false;
 }
 
 function areHeartbeats(sent: ClusterStep['sent']): boolean {
