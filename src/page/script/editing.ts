@@ -1,7 +1,5 @@
 import { at } from '../../base/assert.ts';
-import { scenarioToSpec } from '../../run/scenario/spec.ts';
 import type { Scenario } from '../../run/scenario/types.ts';
-import { reviseScriptRun } from '../../run/script/revision.ts';
 import { findScriptEnd } from '../../run/script/source-map.ts';
 import { normalizeScriptText } from '../../run/script/text.ts';
 import { EXAMPLE_SCRIPTS, type ExampleName } from '../../run/script/writing/examples.ts';
@@ -12,7 +10,7 @@ import { closeRoute } from '../store/route.ts';
 import { applySceneEdit } from '../store/scene-actions.ts';
 import { closeScriptEditor, showScriptDraft } from '../store/script.ts';
 import { hasStopList } from '../store/stop-list.ts';
-import { appStore, currentTimeline } from '../store/store.ts';
+import { appStore } from '../store/store.ts';
 import type { AppState } from '../store/types.ts';
 import { getDraft, savedScripts, saveScript } from './drafts.ts';
 import { goToLine, playLines } from './stepping.ts';
@@ -91,7 +89,7 @@ function applyDraft(): void {
   if (state.source.kind === 'own') state.openScenario(scenario, { kind: 'custom' });
   else if (hasStopList(state.scenario) || branches.length > 1) state.openScenario(scenario, state.source);
   else if (isSameRun) applySceneEdit(scenario, state.source);
-  else state.reviseScenario(scenario, reviseScriptRun(currentTimeline(state), scenarioToSpec(scenario)));
+  else state.reviseScenario(scenario);
   showScriptDraft(text);
 }
 

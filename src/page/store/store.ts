@@ -397,8 +397,8 @@ function editActions() {
       // The change of the scene has closed the editor.
       appStore.setState({ scriptDraft: restored.scriptDraft });
     },
-    reviseScenario: (scenario, timeline) =>
-      restore(createInitialSnapshot(scenario, appStore.getState().source, texts(), timeline), {
+    reviseScenario: (scenario) =>
+      restore(createInitialSnapshot(scenario, appStore.getState().source, texts()), {
         playing: false,
         selection: null,
       }),

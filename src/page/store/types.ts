@@ -152,7 +152,7 @@ export interface AppActions {
   /** Replaces the scenario and all branches, and starts from the beginning. Undoable. `openVariant` keeps the run. */
   readonly changeScenario: (change: (scenario: Scenario) => Scenario) => void;
   /** Replaces the scenario and all branches within the same undo step, as a keystroke in a script does. */
-  readonly reviseScenario: (scenario: Scenario, timeline: Timeline) => void;
+  readonly reviseScenario: (scenario: Scenario) => void;
   readonly play: () => void;
   readonly pause: () => void;
   readonly setSpeed: (speed: number | null) => void;

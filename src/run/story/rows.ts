@@ -58,20 +58,10 @@ class RowGrouper {
   /** Losses whose exchange has no row yet, by the step that sent the message. */
   private readonly earlyLosses = new Map<string, StoryStep[]>();
 
-  /** `relative` has grouped this block in another branch of the run. The steps that both share are not replayed. */
-  constructor(timeline: Timeline, block: number, relative: RowGrouper | undefined) {
-    const shared = relative?.listStepsSharedWith(timeline) ?? [];
+  constructor(timeline: Timeline, block: number) {
     this.timeline = timeline;
-    this.nextStep = block * BLOCK_STEPS + 1 + shared.length;
+    this.nextStep = block * BLOCK_STEPS + 1;
     this.reader = new StepReader(timeline, this.nextStep);
-
-    if (relative !== undefined) this.reader.resumeFrom(relative.reader, shared);
-    for (const step of shared) this.add(step);
-  }
-
-  listStepsSharedWith(other: Timeline): StoryStep[] {
-    const lastStep = this.timeline.findLastSharedStep(other);
-    return [...this.steps.values()].filter(({ step }) => step <= lastStep);
   }
 
   extendTo(lastStep: number): void {
@@ -194,24 +184,16 @@ function isWrongAfterRight(step: StoryStep, { steps }: StoryRow): boolean {
   return step.isDeviation && isOwnRequest(step) && steps.some((other) => isOwnRequest(other) && !other.isDeviation);
 }
 
-/** The recent blocks of a timeline, or of a family of timelines. */
-const getBlockCache = weakMemoize((_: object) => new Map<number, RowGrouper>());
+const getBlockCache = weakMemoize((_: Timeline) => new Map<number, RowGrouper>());
 
-function cacheBlock(cache: Map<number, RowGrouper>, block: number, grouper: RowGrouper): void {
+/** Groups a block up to `lastStep`. Recent blocks are cached and resume where they ended. */
+function groupBlock(timeline: Timeline, block: number, lastStep: number): RowGrouper {
+  const cache = getBlockCache(timeline);
+  const grouper = cache.get(block) ?? new RowGrouper(timeline, block);
   cache.delete(block);
   cache.set(block, grouper);
   const [oldest] = cache.keys();
   if (cache.size > MAX_CACHED_BLOCKS && oldest !== undefined) cache.delete(oldest);
-}
-
-/** Groups a block up to `lastStep`. Recent blocks are cached and resume where they ended. */
-function groupBlock(timeline: Timeline, block: number, lastStep: number): RowGrouper {
-  const ownCache = getBlockCache(timeline);
-  const familyCache = getBlockCache(timeline.family);
-  const grouper = ownCache.get(block) ?? new RowGrouper(timeline, block, familyCache.get(block));
-  cacheBlock(ownCache, block, grouper);
-  cacheBlock(familyCache, block, grouper);
-
   grouper.extendTo(Math.min(lastStep, (block + 1) * BLOCK_STEPS));
   return grouper;
 }
@@ -238,9 +220,9 @@ function listBlockRows(timeline: Timeline, block: number, lastStep: number): Sto
 
 const rowsByFirstStep = createWeakCache<StoryStep, StoryRow>();
 
-/** Returns the same object for an unchanged row, also in another branch, so that its facts and text stay cached. */
+/** Returns the same object for an unchanged row, so that its facts and text stay cached. */
 function reuseEqualRow(row: StoryRow): StoryRow {
-  // Two runs that share a step share all earlier ones, so the last steps stand for the lists.
+  // A row only grows, so the last steps stand for the lists.
   return rowsByFirstStep(getFirstStep(row), [getLastStep(row), row.losses.at(-1), row.nextRowStep], () => row);
 }
 

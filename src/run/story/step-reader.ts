@@ -29,28 +29,14 @@ export class StepReader {
   private scannedActions = 0;
   /** The highest ordinal that has arrived on each link, for each type of message. */
   private readonly arrived = new Map<string, number>();
-  /** The messages of which a copy has arrived. */
+  /** The messages of which a copy has arrived, and those that a frozen server has queued. */
   private readonly received = new Set<string>();
-  /** The step at which a frozen server first queued each message. */
-  private readonly queued = new Map<string, number>();
+  private readonly queued = new Set<string>();
   private readonly linksByStep = new Map<number, StoryStep['links']>();
 
   constructor(timeline: Timeline, firstStep: number) {
     this.timeline = timeline;
     this.twin = RaftTwin.of(timeline.spec, () => timeline.worldAt(firstStep - 1));
-  }
-
-  /** Takes over what another reader knew after these steps, which both runs share. */
-  resumeFrom(other: StepReader, steps: readonly StoryStep[]): void {
-    const lastStep = steps.at(-1)?.step ?? 0;
-    for (const [id, step] of other.queued) if (step <= lastStep) this.queued.set(id, step);
-
-    for (const { step, links, transit } of steps) {
-      this.linksByStep.set(step, links);
-      if (transit?.fate !== 'received') continue;
-      this.recordOrdinal(transit.envelope);
-      this.received.add(getMessageId(transit.envelope));
-    }
   }
 
   /** Reads the step that the run has just taken. */
@@ -91,10 +77,10 @@ export class StepReader {
     if (kind === StepKind.loss || action?.do === 'drop')
       return { envelope, fate: 'lost', isLate: false, isLostToFormerCut: this.wasSentIntoFormerCut(run, envelope) };
 
-    const id = getMessageId(envelope);
+    const id = `${envelope.from}>${envelope.to}#${envelope.ordinal}`;
     // A frozen server only queues the message. It is delivered again when the server resumes.
     if (before?.paused === true) {
-      this.recordQueued(id, run.step);
+      this.queued.add(id);
       return null;
     }
 
@@ -105,10 +91,6 @@ export class StepReader {
     this.received.add(id);
     const isByUser = (isLate || isRepeat) && this.wasHandledByUser(envelope, run.record.step);
     return { envelope, fate: 'received', isLate, isRepeat, wasQueued: this.queued.has(id), isByUser };
-  }
-
-  private recordQueued(id: string, step: number): void {
-    if (!this.queued.has(id)) this.queued.set(id, step);
   }
 
   private wasSentIntoFormerCut(run: ClusterRun, { from, to, sentStep }: ClusterEnvelope): boolean {
@@ -129,27 +111,16 @@ export class StepReader {
     return this.handled.some((message) => isSameMessage(envelope, { ...message, copy: envelope.copy }));
   }
 
-  /** Returns whether a later message has overtaken this one. */
-  private recordOrdinal({ from, to, ordinal, message }: ClusterEnvelope): boolean {
+  /** Returns whether the message is late. */
+  private recordArrival(run: ClusterRun, { from, to, ordinal, sentAtUs, message }: ClusterEnvelope): boolean {
     const link = `${from}>${to} ${message.type}`;
     const highest = this.arrived.get(link) ?? 0;
     this.arrived.set(link, Math.max(highest, ordinal));
-    return ordinal < highest;
-  }
-
-  /** Returns whether the message is late. */
-  private recordArrival(run: ClusterRun, envelope: ClusterEnvelope): boolean {
-    if (this.recordOrdinal(envelope)) return true;
-
-    const { from, to, sentAtUs } = envelope;
+    if (ordinal < highest) return true;
     // The links of a recorded run are defaults that say nothing about its network.
     const { highUs } = at(run.links, run.linkIndex(from, to));
     return this.timeline.spec.recorded === undefined && highUs > 0 && run.nowUs - sentAtUs > LATE_FACTOR * highUs;
   }
-}
-
-function getMessageId({ from, to, ordinal }: ClusterEnvelope): string {
-  return `${from}>${to}#${ordinal}`;
 }
 
 /** A crash also discards the forced decisions, without making them. A lasting one stays, so the step is replayed. */

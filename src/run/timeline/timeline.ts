@@ -276,18 +276,6 @@ export class Timeline {
     return run;
   }
 
-  /** An object that all branches of one run have in common. */
-  get family(): object {
-    return at(this.segments, 0);
-  }
-
-  /** Returns the last step before this run and another of its family branch apart, or Infinity for the run itself. */
-  findLastSharedStep(other: Timeline): number {
-    const ownFork = this.segments.find((segment) => !other.segments.includes(segment));
-    const otherFork = other.segments.find((segment) => !this.segments.includes(segment));
-    return Math.min(ownFork?.fromStep ?? Infinity, otherFork?.fromStep ?? Infinity);
-  }
-
   /** Returns the segment in which a step ran. A segment's `fromStep` still belongs to the previous segment. */
   private getSegment(step: number): Segment {
     let found = at(this.segments, 0);
@@ -402,11 +390,11 @@ export class Timeline {
 
   /**
    * Creates a branch that shares this run up to `step` and uses this action list, which must include all applied so
-   * far. Another `spec` must produce the same run up to `step`.
+   * far.
    */
-  branchWithActionList(step: number, actions: readonly ClusterPlacedAction[], spec: ClusterSpec = this.spec): Timeline {
+  branchWithActionList(step: number, actions: readonly ClusterPlacedAction[]): Timeline {
     const taken = this.takenUntil(step);
-    const engine = createEngine({ ...spec, actions });
+    const engine = createEngine({ ...this.getSegment(step).engine.spec, actions });
     const world: World = { ...this.worldAt(step), actionsDone: computePlanProgress(engine.plan, taken) };
     const sharedSegments = this.segments.filter((segment) => segment.fromStep < step || segment === this.segments[0]);
     const monitor = this.monitorAt(step);
