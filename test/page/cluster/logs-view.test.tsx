@@ -114,7 +114,7 @@ it('selects a server by its name, and opens its small menu', async () => {
 it.each([
   [false, ['2z=2', '2z=9']],
   [true, []],
-])('animates overwritten entries falling, unless motion is reduced (%s)', async (isReduced, fallen) => {
+])('animates overwritten entries falling, unless motion is reduced (%s)', (isReduced, fallen) => {
   const motion = vi.spyOn(appStore.playhead, 'reducedMotion').mockReturnValue(isReduced);
   const { container } = render(<LogsView />);
   seekToFirstEvent('LogTruncated');
