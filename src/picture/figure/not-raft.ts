@@ -38,5 +38,7 @@ export function isCommitGuaranteed(timeline: Timeline, notRaftReasons: readonly 
 /** Formats the reasons why a run is not Raft as one line. Empty if the run is correct Raft. */
 export function formatNotRaftWarning(run: { readonly notRaft: readonly string[]; readonly text: Messages }): string {
   const { notRaft, text } = run;
-  return notRaft.length === 0 ? '' : text.topbar.notRaft + text.common.signs.colon + notRaft.join(text.common.signs.name);
+  return notRaft.length === 0
+    ? ''
+    : text.topbar.notRaft + text.common.signs.colon + notRaft.join(text.common.signs.name);
 }

@@ -107,7 +107,7 @@ export const taskTranslations: Readonly<Record<string, string>> = {
     '日志相同时，谁的请求先到，服务器就投票给谁。',
   'Each candidate has two votes and needs three. This term has no leader, and random timeouts decide the next one.':
     '两位候选人各有两票，却都需要三票。这个任期没有领导者，随机的超时会决定下一个任期。',
-  'Get an entry from term 1 onto a majority, and then replace it': '让任期 1 的条目到达多数派，然后替换它',
+  'Get the first entry of term 1 onto a majority, then replace it': '让任期 1 的第一个条目到达多数派，然后替换它',
   'This is Figure 8. Pause before you act. Split S1 and S2 from the others, and write to S1. Write to the second leader too, heal the network, and isolate that leader. Let a third leader replicate S1’s entry to a majority. Heal again, isolate the third, and time out the second as soon as it is a follower.':
     '这就是图 8。操作前先暂停。把 S1 和 S2 与其他服务器分开，并向 S1 写入。再向第二位领导者写入，恢复网络，并隔离这位领导者。让第三位领导者把 S1 的条目复制到多数派。再次恢复网络，隔离第三位，并在第二位变成跟随者后立即让它超时。',
   'A majority stored the entry, and it was still replaced. So a leader must not commit an older entry by counting its copies.':

@@ -17,7 +17,7 @@ const rules = {
     followerCommit: 'How far does a follower commit?',
   },
   about:
-    'Write the condition with <, >, == (equal), != (not equal), “and” and “or”. All servers will use it, and Raftlight will look for a run where it fails.',
+    'Write the condition with <, <=, >, >=, == (equal), != (not equal), “and” and “or”. All servers will use it, and Raftlight will look for a run where it fails.',
   aboutNumber:
     'Write an expression for the index. All followers will use it, and Raftlight will look for a run where it fails.',
   isWrong: 'This rule is wrong. Can you fix it?',
