@@ -13,7 +13,7 @@ export function NotRaftWarning() {
   if (reasons === '') return null;
   return (
     <p className="topbar-not-raft">
-      <strong>{text.topbar.notRaft}</strong> {reasons}
+      <strong>{text.topbar.notRaft}</strong> <span>{reasons}</span>
     </p>
   );
 }
