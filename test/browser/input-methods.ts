@@ -2,6 +2,7 @@ import type { CDPSession, Locator, Page } from '@playwright/test';
 import { en } from '../../src/texts/en/index.ts';
 import { expect } from './fixture.ts';
 import { runPaletteCommand } from './palette.ts';
+import { getCursorStep } from './raftlight.ts';
 import {
   findClickPoint,
   locateMenuItem,
@@ -217,8 +218,12 @@ class KeyboardInput implements InputMethod {
       await this.tabTo(this.page.locator('.log-table [data-cell][tabindex="0"]').first());
       for (let row = 1; row < subject.row; row++) await this.page.keyboard.press('ArrowDown');
       await this.pressUntilFocused('ArrowRight', node);
-    } else if (subject.kind === 'event') await this.tabTo(node);
-    else {
+    } else if (subject.kind === 'event') {
+      await this.tabTo(this.page.locator('.story-scroll'));
+      const distance = subject.step - (await getCursorStep(this.page));
+      const key = distance < 0 ? 'ArrowUp' : 'ArrowDown';
+      for (let nth = 0; nth < Math.abs(distance); nth++) await this.page.keyboard.press(key);
+    } else {
       const inRing = await this.page.evaluate(() => document.activeElement?.matches('[data-server],[data-client]'));
       if (inRing !== true) await this.tabTo(this.page.locator('.cluster-drawing [data-server][tabindex="0"]'));
       await this.pressUntilFocused('ArrowRight', node);

@@ -89,6 +89,7 @@ testWithInputMethod('pointer', 'an event of the story explains itself', async (h
   await page.keyboard.press('p');
   await page.getByLabel(en.workbench.everyEvent).check();
   await hand.select({ kind: 'event', step: 7 });
+  if (hand.name === 'touch') await page.getByRole('tab', { name: 'Event', exact: true }).tap();
   const panel = page.locator('.region-details');
   await expect(panel).toContainText(en.workbench.event(7));
   await expect(panel).toContainText('Enough votes: become leader. §5.2');

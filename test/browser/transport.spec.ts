@@ -96,7 +96,8 @@ testWithInputMethod('pointer', 'scrubbing', async (input, page) => {
   }
   const box = await scrubber.boundingBox();
   if (box === null) throw new Error('the scrubber is not on the screen');
-  const position = { x: Math.round(box.width / 4), y: box.height / 2 };
+  // The track is below the row of pins.
+  const position = { x: Math.round(box.width / 4), y: box.height * 0.7 };
   if (input.name === 'touch') await scrubber.tap({ position });
   else await scrubber.click({ position });
   await expect.poll(() => getCursorStep(page)).toBeLessThan(moment.step);
