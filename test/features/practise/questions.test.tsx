@@ -29,7 +29,7 @@ it('a breakpoint shows its hit count, lists every hit, and stops from the reques
   expect(await screen.findByText(`Hits in this run so far: ${votes.length}`)).toBeInTheDocument();
   seekStep(votes[1] ?? 0);
   expect(screen.getByText(`${votes.length} hits, 2 so far`)).toBeInTheDocument();
-  const fromHit = screen.getByRole('spinbutton', { name: /^Hit count/ });
+  const fromHit = screen.getByRole('spinbutton', { name: /^Minimum hit count/ });
   await replaceFieldText(fromHit, '3');
   seekStep(0);
   await userEvent.click(screen.getByRole('button', { name: /^Run to next/ }));
