@@ -61,7 +61,7 @@ function MoveList({ task, acts, state, given }: TaskAttempt) {
     <ol className="task-acts">
       {acts.map((act, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a move is identified by its index
-        <li key={index}>
+        <li className="task-move" key={index}>
           <b className="task-number done">{index + 1}</b>
           <span>{describeMove(act)}</span>
           <small>
