@@ -2,6 +2,7 @@ import { assert, at } from '../../base/assert.ts';
 import type { ClusterEngine } from '../../engine/cluster/cluster.ts';
 import { getRaftState, listRaftStates, listServerHosts } from '../../engine/cluster/hosts.ts';
 import {
+  type ClusterAction,
   type ClusterEnvelope,
   type ClusterHost,
   ELECTION_TIMER,
@@ -139,6 +140,16 @@ export class ScriptDriver extends RunDriver {
   requireTrialBudget(): void {
     if (this.trials.events > LIMITS.trialEvents)
       throw new StepError({ key: 'tooManyTrials', expected: LIMITS.trialEvents });
+  }
+
+  /** An election timer runs from a pause until it is reset. It is then frozen at once, with a whole timeout left. */
+  override perform(action: ClusterAction): void {
+    super.perform(action);
+
+    const { run } = this;
+    const { address } = run.record;
+    if (address === null || isClient(address)) return;
+    if (run.timers.armedBy(run.timerIndex(address, ELECTION_TIMER)).step === run.step) this.freeze(address);
   }
 
   protected observe(): void {
@@ -303,12 +314,16 @@ export class ScriptDriver extends RunDriver {
     return role === 'pre-candidate' && message.term === currentTerm + 1;
   }
 
+  isFrozen(server: ServerId): boolean {
+    return this.run.host(server).frozen[ELECTION_TIMER] === true;
+  }
+
   /** Freezes an election timer, so that it is not overdue when the script ends. */
   freeze(server: ServerId): void {
     const { run } = this;
     // Freezing an overdue timer would stop it for good.
     const isOverdue = at(run.timers.dueUs, run.timerIndex(server, ELECTION_TIMER)) < run.nowUs;
-    if (isOverdue || !this.isRunning(server) || run.host(server).frozen[ELECTION_TIMER] === true) return;
+    if (isOverdue || !this.isRunning(server) || this.isFrozen(server)) return;
     this.perform({ do: 'freezeTimer', server, timer: ELECTION_TIMER });
     this.frozen.add(server);
   }

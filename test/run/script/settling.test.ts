@@ -39,6 +39,12 @@ test('the transcripts of "time passes" are the same for every seed', () => {
   for (const { script } of readCases(file.path)) expectSameForAllSeeds(script);
 });
 
+test('what is left of a timeout after a pause does not decide whether a voter sticks to its leader', () => {
+  const heartbeats = new Array(15).fill('A replicates to C');
+  const lines = ['servers: A B C', 'with: stickiness', 'A wins', 'B pauses', ...heartbeats];
+  expectSameForAllSeeds([...lines, 'B resumes', 'A crashes', 'time passes'].join('\n'));
+});
+
 test.each(sampleSeeds([1, 2, 3], 400))('time passes alike for every seed after random faults %i', (seed) => {
   const dice = new RandomStream(seed);
   const names = ['A', 'B', 'C', 'D', 'E'];

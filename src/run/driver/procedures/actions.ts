@@ -85,7 +85,5 @@ export function playAction<Kind extends ActionKind>(
 
   driver.answerClients();
   driver.dropLeftovers();
-  // A timer that was overdue after a pause can be frozen once it has been reset.
-  for (const server of driver.servers) driver.freeze(server);
   return refusal;
 }

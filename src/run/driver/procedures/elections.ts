@@ -83,7 +83,9 @@ function explainMissingVote(driver: ScriptDriver, server: ServerId, candidate: S
 function timeOut(driver: ScriptDriver, server: ServerId, waits: boolean): void {
   const choice = { do: 'takeTimer', server, timer: ELECTION_TIMER } as const;
   const before = driver.state(server);
-  if (waits && getChoiceTime(driver.run, choice, driver.run.nowUs) !== null) driver.perform(choice);
+  // How much is left of a timeout that has run during a pause depends on the seed, so it counts as over.
+  const hasWholeTimeout = driver.isFrozen(server) && getChoiceTime(driver.run, choice, driver.run.nowUs) !== null;
+  if (waits && hasWholeTimeout) driver.perform(choice);
   else driver.fireTimer(server, ELECTION_TIMER);
   if (driver.state(server) === before)
     throw new Refusal({ key: 'noElection', server }, ...explainMissingVote(driver, server, server));

@@ -27,7 +27,12 @@ export function crash(driver: ScriptDriver, { server, mayBeDown }: StepArguments
 export function restart(driver: ScriptDriver, { server, crashesFirst }: StepArguments['restart']): void {
   if (driver.run.host(server).up && crashesFirst) crash(driver, { server });
   if (driver.isRunning(server)) throw new Refusal({ key: 'isRunning', server });
-  driver.perform({ do: driver.run.host(server).paused ? 'resume' : 'restart', server });
+  if (driver.run.host(server).paused) {
+    driver.perform({ do: 'resume', server });
+    return;
+  }
+
+  driver.perform({ do: 'restart', server });
   driver.freeze(server);
 }
 
